@@ -7,6 +7,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { writeCompiler } from './cut-compiler.mjs';
+import { lowerIdioms } from './lower-idioms.mjs';
 import { pruneDeclarations } from './prune-declarations.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
@@ -39,7 +40,7 @@ const requireCompiler = {
 
 /** Written as CommonJS: `src/start/load.ts` says why. */
 async function bundle() {
-  const { output } = await build(entries, { format: 'cjs', exports: 'named', comments: false, entryFileNames: 'chunks/[name].cjs', chunkFileNames: 'chunks/[name]-[hash].cjs' }, [requireCompiler]);
+  const { output } = await build(entries, { format: 'cjs', exports: 'named', comments: false, topLevelVar: true, entryFileNames: 'chunks/[name].cjs', chunkFileNames: 'chunks/[name]-[hash].cjs' }, [lowerIdioms, requireCompiler]);
   for (const { fileName } of output) escapeOthers(path.join(staging, fileName));
   await build(starters, { format: 'esm', entryFileNames: '[name].js' });
   for (const { name, isEntry, fileName, exports } of output) if (isEntry && name !== 'cli') writeDoor(name, fileName, exports);

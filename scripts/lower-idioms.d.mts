@@ -1,0 +1,2 @@
+/** The module with the idioms replaced. */
+export function lowered(code: string, id: string): string;
