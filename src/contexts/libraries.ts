@@ -52,7 +52,8 @@ function matcher(names: Names): (specifier: string) => boolean {
 
 /** The package that a specifier names. */
 export function packageOf(specifier: string): string {
-  return specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
+  const end = specifier.indexOf('/', specifier.startsWith('@') ? specifier.indexOf('/') + 1 : 0);
+  return end === -1 ? specifier : specifier.slice(0, end);
 }
 
 export const isUi = matcher(UI);

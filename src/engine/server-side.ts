@@ -1,13 +1,12 @@
 import type { Judgement } from '../../rules/finding.ts';
-import type { FileSites, Location } from '../link/index.ts';
+import { lazySites, type FileSites, type Location, type Site } from '../link/index.ts';
 
 /** Without the sites in those parts of a file that only a browser runs. */
 export function onServer(sites: FileSites): FileSites {
   const { browser = [] } = sites;
   if (browser.length === 0) return sites;
-  const isServed = ({ location }: { readonly location: Location }): boolean => !browser.some((part) => holds(part, location));
-  const served = Object.entries(sites).map(([name, list]) => [name, name === 'browser' || !Array.isArray(list) ? list : list.filter(isServed)] as const);
-  return { ...sites, ...(Object.fromEntries(served) as Partial<FileSites>) };
+  const isServed = ({ location }: Site): boolean => !browser.some((part) => holds(part, location));
+  return lazySites(sites.path, (list) => (list === 'browser' ? browser : sites[list].filter(isServed)));
 }
 
 /** The same for who wants to know of nothing but what breaks: most files break nothing, and need no look at who runs them. */

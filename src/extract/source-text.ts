@@ -48,8 +48,9 @@ const STAR = 42;
 export function skipTrivia(text: string, position: number): number {
   let at = position;
   for (;;) {
-    const code = text.charCodeAt(at);
-    if (code > 32 && code < 127 && code !== SLASH && code !== 35) return at;
+    let code = text.charCodeAt(at);
+    while (code <= 32) code = text.charCodeAt(++at);
+    if (code < 127 && code !== SLASH && code !== 35) return at;
     const next = triviaEnd(text, at, code);
     if (next === at) return at;
     at = next;
@@ -57,7 +58,6 @@ export function skipTrivia(text: string, position: number): number {
 }
 
 function triviaEnd(text: string, at: number, code: number): number {
-  if (code <= 32) return at + 1;
   if (code === SLASH) return commentEnd(text, at);
   if (code === 35) return at === 0 && text.charCodeAt(1) === 33 ? lineEnd(text, at) : at;
   return code > 127 && isUnusualSpace(code) ? at + 1 : at;
@@ -72,12 +72,11 @@ export function commentEnd(text: string, at: number): number {
   return close < 0 ? text.length : close + 2;
 }
 
+const lineBreak = /[\r\n\u2028\u2029]/g;
+
 function lineEnd(text: string, from: number): number {
-  for (let at = from; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    if (code === 10 || code === 13 || code === 0x2028 || code === 0x2029) return at;
-  }
-  return text.length;
+  lineBreak.lastIndex = from;
+  return lineBreak.test(text) ? lineBreak.lastIndex - 1 : text.length;
 }
 
 const unusualSpaces: readonly number[] = [0xa0, 0x85, 0x1680, 0x2028, 0x2029, 0x202f, 0x205f, 0x3000, 0xfeff];

@@ -5,6 +5,7 @@ export { createCatalogIndex } from './library/catalog-index.ts';
 export type { CatalogIndex } from './library/catalog-index.ts';
 export { createProgram } from './program/create.ts';
 export type { Program, ProgramSource } from './program/program.ts';
-export { noSites, sitesOf } from './sites.ts';
+export { lazySites, noSites, type Site } from './lazy-sites.ts';
+export { sitesOf } from './sites.ts';
 export type * from './program-facts.ts';
 export { unservedByFile } from './browser/parts.ts';

@@ -34,6 +34,7 @@ export function openSettings(host: SettingsHost, rules: readonly ConfigurableRul
   const schema = settingsSchema(rules);
   const problems: SettingsProblem[] = [];
   const known = new Map<string, Settings>();
+  const byFile = new Map<string, Settings>();
 
   function at(directory: string): Settings {
     let settings = known.get(directory);
@@ -46,12 +47,19 @@ export function openSettings(host: SettingsHost, rules: readonly ConfigurableRul
     return settings;
   }
 
+  /** Asked for every name that a file imports. */
+  function ofFile(path: string): Settings {
+    let settings = byFile.get(path);
+    if (settings === undefined) byFile.set(path, (settings = at(directoryOf(path))));
+    return settings;
+  }
+
   function inherited(directory: string): Settings {
     return directory === '' ? DEFAULT_SETTINGS : at(directoryOf(directory));
   }
 
   return {
-    for: (path) => at(directoryOf(path)),
+    for: ofFile,
     problems: () => [...problems].sort((a, b) => (a.path === b.path ? a.line - b.line : a.path < b.path ? -1 : 1)),
   };
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { basename } from 'node:path';
 import type { FileSites } from '../../link/index.ts';
 import { version } from '../../tool.ts';
@@ -30,7 +30,7 @@ const most = 100_000_000;
 
 /** Same digest, same content. */
 export function digestOf(text: string | undefined): string {
-  return text === undefined ? '' : createHash('sha1').update(text).digest('base64');
+  return text === undefined ? '' : hash('sha1', text, 'base64');
 }
 
 /** Undefined: too much. */

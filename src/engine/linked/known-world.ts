@@ -1,10 +1,6 @@
-import type { FileSites, Location } from '../../link/index.ts';
-import { noSites } from '../../link/index.ts';
+import { lazySites, noSites, type FileSites, type Site } from '../../link/index.ts';
 import type { SourceHost } from '../source-host.ts';
 import { digestOf, type LinkedFacts } from './facts.ts';
-
-type ListName = Exclude<keyof FileSites, 'path'>;
-interface Site { readonly location: Location }
 
 /**
  * The program as somebody saw it whole, held against what is on disk now, by content. While nothing differs its answers are
@@ -54,17 +50,17 @@ export class KnownWorld {
   #whole(path: string, open: () => FileSites): FileSites {
     const known = this.#facts.sites.get(path);
     if (known === undefined) return this.#facts.digests.has(path) ? noSites(path) : open();
-    return lists({ ...noSites(path), ...known }, (list) => (this.#facts.lists.includes(list) ? undefined : open()[list]));
+    return lazySites(path, (list) => (list === 'browser' || this.#facts.lists.includes(list) ? known[list] : open()[list]));
   }
 
   #inPart(path: string, open: () => FileSites): FileSites {
     const known = this.#facts.sites.get(path);
     if (known === undefined) return open();
-    const { browser } = known;
-    return lists({ ...noSites(path), ...(browser && { browser }) }, (list) => {
+    return lazySites(path, (list) => {
+      if (list === 'browser') return known.browser;
       const stay = (known[list] as readonly Site[] | undefined ?? []).filter((site) => this.#staysAs(path, site));
       const seen = new Set(stay.map(spanOf));
-      return [...stay, ...(open()[list] as readonly Site[] | undefined ?? []).filter((site) => !seen.has(spanOf(site)))] as unknown as FileSites[ListName];
+      return [...stay, ...open()[list].filter((site) => !seen.has(spanOf(site)))];
     });
   }
 
@@ -85,17 +81,6 @@ export class KnownWorld {
     this.#untouched.set(path, untouched);
     return untouched;
   }
-}
-
-/** With lists that are found when they are asked for; undefined: as it is. */
-function lists(sites: FileSites, find: (list: ListName) => FileSites[ListName] | undefined): FileSites {
-  for (const list of Object.keys(sites) as (keyof FileSites)[]) {
-    if (list === 'path' || list === 'browser') continue;
-    const own = sites[list];
-    let found: { readonly value: FileSites[ListName] } | undefined;
-    Object.defineProperty(sites, list, { enumerable: true, get: () => (found ??= { value: find(list) ?? own }).value });
-  }
-  return sites;
 }
 
 function spanOf({ location: { start, end } }: Site): string {

@@ -19,7 +19,8 @@ export function evaluateCall(program: Program, ref: CallRef): Abstract {
   const known = borrowed(program, ref) ?? helperResult(program, ref);
   if (known !== undefined) return known;
   const found = callees(program, ref);
-  return choose(found.map((callee) => withMaker(ref, callee, resultOf(program, { ...ref, share: found.length }, callee))));
+  const shared = found.length === 1 ? ref : { ...ref, share: found.length };
+  return choose(found.map((callee) => withMaker(ref, callee, resultOf(program, shared, callee))));
 }
 
 /** Of what code out of sight gives, that which it was given may tell what it is. */

@@ -1,5 +1,6 @@
 /** `where('lease_expires_at', '<', new Date())`: the end of a lease in the condition of a query that is built link by link. */
 import type { CallEvent, FunctionId, Span, ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
@@ -11,7 +12,7 @@ import { calledName } from './words.ts';
 
 /** What takes the lease over writes its end anew, in the function around the condition and its callbacks. */
 export function chainedLeasesIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return unit.facts.calls.flatMap((call) => {
+  return callsNamed(unit, ['where', 'andWhere', 'orWhere']).flatMap((call) => {
     const { column, limit } = olderThan(unit, call) ?? {};
     if (column === undefined || limit === undefined || !isHeld(unit, column, limit)) return [];
     const reading = readingAt(program, unit, limit);
@@ -33,7 +34,6 @@ interface Older {
 
 /** `where(column, '<', limit)`, `where('column < :limit', { limit })`. */
 function olderThan(unit: FileUnit, call: CallEvent): Older | undefined {
-  if (!/^(and|or)?where$/i.test(calledName(unit, call) ?? '')) return undefined;
   const [first, relation] = call.arguments.map(({ value }) => unit.facts.values[value]);
   if (first?.kind !== 'constant' || typeof first.value !== 'string') return undefined;
   const limit = call.arguments[2]?.value;

@@ -1,7 +1,7 @@
 /** Every place of a file where one thing is compared with another as earlier or later. */
 import type { CallEvent, FunctionId, ObjectMember, Span, ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { walk } from '../tree/walk.ts';
 import { calledName, callOf, receiverOf } from './words.ts';
 
 export interface Comparison {
@@ -32,15 +32,11 @@ const equalities = new Set(['==', '===', '!=', '!==']);
 
 export function comparisonsIn(unit: FileUnit): readonly Comparison[] {
   const found: Comparison[] = [];
-  for (const fn of unit.facts.functions) {
-    walk(fn.body, (node) => {
-      if (node.kind !== 'compare') return;
-      const equality = equalities.has(node.operator);
-      if (!equality && !relations.has(node.operator)) return;
-      found.push({ span: node.span, function: fn.id, value: node.value, equality, ...sides(unit, node.left, node.right) });
-    });
+  for (const { event, function: id } of unit.index.comparisons) {
+    const equality = equalities.has(event.operator);
+    if (equality || relations.has(event.operator)) found.push({ span: event.span, function: id, value: event.value, equality, ...sides(unit, event.left, event.right) });
   }
-  for (const call of unit.facts.calls) found.push(...comparingCall(unit, call));
+  for (const call of callsNamed(unit, ['isBefore', 'isAfter', 'isSameOrBefore', 'isSameOrAfter'])) found.push(...comparingCall(unit, call));
   return found;
 }
 
@@ -71,7 +67,6 @@ function differenceAt(unit: FileUnit, id: ValueId, depth: number): readonly [Val
 
 /** `isBefore(a, b)`, `a.isAfter(b)`. */
 function comparingCall(unit: FileUnit, call: CallEvent): readonly Comparison[] {
-  if (!/^is(Same)?(Or)?(Before|After)$/.test(calledName(unit, call) ?? '')) return [];
   const given = call.arguments.map(({ value }) => value);
   const [left, right] = given.length === 1 ? [receiverOf(unit, call), ...given] : given;
   if (left === undefined || right === undefined) return [];
@@ -88,7 +83,7 @@ export function queryComparisonsIn(unit: FileUnit): readonly QueryComparison[] {
       for (const side of relationsOf(unit, member.value)) found.push({ span: member.span, within, key: member.key.split('.').at(-1) ?? member.key, ...side });
     }
   }
-  for (const call of unit.facts.calls) found.push(...conditionBuilt(unit, call));
+  for (const call of callsNamed(unit, ['gt', 'gte', 'lt', 'lte'])) found.push(...conditionBuilt(unit, call));
   return found;
 }
 
@@ -96,7 +91,7 @@ export function queryComparisonsIn(unit: FileUnit): readonly QueryComparison[] {
 function conditionBuilt(unit: FileUnit, call: CallEvent): readonly QueryComparison[] {
   const [column, value] = call.arguments.map((argument) => argument.value);
   const callee = unit.facts.values[call.callee];
-  if (column === undefined || value === undefined || callee?.kind !== 'import' || !/^[gl]te?$/.test(callee.name) || !callee.specifier.startsWith('drizzle-orm')) return [];
+  if (column === undefined || value === undefined || callee?.kind !== 'import' || !callee.specifier.startsWith('drizzle-orm')) return [];
   const member = unit.facts.values[column];
   if (member?.kind !== 'member' || typeof member.property !== 'string') return [];
   return [{ span: call.span, within: call.result, key: member.property, value, later: callee.name.startsWith('g') }];

@@ -24,8 +24,8 @@ export function comparedHarmlessly(program: Program, unit: FileUnit, { left, rig
 
 /** `Date.now() - start`. */
 export function durationsIn(program: Program, unit: FileUnit, taken: ReadonlySet<number>): readonly ClockDecision[] {
-  return unit.facts.values.flatMap((value) => {
-    if (value.kind !== 'binary' || value.operator !== '-' || taken.has(value.span[0])) return [];
+  return unit.index.differences.flatMap((value) => {
+    if (taken.has(value.span[0])) return [];
     const [left, right] = [value.left, value.right].map((id) => originOf(program, unit, id));
     if (left?.is !== 'clock' || left.clock !== 'wall' || right === undefined) return [];
     return [decision(unit, value.span, { decides: 'none', harmless: 'duration', subject: 'the time' }, [left])];

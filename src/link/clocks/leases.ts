@@ -1,6 +1,7 @@
 /** Who holds a lock, judged by the local clock. */
 import type { ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
+import { callsTo } from '../calls/search.ts';
 import { isForLocking, takesByName } from '../locks/lock-words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -184,7 +185,7 @@ function isShared({ enters }: Reading): boolean {
 
 /** A reading handed to an interface whose implementations judge a lease by it. */
 export function leasesFed(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return unit.facts.calls.flatMap((call) => {
+  return callsTo(program, unit, 'function').flatMap((call) => {
     if (!call.arguments.some(({ value }) => isReading(program, unit, value))) return [];
     const entered = callees(program, { unit, call }).flatMap((callee) => (callee.is === 'function' ? [callee.fn] : []));
     if (entered.length < 2) return [];

@@ -1,10 +1,11 @@
 /** The last word of a callee or of a value, by syntax alone. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { wordIn } from '../values/word.ts';
 
 /** `now` of `clock.now()`, `isBefore` of `isBefore(a, b)`. */
 export function calledName(unit: FileUnit, call: CallEvent): string | undefined {
-  return wordOf(unit, call.callee);
+  return wordIn(unit.facts, call.callee);
 }
 
 /** `a` of `a.b()`. */
@@ -19,25 +20,9 @@ export function callOf(unit: FileUnit, id: ValueId): CallEvent | undefined {
   return value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
 }
 
-/** The name that a value goes by: its member, its import, its parameter, its variable. */
+/** The name that a value of the file goes by. */
 export function wordOf(unit: FileUnit, id: ValueId): string | undefined {
-  const value = unit.facts.values[id];
-  switch (value?.kind) {
-    case 'member':
-      return typeof value.property === 'string' ? value.property : undefined;
-    case 'import':
-    case 'global':
-      return value.name;
-    case 'function':
-      return unit.facts.functions[value.function]?.name;
-    case 'parameter':
-      return unit.facts.functions[value.function]?.parameters[value.index]?.name;
-    case 'variable':
-    case 'merge':
-      return unit.facts.bindings[value.binding]?.name;
-    default:
-      return undefined;
-  }
+  return wordIn(unit.facts, id);
 }
 
 /** The names in a chain `a.b.c()`, innermost first; a local constant is named by its binding. */

@@ -5,6 +5,7 @@ import type { DeadlineSite } from '../program-facts.ts';
 
 /** The first way that leaves the deadline out answers for the others that do. */
 export function joinAlternatives(unit: FileUnit, sites: ReadonlyMap<CallEvent, DeadlineSite>): readonly DeadlineSite[] {
+  if (sites.size < 2) return [...sites.values()];
   const joined = new Map(sites);
   for (const value of unit.facts.values) {
     if (value.kind !== 'choice') continue;

@@ -49,6 +49,7 @@ export function boundedOperands(program: Program, unit: FileUnit, call: CallEven
 
 /** `guards.get(client) ?? makeGuard(client)`: what is remembered was made the same way. */
 function onlyKnown(found: readonly Callee[]): Extract<Callee, { is: 'function' }> | undefined {
+  if (found.length < 2) return undefined;
   const functions = found.filter((one) => one.is === 'function');
   const others = found.filter((one) => one.is !== 'function' && one.is !== 'unknown' && !(one.is === 'builtin' && one.name.startsWith('.')));
   return functions.length === 1 && others.length === 0 ? functions[0] : undefined;
@@ -114,8 +115,10 @@ function resultCall(unit: FileUnit, id: ValueId): CallEvent | undefined {
 }
 
 function boundByHelper(program: Program, unit: FileUnit, call: CallEvent, fn: FunctionValue): readonly BoundOperand[] {
+  const bounded = boundedParameters(program, fn);
+  if (bounded.length === 0) return [];
   const outcome: Outcome = { kind: 'set', coverage: 'call', how: fn.unit.facts.functions[fn.function]?.name ?? 'a helper with a timer', at: locate(unit, call.span) };
-  return boundedParameters(program, fn).flatMap((index) => {
+  return bounded.flatMap((index) => {
     const operand = call.arguments[index];
     return operand === undefined || operand.spread ? [] : [{ operand: operand.value, outcome }];
   });

@@ -34,8 +34,9 @@ function scheduling(program: Program, unit: FileUnit, id: FunctionId): readonly 
   if (names.size === 0) return [];
   return program.files.flatMap((path) => {
     const other = program.unit(path);
-    if (other === undefined || !classes.some((one) => usesClass(program, other, one))) return [];
-    return [...names].flatMap((name) => methodCalls(other, name).map(({ call }) => ({ unit: other, call })));
+    if (other === undefined) return [];
+    const calls = [...names].flatMap((name) => methodCalls(other, name).map(({ call }) => ({ unit: other, call })));
+    return calls.length > 0 && classes.some((one) => usesClass(program, other, one)) ? calls : [];
   });
 }
 

@@ -22,8 +22,8 @@ export function livenessOf(program: Program, unit: FileUnit): readonly LivenessC
 const words = /live|alive|health|ping|status|heartbeat|probe|\/(up|ok)$/i;
 
 /** By the texts alone: most files register nothing of the kind. */
-function mayHoldOne({ path, facts }: FileUnit): boolean {
-  return words.test(path) || facts.values.some((value) => value.kind === 'constant' && typeof value.value === 'string' && mayBePath(value.value) && words.test(value.value)) || facts.functions.some(({ name }) => name !== undefined && namesLiveness(name));
+function mayHoldOne({ path, facts, index }: FileUnit): boolean {
+  return words.test(path) || index.texts.some((text) => mayBePath(text) && words.test(text)) || facts.functions.some(({ name }) => name !== undefined && namesLiveness(name));
 }
 
 /** `/health/live`, `live` beneath a controller's path. */

@@ -62,10 +62,9 @@ export function statementsIn(program: Program, unit: FileUnit): readonly Found[]
 }
 
 function namesLockColumn(unit: FileUnit): boolean {
-  return unit.facts.values.some((value) => {
-    if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && (lockColumn.test(plainName(member.key)) || flagColumn.test(plainName(member.key))));
-    return value.kind === 'template' ? value.quasis.some(setsLock) : value.kind === 'constant' && typeof value.value === 'string' && setsLock(value.value);
-  });
+  const { objects, texts } = unit.index;
+  const isColumn = (name: string): boolean => lockColumn.test(name) || flagColumn.test(name);
+  return texts.some(setsLock) || objects.some(({ members }) => members.some((member) => member.kind === 'property' && isColumn(plainName(member.key))));
 }
 
 /** `SET locked_at = …`. */

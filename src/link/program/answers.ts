@@ -69,35 +69,30 @@ export function ask<K>(state: Evaluation, answers: Answers<K>, { key, jumps, at 
     return recursive;
   }
   if (state.depth >= deepest) throw new RangeError('values are nested too deeply');
-  const outer = begin(state, left, at);
+  const { depth, left: leftBefore, at: atBefore } = state;
+  let { taken, short } = state;
+  begin(state, left, at);
   try {
     const value = answer();
     keep(answers, key, value, state);
-    outer.taken = Math.max(outer.taken, state.taken + jumps);
-    outer.short ||= state.short;
+    taken = Math.max(taken, state.taken + jumps);
+    short ||= state.short;
     return value;
   } finally {
-    resume(state, outer);
+    state.depth = depth;
+    state.left = leftBefore;
+    state.taken = taken;
+    state.short = short;
+    state.at = atBefore;
   }
 }
 
-function begin(state: Evaluation, left: number, at: Ref | undefined): Evaluation {
-  const { depth, steps } = state;
-  const outer = { depth, left: state.left, taken: state.taken, short: state.short, at: state.at, steps };
-  state.depth = depth + 1;
-  state.steps = steps + 1;
+function begin(state: Evaluation, left: number, at: Ref | undefined): void {
+  state.depth += 1;
+  state.steps += 1;
   state.left = left;
   state.taken = 0;
   state.short = false;
-  state.at = at;
-  return outer;
-}
-
-function resume(state: Evaluation, { depth, left, taken, short, at }: Evaluation): void {
-  state.depth = depth;
-  state.left = left;
-  state.taken = taken;
-  state.short = short;
   state.at = at;
 }
 

@@ -20,7 +20,7 @@ export function createProgram(source: ProgramSource): Program {
     returns: (fn, from) => returnedBy(program, fn, from),
     frame: frameOfCall,
     evaluation: beginEvaluation(),
-    members: new WeakMap(),
+    members: new Map(),
     questions: new Questions(),
     unit(path) {
       const facts = source.facts(path);

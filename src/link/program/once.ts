@@ -129,7 +129,7 @@ function answered(questions: Questions, entry: Entry, answer: () => unknown): un
     [entry, ...open.members].forEach(forget);
     throw error;
   } finally {
-    stack.length = index;
+    stack.pop();
   }
 }
 

@@ -41,7 +41,7 @@ export interface Program extends ProgramSource {
   readonly frame: (fn: FunctionValue, from: CallRef) => Frame | undefined;
   readonly evaluation: Evaluation;
   /** Members of values that were looked up. */
-  readonly members: WeakMap<Abstract, Answers<string>>;
+  readonly members: Map<Abstract, Answers<string>>;
   /** Those that are answered once, {@link once}. */
   readonly questions: Questions;
   /** Memo tables of the questions, each under its own key. */

@@ -1,9 +1,10 @@
-import type { CallEvent, FileFacts, FunctionId, ObjectMember, Span, ValueId, WriteEvent } from '../../extract/file-facts.ts';
+import type { CallEvent, CompareEvent, FileFacts, FunctionId, ObjectMember, Span, Value, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import type { Callee } from '../calls/callee.ts';
 import type { Location, Position } from '../program-facts.ts';
 import { walk } from '../tree/walk.ts';
 import type { Frame } from '../values/abstract.ts';
 import { heightsOf } from '../values/heights.ts';
+import { wordIn } from '../values/word.ts';
 import type { Answers } from './answers.ts';
 
 /** One file of the program, with what the questions about it share. */
@@ -23,6 +24,13 @@ export interface FileUnit {
 
 export interface FileIndex {
   readonly objects: readonly ObjectLiteral[];
+  /** What string literals say, and the written parts of templates. */
+  readonly texts: readonly string[];
+  /** `a - b`. */
+  readonly differences: readonly Difference[];
+  readonly comparisons: readonly { readonly event: CompareEvent; readonly function: FunctionId }[];
+  /** Calls by the last word of their callee; '' where it has none. */
+  readonly callsNamed: ReadonlyMap<string, readonly CallEvent[]>;
   /** Writes to members, by the id of the object value written to. */
   readonly memberWrites: ReadonlyMap<ValueId, readonly MemberWrite[]>;
   readonly callsOf: ReadonlyMap<FunctionId, readonly CallEvent[]>;
@@ -30,6 +38,8 @@ export interface FileIndex {
   /** The call that a function is written into as an argument, `pool.transaction(async (tx) => …)`. */
   readonly passedTo: ReadonlyMap<FunctionId, { readonly call: CallEvent; readonly position: number }>;
 }
+
+type Difference = Extract<Value, { kind: 'binary' }>;
 
 export interface ObjectLiteral {
   readonly id: ValueId;
@@ -43,21 +53,32 @@ export interface MemberWrite {
 }
 
 export function createUnit(path: string, facts: FileFacts): FileUnit {
-  let index: FileIndex | undefined;
-  let heights: Uint16Array | undefined;
-  return {
-    path,
-    facts,
-    callees: new Array<undefined>(facts.calls.length),
-    answers: new Map(),
-    frames: new Map(),
-    get heights() {
-      return (heights ??= heightsOf(facts));
-    },
-    get index() {
-      return (index ??= indexFile(facts));
-    },
-  };
+  return new Unit(path, facts);
+}
+
+/** A class, for V8 keeps a literal with getters as a dictionary, and nothing is read more often than this. */
+class Unit implements FileUnit {
+  readonly path: string;
+  readonly facts: FileFacts;
+  readonly callees: FileUnit['callees'];
+  readonly answers: FileUnit['answers'] = new Map();
+  readonly frames: FileUnit['frames'] = new Map();
+  #index: FileIndex | undefined;
+  #heights: Uint16Array | undefined;
+
+  constructor(path: string, facts: FileFacts) {
+    this.path = path;
+    this.facts = facts;
+    this.callees = new Array<undefined>(facts.calls.length);
+  }
+
+  get heights(): Uint16Array {
+    return (this.#heights ??= heightsOf(this.facts));
+  }
+
+  get index(): FileIndex {
+    return (this.#index ??= indexFile(this.facts));
+  }
 }
 
 function indexFile(facts: FileFacts): FileIndex {
@@ -65,29 +86,39 @@ function indexFile(facts: FileFacts): FileIndex {
   const callsOf = new Map<FunctionId, CallEvent[]>();
   const childrenOf = new Map<FunctionId, FunctionId[]>();
   const passedTo = new Map<FunctionId, { call: CallEvent; position: number }>();
+  const callsNamed = new Map<string, CallEvent[]>();
+  const comparisons: FileIndex['comparisons'][number][] = [];
   for (const call of facts.calls) {
+    append(callsNamed, wordIn(facts, call.callee) ?? '', call);
     append(callsOf, call.function, call);
-    for (const [position, { value }] of call.arguments.entries()) {
+    call.arguments.forEach(({ value }, position) => {
       const argument = facts.values[value];
       if (argument?.kind === 'function') passedTo.set(argument.function, { call, position });
-    }
+    });
   }
   for (const fn of facts.functions) {
     if (fn.parent !== undefined) append(childrenOf, fn.parent, fn.id);
     walk(fn.body, (node) => {
+      if (node.kind === 'compare') comparisons.push({ event: node, function: fn.id });
       if (node.kind !== 'write' || node.target.kind !== 'member') return;
       append(memberWrites, node.target.object, { property: node.target.property, event: node, function: fn.id });
     });
   }
-  return { objects: objectsIn(facts), memberWrites, callsOf, childrenOf, passedTo };
+  return { comparisons, memberWrites, callsOf, callsNamed, childrenOf, passedTo, ...indexValues(facts) };
 }
 
-function objectsIn({ values }: FileFacts): readonly ObjectLiteral[] {
-  const found: ObjectLiteral[] = [];
+function indexValues({ values }: FileFacts): Pick<FileIndex, 'objects' | 'texts' | 'differences'> {
+  const objects: ObjectLiteral[] = [];
+  const texts: string[] = [];
+  const differences: Difference[] = [];
   values.forEach((value, id) => {
-    if (value.kind === 'object') found.push({ id, members: value.members });
+    const { kind } = value;
+    if (kind === 'object') objects.push({ id, members: value.members });
+    else if (kind === 'constant' && typeof value.value === 'string') texts.push(value.value);
+    else if (kind === 'template') for (const text of value.quasis) texts.push(text);
+    else if (kind === 'binary' && value.operator === '-') differences.push(value);
   });
-  return found;
+  return { objects, texts, differences };
 }
 
 function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {

@@ -32,8 +32,8 @@ export function serverBoundsIn(program: Program, unit: FileUnit): readonly Answe
   return once<readonly AnswerBound[]>(program, 'server bounds', unit, [], () =>
     callsTo(program, unit, 'operation').flatMap((call) => {
       const callee = calleeOf(program, { unit, call });
-      const isOwn = callee.is !== 'operation' || callee.operation.is === 'handler' || isOfSomePaths(program, unit, call.result);
-      return isOwn ? [] : (boundSetBy(program, { unit, call }) ?? []);
+      const bound = callee.is !== 'operation' || callee.operation.is === 'handler' ? undefined : boundSetBy(program, { unit, call });
+      return bound === undefined || isOfSomePaths(program, unit, call.result) ? [] : bound;
     }),
   );
 }

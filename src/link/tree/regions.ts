@@ -1,7 +1,8 @@
 import type { Block, Node, Region } from '../../extract/file-facts.ts';
 
 export function isRegion(node: Node): node is Region {
-  return node.kind === 'branch' || node.kind === 'switch' || node.kind === 'loop' || node.kind === 'try' || node.kind === 'label';
+  const { kind } = node;
+  return kind !== 'call' && (kind === 'branch' || kind === 'switch' || kind === 'loop' || kind === 'try' || kind === 'label');
 }
 
 /** The blocks directly inside a region, in the order in which they run. */

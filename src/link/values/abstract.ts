@@ -121,7 +121,7 @@ export const widest = 64;
 
 /** Joins what a value may be; nested choices are flattened and what is the same folded. */
 export function choose(options: readonly Abstract[], fallback = false): Abstract {
-  const [single] = options;
+  const single = options[0];
   if (single !== undefined && options.length === 1 && !fallback) return single;
   const flat: Abstract[] = [];
   for (const option of options) {

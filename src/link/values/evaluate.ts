@@ -158,7 +158,7 @@ function typeTold(program: Program, unit: Ref['unit'], type: TypeFacts | undefin
 function member(program: Program, ref: Ref, value: Extract<Value, { kind: 'member' }>): Abstract {
   const handed = typeof value.property === 'string' ? restElement(program, ref, ref.unit.facts.values[value.object], value.property) : undefined;
   if (handed !== undefined) return handed;
-  const object = evaluate(program, { ...ref, id: value.object });
+  const object = evaluate(program, { unit: ref.unit, id: value.object, frame: ref.frame });
   if (typeof value.property === 'string') return byName(program, ref, object, value.object, value.property);
   const key = evaluate(program, { ...ref, id: value.property });
   if (key.is === 'constant') return valueUnder(program, object, String(key.value));

@@ -6,13 +6,13 @@ const most = 65_535;
 /** For each value one more than the highest of those that it is made of and that stand before it. */
 export function heightsOf({ values, calls, bindings }: FileFacts): Uint16Array {
   const heights = new Uint16Array(values.length);
-  for (const [id, value] of values.entries()) {
+  values.forEach((value, id) => {
     let highest = -1;
     for (const part of value.kind === 'variable' ? (bindings[value.binding]?.writes ?? []).map((write) => write.value) : partsOf(value, calls)) {
       if (part < id) highest = Math.max(highest, heights[part] ?? 0);
     }
     heights[id] = Math.min(most, highest + 1);
-  }
+  });
   return heights;
 }
 

@@ -22,6 +22,8 @@ export function property(program: Program, value: Abstract, name: string): Abstr
       return externalMember(program, value, name);
     case 'global':
       return globalMember(program, value, name);
+    case 'unknown':
+      return { ...value, reason: `a member of ${value.reason}` };
     case 'undefined':
       return absent;
     case 'constant':
@@ -60,8 +62,6 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
       return inlineMember(program, value, name);
     case 'element':
       return elementMember(program, value, name);
-    case 'unknown':
-      return { ...value, reason: `a member of ${value.reason}` };
     default:
       return unknown(`a member of a ${value.is}`);
   }

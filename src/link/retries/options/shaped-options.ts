@@ -9,7 +9,7 @@ import { constructsIn } from './typed-options.ts';
 const queues = ['bullmq', 'bull'];
 
 export function shapedOptions(program: Program, unit: FileUnit, known: readonly RetryConstruct[]): readonly RetryConstruct[] {
-  const found = unit.facts.values.flatMap((value, id) => (value.kind === 'object' && isJobShaped(unit, id) ? [id] : []));
+  const found = unit.index.objects.map(({ id }) => id).filter((id) => isJobShaped(unit, id));
   const library = found.length === 0 ? undefined : queueOf(program, unit);
   if (library === undefined) return [];
   const places = new Set(known.map(({ location }) => location.start.offset));

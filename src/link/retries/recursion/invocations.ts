@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { calleeOf } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
-import { callsWithin } from '../../calls/search.ts';
+import { callsNamed, callsWithin } from '../../calls/search.ts';
 import { once, type Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { sameValue } from '../flow/same-value.ts';
@@ -24,7 +24,7 @@ export interface Invocation {
 
 export function invocationsIn(program: Program, unit: FileUnit): readonly Invocation[] {
   return once<readonly Invocation[]>(program, 'retries: invocations', unit, [], () => [
-    ...unit.facts.calls.flatMap((call) => [...called(program, unit, call), ...handed(program, unit, call)]),
+    ...unit.facts.calls.flatMap((call) => called(program, unit, call).concat(handed(program, unit, call))),
     ...assigned(program, unit),
     ...resent(program, unit).filter((one) => isSentAgain(program, unit, one)),
   ]);
@@ -35,8 +35,8 @@ function called(program: Program, unit: FileUnit, call: CallEvent): readonly Inv
 }
 
 function handed(program: Program, unit: FileUnit, call: CallEvent): readonly Invocation[] {
+  if (!call.arguments.some(({ value }) => functionsAt(program, unit, value).length > 0) || retriesByItself(program, unit, call)) return [];
   const given = call.arguments.flatMap(({ value }, index) => functionsAt(program, unit, value).map((to) => ({ to, index })));
-  if (given.length === 0 || retriesByItself(program, unit, call)) return [];
   return given.filter(({ index }) => !isLeftToOthers(program, { unit, call }, index)).map(({ to, index }): Invocation => {
     const how = howHanded(program, unit, call, index);
     const decider = how === 'call' ? deciderOf(program, { unit, call }, index) : undefined;
@@ -83,7 +83,7 @@ function assigned(program: Program, unit: FileUnit): readonly Invocation[] {
 
 /** `client.interceptors.response.use(undefined, (error) => client(error.config))`: a request that fails again comes here again. */
 function resent(program: Program, unit: FileUnit): readonly Invocation[] {
-  return unit.facts.calls.flatMap((call) => {
+  return callsNamed(unit, ['use']).flatMap((call) => {
     const [, handler] = call.arguments;
     if (handler === undefined || !isResponseInterceptor(unit, call.callee)) return [];
     return functionsAt(program, unit, handler.value).flatMap((to) => callsWithin(unit, to).filter((one) => one.arguments.some(({ value }) => isRequestOfError(unit, value, 0))).map((one): Invocation => ({ from: one.function, to, call: one, how: 'rejected', resends: true })));

@@ -1,0 +1,38 @@
+/** Sites whose lists are found when they are first read: what no rule that runs asks for costs nothing. */
+import type { FileSites, Location } from './program-facts.ts';
+
+export type ListName = Exclude<keyof FileSites, 'path'>;
+/** What the sites of all lists have in common. */
+export interface Site { readonly location: Location }
+
+type Find = (list: ListName) => readonly (Site | Location)[] | undefined;
+
+/** Of a file that holds nothing, or that cannot be looked at. */
+export function noSites(path: string): FileSites {
+  return { path, deadlines: [], ineffective: [], retries: [], nests: [], inversions: [], latencies: [], entryLatencies: [], locks: [], releases: [], twoStepLocks: [], clocks: [], addresses: [], handlers: [], transactions: [], fanouts: [], handOffs: [], permanents: [], unasked: [], livenesses: [], coordinations: [], shortLived: [] };
+}
+
+class Lists {
+  /** The same getters for every file, so that all have one hidden class. */
+  static readonly #getters = Object.fromEntries(
+    ([...Object.keys(noSites('')).filter((name) => name !== 'path'), 'browser'] as ListName[]).map((list, index) => [
+      list,
+      { enumerable: true, get(this: Lists) { return (this.#found[index] ??= this.#find(list) ?? []); } },
+    ]),
+  );
+
+  readonly path: string;
+  readonly #find: Find;
+  readonly #found: ReturnType<Find>[] = [];
+
+  constructor(path: string, find: Find) {
+    this.path = path;
+    this.#find = find;
+    Object.defineProperties(this, Lists.#getters);
+  }
+}
+
+/** `find` is asked once for each list that is read, and gives sites of that list; undefined: none. */
+export function lazySites(path: string, find: Find): FileSites {
+  return new Lists(path, find) as unknown as FileSites;
+}

@@ -1,0 +1,22 @@
+import type { FileFacts, ValueId } from '../../extract/file-facts.ts';
+
+/** The name that a value goes by: its member, its import, its parameter, its variable. */
+export function wordIn(facts: FileFacts, id: ValueId): string | undefined {
+  const value = facts.values[id];
+  switch (value?.kind) {
+    case 'member':
+      return typeof value.property === 'string' ? value.property : undefined;
+    case 'import':
+    case 'global':
+      return value.name;
+    case 'function':
+      return facts.functions[value.function]?.name;
+    case 'parameter':
+      return facts.functions[value.function]?.parameters[value.index]?.name;
+    case 'variable':
+    case 'merge':
+      return facts.bindings[value.binding]?.name;
+    default:
+      return undefined;
+  }
+}
