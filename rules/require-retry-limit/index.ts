@@ -10,7 +10,7 @@ export default defineRule<object, MessageId>({
   question: 'Does every retry end on a lasting failure?',
   fallacy: 'the network is reliable',
   severity: 'high',
-  preset: 'strict',
+  preset: 'recommended',
   items: ['3.1'],
   messages: {
     endless: {
@@ -54,16 +54,15 @@ function judgeEndless(retry: RetryConstruct): SiteVerdict<MessageId> {
   return reason === undefined ? breaksAt(retry) : unknown(location, { reason });
 }
 
-/** An option that says 'for ever' is plain; of code that is written by hand it must be plain that each lasting failure goes round, and that somebody waits for the end. */
+/** An option that says 'for ever' is plain; of code that is written by hand it must be plain that somebody waits for the end. */
 function whyItMayEnd(retry: RetryConstruct): string | undefined {
   return retry.leftToItself === true && retry.delay.kind !== 'none' ? 'nobody waits for what comes of it' : whyByHand(retry);
 }
 
-function whyByHand({ form, purpose, retries, lifetime, delay, beforeServing }: RetryConstruct): string | undefined {
+function whyByHand({ form, purpose, lifetime, delay, beforeServing }: RetryConstruct): string | undefined {
   if (form !== 'loop' && form !== 'recursion' && form !== 'timer') return undefined;
   if (beforeServing === true && delay.kind !== 'none') return 'no request or job is seen that waits for its end';
   if (purpose === 'contention') return undefined;
-  if (retries !== 'all') return 'only some failures go round, and another may end it';
   return lifetime === 'unknown' ? 'no request or job is seen that waits for its end' : undefined;
 }
 

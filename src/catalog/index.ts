@@ -7,3 +7,5 @@ export { validate } from './validate.ts';
 
 /** What is known of each library; sorted by id. */
 export const catalog: readonly LibraryFacts[] = libraries;
+export { isMemoiser } from './memoisers.ts';
+export { dispatchers, resolvers, type Dispatcher } from './wiring.ts';

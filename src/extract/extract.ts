@@ -41,6 +41,7 @@ function read(text: string, language: Language, lineStarts: readonly number[]): 
     imports: walk.imports,
     exports: walk.exports,
     interfaces: walk.interfaces,
+    assertions: walk.assertions,
     addressLiterals: walk.addressLiterals,
     comments: commentsOf(file, text),
     directives: directivesOf(file),
@@ -82,7 +83,7 @@ function directivesOf(file: ts.SourceFile): string[] {
 function unreadable(text: string, language: Language, lineStarts: readonly number[]): FileFacts {
   return {
     language, lineStarts, values: [], functions: [], classes: [], bindings: [], calls: [], imports: [], exports: [], interfaces: [],
-    addressLiterals: [], comments: [], directives: [], jsx: false,
+    assertions: [], addressLiterals: [], comments: [], directives: [], jsx: false,
     syntaxErrors: [{ message: 'nested too deeply to read', span: [0, text.length] }],
   };
 }

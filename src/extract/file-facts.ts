@@ -7,6 +7,7 @@ import type { CallEvent } from './facts/body.ts';
 import type { BindingFacts, ClassFacts, FunctionFacts, InterfaceFacts } from './facts/declarations.ts';
 import type { Span, ValueId } from './facts/ids.ts';
 import type { ExportFacts, ImportFacts } from './facts/modules.ts';
+import type { AssertionFacts } from './facts/types.ts';
 import type { Value } from './facts/values.ts';
 
 export type * from './facts/body.ts';
@@ -31,6 +32,7 @@ export interface FileFacts {
   readonly imports: readonly ImportFacts[];
   readonly exports: readonly ExportFacts[];
   readonly interfaces: readonly InterfaceFacts[];
+  readonly assertions: readonly AssertionFacts[];
   /** String and template literals that hold `://`, an IPv4 or a host:port, as value ids, for the address recogniser. */
   readonly addressLiterals: readonly ValueId[];
   readonly comments: readonly CommentFacts[];

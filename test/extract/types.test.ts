@@ -57,7 +57,7 @@ describe('annotations', () => {
   it('list the members of a literal, and cut long texts', () => {
     const { type } = typeOf(`{ timeout?: number; 'base-url': string; get(): Promise<void>; ${'x'.repeat(80)}: 1 }`);
     expect(type.members.map(({ name, optional, type: member }) => [name, optional, member?.text])).toMatchObject([
-      ['timeout', true, 'number'], ['base-url', false, 'string'], ['get', false, 'Promise<void>'], [expect.anything(), false, '1'],
+      ['timeout', true, 'number'], ['base-url', false, 'string'], ['get', false, 'get(): Promise<void>;'], [expect.anything(), false, '1'],
     ]);
     expect(type.text).toHaveLength(80);
   });

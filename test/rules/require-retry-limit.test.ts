@@ -14,8 +14,11 @@ describe('require-retry-limit', () => {
     expect(judge({ remedy: { limit: 'maxAttempts: 4' } }).message).toContain('Write maxAttempts: 4, and hand the last error on.');
   });
 
-  it('is silent where it is not plain that every lasting failure goes round, or that somebody waits', () => {
-    expect(judge({ retries: 'some' }).verdict).toBe('unknown');
+  it('reports one kind of failure that goes round for ever: a 429 may last, too', () => {
+    expect(judge({ retries: 'some' }).verdict).toBe('breaks');
+  });
+
+  it('is silent where it is not plain that somebody waits', () => {
     expect(judge({ lifetime: 'unknown' }).verdict).toBe('unknown');
     expect(judge({ beforeServing: true }).verdict).toBe('unknown');
     expect(judge({ beforeServing: true, delay: { kind: 'none' } }).verdict).toBe('breaks');

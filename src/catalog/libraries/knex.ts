@@ -7,6 +7,8 @@ const write = { ...call, effect: 'write' } as const;
 const change = { ...call, effect: 'unknown' } as const;
 const erase = { ...call, effect: 'idempotent' } as const;
 const builder = { is: 'value', returns: 'builder' } as const;
+/** A query that names no verb is a select. */
+const last = [{ ...read, returns: 'builder', when: { awaited: true } }, builder] as const;
 const raw = { ...call, effect: { sql: 0 } } as const;
 const make = [
   { is: 'client', returns: 'local', options: [0], when: { option: 'client', oneOf: ['sqlite3', 'better-sqlite3', 'sqlite'] } },
@@ -34,6 +36,7 @@ export default {
       members: {
         select: read, first: read, pluck: read, count: read, countDistinct: read, min: read, max: read, sum: read, avg: read,
         insert: write, upsert: erase, update: change, increment: write, decrement: write, del: erase, delete: erase, truncate: erase,
+        where: last, andWhere: last, whereIn: last, whereNull: last, whereNotNull: last, orderBy: last, limit: last,
         '*': builder,
       },
       awaited: 'rows',

@@ -43,6 +43,8 @@ export type Condition =
   | { readonly not: Condition }
   /** It is called with so many arguments. */
   | { readonly arguments: number }
+  /** What it gives is awaited at once (Knex: that sends the query which was put together). */
+  | { readonly awaited: true }
   /** Its last argument may be a function (grpc-js: without one the method starts a stream). */
   | { readonly callback: true };
 

@@ -5,6 +5,7 @@ import { call, tagged } from './calls.ts';
 import { loadModule } from './module-loading.ts';
 import { propertyOf } from './properties.ts';
 import type { Links } from './links.ts';
+import { noteAssertion } from './types.ts';
 import type { Used, Walk } from './walk.ts';
 
 const { CallExpression, PropertyAccessExpression, ElementAccessExpression, TaggedTemplateExpression } = ts.SyntaxKind;
@@ -59,7 +60,7 @@ function follow(walk: Walk, link: ts.Node, value: ValueId, bottom: number, used:
     case TaggedTemplateExpression:
       return tagged(walk, link as ts.TaggedTemplateExpression, value, usedAt(links, bottom, used));
     default:
-      return value;
+      return noteAssertion(walk, link, value);
   }
 }
 

@@ -13,6 +13,7 @@ import { visitBigInt, visitFalse, visitNull, visitNumber, visitRegExp, visitStri
 import { readName } from './names.ts';
 import { visitObject } from './objects.ts';
 import { visitAwait, visitBinary, visitPrefix, visitTypeOf, visitVoid, visitYield } from './operators.ts';
+import { noteAssertion } from './types.ts';
 import type { Used, Visitors, Walk } from './walk.ts';
 
 const K = ts.SyntaxKind;
@@ -56,8 +57,8 @@ expressions[K.ImportKeyword] = visitImportKeyword;
 expressions[K.PrivateIdentifier] = visitPrivateName;
 expressions[K.JsxElement] = expressions[K.JsxSelfClosingElement] = expressions[K.JsxFragment] = visitJsx;
 
-function visitWrapper(walk: Walk, node: { readonly expression: ts.Expression }, used: Used): ValueId {
-  return walk.evaluate(node.expression, used);
+function visitWrapper(walk: Walk, node: ts.Node & { readonly expression: ts.Expression }, used: Used): ValueId {
+  return noteAssertion(walk, node, walk.evaluate(node.expression, used));
 }
 
 function visitNothing(walk: Walk, node: ts.Node): ValueId {

@@ -5,6 +5,7 @@ import type { FunctionNode } from '../scan/functions.ts';
 import type { Scope } from '../scopes.ts';
 import { hasModifier, isWrapperKind, nameText, type Wrapper } from '../syntax.ts';
 import { Self, type FieldBuilder, type FunctionBuilder } from './builders.ts';
+import { noteAssertion } from './types.ts';
 import type { Used, Walk } from './walk.ts';
 
 const { ArrowFunction, FunctionExpression, ClassExpression, AsyncKeyword, Identifier, Block: BlockKind } = ts.SyntaxKind;
@@ -109,7 +110,7 @@ export function evaluateNamed(walk: Walk, node: ts.Expression, name: string | un
       walk.pendingName = name;
       return walk.evaluateAs(kind, node, used);
     default:
-      return isWrapperKind(kind) ? evaluateNamed(walk, (node as Wrapper).expression, name, used) : walk.evaluateAs(kind, node, used);
+      return isWrapperKind(kind) ? noteAssertion(walk, node, evaluateNamed(walk, (node as Wrapper).expression, name, used)) : walk.evaluateAs(kind, node, used);
   }
 }
 

@@ -10,7 +10,7 @@ const K = ts.SyntaxKind;
 const {
   TypeReference, ArrayType, UnionType, IntersectionType, TypeLiteral, ParenthesizedType, TypeOperator, TypeQuery, ImportType,
   ExpressionWithTypeArguments, PropertySignature, MethodSignature, IndexSignature, Identifier, QualifiedName, PropertyAccessExpression,
-  StringLiteral, NumericLiteral, FunctionType,
+  StringLiteral, NumericLiteral, FunctionType, IndexedAccessType,
 } = K;
 
 const LONGEST_TEXT = 80;
@@ -31,7 +31,11 @@ interface Collected {
   arguments: readonly TypeFacts[];
   members: TypeFacts['members'];
   array: boolean;
+  readonly text: string;
   returns?: TypeFacts;
+  parameters?: readonly TypeFacts[];
+  indexed?: NonNullable<TypeFacts['indexed']>;
+  query?: true;
 }
 
 export function typeArguments(walk: Walk, nodes: readonly ts.TypeNode[] | undefined): readonly TypeFacts[] {
@@ -47,10 +51,9 @@ export function typeFacts(walk: Walk, node: ts.Node): TypeFacts {
     const references = [entityValue(walk, (node as ts.TypeReferenceNode).typeName)];
     return { references, arguments: NONE, members: NONE, array: false, text };
   }
-  const collected: Collected = { references: [], arguments: NONE, members: NONE, array: false };
+  const collected: Collected = { references: [], arguments: NONE, members: NONE, array: false, text };
   collect(walk, node, collected);
-  const { references, arguments: given, members, array, returns } = collected;
-  return { references, arguments: given, members, array, text, ...(returns && { returns }) };
+  return collected;
 }
 
 function collect(walk: Walk, node: ts.Node, into: Collected): void {
@@ -78,11 +81,17 @@ function collect(walk: Walk, node: ts.Node, into: Collected): void {
       addReference(walk, entityValue(walk, expression), typeArguments, into);
       break;
     }
+    case IndexedAccessType:
+      collectIndexed(walk, node as ts.IndexedAccessTypeNode, into);
+      break;
     case TypeQuery:
+      into.query = true;
       addReference(walk, entityValue(walk, (node as ts.TypeQueryNode).exprName), undefined, into);
       break;
     case FunctionType:
-      into.returns = typeFacts(walk, (node as ts.FunctionTypeNode).type);
+    case MethodSignature:
+      into.returns = declared(walk, node as ts.SignatureDeclaration);
+      into.parameters = each(walk, (node as ts.SignatureDeclaration).parameters, declared);
       break;
     case ImportType:
       collectImport(walk, node as ts.ImportTypeNode, into);
@@ -90,6 +99,22 @@ function collect(walk: Walk, node: ts.Node, into: Collected): void {
     default:
       // Literals and computed types name nothing that could be followed.
   }
+}
+
+/** `any` where none is written. */
+function declared(walk: Walk, { type }: { readonly type?: ts.TypeNode | undefined }): TypeFacts {
+  return type === undefined ? (keywordTypes[K.AnyKeyword] as TypeFacts) : typeFacts(walk, type);
+}
+
+function collectIndexed(walk: Walk, { objectType, indexType }: ts.IndexedAccessTypeNode, into: Collected): void {
+  if (ts.isLiteralTypeNode(indexType) && ts.isStringLiteral(indexType.literal)) into.indexed = { object: typeFacts(walk, objectType), name: indexType.literal.text };
+}
+
+/** `value as Orders`, where the node is such an assertion and names a type. */
+export function noteAssertion(walk: Walk, node: ts.Node, value: ValueId): ValueId {
+  const { type } = node as Partial<ts.AsExpression>;
+  if (type?.kind === TypeReference && !ts.isConstTypeReference(type)) walk.assertions.push({ value, type: typeFacts(walk, type) });
+  return value;
 }
 
 function collectReference(walk: Walk, node: ts.TypeReferenceNode, into: Collected): void {
@@ -144,7 +169,7 @@ export function typeMembers(walk: Walk, nodes: readonly ts.TypeElement[]): TypeF
     const name = node.name === undefined ? undefined : memberName(node.name);
     if (name === undefined) continue;
     const optional = node.questionToken !== undefined;
-    const type = node.kind === PropertySignature || node.kind === MethodSignature ? (node as ts.PropertySignature | ts.MethodSignature).type : undefined;
+    const type = node.kind === MethodSignature ? node : node.kind === PropertySignature ? (node as ts.PropertySignature).type : undefined;
     members.push(type === undefined ? { name, optional } : { name, optional, type: typeFacts(walk, type) });
   }
   if (members.length > 0 && nodes.some(({ kind }) => kind === IndexSignature)) members.push({ name: ANY_NAME, optional: true });

@@ -1,4 +1,4 @@
-import type { CallEvent, ExportFacts, ImportFacts, InterfaceFacts, Span, Value, ValueId } from '../file-facts.ts';
+import type { AssertionFacts, CallEvent, ExportFacts, ImportFacts, InterfaceFacts, Span, Value, ValueId } from '../file-facts.ts';
 import type { ts } from '../parse.ts';
 import type { Scan } from '../scan/scan.ts';
 import type { Binding, FunctionScope, Scope } from '../scopes.ts';
@@ -38,6 +38,7 @@ export class Walk {
   /** Exported bindings, whose value is known at the end. */
   readonly exportedBindings: { readonly at: number; readonly name: string; readonly binding: Binding }[] = [];
   readonly interfaces: InterfaceFacts[] = [];
+  readonly assertions: AssertionFacts[] = [];
   readonly addressLiterals: ValueId[] = [];
   readonly globals = new Map<string, ValueId>();
   /** Decorators of parameters, which are evaluated where the class is and not where the function runs. */

@@ -3,7 +3,7 @@ import type { FunctionId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import { absent, optionsOf, unknown, type Abstract, type CallRef, type Ref } from '../values/abstract.ts';
 import { isPlainParameter } from '../values/plain-type.ts';
-import { frameOf } from '../values/typed.ts';
+import { frameOf } from './frames.ts';
 import { namesText } from './name.ts';
 
 /** Argument at a position, counted from the end when negative. Undefined: not given. A spread before it makes it unknown. */
@@ -91,7 +91,7 @@ function mayBeOptions(program: Program, { unit }: CallRef, id: number, value: Ab
 }
 
 function isOpen({ is }: Abstract): boolean {
-  return is === 'parameter' || is === 'unknown' || is === 'external' || is === 'interface' || is === 'element';
+  return is === 'parameter' || is === 'unknown' || is === 'external' || is === 'interface' || is === 'like' || is === 'element';
 }
 
 const nothingOf: ReadonlySet<Abstract['is']> = new Set(['constant', 'undefined', 'function', 'class', 'template', 'computed', 'array', 'environment', 'operation']);

@@ -23,12 +23,16 @@ const kept: Builtin = (program, { unit, call }) => {
   return (callee?.kind === 'member' ? keptInMap(program, unit, callee.object) : undefined) ?? unknown('what .get gives');
 };
 
+/** `const [db, cache] = await Promise.all([connect(), open()])`. */
+const gathered: Builtin = (program, ref) => ({ is: 'unknown', reason: 'what Promise.all gives', type: optionsOf(first(program, ref)).find(({ is }) => is === 'array') });
+
 const builtins: ReadonlyMap<string, Builtin> = new Map([
   ['Object.assign', merged],
   ['Object.freeze', first],
   ['Object.seal', first],
   ['structuredClone', first],
   ['Promise.resolve', first],
+  ['Promise.all', gathered],
   ['promisify', promisified],
   ['util.promisify', promisified],
   ['.get', kept],

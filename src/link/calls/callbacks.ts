@@ -21,7 +21,7 @@ export function handedOver(program: Program, ref: Ref, value: Extract<Value, { k
 
 function ofPromise(program: Program, promise: Ref): Abstract | undefined {
   const given = settled(program.evaluate(promise));
-  return given.is === 'library' || given.is === 'external' || given.is === 'namespace' ? given : undefined;
+  return given.is === 'library' || given.is === 'external' || given.is === 'namespace' || given.is === 'instance' ? given : undefined;
 }
 
 const iterating = new Set(['map', 'forEach', 'flatMap', 'filter', 'find', 'some', 'every']);
@@ -29,7 +29,7 @@ const iterating = new Set(['map', 'forEach', 'flatMap', 'filter', 'find', 'some'
 function ofList(program: Program, list: Ref): Abstract | undefined {
   const collection = program.evaluate(list);
   const each = elementOf(collection);
-  if (each !== undefined) return tells(each) ? each : undefined;
+  if (each !== undefined) return tells(each) ? each : { is: 'like', value: each };
   return collection.is === 'array' ? ofInstances(program, collection.ref) : undefined;
 }
 
@@ -51,7 +51,7 @@ function ofCallee(program: Program, call: CallRef, position: number, index: numb
   return undefined;
 }
 
-/** `return work(tx)` in the own function: a client of a library, and nothing that depends on who calls. */
+/** `return work(tx)` in the own function: a client of a library or the sort of an own object, and nothing that depends on who calls. */
 function handedByOwn(program: Program, { unit, function: id }: FunctionValue, position: number, index: number): Abstract | undefined {
   const work = unit.facts.functions[id]?.parameters[position];
   if (work === undefined) return undefined;
@@ -60,6 +60,7 @@ function handedByOwn(program: Program, { unit, function: id }: FunctionValue, po
     if (argument === undefined || argument.spread) continue;
     const given = settled(program.evaluate({ unit, id: argument.value }));
     if (given.is === 'library') return given;
+    if (given.is === 'object' || given.is === 'instance') return { is: 'like', value: given };
   }
   return undefined;
 }

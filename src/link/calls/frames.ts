@@ -101,3 +101,9 @@ function resultsOf(unit: FileUnit, { id, body, kind, class: of }: FunctionFacts)
   });
   return returned;
 }
+
+/** The call of that function among those that a frame is seen from. */
+export function frameOf(frame: Frame | undefined, unit: FileUnit, id: number): Frame | undefined {
+  for (let at = frame; at !== undefined; at = at.parent) if (at.unit === unit && at.function === id) return at;
+  return undefined;
+}

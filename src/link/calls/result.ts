@@ -1,26 +1,29 @@
 /** What a call gives. */
+import { isMemoiser } from '../../catalog/index.ts';
 import type { Operation } from '../../catalog/schema.ts';
 import type { FunctionFacts, ReturnEvent, ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { walk } from '../tree/walk.ts';
-import { absent, choose, unknown, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../values/abstract.ts';
+import { absent, choose, unknown, type Abstract, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { instanceOf } from '../values/instances.ts';
-import { tells } from '../values/telling.ts';
-import { typedValue } from '../values/typed.ts';
+import { orDeclared } from '../values/telling.ts';
+import { wordIn } from '../values/word.ts';
+import { argument } from './arguments.ts';
 import { builtinResult } from './builtins.ts';
 import { callees, type Callee } from './callee.ts';
+import { declaredResult } from './declared-result.ts';
 import { frameOfCall } from './frames.ts';
 import { helperResult } from './object-helpers.ts';
 import { ofOwnClass } from './own-rows.ts';
 import { withWrites } from './written-on.ts';
 
 export function evaluateCall(program: Program, ref: CallRef): Abstract {
-  const known = borrowed(program, ref) ?? helperResult(program, ref);
+  const known = borrowed(program, ref) ?? memoised(program, ref) ?? helperResult(program, ref);
   if (known !== undefined) return known;
   const found = callees(program, ref);
   const shared = found.length === 1 ? ref : { ...ref, share: found.length };
-  return choose(found.map((callee) => withMaker(ref, callee, resultOf(program, shared, callee))));
+  return choose(found.map((callee) => orDeclared(withMaker(ref, callee, resultOf(program, shared, callee)), () => declaredResult(program, ref, callee))));
 }
 
 /** Of what code out of sight gives, that which it was given may tell what it is. */
@@ -38,7 +41,16 @@ function borrowed(program: Program, ref: CallRef): Abstract | undefined {
   const callee = ref.unit.facts.values[ref.call.callee];
   if (callee?.kind !== 'member' || callee.property !== 'bind') return undefined;
   const bound = program.evaluate({ unit: ref.unit, id: callee.object, frame: ref.frame });
-  return bound.is === 'function' || bound.is === 'operation' || bound.is === 'choice' ? bound : undefined;
+  return bound.is === 'function' || bound.is === 'operation' || (bound.is === 'library' && bound.global !== undefined) || bound.is === 'choice' ? bound : undefined;
+}
+
+/** `memoize(load)`: it runs less often, and does the same. */
+function memoised(program: Program, ref: CallRef): Abstract | undefined {
+  const { values } = ref.unit.facts;
+  const callee = values[ref.call.callee];
+  const from = callee?.kind === 'member' ? values[callee.object] : callee;
+  if (from?.kind !== 'import' && from?.kind !== 'module') return undefined;
+  return isMemoiser(from.specifier, wordIn(ref.unit.facts, ref.call.callee) ?? 'default') ? argument(program, ref, 0) : undefined;
 }
 
 function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {
@@ -54,17 +66,10 @@ function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {
     case 'external':
       return callee.package.startsWith('node:') ? builtinResult(program, ref, callee.name.replace(/^default\./, '')) : unknown(`what ${callee.package} gives`);
     case 'parameter':
-      return givenByType(program, callee.value) ?? unknown('what a callback gives');
+      return unknown('what a callback gives');
     case 'unknown':
       return unknown(callee.reason);
   }
-}
-
-/** `constructor(private readonly db: () => Knex)`: by what its annotation says. */
-function givenByType(program: Program, { unit, function: id, index, path }: ParameterValue): Abstract | undefined {
-  const type = path.length === 0 ? unit.facts.functions[id]?.parameters[index]?.type?.returns : undefined;
-  const typed = type && typedValue(program, unit, type);
-  return typed !== undefined && tells(typed) ? typed : undefined;
 }
 
 function operationResult(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): Abstract {

@@ -3,22 +3,28 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { isStamp } from './names.ts';
+import { callersOf } from './callers.ts';
+import { isInSeconds } from './ids.ts';
+import { isOfEvent } from './names.ts';
+import { sinksOf } from './sinks.ts';
 import { askedByName, isFilledInLater, isPlacedLater } from './sql-later.ts';
+import { stampAt } from './stamps.ts';
 import { usesOf, type Use } from './uses.ts';
 import { calledName, wordOf } from './words.ts';
 
-const most = 60;
+const most = 200;
 const later = /^\$?gte?$/;
 /** `createdAt_gt`. */
 const suffixed = /^(\w*[^\W_])_+gte?$/;
-const passing = /^(toISOString|toDate|valueOf|getTime|toJSON|unix|utc|tz|parse|parseISO|Number|String|Date|dayjs|moment|default|BigInt|format|formatISO|lightFormat|formatInTimeZone|toISODate|toSQL)$/;
+const passing = /^(toISOString|toDate|valueOf|getTime|toJSON|unix|utc|tz|parse|parseISO|parseInt|floor|encodeURIComponent|Number|String|Date|dayjs|moment|default|BigInt|format|formatISO|lightFormat|formatInTimeZone|toISODate|toSQL)$/;
 
 interface Place {
   readonly unit: FileUnit;
   readonly id: ValueId;
   /** It stands under `gt`: the key around it says what is compared. */
   readonly compared: boolean;
+  /** The value is an object that carries it under this key. */
+  readonly under?: string;
 }
 
 /** `{ createdAt: { gt: value } }`, `{ createdAt_gt: value }`, `.where('created_at', '>', value)`, also in functions that it is handed to. */
@@ -26,18 +32,62 @@ export function asksForLater(program: Program, unit: FileUnit, from: ValueId): b
   const open: Place[] = [{ unit, id: from, compared: false }];
   const seen = new Set<string>();
   for (const place of open) {
-    const name = `${place.unit.path}:${String(place.id)}:${String(place.compared)}`;
+    const name = `${place.unit.path}:${String(place.id)}:${String(place.compared)}:${place.under ?? ''}`;
     if (seen.has(name) || seen.size > most) continue;
     seen.add(name);
-    if (isWrittenUnder(place)) return true;
-    for (const use of usesOf(program, place.unit).get(place.id) ?? []) {
-      if (use.as === 'property' && saysLater(use.key, place.compared)) return true;
-      if (use.as === 'argument' && isCompared(place.unit, use.call, use.index)) return true;
-      if (!place.compared && isAskedInSql(program, place, use)) return true;
-      open.push(...follow(program, place, use));
-    }
+    const uses = usesOf(program, place.unit).get(place.id) ?? [];
+    if (place.under === undefined && (isWrittenUnder(place) || uses.some((use) => asks(program, place, use)))) return true;
+    open.push(...uses.flatMap((use) => (place.under === undefined ? follow(program, place, use) : followCarried(program, place, use))));
   }
   return false;
+}
+
+function asks(program: Program, place: Place, use: Use): boolean {
+  if (use.as === 'property' && saysLater(use.key, place.compared)) return true;
+  if (use.as === 'argument' && isCompared(place.unit, use.call, use.index)) return true;
+  return !place.compared && (isAskedInSql(program, place, use) || isAskedOfPeer(program, place, use) || picksLater(program, place, use));
+}
+
+const since = /^(since|(updated|modified|changed|created)_?(since|after|from|(at_?)?min)|(start|from)_?(date|time))$/i;
+
+/** `{ params: { updated_since: value } }`, `?since=${value}`. */
+function isAskedOfPeer(program: Program, { unit, id }: Place, use: Use): boolean {
+  if (use.as === 'argument') return use.index === 1 && isSearchParameter(unit, use.call);
+  if (use.as !== 'property' && use.as !== 'part') return false;
+  const text = unit.facts.values[use.by];
+  const key = use.as === 'property' ? use.key : text?.kind === 'template' ? /[?&](\w+)=$/.exec(text.quasis[text.parts.indexOf(id)] ?? '')?.[1] : undefined;
+  return since.test(key ?? '') && sinksOf(program, unit, use.by).some(({ keys }) => !keys.includes('data'));
+}
+
+/** `search.set('since', value)`. */
+function isSearchParameter(unit: FileUnit, call: CallEvent): boolean {
+  const name = unit.facts.values[call.arguments[0]?.value ?? -1];
+  return call.used === 'dropped' && /^(set|append)$/.test(calledName(unit, call) ?? '') && name?.kind === 'constant' && since.test(String(name.value));
+}
+
+/** `items.filter((item) => item.publishedAt > value)`. */
+function picksLater(program: Program, { unit, id }: Place, use: Use): boolean {
+  const found = use.as === 'operand' ? unit.index.comparisons.find(({ event }) => event.value === use.by && event.right === id && event.operator.startsWith('>')) : undefined;
+  const passed = found && unit.index.passedTo.get(found.function);
+  return found !== undefined && passed !== undefined && calledName(unit, passed.call) === 'filter' && stampAt(program, unit, found.event.left) !== undefined;
+}
+
+/** `{ [Op.gt]: value }`. */
+function isUnderOperator({ unit, id }: Place, by: ValueId): boolean {
+  const object = unit.facts.values[by];
+  return object?.kind === 'object' && object.members.some((member) => member.kind === 'computed' && member.value === id && later.test(wordOf(unit, member.key) ?? ''));
+}
+
+/** `exportRows({ from: last })`, until somebody takes it out again. */
+function followCarried(program: Program, place: Place, use: Use): readonly Place[] {
+  if (use.as === 'object') return use.property === place.under ? [{ unit: place.unit, id: use.by, compared: false }] : [];
+  if (use.as === 'same' || use.as === 'spread') return [{ ...place, id: use.by }];
+  if (use.as === 'argument') return handedTo(program, place.unit, use.call, use.index).map(({ unit, id }) => ({ ...place, unit, id }));
+  return returned(program, place, use);
+}
+
+function returned(program: Program, place: Place, use: Use): readonly Place[] {
+  return use.as === 'return' ? callersOf(program, place.unit, use.function).map(({ unit, call }) => ({ ...place, unit, id: call.result })) : [];
 }
 
 /** In the text of a statement, by whatever way it is filled in. */
@@ -56,7 +106,7 @@ function isAskedInSql(program: Program, { unit, id }: Place, use: Use): boolean 
 
 function saysLater(key: string, compared: boolean): boolean {
   const column = compared ? key : suffixed.exec(key)?.[1];
-  return column !== undefined && isStamp(column);
+  return column !== undefined && isOfEvent(column);
 }
 
 /** `where.createdAt_gt = last`. */
@@ -72,9 +122,9 @@ function isCompared(unit: FileUnit, call: CallEvent, index: number): boolean {
   const [column, relation] = call.arguments.map(({ value }) => value);
   if (column === undefined || index === 0) return false;
   const name = calledName(unit, call) ?? '';
-  if (index === 1) return later.test(name) && isStamp(wordOf(unit, column) ?? '');
+  if (index === 1) return later.test(name) && isOfEvent(wordOf(unit, column) ?? '');
   const [named, by] = [unit.facts.values[column], unit.facts.values[relation ?? -1]];
-  return /^(and|or)?where$/i.test(name) && named?.kind === 'constant' && by?.kind === 'constant' && /^>=?$/.test(String(by.value)) && isStamp(String(named.value).split('.').at(-1) ?? '');
+  return /^(and|or)?where$/i.test(name) && named?.kind === 'constant' && by?.kind === 'constant' && /^>=?$/.test(String(by.value)) && isOfEvent(String(named.value).split('.').at(-1) ?? '');
 }
 
 function follow(program: Program, place: Place, use: Use): readonly Place[] {
@@ -83,15 +133,19 @@ function follow(program: Program, place: Place, use: Use): readonly Place[] {
     case 'same':
       return [{ ...place, id: use.by }];
     case 'property':
-      return later.test(use.key) ? [{ unit, id: use.by, compared: true }] : [];
+      return later.test(use.key) ? [{ unit, id: use.by, compared: true }] : [{ unit, id: use.by, compared: false, under: use.key }];
     case 'object':
       return !compared && typeof use.property === 'string' && passing.test(use.property) ? [{ ...place, id: use.by }] : [];
+    case 'element':
+      return isUnderOperator(place, use.by) ? [{ unit, id: use.by, compared: true }] : [];
+    case 'operand':
+      return isInSeconds(unit, use.by) ? [{ ...place, id: use.by }] : [];
     case 'callee':
       return compared ? [] : [{ ...place, id: use.call.result }];
     case 'argument':
       return compared ? [] : handedTo(program, unit, use.call, use.index);
     default:
-      return [];
+      return returned(program, place, use);
   }
 }
 

@@ -1,6 +1,7 @@
 /** How far work has come, kept by a key in a store, and compared with stamps of rows the next time. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callees } from '../calls/callee.ts';
+import { calleeOf, callees } from '../calls/callee.ts';
+import { operationsIn } from '../calls/search.ts';
 import { sameKey } from '../locks/same.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -8,45 +9,71 @@ import type { ClockDecision } from '../program-facts.ts';
 import { asksForLater } from './asked-later.ts';
 import { decision } from './decision.ts';
 import { latestReading } from './latest.ts';
-import { calledName, wordOf } from './words.ts';
+import type { ClockOrigin } from './origin.ts';
+import { sinksOf } from './sinks.ts';
+import { usesOf } from './uses.ts';
+import { boundTo, calledName, wordOf } from './words.ts';
 
 /** `redis.set(LAST, new Date().toISOString())` after `{ createdAt: { gt: await redis.get(LAST) } }`; or by functions that say so, `saveLastSync(new Date())`. */
 export function cursorsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   // One watermark is one finding, where it is moved on last; where there was none yet it was begun.
   const found = new Map<string, ClockDecision>();
   for (const call of unit.facts.calls) {
-    const kept = keptBy(program, unit, call);
-    const reading = kept && latestReading(program, unit, kept.value);
+    const kept = keptBy(program, unit, call) ?? keptBySetter(program, unit, call);
+    const reading = kept && (kept.value === undefined ? readByCallee(program, unit, call) : latestReading(program, unit, kept.value));
     if (kept === undefined || reading === undefined) continue;
-    const read = unit.facts.calls.some((one) => kept.isRead(one) && asksForLater(program, unit, one.result));
+    const read = kept.reads().some((id) => asksForLater(program, unit, id));
     if (read) found.set(kept.what, decision(unit, reading.call.span, { decides: 'watermark', subject: kept.name }, [reading]));
   }
   return [...found.values()];
 }
 
 interface Kept {
-  readonly value: ValueId;
+  /** Undefined: whoever is called chooses it. */
+  readonly value: ValueId | undefined;
   readonly name: string;
   /** One watermark from another. */
   readonly what: string;
-  /** Whether a call gives back what is kept. */
-  readonly isRead: (call: CallEvent) => boolean;
+  /** The values that are what was kept the time before. */
+  readonly reads: () => readonly ValueId[];
 }
 
+const keeping = /^(?:hSet|h?set|save|store|update|write|put|record|persist|remember)([A-Z]\w*)?$/;
+
 function keptBy(program: Program, unit: FileUnit, call: CallEvent): Kept | undefined {
-  const given = call.arguments.map(({ value }) => value);
-  const [key, value] = given;
   const name = calledName(unit, call) ?? '';
-  if (name === 'set' && key !== undefined && value !== undefined && given.length === 2 && isStored(program, unit, call)) {
+  if (!keeping.test(name)) return undefined;
+  const given = call.arguments.map(({ value }) => value);
+  const [key, value] = /^hset$/i.test(name) ? given.slice(1) : given;
+  const resultsOf = (isRead: (one: CallEvent) => boolean) => () => unit.facts.calls.filter(isRead).map(({ result }) => result);
+  if (/^(h?set|put)$/i.test(name) && key !== undefined && value !== undefined && isStored(program, unit, call)) {
     const written = unit.facts.values[key];
-    return { value, name: wordOf(unit, key) ?? 'that is kept', what: written?.kind === 'constant' ? String(written.value) : String(key), isRead: (one) => isRead(program, unit, one, key) };
+    return { value, name: wordOf(unit, key) ?? 'that is kept', what: written?.kind === 'constant' ? String(written.value) : String(key), reads: resultsOf((one) => isRead(program, unit, one, key)) };
   }
-  const what = /^(?:set|save|store|update|write|put|record|persist|remember)([A-Z]\w*)$/.exec(name)?.[1];
+  const what = keeping.exec(name)?.[1];
   const last = given.at(-1);
-  if (what === undefined || last === undefined) return undefined;
+  if (what === undefined) return undefined;
   const keys = given.slice(0, -1).map((id) => constantAt(unit, id));
   const isOfOther = (one: CallEvent) => keys.some((text, index) => text !== undefined && (constantAt(unit, one.arguments[index]?.value ?? -1) ?? text) !== text);
-  return { value: last, name: what, what: [what, ...keys].join('\0'), isRead: (one) => new RegExp(`^(get|load|read|fetch|find|retrieve)${what}$`).test(calledName(unit, one) ?? '') && !isOfOther(one) };
+  return { value: last, name: what, what: [what, ...keys].join('\0'), reads: resultsOf((one) => new RegExp(`^(get|load|read|fetch|find|retrieve)${what}$`).test(calledName(unit, one) ?? '') && !isOfOther(one)) };
+}
+
+/** `const [lastRun, setLastRun] = await progressOf('orders')`. */
+function keptBySetter(program: Program, unit: FileUnit, call: CallEvent): Kept | undefined {
+  const setter = unit.facts.values[call.callee];
+  if (setter?.kind !== 'member' || setter.property !== '1' || call.used !== 'awaited') return undefined;
+  const reads = (usesOf(program, unit).get(setter.object) ?? []).flatMap((use) => (use.as === 'object' && use.property === '0' ? use.by : []));
+  return { value: call.arguments[0]?.value, name: boundTo(unit, reads[0] ?? -1)[0] ?? 'that is kept', what: String(setter.object), reads: () => reads };
+}
+
+/** `await setLastRun()`: the own function stores a reading of its own. */
+function readByCallee(program: Program, unit: FileUnit, call: CallEvent): ClockOrigin | undefined {
+  const callee = calleeOf(program, { unit, call });
+  if (callee.is !== 'function') return undefined;
+  const { unit: home, function: id } = callee.fn;
+  const stores = operationsIn(program, home, 'clock').some(({ call: { result } }) =>
+    latestReading(program, home, result) !== undefined && sinksOf(program, home, result).some((sink) => sink.unit === home && sink.call.function === id));
+  return stores ? { is: 'clock', clock: 'wall', call, shifted: false, kept: false } : undefined;
 }
 
 /** `'orders'` of `setLastSync('orders', now)`. */
@@ -55,11 +82,13 @@ function constantAt(unit: FileUnit, id: ValueId): string | undefined {
   return value?.kind === 'constant' ? String(value.value) : undefined;
 }
 
+/** Nobody waits for a map in memory. */
 function isStored(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'cache');
+  return call.used === 'awaited' || callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'cache');
 }
 
 function isRead(program: Program, unit: FileUnit, call: CallEvent, key: ValueId): boolean {
-  const [given] = call.arguments;
-  return calledName(unit, call) === 'get' && given !== undefined && sameKey(unit, given.value, key) && isStored(program, unit, call);
+  const name = calledName(unit, call) ?? '';
+  const given = call.arguments[name === 'get' ? 0 : 1];
+  return /^h?get$/i.test(name) && given !== undefined && sameKey(unit, given.value, key) && isStored(program, unit, call);
 }

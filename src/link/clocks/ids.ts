@@ -5,6 +5,7 @@ import { operationsIn } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
+import { callersOf } from './callers.ts';
 import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
 import { entropyOf, greatest, type Entropy } from './entropy.ts';
@@ -14,6 +15,7 @@ import { originOf } from './origin.ts';
 import { sinksOf, type Sink } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { calledName, wordsOf } from './words.ts';
+import { membersWritten } from './writes.ts';
 
 export function idsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return operationsIn(program, unit, 'clock').flatMap(({ call, callee }) => {
@@ -42,7 +44,7 @@ function madeOf(program: Program, unit: FileUnit, call: CallEvent): ClockDecisio
   for (const text of open) {
     if (seen.has(text.id) || seen.size > 40) continue;
     seen.add(text.id);
-    const found = usedAs(program, unit, call, text);
+    const found = usedAs(program, unit, call, text) ?? keptAs(program, unit, call, text);
     if (found !== undefined) return found;
     open.push(...composed(program, unit, text));
   }
@@ -74,7 +76,7 @@ function composed(program: Program, unit: FileUnit, text: Text): readonly Text[]
 }
 
 /** `Date.now() / 1000`: the fewer there are, the sooner two meet. */
-function isInSeconds(unit: FileUnit, id: ValueId): boolean {
+export function isInSeconds(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   const by = value?.kind === 'binary' && value.operator === '/' ? unit.facts.values[value.right] : undefined;
   return by?.kind === 'constant' && by.value === 1000;
@@ -110,7 +112,7 @@ function joined(program: Program, unit: FileUnit, text: Text, id: ValueId, all?:
   const parts = (all ?? (value === undefined ? [] : partsOf(value))).filter((part) => part !== text.id);
   const chances = parts.map((part) => entropyOf(program, unit, part));
   const apart = text.apart || parts.some((part, index) => chances[index] === 'none' && !tellsNothingApart(program, unit, part));
-  if (value?.kind !== 'template' && all === undefined && !parts.some((part) => isTextual(program, unit, part))) return [];
+  if (value?.kind !== 'template' && all === undefined && !text.composed && !parts.some((part) => isTextual(program, unit, part))) return [];
   return [{ ...text, id, composed: true, apart, entropy: greatest([text.entropy, ...chances]) }];
 }
 
@@ -148,6 +150,16 @@ function usedAs(program: Program, unit: FileUnit, call: CallEvent, text: Text): 
     if (handsOnKey(program, unit, use.call, use.index) || answersKey(program, unit, use.call)) return idAt(unit, call, text, 'the key');
   }
   return undefined;
+}
+
+/** `invoice.number = text` of a row that is saved; `return text` of a generator, whose callers store it as an identifier. */
+function keptAs(program: Program, unit: FileUnit, call: CallEvent, text: Text): ClockDecision | undefined {
+  if (!text.composed || text.apart) return undefined;
+  const assigned = membersWritten(program, unit).find(({ property, value }) => value === text.id && isIdentifier(property));
+  if (assigned !== undefined) return idAt(unit, call, text, assigned.property);
+  const callers = (usesOf(program, unit).get(text.id) ?? []).flatMap((use) => (use.as === 'return' ? callersOf(program, unit, use.function) : []));
+  const [key] = callers.flatMap((caller) => usedAs(program, caller.unit, caller.call, { ...text, id: caller.call.result })?.subject ?? []);
+  return key === undefined ? undefined : idAt(unit, call, text, key);
 }
 
 /** `{ jsonrpc: '2.0', id, method, params }`: it tells the answers on one connection apart. */

@@ -5,6 +5,7 @@ import type { ClockDecision } from '../program-facts.ts';
 import { chainedLeasesIn } from './chained-leases.ts';
 import { comparisonsIn, queryComparisonsIn, type Comparison, type QueryComparison } from './comparisons.ts';
 import { cursorsIn } from './cursors.ts';
+import { guardedUpdatesIn, writeGuarded } from './guarded-writes.ts';
 import { comparedHarmlessly, durationsIn, queriedHarmlessly } from './harmless.ts';
 import { idsIn } from './ids.ts';
 import { inHandCompared } from './in-hand.ts';
@@ -22,7 +23,7 @@ import { watermarkQueried, watermarksIn } from './watermarks.ts';
 type Judge<T> = (program: Program, unit: FileUnit, site: T) => readonly ClockDecision[];
 
 /** The first that has an answer gives it. */
-const judges: readonly Judge<Comparison>[] = [leaseCompared, inHandCompared, tokenCompared, versionCompared, orderCompared, startCompared, comparedHarmlessly];
+const judges: readonly Judge<Comparison>[] = [leaseCompared, inHandCompared, tokenCompared, versionCompared, orderCompared, startCompared, writeGuarded, comparedHarmlessly];
 const queryJudges: readonly Judge<QueryComparison>[] = [leaseQueried, takeoverQueried, watermarkQueried, orderQueried, queriedHarmlessly];
 
 export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecision[] {
@@ -35,6 +36,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...sortsIn(program, unit),
     ...leasesFed(program, unit),
     ...chainedLeasesIn(program, unit),
+    ...guardedUpdatesIn(program, unit),
     ...versionsIn(program, unit),
     ...watermarksIn(program, unit),
     ...cursorsIn(program, unit),

@@ -45,6 +45,8 @@ function handedIn(unit: FileUnit, id: ValueId, { limit }: Comparison): StampOrig
 function isTaken(program: Program, unit: FileUnit, stamp: StampOrigin, { function: id, limit, value }: Comparison): boolean {
   if (isLease(program, unit, stamp)) return writesColumn(program, unit, stamp.name);
   const fn = unit.facts.functions[id];
+  // `isLeaseExpired(held)`: the function says what the time is of.
+  if (isLeaseColumn(stamp.name) && /^(is|has)\w*(Lock|Lease|Leader)(?!ed|out)/.test(fn?.name ?? '')) return writesColumn(program, unit, stamp.name);
   const isTakenHere = limit !== undefined && takesByName(fn?.name ?? '') && !wordsOf(unit, stamp.of).some(speaksOfPeople);
   return (isTakenHere || isStaleClaim(unit, stamp.name, limit)) && writesColumn(program, unit, stamp.name, placesOf(program, unit, value).includes('return') ? undefined : fn?.span);
 }

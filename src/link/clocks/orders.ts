@@ -13,7 +13,7 @@ import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
 import { isAsked, isNeighbour, speaksOfReading } from './names.ts';
 import type { StampOrigin } from './origin.ts';
-import { sinksOf } from './sinks.ts';
+import { isSaved, sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { calledName, wordsOf } from './words.ts';
 import { holdsTime, stampAt, stampsOf } from './stamps.ts';
@@ -73,7 +73,7 @@ function behindTest(program: Program, unit: FileUnit, id: FunctionId, things: re
 /** The function, or one around it, leads to a call of another process that changes something. */
 function writes(program: Program, unit: FileUnit, id: FunctionId): boolean {
   const reach = reachOf(program, unit, id);
-  return reach.calls.some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read');
+  return reach.calls.some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read') || unit.index.callsOf.get(id)?.some((call) => isSaved(unit, call)) === true;
 }
 
 /** One of the two is written over what is there, in the function itself. */

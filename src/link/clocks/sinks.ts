@@ -3,6 +3,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { presumedCallees } from '../reach/presumed.ts';
 import { usesOf, type Use } from './uses.ts';
 import { calledName } from './words.ts';
 
@@ -27,9 +28,14 @@ const sending = /^((insert|update|replace)(One|Many)|findOneAnd(Update|Replace)|
 const passing = /^(stringify|from|String|toString|concat|join|replace|toLowerCase|toUpperCase|trim|slice|substring|assign|freeze|valueOf|getTime|toISOString|encode|resolve|create\w*Hash|hash\w*|md5|sha\d*|update|digest)$/;
 
 export function isRemote(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const found = callees(program, { unit, call });
+  const found = presumedCallees(program, { unit, call });
   if (found.some((callee) => callee.is === 'operation' && (callee.operation.is === 'remote-call' || isLink(callee)))) return true;
-  return found.every((callee) => callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin') && sending.test(calledName(unit, call) ?? '');
+  return found.every((callee) => callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin') && (sending.test(calledName(unit, call) ?? '') || isSaved(unit, call));
+}
+
+/** `await orders.save(order)` of a repository out of sight: nobody waits for memory. */
+export function isSaved(unit: FileUnit, call: CallEvent): boolean {
+  return call.used === 'awaited' && /^(save|upsert|insert)$/.test(calledName(unit, call) ?? '');
 }
 
 /** A link of a query that goes out when it is awaited: `db.insert(orders).values(row)`. */

@@ -3,7 +3,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { positionOf } from './columns.ts';
-import { isStamp } from './names.ts';
+import { isOfEvent } from './names.ts';
 
 /** A column is asked for from its first character on, so that a long word is looked at once. */
 const named = /\b(\w{1,64})["`]?\s*>=?\s*[:@{](\w+)/g;
@@ -19,7 +19,7 @@ export function askedByName(program: Program, unit: FileUnit): ReadonlySet<strin
     for (const value of unit.facts.values) {
       const text = value.kind === 'constant' && typeof value.value === 'string' ? value.value : value.kind === 'template' ? value.quasis.join('?') : '';
       if (!text.includes('>') || text.length > longest) continue;
-      for (const [, column = '', name = ''] of text.matchAll(named)) if (isStamp(column)) found.add(name);
+      for (const [, column = '', name = ''] of text.matchAll(named)) if (isOfEvent(column)) found.add(name);
     }
     return found;
   });
@@ -29,7 +29,7 @@ export function askedByName(program: Program, unit: FileUnit): ReadonlySet<strin
 export function isFilledInLater(unit: FileUnit, id: ValueId, by: ValueId): boolean {
   const text = unit.facts.values[by];
   if (text?.kind !== 'template') return false;
-  return text.parts.some((part, index) => part === id && isStamp(open.exec((text.quasis[index] ?? '').slice(-200))?.[1] ?? ''));
+  return text.parts.some((part, index) => part === id && isOfEvent(open.exec((text.quasis[index] ?? '').slice(-200))?.[1] ?? ''));
 }
 
 /** `query('… updated_at > $1', [last])`. */
@@ -38,5 +38,5 @@ export function isPlacedLater(unit: FileUnit, id: ValueId, list: ValueId, { argu
   const elements = unit.facts.values[list];
   if (text?.kind !== 'constant' || typeof text.value !== 'string' || text.value.length > longest || elements?.kind !== 'array') return false;
   const statement = text.value;
-  return [...statement.matchAll(placed)].some(({ 0: match, 1: column = '', index }) => isStamp(column) && elements.elements[positionOf(statement, index + match.length)]?.value === id);
+  return [...statement.matchAll(placed)].some(({ 0: match, 1: column = '', index }) => isOfEvent(column) && elements.elements[positionOf(statement, index + match.length)]?.value === id);
 }

@@ -71,8 +71,11 @@ function judge(text: string): Pick<ClockDecision, 'decides' | 'subject'> | undef
   if (text.length > longest) return undefined;
   const lease = leased.exec(text)?.[1];
   if (lease !== undefined) return { decides: 'lease', subject: lease };
+  const newer = /\bwhere\s+excluded\.["`]?(\w{1,64})["`]?\s*>/i.exec(text)?.[1];
+  if (newer !== undefined && isStamp(newer)) return { decides: 'last-write-wins', subject: newer };
   const column = guarded.exec(text)?.[1];
-  return column !== undefined && isStamp(column) ? { decides: 'last-write-wins', subject: column } : undefined;
+  // From and to: a window of rows.
+  return column !== undefined && isStamp(column) && !new RegExp(String.raw`\b${column}["\`]?\s*>`).test(text) ? { decides: 'last-write-wins', subject: column } : undefined;
 }
 
 const compared = /\b(\w{1,64})["`]?\s*<=?\s*(?=\$\d|\?)/g;

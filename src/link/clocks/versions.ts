@@ -7,10 +7,11 @@ import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
 import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
-import { isVersion } from './names.ts';
+import { isOwnVersion, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 import { boundTo, calledName, wordOf } from './words.ts';
+import { membersWritten } from './writes.ts';
 
 export function versionsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   const found = new Map<CallEvent, ClockDecision>();
@@ -23,7 +24,7 @@ export function versionsIn(program: Program, unit: FileUnit): readonly ClockDeci
     if (sinksOf(program, unit, within).length === 0) continue;
     found.set(origin.call, decision(unit, origin.call.span, { decides: 'version', subject: key }, [origin]));
   }
-  for (const { call, key, origin } of handedOver(program, unit)) if (!found.has(origin.call)) found.set(origin.call, decision(unit, call.span, { decides: 'version', subject: key }, [origin]));
+  for (const { call, key, origin } of [...handedOver(program, unit), ...assigned(program, unit)]) if (!found.has(origin.call)) found.set(origin.call, decision(unit, call.span, { decides: 'version', subject: key }, [origin]));
   return [...found.values()];
 }
 
@@ -42,6 +43,14 @@ function handedOver(program: Program, unit: FileUnit): readonly Handed[] {
     const origin = key === undefined ? undefined : originOf(program, unit, value);
     return key !== undefined && origin?.is === 'clock' && !origin.shifted && isStore(program, unit, call) ? [{ call: origin.call, key, origin }] : [];
   }));
+}
+
+/** `row.version = Date.now(); await row.save()`; a `passwordVersion` is only compared for being the same. */
+function assigned(program: Program, unit: FileUnit): readonly Handed[] {
+  return membersWritten(program, unit).flatMap(({ property: key, value }) => {
+    const origin = value !== undefined && isVersion(key) && !isOwnVersion(key) ? originOf(program, unit, value) : undefined;
+    return origin?.is === 'clock' && !origin.shifted ? [{ call: origin.call, key, origin }] : [];
+  });
 }
 
 function isStore(program: Program, unit: FileUnit, call: CallEvent): boolean {

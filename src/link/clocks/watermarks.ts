@@ -1,9 +1,10 @@
 /** How far a synchronisation has come, kept as a time of the local clock. */
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
+import type { FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { rootOf } from '../locks/rows.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
+import { callersOf } from './callers.ts';
 import type { QueryComparison } from './comparisons.ts';
 import { asksForLater } from './asked-later.ts';
 import { columnsWritten } from './columns.ts';
@@ -58,11 +59,17 @@ function inMembers(program: Program, unit: FileUnit): readonly Kept[] {
 /** A member of that name is a parameter of a remote call: `{ updatedSince: state.since }`, `{ updatedAt: { gt: state.since } }`, `?since=${state.since}`. */
 function asksBy(program: Program, unit: FileUnit, name: string, id: FunctionId): boolean {
   if (isWatermark(name) && (asksInObject(program, unit, name) || asksInAddress(program, unit, name))) return true;
-  const reads = [...unit.facts.values.entries()].filter(([, value]) => value.kind === 'member' && value.property === name);
+  const reads = readsOf(unit, name);
+  // `markSynced(id)` of a repository: whoever calls it has asked for the rows.
+  if (reads.length === 0) return callersOf(program, unit, rootOf(unit, id)).some(({ unit: from }) => readsOf(from, name).some(([read]) => asksForLater(program, from, read)));
   // Another job of the file may keep its progress under the same name.
   const [from, to] = unit.facts.functions[rootOf(unit, id)]?.span ?? [0, 0];
   const own = reads.filter(([, { span }]) => span[0] >= from && span[1] <= to);
   return (own.length > 0 ? own : reads).some(([read]) => asksForLater(program, unit, read));
+}
+
+function readsOf(unit: FileUnit, name: string): readonly (readonly [ValueId, Value])[] {
+  return unit.facts.values.flatMap((value, id) => (value.kind === 'member' && value.property === name ? [[id, value] as const] : []));
 }
 
 function asksInAddress(program: Program, unit: FileUnit, name: string): boolean {
@@ -90,8 +97,14 @@ function asksInObject(program: Program, unit: FileUnit, name: string): boolean {
 export function watermarkQueried(program: Program, unit: FileUnit, query: QueryComparison): readonly ClockDecision[] {
   if (!query.later || !isStamp(query.key)) return [];
   const origin = originOf(program, unit, query.value);
-  if (origin?.is !== 'clock' || origin.shifted || !origin.kept) return [];
+  if (origin?.is !== 'clock' || origin.shifted || !(origin.kept || isCarriedRound(program, unit, query.value))) return [];
   return isAsked(program, unit, query.within) ? [decision(unit, query.span, { decides: 'watermark', subject: query.key }, [origin])] : [];
+}
+
+/** `while (true) { await rowsAfter(since); since = new Date(); }`. */
+function isCarriedRound(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'merge' && value.values.some((one) => one > id && unit.facts.values[one]?.kind === 'result' && latestReading(program, unit, one) !== undefined);
 }
 
 function isAsked(program: Program, unit: FileUnit, within: ValueId): boolean {

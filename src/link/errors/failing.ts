@@ -8,16 +8,16 @@ import { firstOf, type ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isObserving } from '../reach/indirect.ts';
+import { presumedRemote } from '../reach/presumed.ts';
+import { isWaitedFor } from '../reach/waited.ts';
 import { innerBlocks, isRegion } from '../tree/regions.ts';
 import { walk } from '../tree/walk.ts';
+import { wordIn } from '../values/word.ts';
 import { isLog } from './log.ts';
-import { askedOfClient } from './handed-in.ts';
 import { workHandedOver } from './handed-over.ts';
-import { sentByPackage } from './sent-by-package.ts';
 import { handsOn, isAtHome, namesakes } from './namesakes.ts';
 import { queriesAwaited } from './awaited-queries.ts';
-import { outgoingOf } from '../reach/outgoing.ts';
-import { sentOutOfSight } from '../reach/through-given.ts';
 import { mostFailNowhere } from '../reach/stay-here.ts';
 import { saysRefused } from './refusals.ts';
 import { usesError } from './uses-error.ts';
@@ -132,8 +132,8 @@ function failingCallee(program: Program, ref: CallRef, callee: Callee, names: Na
       return constructor === undefined ? nothing : failingFunction(program, callee.value.unit, constructor, names);
     }
     default: {
-      const asked = askedOfClient(program, ref, callee) ?? sentByClient(program, ref) ?? sentByPackage(ref, callee);
-      if (asked !== undefined) return { ...nothing, calls: [asked] };
+      const presumed = presumedRemote(program, ref, callee);
+      if (presumed !== undefined) return { ...nothing, calls: [{ ref, callee: presumed }] };
       return names === 'followed' ? failingNamesakes(program, ref, callee) : nothing;
     }
   }
@@ -148,18 +148,22 @@ function failingNamesakes(program: Program, ref: CallRef, callee: Callee): Faili
   return failing.length > all.length * (failing.length > 2 ? 0.4 : 0.6) ? { ...oneOf(failing), guessed: known.length === 1 && !known.some((one) => isAtHome(ref, one)) } : nothing;
 }
 
-/** `ledger.accounts.update(…)` of a package that nobody has described. */
-function sentByClient(program: Program, ref: CallRef): ReachedCall | undefined {
-  const sent = sentOutOfSight(program, ref, (fn) => outgoingOf(program, fn.unit, fn.function, 'peers')[0]?.callee);
-  return sent && { ref, callee: sent };
-}
-
 /** Functions written into the call, whose failure the called one lets out: `retry(() => client.get(path))`. */
 function handedTo(program: Program, { unit, call }: CallRef, callee: Callee): readonly FunctionId[] {
   return call.arguments.flatMap(({ value, spread }, index) => {
     const given = spread ? undefined : unit.facts.values[value];
-    return given?.kind === 'function' && letsOut(program, callee, index, call.arguments.length) ? [given.function] : [];
+    return given?.kind === 'function' && (letsOut(program, callee, index, call.arguments.length) || isGathered(unit, call) || isContinuation({ unit, call }, callee, index)) ? [given.function] : [];
   });
+}
+
+/** `token().then((one) => load(one))`, `tracer.trace('load', () => load())`. */
+function isContinuation(ref: CallRef, callee: Callee, index: number): boolean {
+  return callee.is !== 'function' && isWaitedFor(ref) && (isObserving(ref) || (index === 0 && wordIn(ref.unit.facts, ref.call.callee) === 'then'));
+}
+
+/** `await Promise.all(ids.map((id) => load(id)))`: the first that fails ends the wait. */
+function isGathered(unit: FileUnit, { result }: CallEvent): boolean {
+  return methodCalls(unit, 'all').some(({ call }) => call.arguments[0]?.value === result && call.used === 'awaited');
 }
 
 /** Whether what is handed over there is run, and its failure comes back. */

@@ -65,7 +65,12 @@ function isHeld(unit: FileUnit, { used }: CallEvent, chain: readonly CallEvent[]
     const callee = unit.facts.values[id];
     return callee?.kind !== 'member' || !/^(then|catch|finally)$/.test(String(callee.property));
   });
-  return used === 'dropped' && chain.slice(0, made + 1).some((one) => one.used === 'kept');
+  return used !== 'awaited' && used !== 'returned' && (used === 'dropped' || isHandedOn(unit, chain)) && chain.slice(0, made + 1).some((one) => one.used === 'kept');
+}
+
+/** `withTimeout(p)` beside it. */
+function isHandedOn(unit: FileUnit, chain: readonly CallEvent[]): boolean {
+  return chain.some(({ result, function: id }) => unit.index.callsOf.get(id)?.some((call) => call.arguments.some(({ value }) => value === result)));
 }
 
 /** What the promise gives where nothing fails: the returns of the callback of `.then`. */

@@ -15,7 +15,7 @@ import { isLog } from './log.ts';
 import { isMadeAnew } from './made-anew.ts';
 import { isTriedAgain } from './looped.ts';
 import { dealsWithOneKind } from './one-kind.ts';
-import { simple } from './plain-answers.ts';
+import { resolvedWith, simple } from './plain-answers.ts';
 import { putInstead } from './put-instead.ts';
 import { isThrownAfter } from './thrown-after.ts';
 import { isTidying } from './tidying.ts';
@@ -66,9 +66,9 @@ function settled(outcome: Outcome): Outcome {
   return outcome.outcome === 'dropped' || outcome.gives === 'null' || outcome.gives === 'undefined' ? { outcome: 'unknown' } : outcome;
 }
 
-/** `new Map()`. */
+/** `new Map()`, `Promise.resolve([])`. */
 function isEmptyMade(program: Program, unit: FileUnit, { construct, result, span }: CallEvent): boolean {
-  return construct && simple(program, unit, { kind: 'return', span, value: result }) !== undefined;
+  return (construct || resolvedWith(unit, result) !== undefined) && simple(program, unit, { kind: 'return', span, value: result }) !== undefined;
 }
 
 /** Work that may fail by what its name says. */
@@ -125,7 +125,6 @@ export function statusOf(program: Program, unit: FileUnit, call: CallEvent): num
   return value?.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
 }
 
-/** Success, or 'there is no such thing'. */
 /** Who gets a 404 can tell it from what he asked for. */
 function looksLikeAnswer(status: number): boolean {
   return status >= 200 && status < 300;

@@ -1,5 +1,7 @@
 /** Answers that say nothing of a failure: `[]`, `0`, `{}`, and objects that are as empty. */
 import type { ReturnEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import { calleeName } from '../calls/name.ts';
+import { callOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 
@@ -7,7 +9,13 @@ export interface Answer { readonly unit: FileUnit; readonly event: ReturnEvent }
 
 /** `undefined`, `null`, `[]`, `0` or another value that says nothing of a failure; undefined for all that may. */
 export function simple(program: Program, unit: FileUnit, { value }: ReturnEvent): string | undefined {
-  return value === undefined ? 'undefined' : plain(program, unit, value);
+  return value === undefined ? 'undefined' : plain(program, unit, resolvedWith(unit, value) ?? value);
+}
+
+/** `[]` of `Promise.resolve([])`. */
+export function resolvedWith(unit: FileUnit, id: ValueId): ValueId | undefined {
+  const call = callOf(unit, id);
+  return call !== undefined && calleeName(unit, call) === 'Promise.resolve' ? call.arguments[0]?.value : undefined;
 }
 
 function plain(program: Program, unit: FileUnit, id: ValueId): string | undefined {

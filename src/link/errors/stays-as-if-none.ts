@@ -23,7 +23,7 @@ export function staysAsIfNone(program: Program, body: HandlerBody): boolean {
 function isShown({ unit, within }: HandlerBody, binding: BindingId): boolean {
   const values = new Set(unit.facts.values.flatMap((value, id) => (value.kind === 'merge' && value.binding === binding ? [id] : [])));
   const answered = nodesIn(within.body).flatMap((node) => (node.kind === 'call' && isAnswering(unit, node) ? node.arguments.map(({ value }) => value) : []));
-  return [...returnsOf(within.body).map(({ value }) => value), ...answered].some((value) => value !== undefined && mentions(unit, value, values));
+  return [...returnsOf(within.body).map(({ value }) => value), ...answered].some((value) => value !== undefined && !values.has(value) && mentions(unit, value, values));
 }
 
 function isAnswering(unit: FileUnit, { callee: id }: CallEvent): boolean {

@@ -1,6 +1,6 @@
 /** Queries for the rows of a list: `{ where: { id: { in: ids } } }`, `{ _id: { $in: ids } }`, `inArray(users.id, ids)`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { wordOf } from '../clocks/words.ts';
+import { callOf, wordOf } from '../clocks/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { linksBefore } from './links.ts';
 
@@ -47,9 +47,11 @@ function inFilter(unit: FileUnit, id: ValueId, depth: number): AskedFor | undefi
   });
 }
 
-/** `{ in: ids }`, `{ $in: ids }`, `{ [Op.in]: ids }`. */
+/** `{ in: ids }`, `{ $in: ids }`, `{ [Op.in]: ids }`, `In(ids)`. */
 function listIn(unit: FileUnit, id: ValueId): ValueId | undefined {
   const value = unit.facts.values[id];
+  const operator = callOf(unit, id);
+  if (operator !== undefined && wordOf(unit, operator.callee) === 'In') return operator.arguments[0]?.value;
   if (value?.kind !== 'object') return undefined;
   return firstOf(value.members, (member) => {
     const name = member.kind === 'property' ? member.key : member.kind === 'computed' ? wordOf(unit, member.key) : undefined;

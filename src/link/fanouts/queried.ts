@@ -6,6 +6,7 @@ import { effectOf, mostAnswered, sqlText } from '../calls/effect.ts';
 import { wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { presumedCallees } from '../reach/presumed.ts';
 import { isGrouped } from './grouped.ts';
 import { handedLimit } from './handed-limit.ts';
 import { linksBefore } from './links.ts';
@@ -18,7 +19,7 @@ import { wholeOf } from './whole.ts';
 /** A page of more than this is no bound for calls that start at once. */
 const large = 500;
 const limits = /^(limit|take|first|top|last|count|size|pageSize|page_size|perPage|per_page|batchSize|batch_size|batchLimit|maxResults|max_results|maxItems|maxKeys|MaxKeys|MaxResults|MaxItems|MaxNumberOfMessages|Limit|top|rows|chunkSize)$/;
-const many = /^(find|findAll|findMany|findBy|findAndCountAll|findAllInBatches|getMany|getRawMany|list\w*|scan|query|select|selectFrom|execute|raw|any|manyOrNone|many|aggregate|toArray|lean|exec|smembers|keys|hkeys|hvals|lrange|zrange)$/i;
+const many = /^(find|findAll|findMany|findBy|findAndCountAll|findAllInBatches|getMany|getRawMany|list\w*|scan|query|select|selectFrom|execute|raw|any|manyOrNone|many|\$queryRaw|pluck|(and)?where\w*|orderBy|aggregate|toArray|lean|exec|smembers|keys|hkeys|hvals|lrange|zrange)$/i;
 
 /** Peers that give lists in their answers. */
 const answering = new Set<Category>(['http', 'rpc', 'graphql', 'cloud', 'vendor']);
@@ -27,7 +28,7 @@ const answering = new Set<Category>(['http', 'rpc', 'graphql', 'cloud', 'vendor'
 export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): Size | undefined {
   const limit = limitIn(program, unit, call, given);
   if (limit !== undefined) return limit;
-  for (const callee of callees(program, { unit, call })) {
+  for (const callee of presumedCallees(program, { unit, call })) {
     if (callee.is !== 'operation' || callee.operation.is !== 'remote-call') continue;
     const most = mostAnswered(program, { unit, call }, callee);
     if (most !== undefined) return atATime(most, callee.name);
@@ -40,6 +41,12 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
   }
   if (!isBuilt(program, unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
+}
+
+/** The whole of what the query asks for is a parameter of the function around it. */
+export function isFilterGiven({ facts: { values } }: FileUnit, { arguments: [first] }: CallEvent): boolean {
+  const filter = first && values[first.value];
+  return filter?.kind === 'parameter' || (filter?.kind === 'default' && values[filter.value]?.kind === 'parameter');
 }
 
 function atATime(most: number | 'all', name: string): Size {
@@ -71,7 +78,7 @@ function equalsPerson(unit: FileUnit, id: ValueId, depth: number): boolean {
 /** `db.select().from(users)`: a query of several links, none of which sets a limit. */
 function isBuilt(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const links = [...linksBefore(unit, call)].flatMap((link) => callees(program, { unit, call: link }));
-  return links.some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'database' && callee.name.startsWith("select") && callee.operation.effect === 'read');
+  return links.some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'database' && /^(select|find$)/.test(callee.name) && callee.operation.effect === 'read');
 }
 
 /** `{ where: { userId } }`, `{ where: { id: request.userId } }`: as many as one person has, seldom many. */

@@ -11,7 +11,7 @@ import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
 import { keepsOnePerson } from './of-one-person.ts';
-import { queriedSize } from './queried.ts';
+import { isFilterGiven, queriedSize } from './queried.ts';
 import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { passesOn, shapeOfCall } from './shape-of-call.ts';
 
@@ -72,7 +72,7 @@ export class Sizes {
       case 'object':
         return this.ofObject(place, value, path);
       case 'array':
-        return this.ofArray(place, value, id);
+        return this.ofPosition(place, value, path) ?? this.ofArray(place, value, id);
       case 'awaited':
         return of(value.value);
       case 'choice':
@@ -105,6 +105,12 @@ export class Sizes {
     if (member?.kind === 'property') return this.of(place, member.value, rest);
     const spread = members.filter((one) => one.kind === 'spread').at(-1);
     return spread?.kind === 'spread' ? this.of(place, spread.value, [name, ...rest]) : unknownSize('what the object holds');
+  }
+
+  /** `rows` of `const [rows, total] = await Promise.all([find(), count()])`. */
+  private ofPosition(place: Place, { elements }: Extract<Value, { kind: 'array' }>, [position, ...rest]: readonly string[]): Size | undefined {
+    const element = elements.some(({ spread }) => spread) ? undefined : elements[Number(position)];
+    return element && this.of(place, element.value, rest);
   }
 
   private ofArray(place: Place, { elements }: Extract<Value, { kind: 'array' }>, id: ValueId): Size {
@@ -201,7 +207,7 @@ export class Sizes {
         return bounded(shape.by);
       case 'pieces':
       case 'same':
-        return either(shape.of.map((one) => this.of(place, one)));
+        return either(shape.of.map((one) => this.of(place, one, wordOf(place.unit, call.callee) === 'all' ? path : [])));
       case 'pages':
         return everyPage;
       case 'unknown':
@@ -213,6 +219,7 @@ export class Sizes {
 
   private ofCalled(place: Place, call: CallEvent, path: readonly string[]): Size {
     const queried = queriedSize(this.program, place.unit, call, call.arguments.map(({ value }) => value));
+    if (queried !== undefined && isSeenLong(queried) && isFilterGiven(place.unit, call)) return this.ofGivenFilter(place, queried);
     if (queried !== undefined) return isSeenLong(queried) ? (this.ofAskedFor(place, call) ?? queried) : queried;
     if (isRegistration(wordOf(place.unit, call.callee) ?? '')) return unknownSize('how many were registered');
     for (const callee of callees(this.program, { unit: place.unit, call })) {
@@ -223,6 +230,13 @@ export class Sizes {
       if (values.length > 0) return either(values.map((value) => this.of({ unit: callee.fn.unit, entered }, value, path)));
     }
     return passesOn(place.unit, call) ?? unknownSize('what the call gives');
+  }
+
+  /** `find(options) { return repository.find(options); }`: a filter that the caller gives may ask for few. */
+  private ofGivenFilter({ entered }: Place, all: Size): Size {
+    const given = entered?.call.arguments[0];
+    const isStatement = given !== undefined && entered?.from.unit.facts.values[given.value]?.kind === 'constant';
+    return entered !== undefined && (given === undefined || isStatement) ? all : unknownSize('what the query is given');
   }
 
   /** Rows that a list asks for are as many as there are in it; of those that belong to its elements nobody knows. */

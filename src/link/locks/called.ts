@@ -21,8 +21,16 @@ export function isCalled(program: Program, unit: FileUnit, id: FunctionId): bool
   return once(program, 'locks: is called', facts, false, () => (callsByName(program, unit).get(name) ?? []).some((ref) => leadsTo(program, ref, unit, id)));
 }
 
+/** `acquire(key) { return this.provider.acquire(key); }`: it chooses among implementations, and each of them answers for itself. */
+export function isDispatch(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  const called = callees(program, ref);
+  return called.length > 1 && called.every(({ is }) => is === 'function') && unit.facts.functions[call.function]?.name === nameCalled(unit, call);
+}
+
 function leadsTo(program: Program, ref: CallRef, unit: FileUnit, id: FunctionId): boolean {
-  return callees(program, ref).some((callee) => callee.is === 'function' && callee.fn.unit === unit && callee.fn.function === id);
+  const called = callees(program, ref).filter((callee) => callee.is === 'function');
+  return called.some(({ fn }) => fn.unit === unit && fn.function === id) && !isDispatch(program, ref);
 }
 
 function callsByName(program: Program, unit: FileUnit): ReadonlyMap<string, readonly CallRef[]> {

@@ -127,7 +127,14 @@ export function namesResource(ref: CallRef, primitive: Primitive): boolean {
   if (resource?.unit !== ref.unit) return false;
   const taken = keysIn(ref.unit, resource.id);
   const isSame = isNear(ref, primitive) && meansLock(ref, primitive) ? sameKey : sameWithin(ref, primitive);
-  return ref.call.arguments.some(({ value }) => keysIn(ref.unit, value).some((key) => taken.some((one) => isSame(ref.unit, key, one))));
+  return ref.call.arguments.some(({ value }) => keysIn(ref.unit, value).some((key) => taken.some((one) => isSame(ref.unit, key, one) || isOnePattern(ref, primitive, key, one))));
+}
+
+/** `lock:${name}` in one function and `lock:${id}` in another: the text says that it is the lock, whatever each calls its parameter. */
+function isOnePattern({ unit, call }: CallRef, { ref: taken }: Primitive, a: ValueId, b: ValueId): boolean {
+  const text = unit.facts.values[a];
+  if (text?.kind !== 'template' || !text.quasis.some(isForLocking) || !/unlock|release/i.test(unit.facts.functions[call.function]?.name ?? '') || call.function === taken.call.function) return false;
+  return writtenAlike(unit, a, b, 0, (...both) => both.every((id) => unit.facts.values[id]?.kind === 'parameter'));
 }
 
 const inFunction = (unit: FileUnit, a: number, b: number) => rootOf(unit, a) === rootOf(unit, b);
@@ -153,7 +160,7 @@ function deletesAnyKey({ unit, call }: CallRef, { ref: taken }: Primitive): bool
   const key = unit.facts.values[call.arguments[0]?.value ?? -1];
   if (key?.kind !== 'parameter' || key.function !== call.function || inFunction(unit, taken.call.function, call.function)) return false;
   const names = [...functionsAround(unit, call.function), unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? ''];
-  return /^#?_?(del|delete|remove|unlink|clear)(key|keys|cache)?$/i.test(names[0] ?? '') && !names.some(isForLocking);
+  return /^#?_?(del|delete|remove|unlink|clear|get|read)(key|keys|cache)?$/i.test(names[0] ?? '') && !names.some(isForLocking);
 }
 
 /** Functions of a module each have a key of their own: `remove(name)` of a channel is not that of a lock. */

@@ -8,6 +8,7 @@ import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
+import { isDispatch } from './called.ts';
 import { isInCatch } from './flow.ts';
 import { electsLeader } from './leadership.ts';
 import { callsAfter, leavesIt, returnsSession } from './leaves.ts';
@@ -87,6 +88,7 @@ function isKeptBy(program: Program, ref: CallRef, found: Acquisition): boolean {
 export function acquisitionAt(program: Program, ref: CallRef): Acquisition | undefined {
   const primitive = primitiveAt(program, ref);
   if (primitive !== undefined) return { primitive, runs: primitive.runs };
+  if (isDispatch(program, ref)) return undefined;
   for (const callee of callees(program, ref)) {
     if (callee.is !== 'function') continue;
     const role = roleOf(program, callee.fn.unit, callee.fn.function);

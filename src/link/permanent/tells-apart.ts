@@ -14,8 +14,9 @@ export function tellsApart(unit: FileUnit, id: FunctionId, within?: Span): boole
   return functionsWithin(unit, id).some((fn) => looksAtKinds(unit, fn, within) || callsTelling(unit, fn, within));
 }
 
+/** A controller that is aborted ends one attempt, whatever its error. */
 function callsTelling(unit: FileUnit, fn: FunctionId, within: Span | undefined): boolean {
-  return (unit.index.callsOf.get(fn) ?? []).some((call) => isIn(call.span, within) && telling.test(calleeName(unit, call)));
+  return (unit.index.callsOf.get(fn) ?? []).some((call) => isIn(call.span, within) && telling.test(calleeName(unit, call)) && !/(controller|ctrl|\bac)\.abort$/i.test(calleeName(unit, call)));
 }
 
 function looksAtKinds(unit: FileUnit, fn: FunctionId, within: Span | undefined): boolean {

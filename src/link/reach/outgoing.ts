@@ -9,9 +9,11 @@ import type { FileUnit } from '../program/unit.ts';
 import { optionsOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { handedByName, handedOperations } from './handed.ts';
 import { hookedBy } from './hooked.ts';
+import { runIndirectly } from './indirect.ts';
 import { isWayOf } from './receiver.ts';
 import { callsRunNow } from './run-now.ts';
 import { mostStayHere } from './stay-here.ts';
+import { functionsInTable } from './table.ts';
 import { mailedOutOfSight, sentOutOfSight } from './through-given.ts';
 import { isWaitedFor } from './waited.ts';
 
@@ -77,8 +79,14 @@ function outgoingOfCallee(program: Program, ref: CallRef, callee: Callee, wanted
       return constructor === undefined ? none : behind(ref, outgoingOf(program, callee.value.unit, constructor, wanted));
     }
     default:
-      return none;
+      return behind(ref, [...runIndirectly(program, ref).flatMap((fn) => outgoingOfFunction(program, fn, wanted)), ...outgoingOfTable(program, ref, wanted)]);
   }
+}
+
+/** `senders[kind](order)`, where most of them leave the process. */
+function outgoingOfTable(program: Program, ref: CallRef, wanted: Wanted): readonly Outgoing[] {
+  const reached = functionsInTable(program, ref).map((fn) => outgoingOfFunction(program, fn, wanted));
+  return reached.filter(({ length }) => length > 0).length * 2 > reached.length ? reached.flat() : none;
 }
 
 function outgoingOfHanded(program: Program, ref: CallRef, callee: Callee, wanted: Wanted): readonly Outgoing[] {
@@ -87,6 +95,7 @@ function outgoingOfHanded(program: Program, ref: CallRef, callee: Callee, wanted
 }
 
 function behind(ref: CallRef, reached: readonly Outgoing[]): readonly Outgoing[] {
+  if (reached.length === 0) return none;
   const hop: CallRef = { unit: ref.unit, call: ref.call };
   const waits = isWaitedFor(ref);
   return reached.filter(({ hops }) => hops.length < longest).map((one) => ({ ...one, hops: [hop, ...one.hops], waited: one.waited && waits }));
@@ -107,6 +116,7 @@ function locksInSql(program: Program, ref: CallRef, category: Category): boolean
 
 /** Each remote call once, by its shortest path. */
 function nearest(found: readonly Outgoing[]): readonly Outgoing[] {
+  if (found.length < 2) return found;
   const kept = new Set<CallEvent>();
   const byLength = [...found].sort((a, b) => Number(b.waited) - Number(a.waited) || a.hops.length - b.hops.length);
   return byLength.filter(({ ref: { call } }) => !kept.has(call) && kept.add(call)).slice(0, most);

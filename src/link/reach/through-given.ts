@@ -88,7 +88,7 @@ const adapter: LibraryFacts = { id: 'mail', title: 'the configured adapter', pac
 /** `email.sendEmail(message)` of an adapter that is chosen elsewhere: nobody sends a mail without asking another machine. */
 export function mailedOutOfSight({ unit, call }: CallRef, called: readonly Callee[]): OperationCallee | undefined {
   const name = calledName(unit, call.callee);
-  const isUnseen = call.used !== 'kept' && !later.test(calleeName(unit, call)) && called.every(({ is }) => is === 'builtin' || is === 'unknown' || is === 'parameter' || is === 'external');
+  const isUnseen = call.used !== 'kept' && !later.test(calleeName(unit, call)) && called.some(({ is }) => is === 'builtin' || is === 'unknown' || is === 'parameter' || is === 'external');
   return isUnseen && mailing.test(name) ? { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write', delivers: 'mail' }, library: adapter, name } : undefined;
 }
 

@@ -19,7 +19,7 @@ export function isTaken({ unit, call }: Waited, depth = 0): boolean {
 }
 
 /** `new Promise((resolve, reject) => { client.ping((error) => (error ? reject(error) : resolve())); })`: who waits for the promise waits for it. */
-function settles(unit: FileUnit, call: CallEvent, depth: number): boolean {
+export function settles(unit: FileUnit, call: CallEvent, depth = 0): boolean {
   const passed = unit.index.passedTo.get(call.function);
   const callee = passed && unit.facts.values[passed.call.callee];
   if (passed === undefined || depth > 12 || !passed.call.construct || callee?.kind !== 'global' || callee.name !== 'Promise') return false;

@@ -10,6 +10,7 @@ import { isLeftToItself } from './judge/left-to-itself.ts';
 import { isWaitedByNobody } from './judge/nobody-waits.ts';
 import { isRunAtStart, isWaitAtStart } from './judge/start-up.ts';
 import { optionRetries } from './options/option-retries.ts';
+import { jobsEnqueuedAgain } from './put-back/enqueued-again.ts';
 import { messagesPutBack } from './put-back/put-back.ts';
 import { describeRecursion, recursiveRetries } from './recursion/recognise.ts';
 
@@ -23,6 +24,7 @@ export function retriesOf(program: Program, unit: FileUnit): readonly RetryConst
     ...optionRetries(program, unit),
     ...callersIn(program, unit),
     ...messagesPutBack(program, unit),
+    ...jobsEnqueuedAgain(program, unit),
   ];
   return distinctPlaces(found.filter((one) => one !== undefined)).map((one) => circumstances(program, unit, one)).sort((a, b) => a.location.start.offset - b.location.start.offset);
 }

@@ -9,7 +9,7 @@ import { callersOf } from '../reach/callers.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../reach/outgoing.ts';
 import { openWay } from '../reach/ruled-out.ts';
 import { isStream, leavingCall } from '../reach/statement.ts';
-import { isWaitedFor } from '../reach/waited.ts';
+import { isWaitedFor, settles } from '../reach/waited.ts';
 import { optionsOf, type CallRef, type ParameterValue } from '../values/abstract.ts';
 import { needsNone } from './asked-for.ts';
 import type { Body } from './body.ts';
@@ -71,7 +71,8 @@ function leaving(program: Program, ref: CallRef, body: Body): Outgoing | undefin
 }
 
 function first(found: readonly Outgoing[], program: Program): Outgoing | undefined {
-  const keepsOpen = (one: Outgoing) => one.waited && !isStream(one) && !isInTransaction(program, one.ref);
+  // A stream whose end settles a promise is waited for like any call.
+  const keepsOpen = (one: Outgoing) => one.waited && (!isStream(one) || settles(one.ref.unit, one.ref.call)) && !isInTransaction(program, one.ref);
   for (const one of found) {
     const way = openWay(program, one, 'peers', keepsOpen, needsNone);
     if (way !== undefined) return way;

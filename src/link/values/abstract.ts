@@ -60,6 +60,8 @@ export type Abstract =
   | { readonly is: 'interface'; readonly unit: FileUnit; readonly name: string; readonly arguments: readonly TypeFacts[] }
   /** An inline type literal, or a type that only its members tell. */
   | { readonly is: 'typed'; readonly unit: FileUnit; readonly type: TypeFacts }
+  /** An object of the same sort as this one: it has its functions and clients, and data of its own. */
+  | { readonly is: 'like'; readonly value: Abstract }
   | ParameterValue
   | { readonly is: 'environment'; readonly name: string }
   | { readonly is: 'global'; readonly name: string; readonly path: readonly string[] }
@@ -69,7 +71,7 @@ export type Abstract =
   | { readonly is: 'list'; readonly of: Abstract }
   | { readonly is: 'caught' }
   | { readonly is: 'choice'; readonly options: readonly Abstract[]; readonly fallback: boolean }
-  | { readonly is: 'unknown'; readonly reason: string; /** The call of code out of sight that it, or what it is a member of, comes from. */ readonly made?: CallRef };
+  | { readonly is: 'unknown'; readonly reason: string; /** The call of code out of sight that it, or what it is a member of, comes from. */ readonly made?: CallRef; /** What it is declared to be. */ readonly type?: Abstract | undefined };
 
 /** A value of a kind that the catalog describes. */
 export interface LibraryValue {
@@ -144,7 +146,7 @@ function sameAbstract(a: Abstract, b: Abstract): boolean {
     case 'constant':
       return b.is === 'constant' && a.value === b.value;
     case 'unknown':
-      return b.is === 'unknown' && a.reason === b.reason;
+      return b.is === 'unknown' && a.reason === b.reason && a.type?.is === b.type?.is;
     case 'object':
     case 'array':
     case 'template':
@@ -152,6 +154,8 @@ function sameAbstract(a: Abstract, b: Abstract): boolean {
       return a.is === b.is && sameRef(a.ref, b.ref);
     case 'function':
       return b.is === 'function' && a.function === b.function && a.unit === b.unit && a.frame === b.frame;
+    case 'interface':
+      return b.is === 'interface' && a.unit === b.unit && a.name === b.name;
     case 'parameter':
       return b.is === 'parameter' && sameParameter(a, b);
     case 'library':

@@ -5,13 +5,17 @@ import { ask, recall } from '../program/answers.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { absent, choose, optionsOf, recursive, settled, unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
+import { annotationsIn } from './annotations.ts';
+import { anyVerb } from './any-verb.ts';
 import { binaryOf, choiceOf, templateOf, unaryOf, withDefault } from './operators.ts';
+import { parameterValue, restElement } from './parameters.ts';
 import { property } from './property.ts';
 import { keptByName, keptIn, oneOfWritten } from './kept.ts';
 import { possibleValues } from './merges.ts';
 import { globalValue, importedValue, moduleValue } from './modules.ts';
 import { thisValue } from './parent.ts';
-import { parameterValue, restElement, typedValue } from './typed.ts';
+import { elementOf, isNothing, isUntold, orDeclared } from './telling.ts';
+import { typedValue } from './typed.ts';
 
 /** Values nested in each other in one text, and more than any that is written by hand. */
 const highest = 300;
@@ -58,9 +62,9 @@ function compute(program: Program, ref: Ref, value: Value): Abstract {
     case 'awaited':
       return settled(evaluateAt(value.value));
     case 'member':
-      return member(program, ref, value);
+      return asAnnotated(program, ref, member(program, ref, value));
     case 'result':
-      return resultTold(program, ref, resultOf(program, ref, value.call));
+      return asAnnotated(program, ref, resultOf(program, ref, value.call));
     default:
       return named(program, ref, value) ?? plain(ref, value);
   }
@@ -128,31 +132,22 @@ function variable(program: Program, ref: Ref, binding: number): Abstract {
   if (facts === undefined) return unknown('no such variable');
   const written = facts.writes.map(({ value }) => evaluate(program, { unit: ref.unit, id: value, frame: ref.frame }));
   const useful = written.filter((option) => option !== recursive && !isNothing(option));
-  if (useful.length > 0) return (useful.every(isUntold) ? typeTold(program, ref.unit, facts.type) : undefined) ?? choose(useful);
+  if (useful.length > 0) return asTyped(program, ref.unit, facts.type, choose(useful));
   return (facts.type && typedValue(program, ref.unit, facts.type)) ?? (written.length > 0 ? choose(written) : unknown(`${facts.name} is never set`));
 }
 
-/** `const db: Database = proxied(…)` is read as what the call gives. */
-function resultTold(program: Program, { unit, id }: Ref, given: Abstract): Abstract {
-  return isUntold(given) ? (typeTold(program, unit, typesOfResults(unit).get(id)) ?? given) : given;
+/** `const db: Database = proxied(…)`, `request.app.locals.db as Database`. */
+function asAnnotated(program: Program, { unit, id }: Ref, given: Abstract): Abstract {
+  return isUntold(given) || given.is === 'external' || given.is === 'parameter' ? asTyped(program, unit, annotationsIn(unit).get(id), given) : given;
 }
 
-const annotated = new WeakMap<FileUnit, ReadonlyMap<ValueId, TypeFacts>>();
-
-function typesOfResults(unit: FileUnit): ReadonlyMap<ValueId, TypeFacts> {
-  const known = annotated.get(unit);
-  if (known !== undefined) return known;
-  const found = new Map(unit.facts.bindings.flatMap(({ type, writes }) => (type === undefined ? [] : writes.map(({ value }) => [value, type] as const))));
-  annotated.set(unit, found);
-  return found;
-}
-
-const isUntold = (value: Abstract) => value.is === 'unknown' || value.is === 'external';
-
-/** `const db: Database = proxied(…)`: what cannot be followed is what its annotation says, where that says something. */
-function typeTold(program: Program, unit: Ref['unit'], type: TypeFacts | undefined): Abstract | undefined {
-  const typed = type && typedValue(program, unit, type);
-  return typed?.is === 'library' ? typed : undefined;
+function asTyped(program: Program, unit: FileUnit, type: TypeFacts | undefined, given: Abstract): Abstract {
+  if (type === undefined) return given;
+  const declared = (): Abstract | undefined => typedValue(program, unit, type);
+  if (given.is === 'parameter') return { ...given, type: given.type ?? declared() };
+  if (given.is !== 'external') return orDeclared(given, declared);
+  const client = declared();
+  return client?.is === 'library' ? client : given;
 }
 
 function member(program: Program, ref: Ref, value: Extract<Value, { kind: 'member' }>): Abstract {
@@ -162,9 +157,11 @@ function member(program: Program, ref: Ref, value: Extract<Value, { kind: 'membe
   if (typeof value.property === 'string') return byName(program, ref, object, value.object, value.property);
   const key = evaluate(program, { ...ref, id: value.property });
   if (key.is === 'constant') return valueUnder(program, object, String(key.value));
+  const verb = anyVerb(program, object);
+  if (verb !== undefined) return verb;
   if (object.is === 'environment' || object.is === 'global') return unknown('a computed name');
   if (object.is === 'object') return keptIn(program, object.ref) ?? oneOfWritten(program, object.ref) ?? unknown('a computed member');
-  return object.is === 'array' ? { is: 'element', of: object.ref } : unknown('a computed member');
+  return object.is === 'array' ? { is: 'element', of: object.ref } : orDeclared(unknown('a computed member'), () => elementOf(object));
 }
 
 /** What the object says; of one that another place holds, what this file keeps in it. */
@@ -175,10 +172,6 @@ function byName(program: Program, { unit }: Ref, object: Abstract, id: ValueId, 
 
 function isOpen(value: Abstract): boolean {
   return value.is === 'unknown' || value.is === 'global' || isNothing(value);
-}
-
-function isNothing(value: Abstract): boolean {
-  return value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 }
 
 /** What the object says by that name, else what is written to it by some other. */

@@ -4,6 +4,7 @@ import type { Program } from '../program/program.ts';
 import { once } from '../program/once.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { choose, optionsOf, unknown, widest, type Abstract, type Ref } from './abstract.ts';
+import { isNothing } from './telling.ts';
 
 /** In an object that is written by such keys alone. */
 export function keptIn(program: Program, { unit, id }: Ref): Abstract | undefined {
@@ -57,11 +58,6 @@ function puts(program: Program, unit: FileUnit): ReadonlyMap<ValueId, readonly V
 function eachOf(program: Program, unit: FileUnit, written: readonly ValueId[]): Abstract {
   const values = written.flatMap((id) => optionsOf(program.evaluate({ unit, id }))).filter((one) => !isNothing(one));
   return hasIdentity(values) ? choose(values) : unknown('one of those kept by key');
-}
-
-/** `clients[name] = null` after a failure. */
-function isNothing(value: Abstract): boolean {
-  return value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 }
 
 function hasIdentity(values: readonly Abstract[]): boolean {

@@ -3,19 +3,28 @@ import type { ClassFacts, Value, ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { unknown, type Abstract, type CallRef, type Frame, type InstanceValue, type Ref } from './abstract.ts';
+import { holderOf } from './annotations.ts';
 import { instanceOf } from './instances.ts';
 import { namespaceItself } from './modules.ts';
+import { orDeclared, sortOf } from './telling.ts';
 import { typedValue } from './typed.ts';
 
 type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
 
 export function thisValue(program: Program, ref: Ref, value: Of<'this'> | Of<'super'>): Abstract {
-  if (value.class === undefined) return unknown('this depends on the caller');
+  if (value.class === undefined) return orDeclared(unknown('this depends on the caller'), () => objectAround(program, ref, value));
   if (value.kind === 'this' && value.static === true) return { is: 'class', unit: ref.unit, class: value.class };
   const plain = instanceOf(program, ref.unit, value.class);
   if (value.kind === 'this') return receiverOf(program, ref.frame, ref.unit, value.class) ?? plain;
   const facts = ref.unit.facts.classes[value.class];
   return (facts && parentInstance(program, plain, facts)) ?? unknown('super is not in sight');
+}
+
+/** In a method of an object literal it is that object, or one that is made from it. */
+function objectAround(program: Program, { unit }: Ref, { span: [at] }: Value): Abstract | undefined {
+  const method = unit.facts.functions.findLast(({ kind, span }) => kind !== 'arrow' && span[0] <= at && at < span[1]);
+  const holder = method && holderOf(unit, method.value);
+  return holder && sortOf(program.evaluate({ unit, id: holder.object }));
 }
 
 /** The receiver of the call, when it is an instance of the class or of one of its subclasses. */

@@ -4,11 +4,13 @@ import { helped } from '../calls/object-helpers.ts';
 import { memberOf } from '../library/catalog-index.ts';
 import { ask, recall, type Answer } from '../program/answers.ts';
 import type { Program } from '../program/program.ts';
-import { absent, choose, optionsOf, unknown, widest, type Abstract, type LibraryOperation, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
+import { absent, choose, optionsOf, settled, unknown, widest, type Abstract, type LibraryOperation, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
 import { instanceMember, staticMember } from './class-members.ts';
+import { interfaceMember } from './interface-members.ts';
 import { externalMember, namespaceExport } from './modules.ts';
-import { interfaceMember, typedValue } from './typed.ts';
-import { elementOf, tells } from './telling.ts';
+import { injectedByName } from './registered.ts';
+import { typedValue } from './typed.ts';
+import { elementOf, sortOf, tells } from './telling.ts';
 
 export function property(program: Program, value: Abstract, name: string): Abstract {
   switch (value.is) {
@@ -23,7 +25,7 @@ export function property(program: Program, value: Abstract, name: string): Abstr
     case 'global':
       return globalMember(program, value, name);
     case 'unknown':
-      return { ...value, reason: `a member of ${value.reason}` };
+      return byType(program, value.type, name, (type) => ({ ...value, reason: `a member of ${value.reason}`, type }));
     case 'undefined':
       return absent;
     case 'constant':
@@ -60,6 +62,10 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
       return interfaceProperty(program, value, name);
     case 'typed':
       return inlineMember(program, value, name);
+    case 'array':
+      return arrayMember(program, value.ref, name);
+    case 'like':
+      return sortOf(property(program, value.value, name)) ?? unknown(`${name} is given from outside`);
     case 'element':
       return elementMember(program, value, name);
     default:
@@ -186,9 +192,29 @@ function inlineMember(program: Program, value: Extract<Abstract, { is: 'typed' }
 
 /** What its type says of the member where that tells; else the caller is asked. */
 function parameterMember(program: Program, value: ParameterValue, name: string): Abstract {
-  const typed = value.type === undefined ? undefined : property(program, value.type, name);
-  if (typed !== undefined && optionsOf(typed).every((one) => tells(one) || one.is === 'operation' || one.is === 'function')) return typed;
-  return { ...value, path: [...value.path, name], type: typed?.is === 'interface' || typed?.is === 'typed' || typed?.is === 'library' ? typed : undefined };
+  const injected = value.type === undefined ? injectedByName(program, value, name) : undefined;
+  if (injected !== undefined && (injected.is === 'function' || tells(injected))) return injected;
+  return byType(program, value.type, name, (type = injected) => ({ ...value, path: [...value.path, name], type }));
+}
+
+/** `open` makes the member where the type does not tell, of what is declared for it. */
+function byType(program: Program, type: Abstract | undefined, name: string, open: (type: Abstract | undefined) => Abstract): Abstract {
+  if (type === undefined) return open(undefined);
+  const typed = property(program, type, name);
+  const telling = optionsOf(typed).filter((one) => tells(one) || one.is === 'operation' || one.is === 'function');
+  if (telling.length === optionsOf(typed).length) return typed;
+  // Of `Client & Extras` one part has it.
+  if (type.is === 'choice' && telling.length > 0) return choose(telling);
+  if (telling.some(({ is }) => is === 'function')) return choose([...telling, open(undefined)]);
+  return open(typed.is === 'library' || typed.is === 'list' ? typed : sortOf(typed));
+}
+
+/** `const [client, close] = connect()`. Lists of data are sorted and filled: of those nothing is said. */
+function arrayMember(program: Program, ref: Ref, name: string): Abstract {
+  const array = ref.unit.facts.values[ref.id];
+  const element = array?.kind === 'array' && !array.elements.some(({ spread }) => spread) ? array.elements[Number(name)] : undefined;
+  const held = element && settled(program.evaluate({ ...ref, id: element.value }));
+  return held !== undefined && (held.is === 'function' || tells(held)) ? held : unknown('a member of a list');
 }
 
 function elementMember(program: Program, value: Extract<Abstract, { is: 'element' }>, name: string): Abstract {

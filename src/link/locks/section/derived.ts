@@ -1,11 +1,11 @@
 /** Whether a value was made from what the section has read: written back late, it undoes what came in between. */
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
+import { frameOf } from '../../calls/frames.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, Frame, Ref } from '../../values/abstract.ts';
-import { frameOf } from '../../values/typed.ts';
 
 export interface Origin {
   /** The call reads the store in question. */

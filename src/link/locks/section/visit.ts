@@ -8,6 +8,7 @@ import { callsRun } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { PlainEffect, SectionEffect } from '../../program-facts.ts';
+import { runIndirectly } from '../../reach/indirect.ts';
 import { asksOnly } from '../../retries/effects/question.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
 import type { Primitive } from '../primitive.ts';
@@ -145,11 +146,9 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
       return isRecord(callee.fn.unit.facts.functions[callee.fn.function]?.name) ? false : visitFunction(visit, callee.fn, visit.program.frame(callee.fn, ref));
     case 'class':
       return false;
-    case 'builtin':
-      if (!isOfLanguage(callee.name, ref)) lose(visit, ref);
-      return false;
     default:
-      lose(visit, ref);
+      for (const fn of runIndirectly(visit.program, ref)) visitFunction(visit, fn, fn.frame);
+      if (callee.is !== 'builtin' || !isOfLanguage(callee.name, ref)) lose(visit, ref);
       return false;
   }
 }

@@ -1,11 +1,13 @@
 /** Remote effects that are run again with every attempt, through project functions. */
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
-import { callees, type Callee } from '../../calls/callee.ts';
+import type { Callee } from '../../calls/callee.ts';
 import { effectOf, isPatch, libraryRef } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
+import { presumedCallees } from '../../reach/presumed.ts';
+import { functionsInTable } from '../../reach/table.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
 import { keyOf } from './idempotency.ts';
 import { isMerged } from './merged-insert.ts';
@@ -13,7 +15,6 @@ import { patchAdds } from './patched.ts';
 import { procedureEffect } from './procedure.ts';
 import { asksOnly, isHarmlessByName, nameAround } from './question.ts';
 import { isLeftBehind, mayFailAfter } from './unawaited.ts';
-import { functionsInTable } from './table.ts';
 import { isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -92,7 +93,7 @@ function visit(search: Search, ref: CallRef): void {
     search.known = false;
     return;
   }
-  for (const callee of callees(search.program, ref)) visitCallee(search, ref, callee);
+  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, callee);
 }
 
 function visitCallee(search: Search, ref: CallRef, callee: Callee): void {

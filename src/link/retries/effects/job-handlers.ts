@@ -14,7 +14,7 @@ interface JobHandler {
   readonly fn: FunctionValue;
 }
 
-export function jobHandlers(program: Program, { callee, ref }: OptionSite): readonly FunctionValue[] {
+export function jobHandlers(program: Program, { callee, ref }: Pick<OptionSite, 'callee' | 'ref'>): readonly FunctionValue[] {
   if (callee.operation.is === 'client' && callee.operation.runsTyped === true) return typedHandlers(program, ref);
   const creation = callee.operation.is === 'client' ? ref : callee.on?.creation;
   if (creation === undefined) return [];

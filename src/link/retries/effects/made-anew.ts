@@ -1,10 +1,10 @@
 /** Whether a value is drawn or read from the clock within the attempt: then it differs each time. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
+import { frameOf } from '../../calls/frames.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
-import { frameOf } from '../../values/typed.ts';
 import { contains } from '../turns/turn.ts';
 import type { Attempt } from './attempt.ts';
 

@@ -3,13 +3,14 @@ import type { BindingId, CallEvent, ValueId } from '../../../extract/file-facts.
 import { callees } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import { statusCompared } from '../tried/failure-test.ts';
 import { contains } from '../turns/turn.ts';
 import { neverFails } from '../tried/bears-failures.ts';
 import { reachOfCall, reachOfFunction } from '../tried/reach.ts';
 import { waitsForEvent } from '../waits/event-wait.ts';
 import { awaitedIn, waitsOf } from '../waits/wait.ts';
 import { assume, flagsOf, written } from './assume.ts';
-import { start } from './path.ts';
+import { start, type Path } from './path.ts';
 import { sameValue } from './same-value.ts';
 import type { Scope } from './scope.ts';
 import { PathWalk, type Meaning } from './walk-paths.ts';
@@ -30,6 +31,7 @@ export function meaningOf(scope: Scope): Meaning {
     goesOut: (value) => goesOut(program, unit, value),
     called: (call) => (blocks(scope, call) ? 'wait' : callFails(scope, call) ? 'attempt' : 'nothing'),
     assume: (path, test, truth) => assume(scope, path, test, truth),
+    inCase: (path, subject, test) => (test === undefined ? path : inCase(scope, path, subject, test)),
     written: (path, node) => written(scope, flags, path, node),
     turns: (test, waits) => changesWithTurns(scope, test) || asksForWait(scope, test, waits),
     swallowing: (value) => swallowingCall(scope, value),
@@ -37,6 +39,12 @@ export function meaningOf(scope: Scope): Meaning {
 }
 
 // ------------------------------------------------------------------------------------------------ what is awaited
+
+/** `switch (response.status) { case 503: … }`. */
+function inCase({ program, unit }: Scope, path: Path, subject: ValueId, test: ValueId): Path {
+  const fails = path.failure === undefined && statusCompared(program, unit, { left: subject, operator: '===', right: test }, true)?.says === 'failed';
+  return fails ? { ...path, failure: { by: 'test', value: subject, contention: false, case: test } } : path;
+}
 
 function awaitedKind(scope: Scope, value: ValueId): ReturnType<Meaning['awaited']> {
   const { program, unit } = scope;
@@ -108,6 +116,7 @@ const silent: Omit<Meaning, 'assume'> = {
   waitsForEvent: () => false,
   goesOut: () => false,
   called: () => 'nothing',
+  inCase: (path) => path,
   written: (path) => path,
   turns: () => false,
   swallowing: () => undefined,

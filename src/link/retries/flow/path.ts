@@ -7,7 +7,7 @@ export type Failure =
   /** A rejection that was swallowed where it was awaited: `.catch(() => undefined)`. */
   | { readonly by: 'rejected'; readonly call: CallEvent }
   /** A test of an answer that says so. */
-  | { readonly by: 'test'; readonly value: ValueId; readonly contention: boolean }
+  | { readonly by: 'test'; readonly value: ValueId; readonly contention: boolean; /** Of a switch, what the value equals. */ readonly case?: ValueId }
   /** The code is run because something failed: a rejected callback, an `error` event. */
   | { readonly by: 'entry' };
 
@@ -87,7 +87,7 @@ function keyOf(path: Path): string {
 
 function failureKey(failure: Failure | undefined): string {
   if (failure === undefined) return '';
-  if (failure.by === 'test') return `t${failure.value}`;
+  if (failure.by === 'test') return `t${failure.case ?? failure.value}`;
   if (failure.by === 'rejected') return `r${failure.call.id}`;
   if (failure.by === 'entry') return 'e';
   let id = failureIds.get(failure.region);

@@ -14,6 +14,8 @@ export interface Meaning {
   readonly called: (call: CallEvent) => 'attempt' | 'wait' | 'nothing';
   /** The path where the test has come out so; undefined: it cannot. */
   readonly assume: (path: Path, test: ValueId, truth: boolean) => Path | undefined;
+  /** The path where this case of a switch is entered; without `test` its default. */
+  readonly inCase: (path: Path, subject: ValueId, test: ValueId | undefined) => Path;
   /** The path after a write to a flag. */
   readonly written: (path: Path, node: Extract<Node, { kind: 'write' }>) => Path;
   /** The test differs from turn to turn (a counter, the last error), or asks whether there is a time to wait: of its arms the one that waits is meant. */
@@ -173,7 +175,7 @@ export class PathWalk {
 
   private switch(region: SwitchRegion, paths: Paths): Paths {
     let through: Paths = [];
-    for (const one of region.cases) through = this.block(one.body, [...paths, ...through]);
+    for (const one of region.cases) through = this.block(one.body, [...paths.map((path) => this.meaning.inCase(path, region.subject, one.test)), ...through]);
     const skipped = region.cases.some(({ test }) => test === undefined) ? [] : paths;
     return [...through, ...skipped, ...this.take('break', [undefined])];
   }

@@ -87,7 +87,7 @@ export function isLastTurn(program: Program, turn: Turn, at: Place, path: Path, 
 }
 
 /** Another that grows from turn to turn is the delay. */
-function variablesIn(unit: FileUnit, id: ValueId, depth: number): readonly BindingId[] {
+export function variablesIn(unit: FileUnit, id: ValueId, depth: number): readonly BindingId[] {
   const value = unit.facts.values[id];
   if (value === undefined || depth > 8) return [];
   if (value.kind === 'merge' || value.kind === 'variable') return [value.binding];

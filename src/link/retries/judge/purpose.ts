@@ -3,6 +3,7 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { callees } from '../../calls/callee.ts';
+import { presumedRemote } from '../../reach/presumed.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { atomsOf } from '../flow/atoms.ts';
@@ -41,7 +42,7 @@ export function purposeOf(program: Program, unit: FileUnit, tried: readonly Call
   if (isRefreshed(program, unit, failing)) return 'credentials';
   if (tried.some((call) => connects(unit, call) || handsOutConnection(program, unit, call)) || failing.some(({ waits }) => waits.some((id) => wordsIn(program, unit, id, 0).some((word) => reconnecting.test(word))))) return 'connection';
   if (tried.length > 0 && tried.every((call) => takesLock(program, { unit, call }))) return 'contention';
-  if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote')) return 'remote';
+  if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => presumedRemote(program, { unit, call }, callee) !== undefined))) return 'remote';
   return tried.some((call) => isHandedOver(program, { unit, call })) ? 'handed' : 'unknown';
 }
 
@@ -55,16 +56,21 @@ function isHandedOver(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => callee.is === 'parameter' && callee.value.path.length === 0);
 }
 
+/** Nothing that this process does puts these right. */
+const transient = /^(429|503|ECONNREFUSED)$|rate_?limit|too_?many_?requests|throttl|(is|should|can)_?retr|transient/i;
+
 /** One kind of failure was put right before the next turn, which therefore is not the same again; or nobody else has failed. */
 export function isPutRight(program: Program, unit: FileUnit, path: Path): boolean {
   if (path.failure?.by !== 'catch') return false;
   const words = wordsOf(program, unit, path);
-  return (path.repaired && words.some((word) => word !== '')) || isOnMachine(words);
+  return (path.repaired && words.some((word) => word !== '') && !words.some((word) => transient.test(word) || perhapsDone.test(word))) || isOnMachine(words);
 }
 
+/** `!response.ok`, `response.status !== 200`, `status >= 300` say that it failed, and not why. */
+const failed = /^(ok|success|status|statusCode|20\d|299|300)$/;
+
 export function errorsRetried(program: Program, unit: FileUnit, failing: readonly Path[], frame?: Frame): RetryConstruct['retries'] {
-  // That an answer is not ok says nothing of why.
-  const words = withoutIdleTests(failing).map((path) => wordsOf(program, unit, path, frame).filter((word) => word !== 'ok'));
+  const words = withoutIdleTests(failing).map((path) => wordsOf(program, unit, path, frame)).map((list) => (list.every((word) => failed.test(word)) && !list.every((word) => word.startsWith('status')) ? [] : list));
   if (words.some((list) => list.length === 0)) return 'all';
   if (words.some((list) => list.some((word) => perhapsDone.test(word)))) return 'some';
   return words.every((list) => list.some((word) => conflicts.test(word) || nothingDone.test(word) || refused.test(word))) ? 'nothing-done' : 'some';

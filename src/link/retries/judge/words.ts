@@ -6,6 +6,7 @@ import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { optionsOf, type Frame, type FunctionValue } from '../../values/abstract.ts';
 import { walk } from '../../tree/walk.ts';
+import { atomsOf } from '../flow/atoms.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { isAboutError } from './about-error.ts';
 
@@ -26,10 +27,10 @@ export function isOnMachine(words: readonly string[]): boolean {
 /** What the tests on the error, or on the answer, that came out true are about: codes, classes, messages. */
 export function wordsOf(program: Program, unit: FileUnit, path: Path, frame?: Frame): readonly string[] {
   const words: string[] = [];
-  if (path.failure?.by === 'test') words.push(...wordsIn(program, unit, path.failure.value, 0));
+  if (path.failure?.by === 'test') words.push(...wordsIn(program, unit, path.failure.case ?? path.failure.value, 0));
   for (const { value, truth } of testsOf(path)) {
     // A test that came out against it only leaves kinds of errors out.
-    if (isAboutError(unit, value, 0) && !asksNobody(program, unit, value, frame)) words.push(...(truth === isDenial(unit, value) ? [''] : wordsIn(program, unit, value, 0)));
+    if (isAboutError(unit, value, 0) && !asksNobody(program, unit, value, frame)) words.push(...(truth === isDenial(unit, value) || asksGiven(unit, value) ? [''] : wordsIn(program, unit, value, 0)));
     else words.push(...conflictsAmong(program, unit, value, truth));
   }
   return words;
@@ -62,7 +63,10 @@ function asksNobody(program: Program, unit: FileUnit, id: ValueId, frame: Frame 
 function saysOneThing(program: Program, { unit, function: id }: FunctionValue): boolean {
   const facts = unit.facts.functions[id];
   const returned = facts === undefined ? [] : returnsOf(program, facts);
-  return returned.length > 0 && returned.every(({ value }) => value !== undefined && unit.facts.values[value]?.kind === 'constant');
+  const answers = new Set(returned.map(({ value }) => unit.facts.values[value ?? -1]).map((one) => (one?.kind === 'constant' ? one.value : undefined)));
+  // `if (error) return true; return false;` asks whether there is one, and not which.
+  const asksNothing = facts?.body.every((node) => node.kind === 'return' || (node.kind === 'branch' && atomsOf(unit.facts, node.test, true).every(({ value }) => unit.facts.values[value]?.kind === 'parameter') && node.then.length === 1));
+  return answers.size > 0 && !answers.has(undefined) && (answers.size === 1 || asksNothing === true);
 }
 
 export function isDenial(unit: FileUnit, id: ValueId): boolean {
@@ -135,4 +139,10 @@ export function wordsOfBody(program: Program, unit: FileUnit, id: FunctionId, de
     if (node.kind === 'call') words.push(...wordsIn(program, unit, node.result, depth + 2));
   });
   return words;
+}
+
+/** `shouldRetry(error)`, where that is a parameter: it picks some, and has no words for which. */
+function asksGiven({ facts: { values, calls } }: FileUnit, id: ValueId): boolean {
+  const value = values[id];
+  return value?.kind === 'result' && values[calls[value.call]?.callee ?? -1]?.kind === 'parameter';
 }

@@ -3,7 +3,7 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { attemptsOf, countsInHead } from '../judge/attempts.ts';
+import { attemptsOf, countsInHead, variablesIn } from '../judge/attempts.ts';
 import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-tell.ts';
 import { isRunByEngine } from '../judge/by-engine.ts';
 import { delayOf } from '../judge/delay.ts';
@@ -45,16 +45,29 @@ function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPat
 }
 
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
-  const same = sameness(program, loop, tried);
+  const paced = isPacedByFailure(program, loop, paths);
+  const same = paced ? 'same' : sameness(program, loop, tried);
   if (same === 'differs' || isPollName(loop.unit, loop.function) || isNotThereYet(program, loop.unit, paths.failing, tried)) return false;
   if (drawsAnother(program, loop, paths.failing, tried) || asksPerson(program, loop.unit, callsIn([loop.region]))) return false;
   if (isPerhapsReady(program, loop.unit, paths.failing, tried)) return false;
-  if (paths.clean.length === 0) return true;
+  if (paths.clean.length === 0 || paced) return true;
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths))) return false;
   if (paths.leaves && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
   if (isHeldUp(loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));
+}
+
+const attempting = /[aA]ttempt|([rR]et|^t|_t|T)r(y|ies)/;
+
+/**
+ * It counts attempts, and waits after a failure and only then: it waits for whoever has failed to recover, whatever else
+ * differs from turn to turn (a nonce, a token, a line of the log). Nobody waits before asking another.
+ */
+function isPacedByFailure(program: Program, loop: Loop, { failing, clean }: LoopPaths): boolean {
+  const { unit, region, turn } = loop;
+  if (region.test === undefined || clean.some(({ waits }) => waits.length > 0) || !failing.some(({ waits }) => waits.length > 0)) return false;
+  return variablesIn(unit, region.test, 0).some((id) => attempting.test(unit.facts.bindings[id]?.name ?? '')) && countsInHead(program, turn, loop, region);
 }
 
 /** `do { await sleep(1000); … } while (current === mine)`: it asks again in any case, and a failure that it bears is left out. Attempts that are counted in the head are another matter. */

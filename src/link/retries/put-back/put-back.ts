@@ -33,7 +33,7 @@ function methodOf({ facts }: FileUnit, { callee }: CallEvent): string {
 }
 
 /** In the catch clause, without a pause before it. */
-function isAfterFailure(program: Program, unit: FileUnit, call: CallEvent): boolean {
+export function isAfterFailure(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const around = enclosing(unit, call).find(({ region, block }) => region.kind === 'try' && block === region.catch?.body);
   if (around?.region.kind !== 'try') return false;
   const [from] = around.region.catch?.span ?? [0];

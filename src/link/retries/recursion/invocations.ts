@@ -1,5 +1,5 @@
 /** Which function of a file runs which other, and why: by a call, a timer, a rejection, an event. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
 import { calleeOf } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { callsNamed, callsWithin } from '../../calls/search.ts';
@@ -163,9 +163,22 @@ function functionsAt(program: Program, unit: FileUnit, id: ValueId): readonly Fu
   if (value?.kind === 'function') return [value.function];
   if (value?.kind === 'variable') return settledFunctions(unit, value.binding);
   const object = value?.kind === 'member' ? unit.facts.values[value.object] : undefined;
-  if (object?.kind !== 'this') return boundFunction(program, unit, id);
+  if (value?.kind !== 'member' || !isOfThisFile(object)) return boundFunction(program, unit, id);
   const known = program.evaluate({ unit, id });
-  return known.is === 'function' && known.unit === unit ? [known.function] : [];
+  if (known.is === 'function') return known.unit === unit ? [known.function] : [];
+  return object?.kind === 'global' || (object?.kind === 'this' && object.class === undefined) ? assignedFunction(unit, value.property) : [];
+}
+
+/** `this`, `exports`, and a class or an object that the file declares. */
+function isOfThisFile(object: Value | undefined): boolean {
+  return object?.kind === 'this' || object?.kind === 'class' || object?.kind === 'object' || (object?.kind === 'global' && object.name === 'exports');
+}
+
+/** `exports.load = …`, `Client.prototype.load = …`, where the file has one of that name. */
+function assignedFunction(unit: FileUnit, name: string | ValueId): readonly FunctionId[] {
+  const written = [...unit.index.memberWrites.values()].flatMap((writes) => writes.filter(({ property }) => property === name));
+  const value = written.length === 1 ? unit.facts.values[written[0]?.event.value ?? -1] : undefined;
+  return value?.kind === 'function' ? [value.function] : [];
 }
 
 /** `this.connect.bind(this)`. */

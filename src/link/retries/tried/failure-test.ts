@@ -6,11 +6,13 @@ import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { calledName } from '../judge/names.ts';
 import { compareNumbers } from '../turns/compare.ts';
+import { answerOf, isAwaited, isOfAnswer, statuses } from './answers.ts';
 import { predicateBehind } from './asks-whether-to-retry.ts';
 import { isErrorClass } from './error-value.ts';
 import { takesLock } from './lock.ts';
 import { isVerdict } from './result-object.ts';
 import { falseMeansFailure } from './falsy-failure.ts';
+import { statusCodeAt } from './status-codes.ts';
 
 export interface Judged {
   readonly says: 'failed' | 'succeeded';
@@ -53,57 +55,28 @@ function isErrorParameter(unit: FileUnit, value: Extract<Value, { kind: 'paramet
 
 // ------------------------------------------------------------------------------------------------ where the answer comes from
 
-/** The call whose answer the value is, through awaits and joins. */
-function answerOf(unit: FileUnit, id: ValueId, depth = 0): CallRef | undefined {
-  const value = unit.facts.values[id];
-  if (value === undefined || depth > 8) return undefined;
-  if (value.kind === 'awaited' || value.kind === 'default') return answerOf(unit, value.value, depth + 1);
-  if (value.kind === 'merge') return value.values.map((one) => answerOf(unit, one, depth + 1)).find((one) => one !== undefined);
-  if (value.kind !== 'result') return undefined;
-  const call = unit.facts.calls[value.call];
-  const callee = call && unit.facts.values[call.callee];
-  if (call === undefined) return undefined;
-  if (callee?.kind === 'member' && callee.property === 'then') return answerOf(unit, callee.object, depth + 1);
-  return { unit, call };
-}
-
 function remoteAnswer(program: Program, unit: FileUnit, id: ValueId): Extract<Callee, { is: 'operation' }> | undefined {
   const from = answerOf(unit, id);
   return from && callees(program, from).find((callee) => callee.is === 'operation');
 }
 
-/** The answer, or its status. */
-function isOfAnswer(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  return isAwaited(unit, value?.kind === 'member' ? value.object : id);
-}
-
-function isAwaited(unit: FileUnit, id: ValueId, depth = 0): boolean {
-  const value = unit.facts.values[id];
-  if (value === undefined || depth > 8) return false;
-  if (value.kind === 'merge') return value.values.some((one) => isAwaited(unit, one, depth + 1));
-  // `{ status: response.status, body }`: what the rest of the function needs of it.
-  if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && statuses.has(member.key) && isMemberOfAnswer(unit, member.value, depth + 1));
-  return value.kind === 'awaited';
-}
-
-function isMemberOfAnswer(unit: FileUnit, id: ValueId, depth: number): boolean {
-  const value = unit.facts.values[id];
-  return value?.kind === 'member' && isAwaited(unit, value.object, depth);
-}
-
-// ------------------------------------------------------------------------------------------------ members
-
-const statuses = new Set(['status', 'statusCode']);
-
 function memberTest(program: Program, unit: FileUnit, value: Extract<Value, { kind: 'member' }>, truth: boolean): Judged | undefined {
   if (value.property === 'ok' && tells(program, unit, value.object, 'ok')) return says(!truth);
   const object = bodyOf(unit, value.object);
-  if ((value.property === 'error' || value.property === 'errors') && isAwaited(unit, object)) return says(truth);
+  if (errors.test(String(value.property)) && isAwaited(unit, object)) return says(truth);
+  if (value.property === 'length' && isErrorOfAnswer(unit, value.object)) return says(truth);
   if (isFirstOfPair(unit, value)) return says(truth);
   const from = typeof value.property === 'string' ? answerOf(unit, object) : undefined;
   if (from === undefined) return undefined;
   return isVerdict(program, from, value.property as string) || (value.property === 'success' && isAnswerOfOthers(program, unit, object, from)) ? says(!truth) : undefined;
+}
+
+/** What an answer says has failed, of the whole or of the items of a batch. */
+const errors = /^(errors?|Failed(\w+Count)?)$/;
+
+function isErrorOfAnswer(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'member' && errors.test(String(value.property)) && isAwaited(unit, bodyOf(unit, value.object));
 }
 
 /** `response.data.error` is the answer's own word, as `response.error` is. */
@@ -122,6 +95,7 @@ const settling = /^(?:to|tryit|(?:try|safe|attempt|settle|catch|guard)(?:Catch|A
 /** `const [error, data] = await to(ask())`: a failure comes back beside the answer. */
 function isFirstOfPair(unit: FileUnit, value: Extract<Value, { kind: 'member' }>): boolean {
   const { object, property } = value;
+  if (typeof property === 'string' && property !== '0') return false;
   // Some put the answer first.
   if (!unit.facts.bindings.some(({ name, writes }) => /^e$|err|fail|reason|problem/i.test(name) && writes.some((write) => unit.facts.values[write.value] === value))) return false;
   const key = typeof property === 'string' ? undefined : unit.facts.values[property];
@@ -141,12 +115,38 @@ function tells(program: Program, unit: FileUnit, object: ValueId, name: string):
 
 function comparison(program: Program, unit: FileUnit, value: Extract<Value, { kind: 'binary' }>, truth: boolean): Judged | undefined {
   if (value.operator === 'instanceof') return instanceTest(program, unit, value, truth);
-  const left = unit.facts.values[value.left];
+  if (value.operator === 'in') return hasError(unit, value, truth);
+  const status = statusCompared(program, unit, value, truth);
+  if (status !== undefined) return status;
   const right = program.evaluate({ unit, id: value.right });
-  if (left?.kind === 'member' && typeof left.property === 'string' && statuses.has(left.property) && right.is === 'constant' && typeof right.value === 'number') {
-    return tells(program, unit, left.object, left.property) ? statusTest(value.operator, right.value, truth) : undefined;
-  }
-  return right.is === 'constant' || right.is === 'undefined' ? lockTest(program, unit, value, right.is === 'undefined' ? undefined : right.value, truth) : undefined;
+  if (right.is !== 'constant' && right.is !== 'undefined') return undefined;
+  const constant = right.is === 'undefined' ? undefined : right.value;
+  return memberCompared(program, unit, value, constant, truth) ?? lockTest(program, unit, value, constant, truth);
+}
+
+type Compared = Pick<Extract<Value, { kind: 'binary' }>, 'left' | 'operator' | 'right'>;
+
+/** `'error' in result`. */
+function hasError(unit: FileUnit, { left, right }: Compared, truth: boolean): Judged | undefined {
+  const key = unit.facts.values[left];
+  return key?.kind === 'constant' && errors.test(String(key.value)) && isAwaited(unit, right) ? says(truth) : undefined;
+}
+
+/** `response.status >= 500`, and a case of `switch (response.status)`. */
+export function statusCompared(program: Program, unit: FileUnit, { left, operator, right }: Compared, truth: boolean): Judged | undefined {
+  const status = unit.facts.values[left];
+  if (status?.kind !== 'member' || typeof status.property !== 'string' || !statuses.has(status.property)) return undefined;
+  const code = statusCodeAt(program, unit, right);
+  return code !== undefined && tells(program, unit, status.object, status.property) ? statusTest(operator, code, truth) : undefined;
+}
+
+/** `response.ok === false`, `error === null`, `result.error.code === 'busy'`. */
+function memberCompared(program: Program, unit: FileUnit, { left, operator }: Compared, constant: string | number | boolean | null | undefined, truth: boolean): Judged | undefined {
+  const member = unit.facts.values[left];
+  if (member?.kind !== 'member' || !(/^[!=]==?$/.test(operator) || (operator === '>' && constant === 0))) return undefined;
+  const equal = operator.startsWith('=') === truth;
+  if (constant === true || !constant) return memberTest(program, unit, member, equal === (constant === true));
+  return equal && (isErrorOfAnswer(unit, left) || isErrorOfAnswer(unit, member.object)) ? failed : undefined;
 }
 
 /** It failed where no status of success passes the test; it succeeded where no failure does. Whoever asks for 200 alone expects no other. */

@@ -1,15 +1,16 @@
 import { callees } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { wordIn } from '../../values/word.ts';
 
 const lockers = /^(try)?_?(acquire|lock|obtainLock|getLock|takeLock|setnx)(Lock|_)?$/i;
 /** `getOrderLock`, and neither `getBlock` nor `getClock`. */
-const lockersOf = /^_?(try|acquire|obtain|get|take)\w*(Lock|_lock)$/;
+const lockersOf = /^[_#]?(try|attempt|acquire|obtain|get|take)\w*(Lock|_lock)$/;
 
 /** Whether the call tries to take a lock. */
 export function takesLock(program: Program, from: CallRef): boolean {
   const found = callees(program, from);
   if (found.some((callee) => callee.is === 'operation' && (callee.operation.is === 'lock' || (callee.operation.is === 'remote-call' && callee.operation.lock !== undefined)))) return true;
-  const callee = from.unit.facts.values[from.call.callee];
-  return callee?.kind === 'member' && typeof callee.property === 'string' && (lockers.test(callee.property) || lockersOf.test(callee.property));
+  const name = wordIn(from.unit.facts, from.call.callee) ?? '';
+  return lockers.test(name) || lockersOf.test(name);
 }

@@ -3,6 +3,7 @@ import { localPackages, processPackages } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
+import { callOf } from '../../clocks/words.ts';
 import { onceFor, type Program } from '../../program/program.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calledName } from '../judge/names.ts';
@@ -86,6 +87,8 @@ function isOfLanguage(name: string, call: CallEvent): boolean {
 function builtinReach(program: Program, ref: CallRef, name: string): Reach {
   if (name.startsWith('.')) return !languageMethods.has(name.slice(1)) && waitedFor(ref.call) ? 'unknown' : chainReach(program, ref, name);
   if (/^Promise\.(race|all|any|allSettled)$/.test(name)) return 'unknown';
+  const resolved = name === 'Promise.resolve' ? callOf(ref.unit, ref.call.arguments[0]?.value ?? -1) : undefined;
+  if (resolved !== undefined) return reachOfCall(program, { ...ref, call: resolved });
   if (name === 'Promise' && ref.call.construct) return executorReach(program, ref);
   return 'local';
 }

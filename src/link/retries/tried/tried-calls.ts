@@ -5,6 +5,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import type { Failure, Path } from '../flow/path.ts';
 import { waitsOf } from '../waits/wait.ts';
+import { answeredBy } from './answers.ts';
 import { asksWhetherToRetry } from './asks-whether-to-retry.ts';
 import { reachOfCall, type Reach } from './reach.ts';
 
@@ -74,6 +75,8 @@ export function callsBehind(unit: FileUnit, id: ValueId, depth = 0): readonly Ca
     case 'awaited':
     case 'default':
       return into(value.value);
+    case 'parameter':
+      return into(answeredBy(unit, value)?.result ?? -1);
     case 'member':
       return into(value.object);
     case 'binary':

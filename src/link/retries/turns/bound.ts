@@ -133,7 +133,10 @@ function countedDown(program: Program, ref: Ref, truth: boolean, turn: Turn): Bo
   if (!truth) return undefined;
   const direction = countedSide(program, ref, turn);
   if (direction !== 'down') return undefined;
-  const count = attemptsUntil(program, { counter: ref, operator: '!==', limit: undefined, truth, at: turn.headEnd === undefined ? 0 : turn.headEnd - 1 }, turn);
+  // A name has no place of its own, and is taken to stand in the head; `left--; if (!left) throw` has one.
+  const value = ref.unit.facts.values[ref.id];
+  const at = turn.headEnd === undefined ? 0 : value?.kind === 'binary' ? value.span[0] : turn.headEnd - 1;
+  const count = attemptsUntil(program, { counter: ref, operator: '!==', limit: undefined, truth, at }, turn);
   return byCount(count, isLeftToCallers(program, ref));
 }
 

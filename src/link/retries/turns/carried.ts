@@ -1,10 +1,10 @@
 /** How a variable, field or parameter changes from turn to turn: counted, multiplied, or set anew. */
 import type { Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
+import { frameOf } from '../../calls/frames.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Ref } from '../../values/abstract.ts';
-import { frameOf } from '../../values/typed.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { isPlaceInSchedule } from './schedule.ts';
 import { contains, parameterKey, type Turn } from './turn.ts';

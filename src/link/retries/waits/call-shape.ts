@@ -1,6 +1,7 @@
 /** The shape of what a call gives: arithmetic, randomness, own backoff functions. */
 import type { ReturnEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
+import { calleeName } from '../../calls/name.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { CallRef, FunctionValue, ParameterValue, Ref } from '../../values/abstract.ts';
 import { implementedMethods } from '../helpers/implementations.ts';
@@ -17,10 +18,17 @@ export function shapeOfCall(reading: Reading, ref: Ref, id: number): Shape {
   const from: CallRef = { unit: ref.unit, call, frame: ref.frame };
   if (asksServer(reading, from)) return serverShape;
   const found = callees(reading.program, from);
+  if (readsSetting(from)) return steady;
   const shapes = found.map((callee) => calleeShape(reading, from, callee));
   const known = shapes.filter(({ unknown }) => unknown === undefined);
   const counted = known.length > 0 && known.length < shapes.length ? known : shapes;
   return found.every(isMethod) ? ofImplementations(counted) : eitherShape(counted);
+}
+
+/** `config.get('retry.delay')`, `ms('2s')`: whatever it is, it is the same each time. */
+function readsSetting({ unit, call }: CallRef): boolean {
+  const key = unit.facts.values[call.arguments[0]?.value ?? -1];
+  return key?.kind === 'constant' && typeof key.value === 'string' && /^ms$|(config|settings|env)\w*\.get\w*$/i.test(calleeName(unit, call));
 }
 
 function isMethod(callee: Callee): boolean {

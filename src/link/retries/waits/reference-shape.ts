@@ -1,6 +1,6 @@
 /** The shape of what a name, a field or a parameter holds. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
-import { frameOf } from '../../values/typed.ts';
+import { frameOf } from '../../calls/frames.ts';
 import { optionsOf, type Ref } from '../../values/abstract.ts';
 import { changeOf, handedOnChange } from '../turns/carried.ts';
 import { parameterKey } from '../turns/turn.ts';

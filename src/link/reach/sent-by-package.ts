@@ -5,7 +5,7 @@ import type { Callee } from '../calls/callee.ts';
 import { valueName } from '../calls/name.ts';
 import type { ReachedCall } from '../calls/reach.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { undescribed } from '../reach/through-given.ts';
+import { undescribed } from './through-given.ts';
 import type { CallRef } from '../values/abstract.ts';
 
 const sender = /^(connection|rpc|http|https|api|client|agent|provider)$|(Connection|Client|Provider|Agent|Rpc)$/;

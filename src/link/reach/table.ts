@@ -1,6 +1,6 @@
 /** Functions that are kept in an object by a name which is told at run time: `senders[kind].send(order)`. */
-import type { Program } from '../../program/program.ts';
-import { optionsOf, type Abstract, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
+import type { Program } from '../program/program.ts';
+import { optionsOf, type Abstract, type CallRef, type FunctionValue, type Ref } from '../values/abstract.ts';
 
 /** A table that is wider says little about one call. */
 const widest = 40;

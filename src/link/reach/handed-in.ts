@@ -42,13 +42,16 @@ const methods: readonly Asked[] = [
   { method: /^(query|execute)$/, statement: true, clients: [['pg', 'Pool'], ['mysql2', 'Pool'], ['mariadb', 'Pool']] },
 ];
 
+/** Methods that give one table of a database. */
+const tables = new Map<string, Named['clients'][number]>([['collection', ['mongodb', 'Collection']], ['getRepository', ['typeorm', 'Repository']]]);
+
 /** How deep a chain of calls is followed. */
 const longest = 16;
 
 /** `db.collection('orders').find().toArray()`, `this.redis.multi().set(…).exec()`: nothing in the program says what was handed in. */
 export function askedOfClient(program: Program, ref: CallRef, callee: Callee): ReachedCall | undefined {
   const isOpen = callee.is === 'parameter' || callee.is === 'unknown' || (callee.is === 'builtin' && callee.name.startsWith('.'));
-  const called = isOpen ? meant(program, ref.unit, ref.call.callee, 0) ?? byMethod(program, ref) : undefined;
+  const called = isOpen ? meant(program, ref.unit, ref.call.callee, 0) ?? byMethod(program, ref) ?? byModel(program, ref) : undefined;
   if (called?.is !== 'operation') return undefined;
   const operation = called.operations.find((one) => one.is === 'remote-call' && applies(program, ref, one));
   return operation === undefined ? undefined : { ref, callee: { is: 'operation', operation, library: called.library, name: called.name, on: called.on } };
@@ -89,7 +92,10 @@ function extending(program: Program): ReadonlySet<FileUnit> {
 function givenBy(program: Program, unit: FileUnit, call: CallEvent | undefined, depth: number): Abstract | undefined {
   if (call === undefined) return undefined;
   const callee = meant(program, unit, call.callee, depth + 1);
-  if (callee?.is !== 'operation') return wordOf(unit, call.callee) === 'collection' && call.arguments.length > 0 ? clientOf(program, unit, ['mongodb', 'Collection']) : undefined;
+  if (callee?.is !== 'operation') {
+    const table = call.arguments.length > 0 ? tables.get(wordOf(unit, call.callee) ?? '') : undefined;
+    return table && clientOf(program, unit, table);
+  }
   const kind = callee.operations.find(({ returns }) => returns !== undefined)?.returns;
   return kind === undefined ? undefined : { is: 'library', library: callee.library, kind, from: callee.on, injected: true };
 }
@@ -107,6 +113,15 @@ function byMethod(program: Program, ref: CallRef): Abstract | undefined {
   const known = methods.find(({ method, statement }) => method.test(property) && (statement === true ? takesStatement(program, ref) : /^[A-Z]/.test(wordOf(ref.unit, object) ?? '')));
   const client = known?.clients.map((one) => clientOf(program, ref.unit, one)).find((one) => one !== undefined);
   return client && program.property(client, property);
+}
+
+/** `context.db.order.findMany({ where })`, `tx.order.create({ data })`. */
+function byModel(program: Program, { unit, call }: CallRef): Abstract | undefined {
+  const callee = unit.facts.values[call.callee];
+  const model = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
+  if (callee?.kind !== 'member' || model?.kind !== 'member' || !/^(db|tx|trx)$/.test(wordOf(unit, model.object) ?? '')) return undefined;
+  const client = byName(program, unit, 'prisma');
+  return client && program.property(program.property(client, String(model.property)), String(callee.property));
 }
 
 function takesStatement(program: Program, ref: CallRef): boolean {

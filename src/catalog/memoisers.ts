@@ -1,0 +1,12 @@
+/** Exports that take a function and give one with the same signature that remembers its answers. */
+const memoisers: ReadonlyMap<string, readonly string[]> = new Map([
+  ['react', ['cache']],
+  ['next/cache', ['unstable_cache']],
+  ...['lodash', 'lodash-es', 'es-toolkit', 'underscore'].map((name): [string, string[]] => [name, ['memoize', 'once']]),
+  ...['lodash/memoize', 'lodash/once', 'lodash.memoize', 'lodash.once', 'mem', 'memoize', 'memoize-one', 'memoizee', 'moize', 'once', 'p-memoize'].map((name): [string, string[]] => [name, ['default']]),
+]);
+
+/** `name` is 'default' for the module itself. */
+export function isMemoiser(specifier: string, name: string): boolean {
+  return memoisers.get(specifier)?.includes(name) === true;
+}

@@ -1,0 +1,68 @@
+/** Last write wins, told by what is done: a time that comes along is compared with the stored one, and then stored in its place. */
+import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
+import { writtenAlike } from '../locks/same.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { ClockDecision } from '../program-facts.ts';
+import type { Comparison } from './comparisons.ts';
+import { decision } from './decision.ts';
+import { isStamp } from './names.ts';
+import { placesOf } from './orders.ts';
+import { originOf } from './origin.ts';
+import { isRemote, sinksOf } from './sinks.ts';
+import { calledName, callOf } from './words.ts';
+
+/** `if (row.updatedAt > at) return; await update({ state, updatedAt: at })`; the same with a key of a cache. */
+export function writeGuarded(program: Program, unit: FileUnit, { left, right, span, difference, equality, value, function: id }: Comparison): readonly ClockDecision[] {
+  if (difference || equality) return [];
+  const rest: Span = [span[1], unit.facts.functions[id]?.span[1] ?? 0];
+  for (const [stored, given] of [[left, right], [right, left]] as const) {
+    const subject = columnReplaced(program, unit, stored, given, rest) ?? keyReplaced(program, unit, stored, given, rest);
+    if (subject !== undefined && placesOf(program, unit, value).includes('test')) return [decision(unit, span, { decides: 'last-write-wins', subject })];
+  }
+  return [];
+}
+
+/** `.where('updated_at', '<', at).update({ state, updated_at: at })`. */
+export function guardedUpdatesIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
+  return callsNamed(unit, ['where', 'andWhere']).flatMap((call) => {
+    const [column = '', relation = ''] = call.arguments.map(({ value }) => unit.facts.values[value]).map((one) => (one?.kind === 'constant' ? String(one.value) : ''));
+    const given = call.arguments[2]?.value;
+    if (given === undefined || !/^<=?$/.test(relation) || !isStamp(column)) return [];
+    const chain = unit.facts.calls.filter(({ span }) => span[0] === call.span[0]);
+    return chain.some(({ span }) => storesBeside(program, unit, column, given, span)) ? [decision(unit, call.span, { decides: 'last-write-wins', subject: column })] : [];
+  });
+}
+
+function columnReplaced(program: Program, unit: FileUnit, stored: ValueId, given: ValueId, rest: Span): string | undefined {
+  const stamp = originOf(program, unit, stored);
+  return stamp?.is === 'stamp' && !stamp.shifted && isStamp(stamp.name) && storesBeside(program, unit, stamp.name, given, rest) ? stamp.name : undefined;
+}
+
+/** Stored alone it is the latest of many, and decides nothing. */
+function storesBeside(program: Program, unit: FileUnit, column: string, given: ValueId, [from, to]: Span): boolean {
+  return unit.index.objects.some(({ id, members }) =>
+    members.length > 1
+    && members.some((member) => member.kind === 'property' && member.key === column && from <= member.span[0] && member.span[1] <= to && writtenAlike(unit, member.value, given))
+    && sinksOf(program, unit, id).length > 0);
+}
+
+function keyReplaced(program: Program, unit: FileUnit, stored: ValueId, given: ValueId, [from, to]: Span): string | undefined {
+  const stamp = originOf(program, unit, given);
+  const key = stamp?.is === 'stamp' && isStamp(stamp.name) ? readOf(unit, stored)?.arguments[0]?.value : undefined;
+  if (stamp?.is !== 'stamp' || key === undefined) return undefined;
+  const after = unit.facts.calls.filter(({ span, used }) => used === 'awaited' && from <= span[0] && span[1] <= to);
+  const replaces = (call: CallEvent): boolean => [key, given].every((one, index) => writtenAlike(unit, one, call.arguments[index]?.value ?? -1)) && isRemote(program, unit, call);
+  return after.length > 1 && after.some(replaces) ? stamp.name : undefined;
+}
+
+/** `cache.get(key)` of `Number(await cache.get(key))`. */
+function readOf(unit: FileUnit, id: ValueId): CallEvent | undefined {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'awaited') return readOf(unit, value.value);
+  const call = callOf(unit, id);
+  const name = call && calledName(unit, call);
+  if (name === 'get') return call;
+  return name === 'Number' || name === 'parseInt' || name === 'Date' ? readOf(unit, call?.arguments[0]?.value ?? -1) : undefined;
+}

@@ -1,0 +1,54 @@
+/** What a member of an interface is: by its declaration, by what implements the interface, by what that extends. */
+import type { InterfaceFacts, TypeFacts } from '../../extract/file-facts.ts';
+import { instanceKind } from '../library/catalog-index.ts';
+import type { Program } from '../program/program.ts';
+import { choose, optionsOf, unknown, type Abstract } from './abstract.ts';
+import { implementationsByName } from './implementations.ts';
+import { literalsOf } from './literal-implementations.ts';
+import { sortOf } from './telling.ts';
+import { declarationOf, typedValue } from './typed.ts';
+
+type Interface = Extract<Abstract, { is: 'interface' }>;
+
+/** Undefined: nothing tells. */
+export function interfaceMember(program: Program, value: Interface, name: string, seen = new Set<InterfaceFacts>()): Abstract | undefined {
+  const facts = declarationOf(value);
+  if (facts !== undefined && seen.has(facts)) return undefined;
+  const type = facts?.members.find((one) => one.name === name)?.type;
+  if (type !== undefined) return declared(program, value, name, type);
+  const implemented = ofClasses(program, value, name);
+  if (implemented.length > 0) return choose(implemented);
+  return facts && inherited(program, value, facts, name, seen.add(facts));
+}
+
+function declared(program: Program, value: Interface, name: string, type: TypeFacts): Abstract | undefined {
+  const typed = typedValue(program, value.unit, type);
+  if (typed !== undefined && typed.is !== 'typed' && typed.is !== 'interface') return typed;
+  // What has a named type is told by that, unless it is the name of a function type.
+  const implemented = ofClasses(program, value, name).filter(({ is }) => typed?.is !== 'interface' || is === 'function');
+  if (implemented.length > 0) return choose(implemented);
+  return type.returns === undefined ? typed : ofLiterals(program, value, name);
+}
+
+function ofClasses(program: Program, { unit, name: own }: Interface, name: string): readonly Abstract[] {
+  return implementationsByName(program, unit, own).map((one) => program.property(one, name));
+}
+
+/** Nobody has to say that a literal implements an interface: there may be others. */
+function ofLiterals(program: Program, value: Interface, name: string): Abstract | undefined {
+  const methods = literalsOf(program, value).flatMap((one) => optionsOf(program.property(one, name)));
+  return methods.length > 0 && methods.every(({ is }) => is === 'function') ? choose([...methods, unknown('another object of this shape')]) : undefined;
+}
+
+/** `interface Context extends Services`, `type Database = Client & Extras`, `type Store = OnDisk | InBucket`. */
+function inherited(program: Program, { unit }: Interface, facts: InterfaceFacts, name: string, seen: Set<InterfaceFacts>): Abstract | undefined {
+  const bases = facts.extends.flatMap((type) => typedValue(program, unit, type) ?? []).flatMap(optionsOf).filter(isNoOptions);
+  const members = bases.flatMap((base) => (base.is === 'interface' ? interfaceMember(program, base, name, seen) : program.property(base, name)) ?? []);
+  const found = members.flatMap((one) => (one.is === 'operation' || one.is === 'list' ? one : sortOf(one)) ?? []);
+  return found.length === 0 ? undefined : choose(found);
+}
+
+/** `type Settings = { bucket: string } & S3ClientConfig`: where every export of a package is taken for a client, its types are as well. */
+function isNoOptions(base: Abstract): boolean {
+  return base.is !== 'library' || !Object.entries(base.library.exports).some(([name, kind]) => name.includes('*') && instanceKind(base.library, kind) === base.kind);
+}

@@ -1,0 +1,39 @@
+/** What a parameter is: what the call at hand gives, else what its annotation or its place says. */
+import type { Value } from '../../extract/file-facts.ts';
+import { handedOver } from '../calls/callbacks.ts';
+import { frameOf } from '../calls/frames.ts';
+import type { Program } from '../program/program.ts';
+import { unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
+import { contextualParameter } from './signatures.ts';
+import { orDeclared, tells } from './telling.ts';
+import { typedValue } from './typed.ts';
+
+type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
+
+export function parameterValue(program: Program, ref: Ref, value: Of<'parameter'>): Abstract {
+  const frame = frameOf(ref.frame, ref.unit, value.function);
+  const type = ref.unit.facts.functions[value.function]?.parameters[value.index]?.type;
+  const declared = (): Abstract | undefined => type && typedValue(program, ref.unit, type);
+  if (frame !== undefined) return orDeclared(argumentValue(program, frame, value), declared);
+  const typed = declared();
+  if (typed !== undefined && tells(typed)) return typed;
+  const handed = handedOver(program, ref, value);
+  if (handed !== undefined && handed.is !== 'like') return handed;
+  return { is: 'parameter', unit: ref.unit, function: value.function, index: value.index, path: [], type: typed ?? handed ?? contextualParameter(program, ref.unit, value.function, value.index) };
+}
+
+function argumentValue(program: Program, frame: Frame, value: Of<'parameter'>): Abstract {
+  if (value.rest) return unknown('rest of the arguments');
+  const before = frame.arguments.slice(0, value.index + 1);
+  if (before.some(({ spread }) => spread)) return unknown('arguments are spread');
+  const argument = frame.arguments[value.index];
+  return argument === undefined ? { is: 'undefined' } : program.evaluate(argument.ref);
+}
+
+/** `options` of `const [url, options] = args`, where the function takes `...args`. */
+export function restElement(program: Program, ref: Ref, args: Value | undefined, name: string): Abstract | undefined {
+  if (args?.kind !== 'parameter' || !args.rest || !/^\d{1,2}$/.test(name)) return undefined;
+  const index = args.index + Number(name);
+  const frame = frameOf(ref.frame, ref.unit, args.function);
+  return frame === undefined ? { is: 'parameter', unit: ref.unit, function: args.function, index, path: [] } : argumentValue(program, frame, { ...args, index, rest: false });
+}

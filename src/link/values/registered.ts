@@ -1,0 +1,57 @@
+/** Services that a container hands out by name. Only a closed world knows what is registered. */
+import { resolvers } from '../../catalog/index.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { once, type Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { choose, type Abstract, type ParameterValue, type Ref } from './abstract.ts';
+import { exportNamed } from './imported-name.ts';
+import { instanceOf } from './instances.ts';
+import { classAt } from './parent.ts';
+import { sortOf } from './telling.ts';
+
+interface Registration {
+  readonly name: string;
+  readonly gives: ReturnType<typeof resolvers.gives.get>;
+  readonly target: Ref;
+}
+
+/** `payments` of `constructor({ payments })`, in a class or factory that is registered beside it; undefined: it is none. */
+export function injectedByName(program: Program, parameter: ParameterValue, name: string): Abstract | undefined {
+  if (program.files === undefined || parameter.index !== 0 || parameter.path.length > 0) return undefined;
+  const all = registrations(program, program.files);
+  const named = all.filter((one) => one.name === name);
+  if (named.length === 0) return undefined;
+  const homes = new Set(all.filter((one) => isRegistered(program, one, parameter)).map(({ target }) => program.binder.packageOf(target.unit.path)));
+  return sortOf(choose(named.filter(({ target }) => homes.has(program.binder.packageOf(target.unit.path))).map((one) => resolved(program, one))));
+}
+
+function isRegistered(program: Program, { gives, target }: Registration, { unit, function: id }: ParameterValue): boolean {
+  const made = gives === 'itself' ? undefined : classAt(program, target.unit, target.id);
+  if (made?.is === 'class') return made.unit === unit && unit.facts.classes[made.class]?.constructor_ === id;
+  return made?.is === 'function' && made.unit === unit && made.function === id;
+}
+
+function resolved(program: Program, { gives, target }: Registration): Abstract {
+  const value = classAt(program, target.unit, target.id);
+  if (gives === 'instance' && value.is === 'class') return instanceOf(program, value.unit, value.class);
+  return gives === 'result' && value.is === 'function' ? program.returns(value, undefined) : value;
+}
+
+function registrations(program: Program, files: readonly string[]): readonly Registration[] {
+  return once<readonly Registration[]>(program, 'registrations', 'program', [], () => {
+    const units = files.flatMap((path) => program.unit(path) ?? []).filter(({ facts }) => facts.imports.some(({ specifier }) => specifier === resolvers.package));
+    return units.flatMap((unit) => unit.index.objects.flatMap(({ members }) => members.flatMap((member) => (member.kind === 'property' ? registrationAt(unit, member.key, member.value) : []))));
+  });
+}
+
+/** `asClass(Orders)`, before whatever is said of its lifetime: `.singleton()`. */
+function registrationAt(unit: FileUnit, name: string, id: ValueId): readonly Registration[] {
+  const value = unit.facts.values[id];
+  const call: CallEvent | undefined = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  if (call === undefined) return [];
+  const gives = resolvers.gives.get(exportNamed(unit, call.callee, resolvers.package) ?? '');
+  const [target] = call.arguments;
+  if (gives !== undefined && target !== undefined) return [{ name, gives, target: { unit, id: target.value } }];
+  const callee = unit.facts.values[call.callee];
+  return callee?.kind === 'member' ? registrationAt(unit, name, callee.object) : [];
+}

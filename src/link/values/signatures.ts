@@ -1,0 +1,68 @@
+/** Function types: what a function without annotations takes by the place where it stands, and what one without a body gives. */
+import type { FunctionId, TypeFacts } from '../../extract/file-facts.ts';
+import { calleeOf } from '../calls/callee.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { Abstract, CallRef } from './abstract.ts';
+import { annotationsIn, holderOf } from './annotations.ts';
+import { declarationOf, typedValue } from './typed.ts';
+
+/** A type, with the file whose names it uses. */
+interface Written {
+  readonly unit: FileUnit;
+  readonly type: TypeFacts | undefined;
+}
+
+/** `tx` of `inTransaction(async (tx) => …)`, of `const save: Work = async (tx) => …` and of `const job: Job = { run(tx) { … } }`. */
+export function contextualParameter(program: Program, unit: FileUnit, id: FunctionId, index: number): Abstract | undefined {
+  const signature = signatureOf(program, expectedOf(program, unit, id));
+  const type = signature?.type?.parameters?.[index];
+  return signature && type && typedValue(program, signature.unit, type);
+}
+
+function expectedOf(program: Program, unit: FileUnit, id: FunctionId): Written | undefined {
+  const passed = unit.index.passedTo.get(id);
+  if (passed !== undefined) {
+    const callee = calleeOf(program, { unit, call: passed.call });
+    return callee.is === 'function' ? parameterOf(callee.fn, passed.position) : undefined;
+  }
+  const value = unit.facts.functions[id]?.value ?? -1;
+  const annotations = annotationsIn(unit);
+  const holder = annotations.has(value) ? undefined : holderOf(unit, value);
+  if (holder === undefined) return { unit, type: annotations.get(value) };
+  const around = annotations.get(holder.object);
+  return around && memberOf(typedValue(program, unit, around), holder.key);
+}
+
+/** What the call of a function that is only declared gives: `constructor(private readonly db: () => Knex)`, `interface Apis { of(chain: string): Api }`. */
+export function signatureResult(program: Program, ref: CallRef): Abstract | undefined {
+  const signature = signatureOf(program, calledType(program, ref));
+  const type = signature?.type?.returns;
+  return signature && type && typedValue(program, signature.unit, type);
+}
+
+function calledType(program: Program, { unit, call, frame }: CallRef): Written | undefined {
+  const called = program.evaluate({ unit, id: call.callee, frame });
+  if (called.is === 'parameter' && called.path.length === 0) return parameterOf(called, called.index);
+  const callee = unit.facts.values[call.callee];
+  if (callee?.kind !== 'member' || typeof callee.property !== 'string') return undefined;
+  const object = program.evaluate({ unit, id: callee.object, frame });
+  return memberOf(object.is === 'parameter' || object.is === 'unknown' ? object.type : object, callee.property);
+}
+
+function parameterOf({ unit, function: id }: { readonly unit: FileUnit; readonly function: FunctionId }, index: number): Written {
+  return { unit, type: unit.facts.functions[id]?.parameters[index]?.type };
+}
+
+function memberOf(shape: Abstract | undefined, name: string): Written | undefined {
+  if (shape?.is !== 'interface' && shape?.is !== 'typed') return undefined;
+  const declared = shape.is === 'typed' ? shape.type : declarationOf(shape);
+  return { unit: shape.unit, type: declared?.members.find((one) => one.name === name)?.type };
+}
+
+/** The function type itself, where this is a name for one. */
+function signatureOf(program: Program, written: Written | undefined): Written | undefined {
+  if (written?.type === undefined || written.type.returns !== undefined) return written;
+  const alias = typedValue(program, written.unit, written.type);
+  return alias?.is === 'interface' ? { unit: alias.unit, type: declarationOf(alias)?.extends[0] } : undefined;
+}
