@@ -50,7 +50,7 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, attempts, purpose, retries, runs } = retry;
   if (attempts.kind === 'finite' && attempts.count !== undefined && attempts.count <= 1) return notApplicable(location, 'it is done once');
   if (purpose === 'contention') return notApplicable(location, 'it waits for a lock: nothing has been done');
-  if (retries === 'nothing-done') return holds(location, 'only failures that prove that nothing was done are tried again');
+  if (retries === 'nothing-done' || purpose === 'credentials') return holds(location, 'only failures that prove that nothing was done are tried again');
   const harmful = runs.filter(({ effect, key }) => effect === 'write' && (key === 'none' || key === 'per-attempt'));
   const [first] = harmful;
   if (first) return retries === 'listed' ? unknown(location, { reason: 'a list that is out of sight says which failures are tried again' }) : breaksAt(retry, first, harmful);

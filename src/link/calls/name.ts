@@ -1,4 +1,5 @@
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import { boundTo } from '../clocks/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 /** The callee as written, near enough for a message: `axios.post`, `new Redis`, `this.http.get`. */
@@ -53,7 +54,7 @@ function derivedName(unit: FileUnit, value: Value, depth: number): string {
 }
 
 function bindingName(unit: FileUnit, id: ValueId): string | undefined {
-  return unit.facts.bindings.find((binding) => binding.writes.some(({ value }) => value === id))?.name;
+  return boundTo(unit, id)[0];
 }
 
 function lastPart(specifier: string): string {

@@ -41,16 +41,17 @@ function borrowed(program: Program, ref: CallRef): Abstract | undefined {
   const callee = ref.unit.facts.values[ref.call.callee];
   if (callee?.kind !== 'member' || callee.property !== 'bind') return undefined;
   const bound = program.evaluate({ unit: ref.unit, id: callee.object, frame: ref.frame });
-  return bound.is === 'function' || bound.is === 'operation' || (bound.is === 'library' && bound.global !== undefined) || bound.is === 'choice' ? bound : undefined;
+  return bound.is === 'function' || bound.is === 'operation' || (bound.is === 'library' && bound.global !== undefined && ref.call.arguments.length < 2) || bound.is === 'choice' ? bound : undefined;
 }
 
-/** `memoize(load)`: it runs less often, and does the same. */
+/** `memoize(load)`: it runs less often, and does the same. One that takes nothing runs once, and not where it is called. */
 function memoised(program: Program, ref: CallRef): Abstract | undefined {
   const { values } = ref.unit.facts;
   const callee = values[ref.call.callee];
   const from = callee?.kind === 'member' ? values[callee.object] : callee;
   if (from?.kind !== 'import' && from?.kind !== 'module') return undefined;
-  return isMemoiser(from.specifier, wordIn(ref.unit.facts, ref.call.callee) ?? 'default') ? argument(program, ref, 0) : undefined;
+  const given = isMemoiser(from.specifier, wordIn(ref.unit.facts, ref.call.callee) ?? 'default') ? argument(program, ref, 0) : undefined;
+  return given?.is === 'function' && given.unit.facts.functions[given.function]?.parameters.length !== 0 ? given : undefined;
 }
 
 function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {

@@ -1,8 +1,10 @@
 /** Whether a time is what rows are asked for that were stamped later. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
+import { effectOf } from '../calls/effect.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import type { CallRef } from '../values/abstract.ts';
 import { callersOf } from './callers.ts';
 import { isInSeconds } from './ids.ts';
 import { isOfEvent } from './names.ts';
@@ -10,7 +12,7 @@ import { sinksOf } from './sinks.ts';
 import { askedByName, isFilledInLater, isPlacedLater } from './sql-later.ts';
 import { stampAt } from './stamps.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName, wordOf } from './words.ts';
+import { calledName, wordOf, wordsOf } from './words.ts';
 
 const most = 200;
 const later = /^\$?gte?$/;
@@ -56,13 +58,17 @@ function isAskedOfPeer(program: Program, { unit, id }: Place, use: Use): boolean
   if (use.as !== 'property' && use.as !== 'part') return false;
   const text = unit.facts.values[use.by];
   const key = use.as === 'property' ? use.key : text?.kind === 'template' ? /[?&](\w+)=$/.exec(text.quasis[text.parts.indexOf(id)] ?? '')?.[1] : undefined;
-  return since.test(key ?? '') && sinksOf(program, unit, use.by).some(({ keys }) => !keys.includes('data'));
+  return since.test(key ?? '') && sinksOf(program, unit, use.by).some((sink) => isRead(program, sink));
+}
+
+function isRead(program: Program, ref: CallRef): boolean {
+  return callees(program, ref).some((callee) => callee.is === 'operation' && effectOf(program, ref, callee) === 'read');
 }
 
 /** `search.set('since', value)`. */
 function isSearchParameter(unit: FileUnit, call: CallEvent): boolean {
   const name = unit.facts.values[call.arguments[0]?.value ?? -1];
-  return call.used === 'dropped' && /^(set|append)$/.test(calledName(unit, call) ?? '') && name?.kind === 'constant' && since.test(String(name.value));
+  return wordsOf(unit, call.callee).some((word) => /searchParams$/i.test(word)) && /^(set|append)$/.test(calledName(unit, call) ?? '') && name?.kind === 'constant' && since.test(String(name.value));
 }
 
 /** `items.filter((item) => item.publishedAt > value)`. */

@@ -40,9 +40,10 @@ function columnReplaced(program: Program, unit: FileUnit, stored: ValueId, given
   return stamp?.is === 'stamp' && !stamp.shifted && isStamp(stamp.name) && storesBeside(program, unit, stamp.name, given, rest) ? stamp.name : undefined;
 }
 
-/** Stored alone it is the latest of many, and decides nothing. */
+/** Stored alone it is the latest of many, and decides nothing; a time that is made here, such as midnight, begins a period. */
 function storesBeside(program: Program, unit: FileUnit, column: string, given: ValueId, [from, to]: Span): boolean {
-  return unit.index.objects.some(({ id, members }) =>
+  const comesAlong = unit.facts.values[given]?.kind === 'parameter' || originOf(program, unit, given)?.is === 'stamp';
+  return comesAlong && unit.index.objects.some(({ id, members }) =>
     members.length > 1
     && members.some((member) => member.kind === 'property' && member.key === column && from <= member.span[0] && member.span[1] <= to && writtenAlike(unit, member.value, given))
     && sinksOf(program, unit, id).length > 0);

@@ -3,10 +3,11 @@ import type { Category } from '../../catalog/schema.ts';
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { effectOf, mostAnswered, sqlText } from '../calls/effect.ts';
-import { wordOf } from '../clocks/words.ts';
+import { receiverOf, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';
+import { askedFor } from './asked-for.ts';
 import { isGrouped } from './grouped.ts';
 import { handedLimit } from './handed-limit.ts';
 import { linksBefore } from './links.ts';
@@ -19,7 +20,7 @@ import { wholeOf } from './whole.ts';
 /** A page of more than this is no bound for calls that start at once. */
 const large = 500;
 const limits = /^(limit|take|first|top|last|count|size|pageSize|page_size|perPage|per_page|batchSize|batch_size|batchLimit|maxResults|max_results|maxItems|maxKeys|MaxKeys|MaxResults|MaxItems|MaxNumberOfMessages|Limit|top|rows|chunkSize)$/;
-const many = /^(find|findAll|findMany|findBy|findAndCountAll|findAllInBatches|getMany|getRawMany|list\w*|scan|query|select|selectFrom|execute|raw|any|manyOrNone|many|\$queryRaw|pluck|(and)?where\w*|orderBy|aggregate|toArray|lean|exec|smembers|keys|hkeys|hvals|lrange|zrange)$/i;
+const many = /^(find|findAll|findMany|findBy|findAndCountAll|findAllInBatches|getMany|getRawMany|list\w*|scan|query|select|selectFrom|execute|raw|any|manyOrNone|many|pluck|(and)?where\w*|orderBy|aggregate|toArray|lean|exec|smembers|keys|hkeys|hvals|lrange|zrange)$/i;
 
 /** Peers that give lists in their answers. */
 const answering = new Set<Category>(['http', 'rpc', 'graphql', 'cloud', 'vendor']);
@@ -37,7 +38,8 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
     const effect = effectOf(program, { unit, call }, callee);
     if (effect === 'write' || effect === 'idempotent') return unknownSize('what a write gives');
     if (isOfPerson(unit, call, given)) return unknownSize('how many one person has');
-    return many.test(callee.name) ? withoutLimit(program, unit, call, given, callee.name) : unknownSize(`how many ${callee.name} gives`);
+    if (isBuiltApart(unit, call)) return unknownSize('what else the query was told');
+    return many.test(callee.name) || (call.tagged && effect === 'read') ? withoutLimit(program, unit, call, given, callee.name) : unknownSize(`how many ${callee.name} gives`);
   }
   if (!isBuilt(program, unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
@@ -47,6 +49,20 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
 export function isFilterGiven({ facts: { values } }: FileUnit, { arguments: [first] }: CallEvent): boolean {
   const filter = first && values[first.value];
   return filter?.kind === 'parameter' || (filter?.kind === 'default' && values[filter.value]?.kind === 'parameter');
+}
+
+/** `query.limit(10); await query.orderBy('id')`: a builder keeps what it is told in statements of their own. */
+function isBuiltApart(unit: FileUnit, call: CallEvent): boolean {
+  const links = new Set([...linksBefore(unit, call)].map(({ result }) => result));
+  return unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+}
+
+/** The same query by what a caller writes for it; undefined: nothing there makes it less than all. */
+export function narrowedBy(program: Program, unit: FileUnit, call: CallEvent): Size | undefined {
+  const given = call.arguments.map(({ value }) => value);
+  const isWritten = given.length === 0 || given.some((id) => ['object', 'constant', 'template'].includes(unit.facts.values[id]?.kind ?? ''));
+  const isNarrow = !isWritten || askedFor(unit, call) !== undefined || isOfOneThing(program, unit, call, given);
+  return limitIn(program, unit, call, given) ?? (isNarrow ? unknownSize('what the query is given') : undefined);
 }
 
 function atATime(most: number | 'all', name: string): Size {

@@ -11,7 +11,7 @@ import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
 import { keepsOnePerson } from './of-one-person.ts';
-import { isFilterGiven, queriedSize } from './queried.ts';
+import { isFilterGiven, narrowedBy, queriedSize } from './queried.ts';
 import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { passesOn, shapeOfCall } from './shape-of-call.ts';
 
@@ -234,9 +234,7 @@ export class Sizes {
 
   /** `find(options) { return repository.find(options); }`: a filter that the caller gives may ask for few. */
   private ofGivenFilter({ entered }: Place, all: Size): Size {
-    const given = entered?.call.arguments[0];
-    const isStatement = given !== undefined && entered?.from.unit.facts.values[given.value]?.kind === 'constant';
-    return entered !== undefined && (given === undefined || isStatement) ? all : unknownSize('what the query is given');
+    return entered === undefined ? unknownSize('what the query is given') : (narrowedBy(this.program, entered.from.unit, entered.call) ?? all);
   }
 
   /** Rows that a list asks for are as many as there are in it; of those that belong to its elements nobody knows. */

@@ -88,13 +88,12 @@ function isKeptBy(program: Program, ref: CallRef, found: Acquisition): boolean {
 export function acquisitionAt(program: Program, ref: CallRef): Acquisition | undefined {
   const primitive = primitiveAt(program, ref);
   if (primitive !== undefined) return { primitive, runs: primitive.runs };
-  if (isDispatch(program, ref)) return undefined;
   for (const callee of callees(program, ref)) {
     if (callee.is !== 'function') continue;
     const role = roleOf(program, callee.fn.unit, callee.fn.function);
     const frame = role && frameOfCall(callee.fn, ref);
     const reached = role && frame && descend(program, { unit: role.unit, call: role.call, frame }, role);
-    if (role === undefined || reached === undefined) continue;
+    if (role === undefined || reached === undefined || isDispatch(program, ref)) continue;
     return { primitive: reached, through: { fn: callee.fn, role, written: false }, runs: role.section && argumentAt(ref, role.section) };
   }
   return throughCallback(program, ref);

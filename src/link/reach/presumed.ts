@@ -1,5 +1,6 @@
 /** Calls that cannot be followed, and of which something else tells that they leave the process. */
 import { callees, type Callee } from '../calls/callee.ts';
+import { calleeName } from '../calls/name.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { calledName } from './background.ts';
@@ -20,9 +21,11 @@ export function presumedRemote(program: Program, ref: CallRef, callee: Callee): 
 }
 
 const making = /^(create|send|charge|publish|transfer|refund)([A-Z]|$)/;
+/** Upserts, reads, and what a model works out. */
+const harmless = /Or[A-Z]|IfNot|Stream|Query|Request|embedding|completion|transcription|moderation|response/;
 
 /** Of what it does, its name alone tells: the transport that it was made with does not. */
 function sentByClient(program: Program, ref: CallRef): OperationCallee | undefined {
   const sent = sentOutOfSight(program, ref, (fn) => outgoingOf(program, fn.unit, fn.function, 'peers')[0]?.callee);
-  return sent && { ...sent, operation: { is: 'remote-call', judged: 'client', effect: making.test(calledName(ref.unit, ref.call.callee)) ? 'write' : 'unknown' } };
+  return sent && { ...sent, operation: { is: 'remote-call', judged: 'client', effect: making.test(calledName(ref.unit, ref.call.callee)) && !harmless.test(calleeName(ref.unit, ref.call)) ? 'write' : 'unknown' } };
 }

@@ -57,7 +57,7 @@ export type Abstract =
   /** Of a package that the catalog does not know. */
   | { readonly is: 'external'; readonly package: string; readonly path: readonly string[]; /** The file that imports it: its manifest chooses the version. */ readonly from: string; /** The name under which that manifest installs it, where it is another. */ readonly alias?: string }
   | { readonly is: 'namespace'; readonly path: string }
-  | { readonly is: 'interface'; readonly unit: FileUnit; readonly name: string; readonly arguments: readonly TypeFacts[] }
+  | { readonly is: 'interface'; readonly unit: FileUnit; readonly name: string }
   /** An inline type literal, or a type that only its members tell. */
   | { readonly is: 'typed'; readonly unit: FileUnit; readonly type: TypeFacts }
   /** An object of the same sort as this one: it has its functions and clients, and data of its own. */
@@ -146,7 +146,7 @@ function sameAbstract(a: Abstract, b: Abstract): boolean {
     case 'constant':
       return b.is === 'constant' && a.value === b.value;
     case 'unknown':
-      return b.is === 'unknown' && a.reason === b.reason && a.type?.is === b.type?.is;
+      return b.is === 'unknown' && a.reason === b.reason && (a.type === b.type || (a.type !== undefined && b.type !== undefined && sameAbstract(a.type, b.type)));
     case 'object':
     case 'array':
     case 'template':
@@ -154,6 +154,10 @@ function sameAbstract(a: Abstract, b: Abstract): boolean {
       return a.is === b.is && sameRef(a.ref, b.ref);
     case 'function':
       return b.is === 'function' && a.function === b.function && a.unit === b.unit && a.frame === b.frame;
+    case 'like':
+      return b.is === 'like' && sameAbstract(a.value, b.value);
+    case 'list':
+      return b.is === 'list' && sameAbstract(a.of, b.of);
     case 'interface':
       return b.is === 'interface' && a.unit === b.unit && a.name === b.name;
     case 'parameter':

@@ -17,7 +17,7 @@ export function implementationsByName(program: Program, unit: FileUnit, name: st
   const { files } = program;
   if (files === undefined) return [];
   const heirs = heirsByName(program, files);
-  const found = new Set(heirsOf(program, heirs, unit, name));
+  const found = new Set(withSubinterfaces(program, files, { unit, name }).flatMap((one) => heirsOf(program, heirs, one.unit, one.name)));
   // The heirs of those are others of their kind: a base class often has nothing but errors for its methods.
   for (const heir of found) {
     const own = heir.unit.facts.classes[heir.class]?.name;
@@ -33,6 +33,28 @@ const most = 64;
 
 function heirsOf(program: Program, heirs: ReadonlyMap<string, readonly Heir[]>, unit: FileUnit, name: string): readonly Heir[] {
   return [...(heirs.get(name) ?? []), ...(heirs.get(ANY) ?? [])].filter((heir) => names(program, heir, unit, name));
+}
+
+interface Declared {
+  readonly unit: FileUnit;
+  readonly name: string;
+}
+
+/** Who implements `interface Inspectable extends Strategy` implements `Strategy`. */
+function withSubinterfaces(program: Program, files: readonly string[], base: Declared): readonly Declared[] {
+  const extending = once(program, 'subinterfaces', 'program', new Map<string, (Declared & Pick<Heir, 'parent'>)[]>(), () => {
+    const found = new Map<string, (Declared & Pick<Heir, 'parent'>)[]>();
+    for (const unit of files.flatMap((path) => program.unit(path) ?? [])) {
+      // Without members of its own it may be a union, which is less than each of its parts.
+      for (const { name, extends: bases } of unit.facts.interfaces.filter(({ members }) => members.length > 0)) {
+        for (const parent of parentsOf(unit, { implements: bases })) append(found, writtenName(program, unit, parent), { unit, name, parent });
+      }
+    }
+    return found;
+  });
+  const all = new Set([base]);
+  for (const { unit, name } of all) for (const one of extending.get(name) ?? []) if (all.size < most && names(program, one, unit, name)) all.add(one);
+  return [...all];
 }
 
 /** A class by one of its parents. */
@@ -64,13 +86,12 @@ function heirsByName(program: Program, files: readonly string[]): ReadonlyMap<st
 }
 
 /** A global is none of the program's classes, unless it is the name of an interface: those are no values. */
-function parentsOf(unit: FileUnit, facts: ClassFacts): readonly (ValueId | string)[] {
+function parentsOf(unit: FileUnit, facts: Pick<ClassFacts, 'extends' | 'implements'>): readonly (ValueId | string)[] {
   const { values, interfaces } = unit.facts;
-  const own = new Set(interfaces.map(({ name }) => name));
   const implemented = facts.implements.flatMap((type) => type.references.map((id) => {
     const value = values[id];
     const name = value && localName(unit, value, type);
-    return name !== undefined && own.has(name) ? name : id;
+    return name !== undefined && interfaces.some((one) => one.name === name) ? name : id;
   }));
   return [...(facts.extends === undefined ? [] : [facts.extends]), ...implemented].filter((parent) => typeof parent === 'string' || values[parent]?.kind !== 'global');
 }
@@ -95,13 +116,13 @@ function defaultClass(program: Program, { path }: FileUnit, specifier: string): 
   return unit !== undefined && given?.kind === 'value' ? classNameOf(unit, given.value) : ANY;
 }
 
-function append(heirs: Map<string, Heir[]>, name: string, heir: Heir): void {
+function append<T>(heirs: Map<string, T[]>, name: string, heir: T): void {
   const list = heirs.get(name);
   if (list) list.push(heir);
   else heirs.set(name, [heir]);
 }
 
-function names(program: Program, { unit: at, parent }: Heir, unit: FileUnit, name: string): boolean {
+function names(program: Program, { unit: at, parent }: Pick<Heir, 'unit' | 'parent'>, unit: FileUnit, name: string): boolean {
   if (typeof parent === 'string') return at === unit && parent === name;
   const found = typeAt(program, { unit: at, id: parent });
   if (found.is === 'interface') return found.unit === unit && found.name === name;

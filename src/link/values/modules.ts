@@ -59,7 +59,7 @@ function exported(program: Program, path: string, name: string, seen: Set<string
 
 function namedExport(program: Program, unit: FileUnit, one: ExportFacts, seen: Set<string>): Abstract | undefined {
   if (one.kind === 'value') return program.evaluate({ unit, id: one.value });
-  if (one.kind === 'type') return { is: 'interface', unit, name: one.name, arguments: [] };
+  if (one.kind === 'type') return { is: 'interface', unit, name: one.name };
   if (one.kind !== 're-export') return undefined;
   const target = moduleValue(program, unit, one.specifier);
   if (one.from === '*') return target;

@@ -18,7 +18,7 @@ function declaredIn(program: Program, from: FileUnit, specifier: string, name: s
   const unit = resolution.kind === 'file' && !seen.has(resolution.path) ? program.unit(resolution.path) : undefined;
   if (unit === undefined) return undefined;
   seen.add(unit.path);
-  if (unit.facts.interfaces.some((one) => one.name === name)) return { is: 'interface', unit, name, arguments: [] };
+  if (unit.facts.interfaces.some((one) => one.name === name)) return { is: 'interface', unit, name };
   for (const one of unit.facts.exports) {
     const next = one.kind === 'star' ? name : one.kind === 're-export' && one.name === name ? one.from : undefined;
     const found = next === undefined || !('specifier' in one) ? undefined : declaredIn(program, unit, one.specifier, next, seen);

@@ -21,7 +21,14 @@ export function typedValue(program: Program, unit: FileUnit, type: TypeFacts): A
   if (type.indexed !== undefined) return indexed(program, unit, type.indexed);
   const found = type.references.map((id) => referenced(program, unit, id, type)).filter((value) => value !== undefined);
   if (found.length > 0) return choose(found);
-  return type.members.length > 0 ? { is: 'typed', unit, type } : undefined;
+  return type.members.length > 0 ? interned(program, type, { is: 'typed', unit, type }) : undefined;
+}
+
+/** One value for one declaration, so that its members are found again: types lead to each other in circles. */
+function interned(program: Program, declaration: TypeFacts | InterfaceFacts, value: Abstract): Abstract {
+  const table = program.memo<Abstract>('types');
+  if (!table.has(declaration)) table.set(declaration, value);
+  return table.get(declaration) ?? value;
 }
 
 /** `Context['db']`. */
@@ -32,8 +39,10 @@ function indexed(program: Program, unit: FileUnit, { object, name }: NonNullable
 
 /** The language's own types over another. */
 function derived(program: Program, unit: FileUnit, name: string, inner: TypeFacts | undefined): Abstract | undefined {
-  const typed = inner && typedValue(program, unit, inner);
-  if (typed === undefined || name !== 'ReturnType') return typed;
+  if (name !== 'ReturnType') return inner && typedValue(program, unit, inner);
+  const [id] = inner?.query === true ? inner.references : [];
+  if (id === undefined) return undefined;
+  const typed = program.evaluate({ unit, id });
   const given = typed.is === 'function' ? sortOf(program.returns(typed, undefined)) : undefined;
   return given && choose(optionsOf(given).map((one) => (one.is === 'library' ? { ...one, injected: true } : one)));
 }
@@ -48,19 +57,19 @@ function referenced(program: Program, unit: FileUnit, id: ValueId, type: TypeFac
   if (value?.kind === 'global' && deriving.has(value.name)) return derived(program, unit, value.name, type.arguments[0]);
   if (value?.kind === 'global' && keyed.has(value.name)) return listOf(derived(program, unit, value.name, type.arguments[1]));
   const name = value === undefined ? undefined : localName(unit, value, type);
-  if (name !== undefined && unit.facts.interfaces.some((one) => one.name === name)) return named(program, { is: 'interface', unit, name, arguments: type.arguments });
-  return instanceBy(program, typeAt(program, { unit, id }), type) ?? qualified(program, unit, value, type);
+  if (name !== undefined && unit.facts.interfaces.some((one) => one.name === name)) return named(program, { is: 'interface', unit, name });
+  return instanceBy(program, typeAt(program, { unit, id }), type) ?? qualified(program, unit, value);
 }
 
 /** `Client.Any`: a type of a namespace, often one that stands beside a class of its name. */
-function qualified(program: Program, unit: FileUnit, value: Value | undefined, type: TypeFacts): Abstract | undefined {
+function qualified(program: Program, unit: FileUnit, value: Value | undefined): Abstract | undefined {
   if (value?.kind !== 'member' || typeof value.property !== 'string') return undefined;
   const { property: name } = value;
   const space = program.evaluate({ unit, id: value.object });
   const at = space.is === 'class' ? space.unit : space.is === 'object' ? space.ref.unit : undefined;
   // Of several namespaces in a file nothing tells which of them declares it.
   const [only, ...others] = at?.facts.interfaces.filter((one) => one.name === name) ?? [];
-  return at === undefined || only === undefined || others.length > 0 ? undefined : named(program, { is: 'interface', unit: at, name, arguments: type.arguments });
+  return at === undefined || only === undefined || others.length > 0 ? undefined : named(program, { is: 'interface', unit: at, name });
 }
 
 function instanceBy(program: Program, value: Abstract, type: TypeFacts): Abstract | undefined {
@@ -74,9 +83,12 @@ function instanceBy(program: Program, value: Abstract, type: TypeFacts): Abstrac
       return itself.is === 'library' ? { ...itself, kind: instanceKind(itself.library, itself.kind), injected: true } : undefined;
     }
     case 'interface':
-      return named(program, { ...value, arguments: type.arguments });
+      return named(program, value);
+    // `typeof defaults` of an object or a function is how a stand-in for it is typed.
+    case 'instance':
+      return type.query === true ? instanceOf(program, value.unit, value.class) : undefined;
     default:
-      return type.query === true ? sortOf(value) : undefined;
+      return undefined;
   }
 }
 
@@ -84,9 +96,10 @@ function instanceBy(program: Program, value: Abstract, type: TypeFacts): Abstrac
 function named(program: Program, value: Extract<Abstract, { is: 'interface' }>): Abstract {
   const facts = declarationOf(value);
   const [only, ...others] = facts?.extends ?? [];
-  if (facts === undefined || only === undefined || others.length > 0 || facts.members.length > 0) return value;
+  if (facts === undefined) return value;
+  if (only === undefined || others.length > 0 || facts.members.length > 0) return interned(program, facts, value);
   const meant = once(program, 'type by another name', facts, undefined as Abstract | undefined, () => typedValue(program, value.unit, only));
-  return meant !== undefined && tells(meant) ? meant : value;
+  return meant !== undefined && tells(meant) ? meant : interned(program, facts, value);
 }
 
 export function declarationOf({ unit, name }: Extract<Abstract, { is: 'interface' }>): InterfaceFacts | undefined {

@@ -143,6 +143,6 @@ const keeping = new Set<string>(['broker', 'database', 'cache']);
 const keepers = new Set<string>(catalog.filter(({ category }) => keeping.has(category)).map(({ id }) => id));
 
 /** What an activity writes down on the way are events and rows, whose ids are mostly made out of sight. */
-function withoutRecords({ runs, runsKnown }: Effects): Effects {
+export function withoutRecords({ runs, runsKnown }: Effects): Effects {
   return { runs: runs.map((run) => (run.effect === 'write' && run.key === 'none' && keepers.has(run.library.id) ? { ...run, key: 'unknown' } : run)), runsKnown };
 }

@@ -7,6 +7,7 @@ import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct, Unknown } from '../../program-facts.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { effectsOfFunction, joinEffects } from '../effects/effects.ts';
+import { withoutRecords } from '../effects/repeated.ts';
 import { reachOfFunction, furthest } from '../tried/reach.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
 import { isToldRefusals } from './told-statuses.ts';
@@ -31,8 +32,10 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
   const run = given.filter((one) => one.is === 'function');
   // A function that hands on its own parameter is a helper itself.
   if (frame === undefined || given.some((one) => one.is === 'parameter')) return undefined;
-  const effects = run.map((one) => effectsOfFunction(program, one)).reduce(joinEffects, { runs: [], runsKnown: run.length > 0 });
+  const all = run.map((one) => effectsOfFunction(program, one)).reduce(joinEffects, { runs: [], runsKnown: run.length > 0 });
   const name = fn.unit.facts.functions[fn.function]?.name ?? 'the helper';
+  // What an attempt that failed has written is rolled back.
+  const effects = /transaction/i.test(name) ? withoutRecords(all) : all;
   const { purpose } = { purpose: furthest(run.map((one) => reachOfFunction(program, one))) === 'remote' ? ('remote' as const) : ('unknown' as const) };
   const own = helper.judge(undefined);
   const { ofAxios, byList } = errorsPicked(program, ref, fn);

@@ -37,9 +37,9 @@ export function purposeOf(program: Program, unit: FileUnit, tried: readonly Call
   if (failing.every(({ failure }) => failure?.by === 'test' && failure.contention)) return 'contention';
   const words = failing.map((path) => wordsOf(program, unit, path));
   if (words.length > 0 && words.every((list) => list.some((word) => lockTaken.test(word))) && tried.some((call) => asksForLock(program, { unit, call }))) return 'contention';
+  if (isRefreshed(program, unit, failing)) return 'credentials';
   const conflict = (path: Path, index: number) => words[index]?.some((word) => conflicts.test(word)) === true || isMadeOfAnswer(program, unit, path, tried);
   if ((failing.length > 0 && failing.every(conflict)) || tried.some((call) => isVersionedWrite(unit, call))) return 'local-conflict';
-  if (isRefreshed(program, unit, failing)) return 'credentials';
   if (tried.some((call) => connects(unit, call) || handsOutConnection(program, unit, call)) || failing.some(({ waits }) => waits.some((id) => wordsIn(program, unit, id, 0).some((word) => reconnecting.test(word))))) return 'connection';
   if (tried.length > 0 && tried.every((call) => takesLock(program, { unit, call }))) return 'contention';
   if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => presumedRemote(program, { unit, call }, callee) !== undefined))) return 'remote';

@@ -1,5 +1,5 @@
 /** A loop is a retry if a failed turn is followed by another that tries the same. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
+import type { CallEvent, Value } from '../../../extract/file-facts.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
@@ -7,6 +7,7 @@ import { attemptsOf, countsInHead, variablesIn } from '../judge/attempts.ts';
 import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-tell.ts';
 import { isRunByEngine } from '../judge/by-engine.ts';
 import { delayOf } from '../judge/delay.ts';
+import { unlessEndedByThrow } from '../judge/ended-by-throw.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
 import { forgets } from '../judge/left-out.ts';
 import { isNotThereYet, tellsNotThere } from '../judge/not-yet.ts';
@@ -62,12 +63,15 @@ const attempting = /[aA]ttempt|([rR]et|^t|_t|T)r(y|ies)/;
 
 /**
  * It counts attempts, and waits after a failure and only then: it waits for whoever has failed to recover, whatever else
- * differs from turn to turn (a nonce, a token, a line of the log). Nobody waits before asking another.
+ * differs from turn to turn (a nonce, a token, a line of the log).
  */
 function isPacedByFailure(program: Program, loop: Loop, { failing, clean }: LoopPaths): boolean {
   const { unit, region, turn } = loop;
   if (region.test === undefined || clean.some(({ waits }) => waits.length > 0) || !failing.some(({ waits }) => waits.length > 0)) return false;
-  return variablesIn(unit, region.test, 0).some((id) => attempting.test(unit.facts.bindings[id]?.name ?? '')) && countsInHead(program, turn, loop, region);
+  const counters = variablesIn(unit, region.test, 0).filter((id) => attempting.test(unit.facts.bindings[id]?.name ?? ''));
+  // `mirrors[attempt]`.
+  const picks = (value: Value): boolean => value.kind === 'member' && typeof value.property === 'number' && variablesIn(unit, value.property, 0).some((id) => counters.includes(id));
+  return counters.length > 0 && !unit.facts.values.some(picks) && countsInHead(program, turn, loop, region);
 }
 
 /** `do { await sleep(1000); … } while (current === mine)`: it asks again in any case, and a failure that it bears is left out. Attempts that are counted in the head are another matter. */
@@ -93,17 +97,18 @@ export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop
   const { delay, jitter } = asCallersTell(program, unit, loop.function, own, (frame) => delayOf(program, turn, { unit, frame }, paths.failing));
   const byEngine = tried.some((call) => isRunByEngine(program, unit, call));
   const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
+  const retries = errorsRetried(program, unit, paths.failing);
   const effects = effectsOf(program, unit, tried, region.span);
   return {
     location: locate(unit, region.headSpan),
     form: 'loop',
     what: 'this loop',
-    attempts,
+    attempts: unlessEndedByThrow(unit, region.span, { attempts, retries }),
     delay: byEngine ? { kind: 'unknown', reason: 'the engine that runs it waits between attempts of its own' } : delay,
     jitter,
     purpose,
     lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) }),
-    retries: errorsRetried(program, unit, paths.failing),
+    retries,
     ...effects,
     related: relatedTo(unit, tried),
   };

@@ -1,5 +1,5 @@
 /** Jobs that add themselves to their queue again when they have failed: `catch { await queue.add(job.name, job.data, { delay }); }`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { calleeOf } from '../../calls/callee.ts';
 import { calleeName } from '../../calls/name.ts';
 import { callsNamed } from '../../calls/search.ts';
@@ -7,7 +7,6 @@ import { membersAt } from '../../clocks/states.ts';
 import type { Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { enclosing } from '../../tree/enclosing.ts';
 import { walk } from '../../tree/walk.ts';
 import { jobHandlers } from '../effects/job-handlers.ts';
 import type { Judged } from '../judge/delay.ts';
@@ -16,7 +15,7 @@ import { isAfterFailure } from './put-back.ts';
 export function jobsEnqueuedAgain(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   return callsNamed(unit, ['add']).flatMap((call): readonly RetryConstruct[] => {
     const at = isAfterFailure(program, unit, call) ? call.arguments.findIndex(({ value }) => isOwnData(unit, call, value)) : -1;
-    if (at === -1 || !comesBackHere(program, unit, call)) return [];
+    if (at === -1 || isAnotherJob(unit, call) || !comesBackHere(program, unit, call)) return [];
     return [{
       location: locate(unit, call.span),
       form: 'queue',
@@ -40,6 +39,13 @@ function isOwnData(unit: FileUnit, call: CallEvent, id: ValueId): boolean {
   return value?.kind === 'member' && value.property === 'data' && value.object === unit.facts.functions[call.function]?.parameters[0]?.value;
 }
 
+/** It is given a name, and the handler looks at names. */
+function isAnotherJob({ facts: { values, functions } }: FileUnit, call: CallEvent): boolean {
+  const job = functions[call.function]?.parameters[0]?.value;
+  const isName = (value: Value | undefined): boolean => value?.kind === 'member' && value.property === 'name' && value.object === job;
+  return !isName(values[call.arguments[0]?.value ?? -1]) && values.some(isName);
+}
+
 /** The function that adds it is a handler of that queue. */
 function comesBackHere(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const callee = calleeOf(program, { unit, call });
@@ -49,7 +55,7 @@ function comesBackHere(program: Program, unit: FileUnit, call: CallEvent): boole
 /** Nothing in the handler decides anything, and the job is the same: there is no count that could end it. */
 function isUnconditional(unit: FileUnit, call: CallEvent): boolean {
   let decides = call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'object' && isOwnData(unit, call, value));
-  walk(enclosing(unit, call).map(({ region }) => region), ({ kind }) => { decides ||= kind === 'branch' || kind === 'switch'; });
+  walk(unit.facts.functions[call.function]?.body ?? [], ({ kind }) => { decides ||= kind === 'branch' || kind === 'switch'; });
   return !decides;
 }
 

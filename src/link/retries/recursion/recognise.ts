@@ -12,6 +12,7 @@ import { isRefuted } from '../flow/assume.ts';
 import type { Path } from '../flow/path.ts';
 import { attemptsOf } from '../judge/attempts.ts';
 import { delayOf, type Timer } from '../judge/delay.ts';
+import { unlessEndedByThrow } from '../judge/ended-by-throw.ts';
 import { connects, isConnecting, isPollName, isRestarting } from '../judge/names.ts';
 import { leavesOut } from '../judge/left-out.ts';
 import { makesMissing } from '../judge/made-good.ts';
@@ -227,17 +228,18 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
   const alone = isOneAtATime(program, unit, circle.start);
   const keeps = byEvent || alone || isConnecting(unit, circle.start);
   const purpose = keeps ? 'connection' : purposeOf(program, unit, tried, failing);
+  const retries = errorsRetried(program, unit, failing);
   const body = unit.facts.functions[circle.start];
   return {
     location: locate(unit, call.span),
     form: how === 'timer' ? 'timer' : 'recursion',
     what: whatOf(how, body?.name),
-    attempts,
+    attempts: unlessEndedByThrow(unit, body?.span ?? call.span, { attempts, retries }),
     delay,
     jitter,
     purpose,
     lifetime: shutdown || purpose === 'connection' ? 'process' : 'request',
-    retries: errorsRetried(program, unit, failing),
+    retries,
     // Work that is always going on goes on where it stopped, and what begins anew has ended.
     ...(alone || isRestarting(unit, circle.closing.from) ? { runs: [], runsKnown: false } : effectsOf(program, unit, tried, body?.span ?? call.span)),
     related: tried.slice(0, 3).map((one) => ({ location: locate(unit, one.span), message: 'tried again here' })),

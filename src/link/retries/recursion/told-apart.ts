@@ -27,5 +27,5 @@ function mayDecideElsewhere({ functions, values, calls }: FileFacts, id: Functio
     return one === parameter || (value?.kind === 'default' && value.value === parameter);
   };
   return calls.some((call) => call.arguments.some(({ value }) => isFlag(value)))
-    || values.some((value) => (value.kind === 'choice' && isFlag(value.test ?? -1)) || (value.kind === 'object' && value.members.some((member) => 'value' in member && isFlag(member.value))));
+    || values.some((value) => (value.kind === 'choice' && isFlag(value.operator === '??' ? value.options[0] : (value.test ?? -1))) || (value.kind === 'object' && value.members.some((member) => 'value' in member && isFlag(member.value))));
 }

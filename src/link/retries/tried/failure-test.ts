@@ -146,7 +146,8 @@ function memberCompared(program: Program, unit: FileUnit, { left, operator }: Co
   if (member?.kind !== 'member' || !(/^[!=]==?$/.test(operator) || (operator === '>' && constant === 0))) return undefined;
   const equal = operator.startsWith('=') === truth;
   if (constant === true || !constant) return memberTest(program, unit, member, equal === (constant === true));
-  return equal && (isErrorOfAnswer(unit, left) || isErrorOfAnswer(unit, member.object)) ? failed : undefined;
+  // `authorization_pending` is an error by its place alone: the answer is not there yet.
+  return equal && !/pending|not_?ready|in_?progress|processing|slow_down/i.test(String(constant)) && (isErrorOfAnswer(unit, left) || isErrorOfAnswer(unit, member.object)) ? failed : undefined;
 }
 
 /** It failed where no status of success passes the test; it succeeded where no failure does. Whoever asks for 200 alone expects no other. */
