@@ -7,6 +7,9 @@ const mostStatements = 2;
 /** Said above a statement, these are about its failure, too. */
 const announced = /\b(fire[- ]and[- ]forget|best[- ]effort|non[- ]?(critical|blocking|fatal|essential))\b/i;
 
+/** These speak to a tool. */
+const directive = /^(fallacies-ignore|oxlint-disable|eslint-disable)/;
+
 /** The comments directly in a short body, where an author says why so little is done, and what is announced above its statement. Without their delimiters. */
 export function remarkIn(text: string, block: ts.Block, statement: ts.Node): string | undefined {
   if (block.statements.length > mostStatements) return undefined;
@@ -22,7 +25,9 @@ function above(text: string, statement: ts.Node): string | undefined {
 
 function inside(text: string, block: ts.Block): string | undefined {
   const gaps = [skipTrivia(text, block.pos) + 1, ...block.statements.map(({ end }) => end)];
-  const remarks = gaps.flatMap((gap) => commentsAt(text, gap).map(({ pos, end }) => wordsOf(text.slice(pos, end))));
+  // `catch {} // the next run sends it again`
+  const behind = block.statements.length === 0 ? (ts.getTrailingCommentRanges(text, block.end) ?? []).filter(({ pos, end }) => !directive.test(wordsOf(text.slice(pos, end)))) : [];
+  const remarks = [...gaps.flatMap((gap) => commentsAt(text, gap)), ...behind].map(({ pos, end }) => wordsOf(text.slice(pos, end)));
   return remarks.length === 0 ? undefined : remarks.join(' ');
 }
 

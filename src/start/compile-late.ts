@@ -1,7 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 
 /** Bytes of bytecode that a function runs before it is compiled for speed; V8 11 has 67,584. */
-const budget = 540_000;
+const budget = 200_000;
+/** Bytes of bytecode that are inlined into one function; V8 11 has 920. Less of it makes compiling cheaper. */
+const inlined = 150;
 
 /**
  * A check lasts seconds and runs a large program once: compiling early what seems hot took V8 11 (Node 20) as much time as the
@@ -12,5 +14,5 @@ const budget = 540_000;
  */
 export function compileLate(): void {
   setFlagsFromString('--no-flush-bytecode');
-  if (process.versions.v8.startsWith('11.')) setFlagsFromString(`--interrupt-budget=${String(budget)}`);
+  if (process.versions.v8.startsWith('11.')) setFlagsFromString(`--interrupt-budget=${String(budget)} --max-inlined-bytecode-size-cumulative=${String(inlined)}`);
 }

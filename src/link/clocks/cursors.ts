@@ -61,7 +61,7 @@ function keptBy(program: Program, unit: FileUnit, call: CallEvent): Kept | undef
 /** `const [lastRun, setLastRun] = await progressOf('orders')`. */
 function keptBySetter(program: Program, unit: FileUnit, call: CallEvent): Kept | undefined {
   const setter = unit.facts.values[call.callee];
-  if (setter?.kind !== 'member' || setter.property !== '1' || call.used !== 'awaited') return undefined;
+  if (setter?.kind !== 'member' || setter.property !== '1' || unit.facts.values[setter.object]?.kind !== 'awaited') return undefined;
   const reads = (usesOf(program, unit).get(setter.object) ?? []).flatMap((use) => (use.as === 'object' && use.property === '0' ? use.by : []));
   return { value: call.arguments[0]?.value, name: boundTo(unit, reads[0] ?? -1)[0] ?? 'that is kept', what: String(setter.object), reads: () => reads };
 }

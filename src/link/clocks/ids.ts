@@ -146,8 +146,8 @@ function usedAs(program: Program, unit: FileUnit, call: CallEvent, text: Text): 
     if (use.as === 'property' && isIdentifier(use.key) && !isOfOneCall(unit, use.by) && (text.hashed || sinksOf(program, unit, use.by).some(keeps))) return idAt(unit, call, text, use.key);
     const column = use.as === 'element' ? columnOf(program, unit, text.id, use.by) : undefined;
     if (column !== undefined) return idAt(unit, call, text, column);
-    if (use.as !== 'argument' || !text.composed) continue;
-    if (handsOnKey(program, unit, use.call, use.index) || answersKey(program, unit, use.call)) return idAt(unit, call, text, 'the key');
+    if (use.as !== 'argument') continue;
+    if ((text.composed && handsOnKey(program, unit, use.call, use.index)) || answersKey(program, unit, use.call)) return idAt(unit, call, text, 'the key');
   }
   return undefined;
 }

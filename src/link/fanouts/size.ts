@@ -234,7 +234,9 @@ export class Sizes {
 
   /** `find(options) { return repository.find(options); }`: a filter that the caller gives may ask for few. */
   private ofGivenFilter({ entered }: Place, all: Size): Size {
-    return entered === undefined ? unknownSize('what the query is given') : (narrowedBy(this.program, entered.from.unit, entered.call) ?? all);
+    if (entered === undefined) return unknownSize('what the query is given');
+    const { from, call } = entered;
+    return call.arguments.length === 1 && isFilterGiven(from.unit, call) ? this.ofGivenFilter(from, all) : (narrowedBy(this.program, from.unit, call) ?? all);
   }
 
   /** Rows that a list asks for are as many as there are in it; of those that belong to its elements nobody knows. */

@@ -59,11 +59,11 @@ function isHandedOver(program: Program, ref: CallRef): boolean {
 /** Nothing that this process does puts these right. */
 const transient = /^(429|503|ECONNREFUSED)$|rate_?limit|too_?many_?requests|throttl|(is|should|can)_?retr|transient/i;
 
-/** One kind of failure was put right before the next turn, which therefore is not the same again; or nobody else has failed. */
+/** One kind of failure was put right before the next turn, which therefore is not the same again; or nobody else has failed. New credentials may be refused like the old. */
 export function isPutRight(program: Program, unit: FileUnit, path: Path): boolean {
   if (path.failure?.by !== 'catch') return false;
   const words = wordsOf(program, unit, path);
-  return (path.repaired && words.some((word) => word !== '') && !words.some((word) => transient.test(word) || perhapsDone.test(word))) || isOnMachine(words);
+  return (path.repaired && words.some((word) => word !== '') && !words.some((word) => transient.test(word) || perhapsDone.test(word) || credentials.test(word))) || isOnMachine(words);
 }
 
 /** `!response.ok`, `response.status !== 200`, `status >= 300` say that it failed, and not why. */
