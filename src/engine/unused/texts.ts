@@ -62,6 +62,7 @@ const WHOLE = /\*\s{1,5}as\s{1,5}([\w$]{1,100})\s{1,5}from\s{0,5}['"]([^'"\n]{1,
 
 /** Whether a text hands a module on whole, so that any of its members may be used by whoever gets it. */
 export function handsOn(text: string, module: string): boolean {
+  if (!text.includes(nameOf(module))) return false;
   if (!text.includes('* as') && !text.includes('require(') && !text.includes('import(')) return false;
   const names = [...text.matchAll(WHOLE)].flatMap(([, star, from, required, by]) => (nameOf(from ?? by ?? '') === nameOf(module) ? [escaped(star ?? required ?? '')] : []));
   if (names.length === 0) return false;

@@ -3,7 +3,6 @@ import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName } from './words.ts';
 
 export interface Caller {
   readonly unit: FileUnit;
@@ -46,11 +45,9 @@ function callsByName(program: Program, unit: FileUnit): ReadonlyMap<string, read
 }
 
 function record(unit: FileUnit, names: Map<string, Caller[]>): void {
-  for (const call of unit.facts.calls) {
-    const name = calledName(unit, call);
-    if (name === undefined) continue;
-    const list = names.get(name);
-    if (list) list.push({ unit, call });
-    else names.set(name, [{ unit, call }]);
+  for (const [name, calls] of unit.index.callsNamed) {
+    const list = names.get(name) ?? [];
+    for (const call of calls) list.push({ unit, call });
+    names.set(name, list);
   }
 }

@@ -1,6 +1,7 @@
 /** Sorts by a stamp, and whether what comes first decides a state. */
 import type { CallEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
+import { callsNamed } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
@@ -11,9 +12,7 @@ import { usesOf, type Use } from './uses.ts';
 import { calledName } from './words.ts';
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return unit.facts.calls.flatMap((call) => {
-    const name = calledName(unit, call);
-    if (name !== 'sort' && name !== 'toSorted') return [];
+  return callsNamed(unit, ['sort', 'toSorted']).flatMap((call) => {
     const sorted = sortedBy(program, unit, call);
     if (sorted === undefined) return [];
     const { stamp, oldest } = sorted;

@@ -46,6 +46,7 @@ export interface MemberWritten {
 
 /** `task.lockedUntil = until; await task.save()`. */
 export function membersWritten(program: Program, unit: FileUnit): readonly MemberWritten[] {
+  if (unit.index.memberWrites.size === 0) return [];
   return once<readonly MemberWritten[]>(program, 'members written', unit, [], () => {
     const saved = new Set(unit.facts.calls.flatMap((call) => (/^(save|persist|flush|store)/i.test(calledName(unit, call) ?? '') ? [call.function] : [])));
     return unit.facts.functions.flatMap((fn) => (saved.has(fn.id) ? writesIn(fn.body) : []));

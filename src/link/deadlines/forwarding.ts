@@ -143,10 +143,10 @@ function leftAt(program: Program, from: CallRef, fn: FunctionValue, forwarded: F
   const frame = frameOfCall(fn, from);
   if (frame === undefined) return undefined;
   const ref: CallRef = { unit: forwarded.unit, call: forwarded.call, frame };
-  if (!isReached(program, ref)) return undefined;
+  // Most of what a function is handed to call is no remote call: whether the way to it is open is asked last.
   for (const callee of operationFirst(callees(program, ref))) {
-    if (forwarded.inner !== undefined && callee.is === 'function') return outcomeAt(program, ref, callee.fn, forwarded.inner);
-    if (forwarded.inner === undefined && callee.is === 'operation') return { outcome: directOutcome(program, ref, callee), ref, callee };
+    if (forwarded.inner !== undefined && callee.is === 'function') return isReached(program, ref) ? outcomeAt(program, ref, callee.fn, forwarded.inner) : undefined;
+    if (forwarded.inner === undefined && callee.is === 'operation') return isReached(program, ref) ? { outcome: directOutcome(program, ref, callee), ref, callee } : undefined;
   }
   return undefined;
 }

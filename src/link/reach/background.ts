@@ -1,5 +1,6 @@
 /** Promises that a host is given to see to: `waitUntil(send())` and `after(send())` go on at once. */
 import type { CallEvent, CallId, ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 const background = new Set(['waitUntil', 'after']);
@@ -15,7 +16,7 @@ export function isInBackground(unit: FileUnit, { id }: CallEvent): boolean {
 
 function callsInBackground(unit: FileUnit): ReadonlySet<CallId> {
   const found = new Set<CallId>();
-  for (const call of unit.facts.calls) {
+  for (const call of callsNamed(unit, [...background])) {
     if (call.used === 'dropped' && background.has(calledName(unit, call.callee))) for (const { value } of call.arguments) collect(unit, value, found, 0);
   }
   return found;

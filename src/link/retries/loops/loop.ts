@@ -38,13 +38,14 @@ export function loopsIn(unit: FileUnit): readonly Loop[] {
   return loops;
 }
 
-/** Nothing is tried in a loop that neither waits for anything nor catches. */
+/** Nothing is tried in a loop that neither waits for anything nor catches; nothing again in one that goes through all of a collection, whatever comes of a turn. */
 function mayRetry(region: LoopRegion): boolean {
-  let found = false;
+  const seen = { tries: false, ends: region.over === undefined };
   walk([region], (node) => {
-    if (node.kind === 'await' || node.kind === 'yield' || (node.kind === 'try' && node.catch !== undefined)) found = true;
+    if (node.kind === 'await' || node.kind === 'yield' || (node.kind === 'try' && node.catch !== undefined)) seen.tries = true;
+    if (node.kind === 'return' || node.kind === 'break' || (node.kind === 'continue' && node.label !== undefined)) seen.ends = true;
   });
-  return found;
+  return seen.tries && seen.ends;
 }
 
 export function turnOf(unit: FileUnit, region: LoopRegion): Turn {
