@@ -146,7 +146,7 @@ function sameAbstract(a: Abstract, b: Abstract): boolean {
     case 'constant':
       return b.is === 'constant' && a.value === b.value;
     case 'unknown':
-      return b.is === 'unknown' && a.reason === b.reason && (a.type === b.type || (a.type !== undefined && b.type !== undefined && sameAbstract(a.type, b.type)));
+      return b.is === 'unknown' && a.reason === b.reason && sameType(a.type, b.type);
     case 'object':
     case 'array':
     case 'template':
@@ -173,6 +173,10 @@ function sameAbstract(a: Abstract, b: Abstract): boolean {
 function sameOrigin(a: LibraryValue | undefined, b: LibraryValue | undefined): boolean {
   if (a === b) return true;
   return a !== undefined && b !== undefined && a.creation?.call === b.creation?.call && (a.creation === undefined || sameOrigin(a.from, b.from));
+}
+
+function sameType(a: Abstract | undefined, b: Abstract | undefined): boolean {
+  return a === b || (a !== undefined && b !== undefined && sameAbstract(a, b));
 }
 
 function sameRef(a: Ref, b: Ref): boolean {
