@@ -4,6 +4,7 @@ import { brokenOnServer, judge, shownIn, suppressionsIn, type ChosenRule, type V
 import type { Settings } from '../settings/index.ts';
 import { lintedFile, type LintContext, type LintedFile } from './linted-file.ts';
 import { settingsFor } from './lint-settings.ts';
+import { withoutInlining } from './without-inlining.ts';
 import { workspaceAt } from './workspaces.ts';
 
 /** What the rules say of one file. All rules are created before the first node is visited: by then it is known which are on. */
@@ -29,7 +30,7 @@ export class FileAnalysis {
 
   /** What a rule has to report. */
   shown(rule: string): readonly Judgement[] {
-    const shown = (this.#shown ??= this.#judge());
+    const shown = (this.#shown ??= withoutInlining(() => this.#judge()));
     return shown.length === 0 ? shown : shown.filter((judgement) => judgement.rule === rule);
   }
 
@@ -78,7 +79,7 @@ export function analysisWith(rule: string, options: object | undefined, context:
   const known = analyses.get(context.sourceCode);
   if (known === NOT_JUDGED) return undefined;
   if (known?.switchOn(rule, options) === true) return known;
-  const fresh = openAnalysis(context);
+  const fresh = withoutInlining(() => openAnalysis(context));
   analyses.set(context.sourceCode, fresh ?? NOT_JUDGED);
   return fresh?.switchOn(rule, options) === true ? fresh : undefined;
 }
