@@ -65,6 +65,32 @@ describe('a finding', () => {
     expect(() => lint(text, 'a.ts', { settings: { fallacies: { clients: [{ module: '@acme/http', export: 'getJson', is: 'lock', effect: 'read' }] } } })).toThrow(/clients\[0\]\.effect says nothing of a lock/);
   });
 
+  it('is not made of each call of an injected client, unless its callers are seen to give it deadlines', () => {
+    const files = { 'client.ts': 'export class Client {\n  send(url: string, init?: RequestInit) { return fetch(url, init); }\n}\n' };
+    const store = (more: string): string => `import { Client } from './client'; const STORES = 'https://shop.example/stores';\nexport class Store {\n  constructor(private client: Client) {}\n  list() { return this.client.send(STORES); }\n  ${more}\n}\n`;
+    const reported = ['4:19-4:43 fallacies/require-timeout'];
+    expect(places(lint(store(''), 'store.ts', { files }))).toEqual([]);
+    expect(places(lintAgain(store("one() { return this.client.send(STORES, { signal: AbortSignal.timeout(900) }); }"), 'store.ts'))).toEqual(reported);
+    expect(places(lintAgain(store('').replace('constructor(private client: Client) {}', 'client = new Client();'), 'store.ts'))).toEqual(reported);
+  });
+
+  it('counts the attempts of a field that a constructor may overrule by its default', () => {
+    const text = `import OpenAI from 'openai';
+export class Summaries {
+  private tries = 4;
+  private ai = new OpenAI();
+  constructor(options: { tries?: number } = {}) { this.tries = options.tries ?? this.tries; }
+  async of(model: string) {
+    for (let attempt = 0; attempt < this.tries; attempt++) {
+      try { return await this.ai.chat.completions.create({ model, messages: [] }); } catch (error) { console.warn(error); }
+    }
+  }
+}
+`;
+    const [message] = lint(text, 'summaries.ts', { rules: { 'fallacies/no-nested-retry': 'error' } });
+    expect(message?.message).toMatch(/becomes 4 × 3 \(.* default\) = 12 requests/);
+  });
+
   it('may need other files', () => {
     const files = { 'ask.ts': 'export const ask = (url: string, signal?: AbortSignal) => fetch(url, { signal });\n' };
     expect(places(lint("import { ask } from './ask';\nawait ask('https://a.example');\n", 'caller.ts', { files }))).toEqual(['2:7-2:31 fallacies/require-timeout']);

@@ -4,7 +4,7 @@ import { callees } from '../calls/callee.ts';
 import { callsTo } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import type { CallRef } from '../values/abstract.ts';
+import type { CallRef, FunctionValue } from '../values/abstract.ts';
 import { constructionsOf } from '../values/constructions.ts';
 import { defaultDeadline } from './call.ts';
 import { constructionsIn, madeOfGiven } from './constructed-with.ts';
@@ -34,10 +34,21 @@ export function hasCommonCause(program: Program, unit: FileUnit, { ref }: Wrappe
   return causes(program, unit).roots.has(ref.call);
 }
 
+/**
+ * An own client that is injected may be the cause for all its callers, and one file sees too few of them to tell. Where one
+ * of its calls sets a deadline, it is meant to be set by each.
+ */
+export function mayHaveCommonCause(program: Program, unit: FileUnit, { receiver }: FunctionValue, { ref }: Wrapped): boolean {
+  if (program.files !== undefined || receiver?.is !== 'instance' || receiver.creation !== undefined || receiver.unit === unit) return false;
+  return ref.unit !== unit && !causes(program, unit).setBySome.has(ref.call);
+}
+
 interface Causes {
   /** By the call at which they are reported. */
   readonly at: ReadonlyMap<CallEvent, CommonCause>;
   readonly roots: ReadonlySet<CallEvent>;
+  /** Requests and clients to which some caller gives a deadline. */
+  readonly setBySome: ReadonlySet<CallEvent>;
 }
 
 interface Callers {
@@ -54,12 +65,17 @@ interface Callers {
 /** A closed world has one index; in an open one a file knows its own calls. */
 function causes(program: Program, unit: FileUnit): Causes {
   const { files } = program;
-  return once(program, 'common causes', files === undefined ? unit : 'program', { at: new Map(), roots: new Set() }, () => {
+  return once(program, 'common causes', files === undefined ? unit : 'program', { at: new Map(), roots: new Set(), setBySome: new Set() }, () => {
     const units = files === undefined ? [unit] : files.map((path) => program.unit(path)).filter((one) => one !== undefined);
-    const common = [...callersByRoot(program, units).values()].filter(isCommon);
+    const all = [...callersByRoot(program, units).values()];
+    const common = all.filter(isCommon);
     const at = common.flatMap((cause) => placesOf(program, cause).map((place) => [place, cause] as const));
-    return { at: new Map(at), roots: new Set(common.map(({ wrapped }) => wrapped.ref.call)) };
+    return { at: new Map(at), roots: rootsOf(common), setBySome: rootsOf(all.filter(({ set }) => set > 0)) };
   });
+}
+
+function rootsOf(some: readonly Callers[]): ReadonlySet<CallEvent> {
+  return new Set(some.map(({ wrapped }) => wrapped.ref.call));
 }
 
 function isCommon({ wrapped, constructed, silent, set, open }: Callers): boolean {

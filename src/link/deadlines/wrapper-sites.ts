@@ -4,10 +4,10 @@ import { effectOf, libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
 import type { Program } from '../program/program.ts';
 import { locate } from '../program/unit.ts';
-import type { DeadlineSite, Related } from '../program-facts.ts';
+import type { Deadline, DeadlineSite, Related } from '../program-facts.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { defaultDeadline } from './call.ts';
-import { commonCauseAt, hasCommonCause, type CommonCause } from './common-cause.ts';
+import { commonCauseAt, hasCommonCause, mayHaveCommonCause, type CommonCause } from './common-cause.ts';
 import { madeOfGiven } from './constructed-with.ts';
 import { fixByCaller } from './fix-by-caller.ts';
 import { isRemote } from './forwarding.ts';
@@ -18,8 +18,14 @@ import { wrappedAt, type Wrapped } from './wrapped.ts';
 
 /** A call of an own function that leaves the deadline to its caller, and this caller leaves it out (or not). */
 export function wrapperSites(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'function' }>): readonly DeadlineSite[] {
-  return siteOf(program, ref, wrappedAt(program, ref, callee.fn));
+  const wrapped = wrappedAt(program, ref, callee.fn);
+  const [found] = wrapped;
+  const [site] = siteOf(program, ref, wrapped);
+  if (found === undefined || site === undefined) return [];
+  return [site.deadline.kind === 'none' && mayHaveCommonCause(program, ref.unit, callee.fn, found) ? { ...site, deadline: ofInjected } : site];
 }
+
+const ofInjected: Deadline = { kind: 'unknown', reason: 'whether the client that is injected is the cause for all its callers', seen: 'injected' };
 
 /** The same of an own class, which makes a client of what it is given here. */
 export function constructedSites(program: Program, ref: CallRef): readonly DeadlineSite[] {

@@ -57,9 +57,19 @@ function fieldValue(program: Program, instance: InstanceValue, facts: ClassFacts
   const client = instance.creation === undefined ? handedOver(program, instance, facts, field) : undefined;
   if (client !== undefined) return client;
   const useful = known.filter((option) => option.is !== 'undefined' && !(option.is === 'constant' && option.value === null));
-  const value = useful.length > 0 ? choose(useful) : undefined;
+  const value = useful.length > 0 ? choose(useful, isOverruled(field, useful)) : undefined;
   if (value !== undefined && !optionsOf(value).every(isHandedOn)) return value;
   return (field.type && typedValue(program, instance.unit, field.type)) ?? value ?? known[0] ?? unknown(`${field.name} is never set here`);
+}
+
+/** `tries = 3` with `this.tries = options.tries ?? this.tries`: what it begins with is its default. */
+function isOverruled({ initialiser }: FieldFacts, assigned: readonly Abstract[]): boolean {
+  const first = assigned.at(-1);
+  if (initialiser === undefined || first?.is !== 'constant' || assigned.length < 2) return false;
+  return assigned.slice(0, -1).every((one) => {
+    const last = one.is === 'choice' && one.fallback ? one.options.at(-1) : undefined;
+    return last?.is === 'constant' && last.value === first.value;
+  });
 }
 
 /** `constructor(private client: Got) { this.client = client.extend(…); }`: in every case, and not under a condition. */
