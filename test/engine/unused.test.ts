@@ -30,6 +30,13 @@ describe('what nobody uses', () => {
     expect(await by("import { send as sendOther } from './clients/other';\nsendOther();\n")).toEqual(used);
   });
 
+  it('is no function of a namespace that another file calls', async () => {
+    const by = (call: string): Promise<readonly string[]> =>
+      places({ ...service, 'src/clients/tracking.ts': `${ask('track')}export namespace Returns {\n${ask('announce')}export const count = () => 1;\n}\n`, 'src/jobs.ts': `import { Returns } from './clients/tracking';\nawait Returns.${call};\n` });
+    expect(await by("announce('1')")).toEqual([...used, 'src/clients/tracking.ts:6']);
+    expect(await by('count()')).toEqual(used);
+  });
+
   it('is a client that nobody takes', async () => {
     const stores = (by: string): Promise<readonly string[]> => places({ ...service, 'src/stores.ts': "import { Pool } from 'pg';\nexport const orders = 'orders';\nexport const history = new Pool({ max: 4 });\n", 'src/report.ts': `import { ${by} } from './stores';\nconsole.log(${by});\n` });
     expect(await stores('orders')).toEqual(used);
