@@ -1,7 +1,7 @@
 /** Handlers in a loop: what fails there may go round again, or be one of many. */
 import type { Node, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { walk } from '../tree/walk.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { partsOf } from '../values/heights.ts';
 import type { HandlerBody } from './outcome.ts';
 
@@ -29,10 +29,4 @@ function takesElement(unit: FileUnit, id: ValueId, depth: number): boolean {
   if (value.kind === 'member' && typeof value.property !== 'string') return true;
   const parts = value.kind === 'object' ? value.members.flatMap((member) => ('value' in member ? [member.value] : [])) : partsOf(value, unit.facts.calls);
   return parts.some((part) => takesElement(unit, part, depth + 1));
-}
-
-function nodesIn(block: readonly Node[]): readonly Node[] {
-  const found: Node[] = [];
-  walk(block, (node) => found.push(node));
-  return found;
 }

@@ -5,6 +5,7 @@ import type { ReachedCall } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import { runs } from './calls-after.ts';
 import { isCleanup } from './cleaning-up.ts';
@@ -44,8 +45,7 @@ export interface HandlerBody {
 type Outcome = Pick<RemoteErrorHandler, 'outcome' | 'gives'>;
 
 export function outcomeOf(program: Program, body: HandlerBody, calls: readonly ReachedCall[]): Outcome {
-  const nodes: Node[] = [];
-  walk(body.block, (node) => nodes.push(node));
+  const nodes = nodesIn(body.block);
   const oneKind = dealsWithOneKind(body.unit, body.block, body.error) && !isTriedAgain(body);
   if (!oneKind && nodes.some(({ kind }) => kind === 'throw')) return { outcome: 'rethrown' };
   if (isMadeAnew(program, body.unit, body.within.body, body.block, calls)) return { outcome: 'cleanup' };

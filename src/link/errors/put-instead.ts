@@ -1,7 +1,7 @@
 /** What a handler puts where the tried block would have put its answer: `catch { counts.push(0); }`, `catch { isActive = false; }`. */
 import type { CallEvent, Node, ReturnEvent, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { walk } from '../tree/walk.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { partsOf } from '../values/heights.ts';
 import type { HandlerBody } from './outcome.ts';
 
@@ -32,7 +32,7 @@ function added(body: HandlerBody, call: CallEvent): ValueId | undefined {
     const other = node.kind === 'call' ? unit.facts.values[node.callee] : undefined;
     return node.kind === 'call' && other?.kind === 'member' && other.object === callee.object && other.property === callee.property && isAnswer(body, node.arguments.at(-1)?.value);
   };
-  return nodesOf(answers).some(isSame) ? last : undefined;
+  return nodesIn(answers).some(isSame) ? last : undefined;
 }
 
 /** What was waited for, or made of that alone: neither `busy = false` nor `Date.now() + lifetime`. */
@@ -55,11 +55,5 @@ function isSamePlace({ target }: WriteEvent, other: WriteEvent): boolean {
 }
 
 function writesOf(block: HandlerBody['answers']): readonly WriteEvent[] {
-  return nodesOf(block).filter((node): node is WriteEvent => node.kind === 'write');
-}
-
-function nodesOf(block: HandlerBody['answers']): readonly Node[] {
-  const found: Node[] = [];
-  walk(block, (node) => found.push(node));
-  return found;
+  return nodesIn(block).filter((node): node is WriteEvent => node.kind === 'write');
 }

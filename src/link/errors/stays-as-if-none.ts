@@ -1,9 +1,9 @@
 /** What is asked for ahead of a decision: `let filters = []; try { filters = await find(); } catch {} for (const filter of filters) …`. */
-import type { BindingId, CallEvent, Node } from '../../extract/file-facts.ts';
+import type { BindingId, CallEvent } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { returnsOf } from '../tree/returns.ts';
-import { walk } from '../tree/walk.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { mayBeMissing } from './may-be-missing.ts';
 import type { HandlerBody } from './outcome.ts';
 import { isEmpty, simple } from './plain-answers.ts';
@@ -29,10 +29,4 @@ function isShown({ unit, within }: HandlerBody, binding: BindingId): boolean {
 function isAnswering(unit: FileUnit, { callee: id }: CallEvent): boolean {
   const callee = unit.facts.values[id];
   return callee?.kind === 'member' && /^(json|jsonp|send|render|reply)$/.test(String(callee.property));
-}
-
-function nodesIn(block: readonly Node[]): readonly Node[] {
-  const found: Node[] = [];
-  walk(block, (node) => found.push(node));
-  return found;
 }

@@ -1,8 +1,8 @@
 /** Failures of another way, tried after the first one had failed: `catch (error) { log(error); } try { return await other(); } catch { return false; }`. */
-import type { Block, FunctionFacts, Node, ValueId } from '../../extract/file-facts.ts';
+import type { Block, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { walk } from '../tree/walk.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { isLog } from './log.ts';
 import { usesError } from './uses-error.ts';
 
@@ -14,8 +14,7 @@ export function isToldBefore(program: Program, unit: FileUnit, { body }: Functio
 }
 
 function goesOnAfterLog(program: Program, unit: FileUnit, handler: Block, error: ValueId | undefined): boolean {
-  const nodes: Node[] = [];
-  walk(handler, (node) => nodes.push(node));
+  const nodes = nodesIn(handler);
   const isTold = usesError(unit, error, nodes) || nodes.some((node) => node.kind === 'call' && isLog(program, unit, node));
   return isTold && !nodes.some(({ kind }) => kind === 'return' || kind === 'throw');
 }

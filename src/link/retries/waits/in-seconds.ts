@@ -1,6 +1,7 @@
 /** `setTimeout(retry, config.intervalSeconds)`: a number of seconds where milliseconds are meant, which is next to no time. */
 import type { Program } from '../../program/program.ts';
 import type { Ref } from '../../values/abstract.ts';
+import { wordIn } from '../../values/word.ts';
 import { givenTo } from '../turns/carried.ts';
 
 const seconds = /(^|[a-z_])(Seconds|seconds|SECONDS|Secs|secs|SECS)$/;
@@ -15,25 +16,7 @@ export function isInSeconds(program: Program, ref: Ref, depth = 0): boolean {
     const given = depth < 6 ? givenTo(ref, value) : undefined;
     if (given !== undefined) return isInSeconds(program, given, depth + 1);
   }
-  if (!seconds.test(nameOf(ref) ?? '')) return false;
+  if (!seconds.test(wordIn(ref.unit.facts, ref.id) ?? '')) return false;
   const known = program.evaluate(ref);
   return known.is !== 'constant' || (typeof known.value === 'number' && known.value <= mostSeconds);
-}
-
-/** As the name stands where the time is given; what is computed has none. */
-function nameOf({ unit: { facts }, id }: Ref): string | undefined {
-  const value = facts.values[id];
-  switch (value?.kind) {
-    case 'member':
-      return typeof value.property === 'string' ? value.property : undefined;
-    case 'merge':
-    case 'variable':
-      return facts.bindings[value.binding]?.name;
-    case 'parameter':
-      return facts.functions[value.function]?.parameters[value.index]?.name;
-    case 'import':
-      return value.name;
-    default:
-      return undefined;
-  }
 }
