@@ -8,4 +8,5 @@ export { validate } from './validate.ts';
 /** What is known of each library; sorted by id. */
 export const catalog: readonly LibraryFacts[] = libraries;
 export { isMemoiser } from './memoisers.ts';
+export { streams } from './streams.ts';
 export { dispatchers, resolvers, type Dispatcher } from './wiring.ts';

@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../schema.ts';
 const delay = { is: 'delay', duration: { argument: 0 }, unit: 'ms' } as const;
 const map = [
   { is: 'limit', runs: 1, options: [2], when: { option: 'concurrency' } },
-  { is: 'runs', runs: 1 },
+  { is: 'runs', runs: 1, forEachOf: 0 },
 ] as const;
 
 export default {

@@ -11,7 +11,7 @@ export default {
     pMap: {
       call: [
         { is: 'limit', runs: 1, options: [2], when: { option: 'concurrency' } },
-        { is: 'runs', runs: 1 },
+        { is: 'runs', runs: 1, forEachOf: 0 },
       ],
     },
   },

@@ -25,4 +25,6 @@ export interface AckOperation extends OperationBase {
 export interface RunsOperation extends OperationBase {
   readonly is: 'runs';
   readonly runs: Callback;
+  /** The argument for each of whose elements it is called, all at once. */
+  readonly forEachOf?: number;
 }

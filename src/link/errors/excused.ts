@@ -17,10 +17,17 @@ import { mentions } from './uses-error.ts';
 export function isExcused(program: Program, body: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
   if (calls.every((one) => isThereAlready(one) || tellsOfFailure(body, one)) || calls.every(({ ref }) => isTimeOfUse(ref.unit, ref.call))) return true;
   const effects = new Set(calls.map((one) => effectOf(program, one.ref, one.callee)));
-  if (gives === undefined) return goesOnWithout(program, body) || (!body.promise && effects.size === 1 && effects.has('read') && returnsOf(body.answers).length === 0 && !staysAsIfNone(program, body));
+  if (gives === undefined) return goesOnWithout(program, body) || (effects.size === 1 && effects.has('read') && isShownWithout(program, body));
   // `false` says of an action that it was not done, and of a question that there is nothing.
   if (effects.has('write') || effects.has('idempotent')) return gives === 'false' && !isQuestion(body.within);
   return isOneOfSeveral(body, gives) || calls.every((one) => isGivenAddress(body, one));
+}
+
+/** What was to be read is left out of something else. Not where it is all that the function does. */
+function isShownWithout(program: Program, body: HandlerBody): boolean {
+  if (body.promise) return isOneOfSeveral(body, 'undefined');
+  const isAll = body.within.name !== undefined && body.within.body.length === 1 && body.within.body[0]?.kind === 'try';
+  return !isAll && returnsOf(body.answers).length === 0 && !staysAsIfNone(program, body);
 }
 
 /** With what it had, with the next step, or with another turn. */

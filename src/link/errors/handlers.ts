@@ -9,8 +9,11 @@ import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
 import { walk } from '../tree/walk.ts';
+import { errorFirstIn, type ErrorFirst } from './error-first.ts';
 import { isExcused } from './excused.ts';
 import { chainOf, failingCall, failingInTry, together, type Failing } from './failing.ts';
+import { isNoop } from './noop.ts';
+import { caughtInStreams } from './of-streams.ts';
 import { outcomeOf, type HandlerBody } from './outcome.ts';
 import { isRefusedByCallers } from './refused-by-callers.ts';
 import { isReason } from './remark.ts';
@@ -26,7 +29,21 @@ export function handlersOf(program: Program, unit: FileUnit): readonly RemoteErr
   }
   for (const { call, object } of methodCalls(unit, 'catch')) found.push(...rejected(program, unit, call, object, 0));
   for (const { call, object } of methodCalls(unit, 'then')) found.push(...rejected(program, unit, call, object, 1));
+  for (const { call, object } of caughtInStreams(unit)) found.push(...rejected(program, unit, call, object, 0));
+  for (const one of errorFirstIn(unit)) found.push(...calledBack(program, unit, one));
   return found;
+}
+
+function calledBack(program: Program, unit: FileUnit, { call, callback, failed, otherwise, span }: ErrorFirst): readonly RemoteErrorHandler[] {
+  const failing = failingCall(program, { unit, call });
+  const body: HandlerBody = { unit, block: failed, error: callback.parameters[0]?.value, remark: callback.remark, within: namedAround(unit, call) ?? callback, answers: otherwise, promise: true, gives: new Set(), failing: failing.calls };
+  return handler(program, unit, span, failing, body);
+}
+
+/** Not the executor of a promise, which has no name to tell what it is for. */
+function namedAround({ facts: { functions } }: FileUnit, call: CallEvent): FunctionFacts | undefined {
+  const around = functions[call.function];
+  return around?.name === undefined && around?.parent !== undefined ? functions[around.parent] : around;
 }
 
 function clause(program: Program, unit: FileUnit, fn: FunctionFacts, region: TryRegion): readonly RemoteErrorHandler[] {
@@ -47,15 +64,23 @@ function writtenIn(block: Block): ReadonlySet<ValueId> {
 
 /** `work().catch(() => null)`, `work().then(use, () => null)`: the callback is the handler, the chain before it is what can fail. */
 function rejected(program: Program, unit: FileUnit, call: CallEvent, object: number, position: 0 | 1): readonly RemoteErrorHandler[] {
-  const callback = argument(program, { unit, call }, position);
   const chain = chainOf(unit, object);
-  if (callback?.is !== 'function' || callback.unit !== unit || chain.length === 0 || isHeld(unit, call, chain)) return [];
-  const facts = unit.facts.functions[callback.function];
+  const callback = chain.length === 0 || isHeld(unit, call, chain) ? undefined : callbackOf(program, unit, call, position);
   const within = unit.facts.functions[call.function];
-  if (facts === undefined || within === undefined) return [];
+  if (callback === undefined || within === undefined) return [];
   const failing = together(chain.map((one) => failingCall(program, { unit, call: one })));
-  const body: HandlerBody = { unit, block: facts.body, error: facts.parameters[0]?.value, remark: facts.remark, within, answers: answersOf(program, unit, [call, ...chain]), promise: true, gives: new Set([call.result]), failing: failing.calls };
-  return handler(program, unit, facts.span, failing, body);
+  const body: HandlerBody = { unit, block: callback.body, error: callback.parameters[0]?.value, remark: callback.remark, within, answers: answersOf(program, unit, [call, ...chain]), promise: true, gives: new Set([call.result]), failing: failing.calls };
+  return handler(program, unit, callback.span, failing, body);
+}
+
+/** One that does nothing may stand anywhere: then the place is where it is handed over. */
+function callbackOf(program: Program, unit: FileUnit, call: CallEvent, position: number): Pick<FunctionFacts, 'body' | 'parameters' | 'remark' | 'span'> | undefined {
+  const given = argument(program, { unit, call }, position);
+  const facts = given?.is === 'function' ? given.unit.facts.functions[given.function] : undefined;
+  if (given?.is === 'function' && given.unit === unit && facts?.name === undefined) return facts;
+  const doesNothing = facts === undefined ? isNoop(unit, call.arguments[position]?.value) : facts.body.length === 0 && facts.remark === undefined;
+  if (doesNothing) return { body: [], parameters: [], span: [call.anchors.open, call.anchors.afterLast] };
+  return given?.is === 'function' && given.unit === unit ? facts : undefined;
 }
 
 /** `p.catch(() => {})` beside `await p` only keeps the process from ending; the failure is seen where `p` is awaited. */

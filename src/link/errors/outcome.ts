@@ -8,6 +8,7 @@ import type { RemoteErrorHandler } from '../program-facts.ts';
 import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import { runs } from './calls-after.ts';
+import { answeredInstead } from './answered-instead.ts';
 import { isCleanup } from './cleaning-up.ts';
 import { instead } from './given.ts';
 import { returnsOf } from '../tree/returns.ts';
@@ -56,7 +57,7 @@ export function outcomeOf(program: Program, body: HandlerBody, calls: readonly R
   if (called.some((call) => isLog(program, body.unit, call))) return { outcome: 'logged' };
   const status = called.map((call) => statusOf(program, body.unit, call)).find((one) => one !== undefined);
   if (status !== undefined && looksLikeAnswer(status)) return { outcome: 'indistinguishable', gives: `the status ${String(status)}` };
-  const put = putInstead(body, nodes);
+  const put = putInstead(body, nodes) ?? answeredInstead(body, nodes);
   if (put !== undefined) return settled(instead(program, body, put));
   return called.every((call) => isTidying(program, body.unit, call) || isEmptyMade(program, body.unit, call)) ? returned(program, body, nodes) : { outcome: 'passed-on' };
 }

@@ -4,18 +4,19 @@ import { calleeName } from '../calls/name.ts';
 import { callOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isOfStreams } from './of-streams.ts';
 
 export interface Answer { readonly unit: FileUnit; readonly event: ReturnEvent }
 
 /** `undefined`, `null`, `[]`, `0` or another value that says nothing of a failure; undefined for all that may. */
 export function simple(program: Program, unit: FileUnit, { value }: ReturnEvent): string | undefined {
-  return value === undefined ? 'undefined' : plain(program, unit, resolvedWith(unit, value) ?? value);
+  return value === undefined || isOfStreams(unit, value, 'empty') ? 'undefined' : plain(program, unit, resolvedWith(unit, value) ?? value);
 }
 
-/** `[]` of `Promise.resolve([])`. */
+/** `[]` of `Promise.resolve([])`, and of `of([])`. */
 export function resolvedWith(unit: FileUnit, id: ValueId): ValueId | undefined {
   const call = callOf(unit, id);
-  return call !== undefined && calleeName(unit, call) === 'Promise.resolve' ? call.arguments[0]?.value : undefined;
+  return call !== undefined && (calleeName(unit, call) === 'Promise.resolve' || isOfStreams(unit, call.callee, 'giving')) ? call.arguments[0]?.value : undefined;
 }
 
 function plain(program: Program, unit: FileUnit, id: ValueId): string | undefined {

@@ -1,6 +1,6 @@
-/** Calls that wait for all promises of a list: the language's own, and own functions that hand a list to those. */
+/** Calls that wait for all promises of a list: the language's own, those of libraries, and own functions that hand a list to those. */
 import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { callees } from '../calls/callee.ts';
+import { callees, type Callee } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -20,7 +20,7 @@ const combinators = new Set(['all', 'allSettled', 'race', 'any']);
 export function gatheringsIn(program: Program, unit: FileUnit): readonly Gathering[] {
   return unit.facts.calls.flatMap((call) => {
     const list = gatheredBy(unit, call);
-    const found = list === undefined ? throughOwn(program, unit, call) : { list };
+    const found = list === undefined ? throughOthers(program, unit, call) : { list };
     return found === undefined ? [] : [{ ref: { unit, call }, what: calleeName(unit, call), ...found }];
   });
 }
@@ -46,16 +46,22 @@ interface Handed {
   readonly each?: number;
 }
 
-function throughOwn(program: Program, unit: FileUnit, call: CallEvent): Pick<Gathering, 'list' | 'each'> | undefined {
+function throughOthers(program: Program, unit: FileUnit, call: CallEvent): Pick<Gathering, 'list' | 'each'> | undefined {
   if (call.construct || call.arguments.length === 0 || call.arguments.some(({ spread }) => spread)) return undefined;
   for (const callee of callees(program, { unit, call })) {
-    if (callee.is !== 'function') continue;
-    const handed = handedIn(program, callee.fn.unit, callee.fn.function);
+    const handed = callee.is === 'function' ? handedIn(program, callee.fn.unit, callee.fn.function) : byLibrary(callee, call);
     const list = handed && call.arguments[handed.list]?.value;
     const each = handed?.each === undefined ? undefined : call.arguments[handed.each]?.value;
     if (list !== undefined && (handed?.each === undefined || each !== undefined)) return { list, ...(each === undefined ? {} : { each }) };
   }
   return undefined;
+}
+
+/** `pMap(rows, send)`; what follows the function may be options from elsewhere, which set a concurrency. */
+function byLibrary(callee: Callee, call: CallEvent): Handed | undefined {
+  if (callee.is !== 'operation' || callee.operation.is !== 'runs') return undefined;
+  const { forEachOf: list, runs: each } = callee.operation;
+  return list !== undefined && typeof each === 'number' && call.arguments.length === each + 1 ? { list, each } : undefined;
 }
 
 /** What of its parameters a function gathers: `(promises) => Promise.all(promises)`, `(items, run) => Promise.all(items.map(run))`. */

@@ -15,7 +15,7 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => inSql(program, unit, id));
 }
 
-const isId = (name: string) => /(^|[._"`])id$|Id$|_id\b|ID$/.test(name);
+const isId = (name: string) => /(^|[._"`])id["`]?$|(Id|ID)["`]?$|_id\b/.test(name);
 
 function inOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
   const options = unit.facts.values[id];

@@ -20,7 +20,7 @@ import { wholeOf } from './whole.ts';
 /** A page of more than this is no bound for calls that start at once. */
 const large = 500;
 const limits = /^(limit|take|first|top|last|count|size|pageSize|page_size|perPage|per_page|batchSize|batch_size|batchLimit|maxResults|max_results|maxItems|maxKeys|MaxKeys|MaxResults|MaxItems|MaxNumberOfMessages|Limit|top|rows|chunkSize)$/;
-const many = /^(find|findAll|findMany|findBy|findAndCountAll|findAllInBatches|getMany|getRawMany|list\w*|scan|query|select|selectFrom|execute|raw|any|manyOrNone|many|pluck|(and)?where\w*|orderBy|aggregate|toArray|lean|exec|smembers|keys|hkeys|hvals|lrange|zrange)$/i;
+const many = /^(find|findAll|findMany|findBy|findAndCount(All|By)?|getManyAndCount|distinct|\$queryRaw(Unsafe)?|findAllInBatches|getMany|getRawMany|list\w*|scan|query|select|selectFrom|execute|raw|any|manyOrNone|many|pluck|(and)?where\w*|orderBy|aggregate|toArray|lean|exec|smembers|keys|hkeys|hvals|lrange|zrange)$/i;
 
 /** Peers that give lists in their answers. */
 const answering = new Set<Category>(['http', 'rpc', 'graphql', 'cloud', 'vendor']);

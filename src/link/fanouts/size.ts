@@ -3,7 +3,7 @@ import type { CallEvent, LoopRegion, Value, ValueId } from '../../extract/file-f
 import { callees } from '../calls/callee.ts';
 import { returnsOf } from '../calls/result.ts';
 import { callersOf } from '../clocks/callers.ts';
-import { boundTo, wordOf } from '../clocks/words.ts';
+import { boundTo, wordOf, wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
@@ -29,7 +29,7 @@ export interface Place {
 }
 
 /** Steps from a collection to where it comes from. */
-const longest = 14;
+const longest = 24;
 
 export class Sizes {
   private readonly program: Program;
@@ -115,9 +115,13 @@ export class Sizes {
 
   private ofArray(place: Place, { elements }: Extract<Value, { kind: 'array' }>, id: ValueId): Size {
     const spread = elements.filter((element) => element.spread).map((element) => this.of(place, element.value));
-    const pushed = pushesTo(place.unit, id).map((push) => this.ofPush(place, push, id));
-    if (elements.length === 0 && pushed.length === 0) return unknownSize('where the list is filled');
-    return either([bounded('a list in the code'), ...spread, ...pushed]);
+    return this.ofFilled(place, id, elements.length === 0 ? [] : [bounded('a list in the code'), ...spread]);
+  }
+
+  /** A list or a set, with what is added to it. Not a map, which mostly gathers many under few keys. */
+  private ofFilled(place: Place, id: ValueId, first: readonly Size[]): Size {
+    const all = [...first, ...pushesTo(place.unit, id).map((push) => this.ofPush(place, push, id))];
+    return all.length === 0 ? unknownSize('where the list is filled') : either(all);
   }
 
   private ofPush(place: Place, push: CallEvent, list: ValueId): Size {
@@ -133,7 +137,7 @@ export class Sizes {
 
   private ofMember(place: Place, value: Extract<Value, { kind: 'member' }>, id: ValueId, path: readonly string[]): Size {
     const word = wordOf(place.unit, id);
-    if (isPieceName(word)) return bounded('a part of a list');
+    if (isPieceName(typeof value.property === 'string' ? word : wordsOf(place.unit, value.object).at(-1))) return bounded('a part of a list');
     if (isModelRequest(word ?? '')) return unknownSize('how many tools a model asks for');
     const object = place.unit.facts.values[value.object];
     if (object?.kind === 'this' || object?.kind === 'import' || object?.kind === 'module' || object?.kind === 'global') return this.evaluated(place, id, path);
@@ -201,6 +205,7 @@ export class Sizes {
     if (call === undefined) return unknownSize('no such call');
     if (keepsOnePerson(place.unit, call)) return unknownSize('how many one person has');
     if (boundTo(place.unit, call.result).some(isOfFew)) return unknownSize('how many administrate it');
+    if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
     const shape = shapeOfCall(place.unit, call);
     switch (shape.is) {
       case 'bounded':

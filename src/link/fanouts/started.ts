@@ -6,6 +6,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf } from '../values/abstract.ts';
+import { askedOutOfSight } from './out-of-sight.ts';
 
 export interface Started {
   /** What the work is done for each element of: a collection, or the loop that pushes. */
@@ -52,7 +53,8 @@ function byCall(program: Program, unit: FileUnit, call: CallEvent, follow: (id: 
   // `map(items, run)` of a collection of functions, `Array.from(items, run)`.
   if ((name === 'from' || name === 'times' || mapping.has(name)) && first !== undefined && second !== undefined && isFunction(program, unit, second.value)) return mapped(program, unit, first.value, second.value);
   if (callee?.kind !== 'member') return [];
-  if (mapping.has(name) && first !== undefined) return mapped(program, unit, callee.object, first.value);
+  // `requests.map((one) => one.catch(log))`: they were started before.
+  if (mapping.has(name) && first !== undefined) return [...mapped(program, unit, callee.object, first.value), ...follow(callee.object)];
   return keeping.has(name) ? follow(callee.object) : [];
 }
 
@@ -64,7 +66,8 @@ function isFunction(program: Program, unit: FileUnit, id: ValueId): boolean {
 export function mapped(program: Program, unit: FileUnit, collection: ValueId, callback: ValueId): readonly Started[] {
   return optionsOf(program.evaluate({ unit, id: callback })).flatMap((one) => {
     if (one.is !== 'function') return [];
-    const calls = outgoingOf(program, one.unit, one.function, 'peers');
+    const seen = outgoingOf(program, one.unit, one.function, 'peers');
+    const calls = seen.length > 0 ? seen : askedOutOfSight(program, one.unit, one.function);
     return calls.length === 0 ? [] : [{ over: { collection }, calls, within: one.function }];
   });
 }

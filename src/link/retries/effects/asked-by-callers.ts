@@ -23,7 +23,8 @@ const lookedUpAt = /\/(fees?|estimates?|history|status(es)?|quotes?|previews?|co
 const passing = /^[_#]*(post|send|request|call|api|do|make)(Json|JSON|Request|Api|Data|Call)?$/;
 
 export function asCallersAsk(program: Program, one: RetryConstruct): RetryConstruct {
-  const open = one.runs.some(({ effect }) => effect === 'unknown') && !one.runs.some(({ effect }) => effect === 'write');
+  // A job takes one way to the request: what other callers make of it is not sent again.
+  const open = one.form !== 'queue' && one.runs.some(({ effect }) => effect === 'unknown') && !one.runs.some(({ effect }) => effect === 'write');
   return open ? { ...one, runs: one.runs.map((run) => (run.effect === 'unknown' ? (asked(program, run) ?? run) : run)) } : one;
 }
 

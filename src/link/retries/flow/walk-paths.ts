@@ -101,14 +101,23 @@ export class PathWalk {
       case 'branch':
         return this.branch(node, paths);
       case 'switch':
-        return this.switch(node, paths);
+        return this.apart(() => this.switch(node, paths));
       case 'loop':
-        return this.loop(node, paths);
+        return this.apart(() => this.loop(node, paths));
       case 'try':
         return this.try(node, paths);
       case 'label':
         return [...this.block(node.body, paths), ...this.take('break', [node.label])];
     }
+  }
+
+  /** A `continue` or `break` that stands before a loop or switch is not that one's. */
+  private apart(walkIt: () => Paths): Paths {
+    const before = this.jumps;
+    this.jumps = [];
+    const out = walkIt();
+    this.jumps = [...before, ...this.jumps];
+    return out;
   }
 
   private call(call: CallEvent, paths: Paths): Paths {

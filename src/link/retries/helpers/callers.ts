@@ -10,7 +10,7 @@ import { effectsOfFunction, joinEffects } from '../effects/effects.ts';
 import { withoutRecords } from '../effects/repeated.ts';
 import { reachOfFunction, furthest } from '../tried/reach.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
-import { isToldRefusals } from './told-statuses.ts';
+import { isToldRefusals, tellsRefusals } from './told-statuses.ts';
 import { errorsPicked } from './errors-picked.ts';
 import { callbackAt, helpersAt, type Helper, type Judgement } from './helper.ts';
 
@@ -46,7 +46,7 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
     what: calleeName(ref.unit, ref.call),
     ...here,
     ...(byList && here.retries !== 'nothing-done' ? { retries: 'listed' as const } : {}),
-    ...(isToldRefusals(ref) ? { retries: 'nothing-done' as const } : {}),
+    ...(isRefusedOnly(ref, fn) ? { retries: 'nothing-done' as const } : {}),
     ...(own.retries === 'all' ? { decidedIn: name } : {}),
     purpose,
     lifetime: lifetimeOf(ref.unit, ref.call.function, { purpose, shutdown: false, leaves: true }),
@@ -54,6 +54,10 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
     ...(ofAxios ? { runs: effects.runs.filter(({ library }) => library.id === 'axios') } : {}),
     related: [{ location: locate(fn.unit, fn.unit.facts.functions[fn.function]?.nameSpan ?? [0, 0]), message: 'the helper that tries it again' }],
   };
+}
+
+function isRefusedOnly(ref: CallRef, fn: FunctionValue): boolean {
+  return isToldRefusals(ref) || tellsRefusals(fn);
 }
 
 /** What is wrong in the helper's own body is said there, once. */

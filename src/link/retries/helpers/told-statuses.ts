@@ -1,6 +1,6 @@
 /** Statuses that a caller hands to a retry helper: `{ retryOn: [429] }`. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
-import type { CallRef } from '../../values/abstract.ts';
+import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 
 /** The request was turned away at the door. */
 const refusals: ReadonlySet<unknown> = new Set([401, 403, 429]);
@@ -18,4 +18,14 @@ export function isToldRefusals({ unit, call }: CallRef): boolean {
     const value = values[element.value];
     return value?.kind === 'constant' && refusals.has(value.value);
   });
+}
+
+const throttledOnly = /(rate[-_ ]?limit|throttl)\w*[-_ ]?only|only[-_ ]?(rate[-_ ]?limit|throttl)/i;
+
+/** `withPolicy(work, 'rate-limit-only')`, of a helper that hands its work on: the same, said in words. */
+export function tellsRefusals({ unit, function: id }: FunctionValue): boolean {
+  return (unit.index.callsOf.get(id) ?? []).some((call) => call.used !== 'dropped' && call.arguments.some(({ value }) => {
+    const given = unit.facts.values[value];
+    return given?.kind === 'constant' && typeof given.value === 'string' && throttledOnly.test(given.value);
+  }));
 }

@@ -1,10 +1,13 @@
 /** `void report()`, and `try { await report(); } catch (error) { log(error); }` at the end: nobody does anything with what comes of it. */
 import type { Block, CallEvent, Node, TryRegion } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
+import { functionsWithin, methodCalls } from '../../calls/search.ts';
+import { usesError } from '../../errors/uses-error.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { enclosing } from '../../tree/enclosing.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { walk } from '../../tree/walk.ts';
 
 /** Seen from where it is called; of a loop its callers would have to tell. */
@@ -13,6 +16,7 @@ export function isLeftToItself(program: Program, unit: FileUnit, { form, locatio
   const around = unit.facts.calls.filter(({ span }) => span[0] <= start.offset && end.offset <= span[1]);
   const call = around.reduce<CallEvent | undefined>((inner, one) => (inner === undefined || one.span[1] - one.span[0] < inner.span[1] - inner.span[0] ? one : inner), undefined);
   if (call === undefined || !runsNow(program, unit, call)) return false;
+  if (call.used === 'kept' && isOnlyCaught(unit, call)) return true;
   const runs = call.used === 'kept' ? callsOfResult(unit, call) : [call];
   return runs.length > 0 && runs.every((run) => isUnheeded(unit, run));
 }
@@ -20,6 +24,14 @@ export function isLeftToItself(program: Program, unit: FileUnit, { form, locatio
 /** `axiosRetry(client)` tells a client about times to come. */
 function runsNow(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return callees(program, { unit, call }).every((callee) => callee.is !== 'operation' || (callee.operation.is === 'retry' && typeof callee.operation.runs === 'number'));
+}
+
+/** `const loading = retry(load); loading.catch(log);`, and nobody else gets it. */
+function isOnlyCaught(unit: FileUnit, call: CallEvent): boolean {
+  const caught = methodCalls(unit, 'catch').find((one) => one.object === call.result && one.call.used === 'dropped')?.call;
+  if (caught === undefined || unit.facts.functions[call.function]?.kind === 'module') return false;
+  const nodes = functionsWithin(unit, call.function).flatMap((id) => nodesIn(unit.facts.functions[id]?.body ?? []));
+  return !usesError(unit, call.result, nodes.filter((node) => node !== caught));
 }
 
 /** `const report = persistently(send); … await report()`. */

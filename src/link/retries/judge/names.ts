@@ -3,11 +3,13 @@ import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 
 const polls = /^(wait|await)(?=[A-Z_]|$)|^poll|Poll|^until(?=[A-Z]|$)|(Ready|Readiness|Healthy)$/;
+/** `waitAndRetry`, `waitForLock`. */
+const retrying = /AndRetry|(For|Acquire)\w*Lock$/;
 
 /** `waitForSchema`, `pollStatus`: asks until something is there. */
 export function isPollName(unit: FileUnit, id: FunctionId): boolean {
   for (let at = unit.facts.functions[id]; at !== undefined; at = at.parent === undefined ? undefined : unit.facts.functions[at.parent]) {
-    if (at.name !== undefined) return polls.test(at.name);
+    if (at.name !== undefined) return polls.test(at.name) && !retrying.test(at.name);
   }
   return false;
 }

@@ -4,19 +4,22 @@ import { callees } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
-import type { Path } from '../flow/path.ts';
+import { testsOf, type Path } from '../flow/path.ts';
 import { calledName } from './names.ts';
-import { wordsOf } from './words.ts';
+import { wordsIn, wordsOf } from './words.ts';
 
 const notYet = /^(404|409|423|425)$/;
 /** Statuses, and codes of errors. */
 const code = /^(?:\d{3}|E[A-Z]{4,})$/;
 /** `CredentialReportNotReadyException`, `NoSuchKey`: what is asked for is still being made. */
 const inTheMaking = /not_?(ready|yet|present|available|generated|created)|in_?progress|(still|is)_?(pending|processing|running|creating)|^pending$|initiali[sz]ing|no_?such|not_?found|not_?exist/i;
+/** RFC 8628, 3.5: the token of a device is asked for by POST, at the interval that the server sets, until a person has agreed. */
+const awaitsPerson = 'authorization_pending';
 const reading = /^(get|fetch|read|find|list|load|describe|head|status|lookup|poll)(?![a-z])/;
 
 /** Nothing but such an answer goes round, and what is asked changes nothing. */
 export function isNotThereYet(program: Program, unit: FileUnit, failing: readonly Path[], tried: readonly CallEvent[]): boolean {
+  if (failing.flatMap(testsOf).some(({ value }) => wordsIn(program, unit, value, 0).includes(awaitsPerson))) return true;
   const told = failing.every((path) => {
     const words = wordsOf(program, unit, path);
     const codes = words.filter((word) => code.test(word));

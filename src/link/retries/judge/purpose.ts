@@ -3,6 +3,7 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { callees } from '../../calls/callee.ts';
+import { askedByWords } from '../../reach/by-words.ts';
 import { presumedRemote } from '../../reach/presumed.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
 import { returnsOf } from '../../calls/result.ts';
@@ -42,7 +43,7 @@ export function purposeOf(program: Program, unit: FileUnit, tried: readonly Call
   if ((failing.length > 0 && failing.every(conflict)) || tried.some((call) => isVersionedWrite(unit, call))) return 'local-conflict';
   if (tried.some((call) => connects(unit, call) || handsOutConnection(program, unit, call)) || failing.some(({ waits }) => waits.some((id) => wordsIn(program, unit, id, 0).some((word) => reconnecting.test(word))))) return 'connection';
   if (tried.length > 0 && tried.every((call) => takesLock(program, { unit, call }))) return 'contention';
-  if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => presumedRemote(program, { unit, call }, callee) !== undefined))) return 'remote';
+  if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => (presumedRemote(program, { unit, call }, callee) ?? askedByWords({ unit, call }, callee)) !== undefined))) return 'remote';
   return tried.some((call) => isHandedOver(program, { unit, call })) ? 'handed' : 'unknown';
 }
 

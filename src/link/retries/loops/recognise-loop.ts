@@ -1,9 +1,9 @@
 /** A loop is a retry if a failed turn is followed by another that tries the same. */
-import type { CallEvent, Value } from '../../../extract/file-facts.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { attemptsOf, countsInHead, variablesIn } from '../judge/attempts.ts';
+import { attemptsOf, countsInHead } from '../judge/attempts.ts';
 import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-tell.ts';
 import { isRunByEngine } from '../judge/by-engine.ts';
 import { delayOf } from '../judge/delay.ts';
@@ -21,6 +21,7 @@ import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
 import { connects, isPollName } from '../judge/names.ts';
 import { withoutOnceOnly } from './once-only.ts';
+import { isPacedByFailure } from './paced.ts';
 import { sameness } from './same-operation.ts';
 import { isHeldUp } from './until-settled.ts';
 
@@ -57,21 +58,6 @@ function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly
   if (isHeldUp(loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));
-}
-
-const attempting = /[aA]ttempt|([rR]et|^t|_t|T)r(y|ies)/;
-
-/**
- * It counts attempts, and waits after a failure and only then: it waits for whoever has failed to recover, whatever else
- * differs from turn to turn (a nonce, a token, a line of the log).
- */
-function isPacedByFailure(program: Program, loop: Loop, { failing, clean }: LoopPaths): boolean {
-  const { unit, region, turn } = loop;
-  if (region.test === undefined || clean.some(({ waits }) => waits.length > 0) || !failing.some(({ waits }) => waits.length > 0)) return false;
-  const counters = variablesIn(unit, region.test, 0).filter((id) => attempting.test(unit.facts.bindings[id]?.name ?? ''));
-  // `mirrors[attempt]`.
-  const picks = (value: Value): boolean => value.kind === 'member' && typeof value.property === 'number' && variablesIn(unit, value.property, 0).some((id) => counters.includes(id));
-  return counters.length > 0 && !unit.facts.values.some(picks) && countsInHead(program, turn, loop, region);
 }
 
 /** `do { await sleep(1000); … } while (current === mine)`: it asks again in any case, and a failure that it bears is left out. Attempts that are counted in the head are another matter. */

@@ -8,7 +8,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import { reachOfCall } from '../tried/reach.ts';
-import { changeOf } from '../turns/carried.ts';
+import { changeOf, nextOfProperty } from '../turns/carried.ts';
 import { walk } from '../../tree/walk.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 
@@ -66,7 +66,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'parameter':
       return parameterSameness(program, loop, id, value);
     case 'member':
-      return isNextElement(program, loop, value) ? 'differs' : memberSameness(value, into);
+      return isNextElement(program, loop, value) ? 'differs' : isHandedCounter(program, loop, id, value) ? 'counter' : memberSameness(value, into);
     case 'template':
       return derived(value.parts.map(into));
     case 'binary':
@@ -144,6 +144,12 @@ function isNextElement(program: Program, { unit, turn, region }: Again, { proper
   if (typeof property === 'string' || index?.kind !== 'member' || changeOf(program, { unit, id: property }, turn)?.how !== 'added') return false;
   const isInTurn = (written: Span, writer: FunctionId) => (region === undefined ? contains(unit.facts.functions[writer]?.span ?? written, span) : contains(region.span, written));
   return [...unit.index.memberWrites.values()].flat().some((write) => write.property === index.property && isInTurn(write.event.span, write.function));
+}
+
+/** `args.index` of a function that calls itself with `{ ...args, index: index + 1 }`. */
+function isHandedCounter(program: Program, { unit, turn }: Again, id: ValueId, value: Extract<Value, { kind: 'member' }>): boolean {
+  const next = nextOfProperty({ unit, id }, value, turn);
+  return next !== undefined && (isCounted(next.unit.facts, next.id) || changeOf(program, { unit, id }, turn) !== undefined);
 }
 
 function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: ValueId) => Sameness): Sameness {

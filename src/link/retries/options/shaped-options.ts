@@ -1,28 +1,44 @@
-/** Options of jobs that are known by their shape alone, as the way to the queue is out of sight: `context.queues[name].add(data, { attempts, backoff })`. */
+/** Options that are known by their shape alone, as the way to the library is out of sight: `context.queues[name].add(data, { attempts, backoff })`, `{ host, retryStrategy }`. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { constructsIn } from './typed-options.ts';
 
-/** Libraries whose jobs take `attempts` beside a `backoff` with a type and a delay, or a number. */
-const queues = ['bullmq', 'bull'];
-
-export function shapedOptions(program: Program, unit: FileUnit, known: readonly RetryConstruct[]): readonly RetryConstruct[] {
-  const found = unit.index.objects.map(({ id }) => id).filter((id) => isJobShaped(unit, id));
-  const library = found.length === 0 ? undefined : queueOf(program, unit);
-  if (library === undefined) return [];
-  const places = new Set(known.map(({ location }) => location.start.offset));
-  return found.flatMap((id) => constructsIn(program, unit, library, program.evaluate({ unit, id }))).filter(({ location }) => !places.has(location.start.offset));
+interface Shaped {
+  readonly has: (unit: FileUnit, id: ValueId) => boolean;
+  /** The first of them that the file's package uses is meant. */
+  readonly packages: readonly string[];
 }
 
-/** The first of them that the file's package uses. */
-function queueOf(program: Program, unit: FileUnit): ReturnType<Program['catalog']['library']>[number] | undefined {
-  for (const name of queues) {
+const shapes: readonly Shaped[] = [
+  { has: isJobShaped, packages: ['bullmq', 'bull'] },
+  { has: (unit, id) => isWritten(unit, id, 'retryStrategy') || isWritten(unit, id, 'clusterRetryStrategy'), packages: ['ioredis', 'iovalkey'] },
+  { has: (unit, id) => isWritten(unit, namesIn(unit, id).get('socket') ?? -1, 'reconnectStrategy'), packages: ['redis'] },
+];
+
+const telling = new Set(['backoff', 'retryStrategy', 'clusterRetryStrategy', 'socket']);
+
+export function shapedOptions(program: Program, unit: FileUnit, known: readonly RetryConstruct[]): readonly RetryConstruct[] {
+  const candidates = unit.index.objects.filter(({ members }) => members.some((member) => member.kind === 'property' && telling.has(member.key)));
+  return candidates.flatMap(({ id }) => {
+    const shape = shapes.find(({ has }) => has(unit, id));
+    const library = shape && libraryOf(program, unit, shape.packages);
+    return library === undefined ? [] : constructsIn(program, unit, library, program.evaluate({ unit, id }));
+  }).filter(({ location }) => !known.some((other) => other.location.start.offset === location.start.offset));
+}
+
+function libraryOf(program: Program, unit: FileUnit, packages: readonly string[]): ReturnType<Program['catalog']['library']>[number] | undefined {
+  for (const name of packages) {
     const version = program.binder.packageVersion(unit.path, name);
     if (version !== undefined) return program.catalog.library(name, version)[0];
   }
   return undefined;
+}
+
+/** A function of the file's own: what is only handed on is judged where it was written. */
+function isWritten(unit: FileUnit, id: ValueId, key: string): boolean {
+  return unit.facts.values[namesIn(unit, id).get(key) ?? -1]?.kind === 'function';
 }
 
 function isJobShaped(unit: FileUnit, id: ValueId): boolean {

@@ -3,10 +3,11 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/fil
 import { calleeOf } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { callsNamed, callsWithin } from '../../calls/search.ts';
+import { receiverOf } from '../../clocks/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { sameValue } from '../flow/same-value.ts';
-import { calledName } from '../judge/names.ts';
+import { calledName, connects, isConnecting } from '../judge/names.ts';
 import { deciderOf, isLeftToOthers, type Decider } from './handed-over.ts';
 import { delayedRun } from './own-timers.ts';
 
@@ -26,6 +27,7 @@ export function invocationsIn(program: Program, unit: FileUnit): readonly Invoca
   return once<readonly Invocation[]>(program, 'retries: invocations', unit, [], () => [
     ...unit.facts.calls.flatMap((call) => called(program, unit, call).concat(handed(program, unit, call))),
     ...assigned(program, unit),
+    ...lostAgain(program, unit),
     ...resent(program, unit).filter((one) => isSentAgain(program, unit, one)),
   ]);
 }
@@ -51,7 +53,7 @@ function retriesByItself(program: Program, unit: FileUnit, call: CallEvent): boo
   return found.is === 'operation' && found.operation.is === 'retry';
 }
 
-const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|connection_error|crash)$/i;
+const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|connect(ion)?_error|crash)$/i;
 
 function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['how'] {
   const callee = unit.facts.values[call.callee];
@@ -61,8 +63,13 @@ function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: num
   if (typeof name === 'string' && listeners.has(name)) return eventKind(program, unit, call);
   const found = calleeOf(program, { unit, call });
   if (found.is === 'external' && index === 0 && calledName(unit, call) === 'setTimeout') return 'timer';
-  if (found.is === 'operation') return found.operation.is === 'delay' && found.operation.runs === index && found.operation.repeats !== true ? 'timer' : 'call';
+  if (found.is === 'operation') return found.operation.is === 'delay' && found.operation.runs === index && (found.operation.repeats !== true || connectsAgain(program, unit, call, index)) ? 'timer' : 'call';
   return found.is === 'function' && delayedRun(program, { unit, call }, index) !== undefined ? 'timer' : 'call';
+}
+
+/** `setInterval(() => this.connect(), 1000)`: other work that is done at intervals would be done whether or not it has failed. */
+function connectsAgain(program: Program, unit: FileUnit, call: CallEvent, index: number): boolean {
+  return functionsAt(program, unit, call.arguments[index]?.value ?? -1).some((id) => isConnecting(unit, id) || callsWithin(unit, id).some((one) => connects(unit, one)));
 }
 
 const listeners = new Set(['on', 'once', 'addListener', 'addEventListener', 'prependListener']);
@@ -71,6 +78,25 @@ function eventKind(program: Program, unit: FileUnit, call: CallEvent): Invocatio
   const [given] = call.arguments;
   const event = given && program.evaluate({ unit, id: given.value });
   return event?.is === 'constant' && failures.test(String(event.value)) ? 'failed-event' : 'event';
+}
+
+/** `socket.on('close', () => setTimeout(() => socket.connect(port), 500))`: the listener was set once, and hears of every connect that fails. */
+function lostAgain(program: Program, unit: FileUnit): readonly Invocation[] {
+  const connecting = callsNamed(unit, ['connect', 'reconnect']);
+  if (connecting.length === 0) return [];
+  return callsNamed(unit, ['on', 'addListener', 'addEventListener']).flatMap((call) => {
+    const again = connecting.filter((one) => one.function !== call.function && functionsAt(program, unit, one.callee).length === 0 && isListenedTo(unit, one, call));
+    const handlers = again.length > 0 && eventKind(program, unit, call) === 'failed-event' ? functionsAt(program, unit, call.arguments[1]?.value ?? -1) : [];
+    return again.flatMap((one) => handlers.map((to): Invocation => ({ from: one.function, to, how: 'failed-event' })));
+  });
+}
+
+/** `mongoose.connect()` is heard of on `mongoose.connection`. */
+function isListenedTo(unit: FileUnit, connect: CallEvent, listen: CallEvent): boolean {
+  const [client, heard] = [receiverOf(unit, connect), receiverOf(unit, listen)];
+  const part = heard === undefined ? undefined : unit.facts.values[heard];
+  const candidates = part?.kind === 'member' && part.property === 'connection' ? [heard, part.object] : [heard];
+  return client !== undefined && candidates.some((one) => one !== undefined && sameValue(unit, client, one));
 }
 
 function assigned(program: Program, unit: FileUnit): readonly Invocation[] {

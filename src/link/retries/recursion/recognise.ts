@@ -32,6 +32,7 @@ import { isImpossible } from './impossible.ts';
 import { frameOver } from './handed-over.ts';
 import { delayedRun } from './own-timers.ts';
 import type { Invocation } from './invocations.ts';
+import { isNoPoll } from './no-poll.ts';
 import { isFirstAfterLoss } from './once-there.ts';
 import { unlessToldApart } from './told-apart.ts';
 import { WaysRound } from './ways-round.ts';
@@ -55,11 +56,10 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
   const ways = new WaysRound(program, unit);
   for (const circle of circlesIn(program, unit)) {
     const paths = ways.through(circle).map((path) => (isRefuted({ program, unit, function: circle.start }, path) ? { ...path, failure: undefined } : path)).filter((path) => !isPutRight(program, unit, path) && !isOvertaken(program, unit, path) && !isImpossible(program, unit, circle, path) && !leavesOut(program, unit, circle, path) && !makesMissing(program, unit, circle, path));
-    if (paths.some(({ failure }) => failure === undefined)) periodic.add(circle.start);
-    else if (paths.length > 0) {
-      const retry = retryOf(program, unit, circle, paths);
-      if (retry !== undefined) candidates.push(retry);
-    }
+    const failing = paths.filter(({ failure }) => failure !== undefined);
+    if (failing.length < paths.length) periodic.add(circle.start);
+    const retry = failing.length > 0 && (failing.length === paths.length || isNoPoll(unit, circle, paths)) ? retryOf(program, unit, circle, failing) : undefined;
+    if (retry !== undefined) candidates.push(retry);
   }
   for (const retry of candidates) {
     const call = retry.circle.closing.call;
@@ -111,9 +111,14 @@ function retryOf(program: Program, unit: FileUnit, circle: Circle, failing: read
   if (isPollName(unit, circle.start) || decidesFirst(program, unit, circle) || triesByItself(program, unit, circle)) return undefined;
   const turn = turnOf(unit, circle);
   const tried = triedRound(program, unit, circle, failing);
-  if (tried.length === 0 || sameness(program, { unit, turn }, tried) === 'differs') return undefined;
+  if (tried.length === 0 || (sameness(program, { unit, turn }, tried) === 'differs' && !isPaced(program, { unit, circle, failing, turn, tried }))) return undefined;
   if (isNotThereYet(program, unit, failing, tried) || asksPerson(program, unit, callsWithin(unit, circle.start))) return undefined;
   return { unit, circle, failing, turn: { ...turn, ...beforeTrying(unit, circle, tried) }, tried };
+}
+
+/** It counts its retries, and waits before each: whatever else it hands on anew, it waits for whoever has failed to recover. */
+function isPaced(program: Program, retry: RecursiveRetry): boolean {
+  return retry.failing.every(({ waits }) => waits.length > 0) && isCounted(program, retry);
 }
 
 function beforeTrying(unit: FileUnit, { start: id }: Circle, tried: readonly CallEvent[]): Pick<Turn, 'before'> {

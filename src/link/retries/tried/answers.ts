@@ -10,8 +10,7 @@ export function answerOf(unit: FileUnit, id: ValueId, depth = 0): CallRef | unde
   if (value === undefined || depth > 8) return undefined;
   if (value.kind === 'awaited' || value.kind === 'default') return answerOf(unit, value.value, depth + 1);
   if (value.kind === 'merge') return value.values.map((one) => answerOf(unit, one, depth + 1)).find((one) => one !== undefined);
-  if (value.kind !== 'result') return undefined;
-  const call = unit.facts.calls[value.call];
+  const call = value.kind === 'result' ? unit.facts.calls[value.call] : answeredBy(unit, value);
   const callee = call && unit.facts.values[call.callee];
   if (call === undefined) return undefined;
   if (callee?.kind === 'member' && callee.property === 'then') return answerOf(unit, callee.object, depth + 1);

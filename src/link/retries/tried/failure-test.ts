@@ -12,6 +12,7 @@ import { isErrorClass } from './error-value.ts';
 import { takesLock } from './lock.ts';
 import { isVerdict } from './result-object.ts';
 import { falseMeansFailure } from './falsy-failure.ts';
+import { tellsFailure } from './state-words.ts';
 import { statusCodeAt } from './status-codes.ts';
 
 export interface Judged {
@@ -36,7 +37,7 @@ export function failureOf(program: Program, unit: FileUnit, test: ValueId, truth
     case 'result':
       return callTest(program, unit, value.call, truth);
     case 'parameter':
-      return isErrorParameter(unit, value) ? says(truth) : undefined;
+      return isErrorParameter(unit, value) ? says(truth) : valueTest(program, unit, test, truth);
     case 'awaited':
     case 'merge':
       return valueTest(program, unit, test, truth);
@@ -72,7 +73,7 @@ function memberTest(program: Program, unit: FileUnit, value: Extract<Value, { ki
 }
 
 /** What an answer says has failed, of the whole or of the items of a batch. */
-const errors = /^(errors?|Failed(\w+Count)?)$/;
+const errors = /^(errors?|failed|is(Error|Failure)|(is|should|can)?_?[rR]etry(able)?|(is)?[rR]etriable|Failed(\w+Count)?)$/;
 
 function isErrorOfAnswer(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
@@ -121,7 +122,7 @@ function comparison(program: Program, unit: FileUnit, value: Extract<Value, { ki
   const right = program.evaluate({ unit, id: value.right });
   if (right.is !== 'constant' && right.is !== 'undefined') return undefined;
   const constant = right.is === 'undefined' ? undefined : right.value;
-  return memberCompared(program, unit, value, constant, truth) ?? lockTest(program, unit, value, constant, truth);
+  return stateCompared(unit, value, constant, truth) ?? memberCompared(program, unit, value, constant, truth) ?? lockTest(program, unit, value, constant, truth);
 }
 
 type Compared = Pick<Extract<Value, { kind: 'binary' }>, 'left' | 'operator' | 'right'>;
@@ -138,6 +139,12 @@ export function statusCompared(program: Program, unit: FileUnit, { left, operato
   if (status?.kind !== 'member' || typeof status.property !== 'string' || !statuses.has(status.property)) return undefined;
   const code = statusCodeAt(program, unit, right);
   return code !== undefined && tells(program, unit, status.object, status.property) ? statusTest(operator, code, truth) : undefined;
+}
+
+/** `result.status === 'rejected'`, `update.connection === 'close'`. */
+function stateCompared(unit: FileUnit, { left, operator }: Compared, constant: unknown, truth: boolean): Judged | undefined {
+  if (typeof constant !== 'string' || !/^[!=]==?$/.test(operator)) return undefined;
+  return tellsFailure(unit, left, constant, operator.startsWith('=') === truth) ? failed : undefined;
 }
 
 /** `response.ok === false`, `error === null`, `result.error.code === 'busy'`. */

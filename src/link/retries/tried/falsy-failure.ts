@@ -1,6 +1,7 @@
 /** Functions that answer a failure with false or nothing, and with nothing else: `catch { return false }`. */
 import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
+import { callOf } from '../../clocks/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
@@ -29,7 +30,7 @@ function givesFalseOnFailureAlone(program: Program, fn: FunctionValue): boolean 
     const returns = returnsIn(facts.body, false);
     const isFalseReturn = (value: ValueId | undefined) => value === undefined || isFalse(program, { unit: fn.unit, id: value });
     const onFailure = returns.filter(({ caught, value }) => caught && isFalseReturn(value));
-    return onFailure.length > 0 && returns.filter(({ caught }) => !caught).every(({ value }) => value !== undefined && isTrue(program, { unit: fn.unit, id: value }));
+    return onFailure.length > 0 && returns.filter(({ caught }) => !caught).every(({ value }) => value !== undefined && isSomething(program, { unit: fn.unit, id: value }));
   });
 }
 
@@ -38,8 +39,11 @@ function isFalse(program: Program, ref: Ref): boolean {
   return value.is === 'undefined' || (value.is === 'constant' && !value.value);
 }
 
-function isTrue(program: Program, ref: Ref): boolean {
-  return truthOf(program.evaluate(ref)) === true;
+/** What a request gives as a whole is there; a part of it, or a row that was looked for, need not be. */
+function isSomething(program: Program, ref: Ref): boolean {
+  const call = callOf(ref.unit, ref.id);
+  const isResponse = call !== undefined && callees(program, { unit: ref.unit, call }).every((one) => one.is === 'operation' && one.library.category === 'http');
+  return isResponse || truthOf(program.evaluate(ref)) === true;
 }
 
 export interface Returned {

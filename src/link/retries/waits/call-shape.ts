@@ -9,6 +9,7 @@ import { isHeaders } from './headers.ts';
 import { elementShape } from './list-shape.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
 import { anyOf, isNamedOutside } from './named-outside.ts';
+import { isSetting } from './settled.ts';
 import { takenReturns, testsOfReturn } from './taken-returns.ts';
 import { byTurn, capped, drawn, eitherShape, power, serverShape, steady, sumOf, unknownShape, type Shape } from './shape.ts';
 
@@ -21,6 +22,7 @@ export function shapeOfCall(reading: Reading, ref: Ref, id: number): Shape {
   if (readsSetting(from)) return steady;
   const shapes = found.map((callee) => calleeShape(reading, from, callee));
   const known = shapes.filter(({ unknown }) => unknown === undefined);
+  if (known.length === 0 && isSetting(reading, ref)) return steady;
   const counted = known.length > 0 && known.length < shapes.length ? known : shapes;
   return found.every(isMethod) ? ofImplementations(counted) : eitherShape(counted);
 }

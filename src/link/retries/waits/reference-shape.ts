@@ -8,6 +8,7 @@ import { isHeaders } from './headers.ts';
 import { elementShape } from './list-shape.ts';
 import { isDrawnAnew } from './drawn-anew.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
+import { isSettled } from './settled.ts';
 import { constantShape, eitherShape, serverShape, steady, unknownShape, type Shape } from './shape.ts';
 
 type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
@@ -88,6 +89,8 @@ function isHandedAnew(reading: Reading, ref: Ref, value: Of<'parameter'>): boole
   return given?.kind !== 'parameter' && given?.kind !== 'default' && given?.kind !== 'constant' && given?.kind !== 'this';
 }
 
+const coming: ReadonlySet<Value['kind']> = new Set(['result', 'awaited', 'caught', 'element', 'unknown']);
+
 /** What a call gave, or a failure brought. */
 function isGiven(reading: Reading, ref: Ref, id: ValueId, depth: number): boolean {
   const value = ref.unit.facts.values[id];
@@ -96,7 +99,7 @@ function isGiven(reading: Reading, ref: Ref, id: ValueId, depth: number): boolea
   if (value.kind === 'merge') return value.values.some((one) => isGiven(reading, ref, one, depth + 1));
   if (value.kind === 'variable') return ref.unit.facts.bindings[value.binding]?.writes.some((write) => isGiven(reading, ref, write.value, depth + 1)) ?? false;
   if (value.kind === 'parameter') return isHandedAnew(reading, ref, value);
-  return value.kind === 'result' || value.kind === 'awaited' || value.kind === 'caught' || value.kind === 'element' || value.kind === 'unknown';
+  return coming.has(value.kind) && !isSettled(reading, { ...ref, id });
 }
 
 function isFromError(ref: Ref, id: ValueId, depth: number): boolean {

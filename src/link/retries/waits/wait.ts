@@ -172,6 +172,8 @@ export function awaitedIn(program: Program, fn: FunctionValue): readonly number[
 // ------------------------------------------------------------------------------------------------ by name
 
 const sleeps = /^(sleep|delay|wait|pause|snooze|backoff|backOff|waitFor|setTimeout)(Ms|For|Async|Seconds|Between\w*|Before\w*)?$|^(apply|do|perform)Backoff$/;
+/** With nothing but a time to go by, other names say the same: `Utils.timeout(500)`, `asyncWait(pause)`. */
+const sleepsFor = /^\$?(async|promise|p|do)?_?(sleep|delay|wait|timeout|timer)(Promise|Millis(econds)?|Time|Util)?\$?$/i;
 
 /** More than this is no number of seconds that anybody waits for, and less no number of milliseconds: `delay(1)`. */
 const mostSeconds = 30;
@@ -180,11 +182,17 @@ const mostSeconds = 30;
 function named(ref: CallRef, found: readonly Callee[]): readonly Wait[] {
   if (found.some(({ is }) => is === 'operation' || is === 'function')) return [];
   const name = lastName(ref.unit.facts.values, ref.call);
-  if (name === undefined || !sleeps.test(name)) return [];
+  if (name === undefined || !(sleeps.test(name) || (sleepsFor.test(name) && takesTimeAlone(ref)))) return [];
   const duration = argumentAt(ref, 0);
   const given = duration && ref.unit.facts.values[duration.id];
   const inSeconds = given?.kind === 'constant' && typeof given.value === 'number' && given.value > 0 && given.value <= mostSeconds;
   return [{ duration, unit: inSeconds ? 's' : 'ms', byName: true }];
+}
+
+/** Not `request(url).timeout(500)`, which is a deadline. */
+function takesTimeAlone({ unit: { facts: { values } }, call }: CallRef): boolean {
+  const callee = values[call.callee];
+  return call.arguments.length === 1 && (callee?.kind !== 'member' || values[callee.object]?.kind === 'import');
 }
 
 function lastName(values: CallRef['unit']['facts']['values'], call: CallEvent): string | undefined {
