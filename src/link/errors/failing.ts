@@ -91,7 +91,9 @@ function failingInExecutor(program: Program, { unit, call }: CallRef, names: Nam
   const executor = unit.facts.values[call.arguments[0]?.value ?? -1];
   const rejects = executor?.kind === 'function' && (unit.facts.functions[executor.function]?.parameters.length ?? 0) > 1;
   const calls = rejects ? unit.index.callsOf.get(executor.function) ?? [] : [];
-  return together(calls.filter((one) => settles(unit, one)).map((one) => failingCall(program, { unit, call: one }, names)));
+  // An own function that tells a callback has its own ways with a failure, which are not followed.
+  const asked = calls.filter((one) => settles(unit, one) && callees(program, { unit, call: one }).every(({ is }) => is === 'operation'));
+  return together(asked.map((one) => failingCall(program, { unit, call: one }, names)));
 }
 
 export function together(parts: readonly Failing[]): Failing {

@@ -8,6 +8,7 @@ import type { FanOut } from '../program-facts.ts';
 import { pathOf } from '../reach/path-words.ts';
 import type { Outgoing } from '../reach/outgoing.ts';
 import { gatheringsIn, type Gathering } from './gathering.ts';
+import { isNamedAsGroups } from './grouped.ts';
 import { isLengthChecked } from './guarded.ts';
 import { limiterOf } from './limited.ts';
 import { isModelRequest, isOfFew } from './piece.ts';
@@ -60,6 +61,7 @@ function sizeOf(program: Program, unit: FileUnit, { ref, list }: Gathering, { ov
   const names = lists.map((one) => valueName(unit, one));
   if (names.some(isModelRequest)) return unknownSize('how many tools a model asks for');
   if (names.some(isOfFew)) return unknownSize('how many administrate it');
+  if (names.some(isNamedAsGroups)) return unknownSize('how many groups there are');
   const sizes = new Sizes(program);
   return 'loop' in over ? sizes.ofLoop({ unit }, over.loop) : sizes.of({ unit }, over.collection);
 }

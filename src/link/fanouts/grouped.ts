@@ -15,6 +15,11 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => inSql(program, unit, id));
 }
 
+/** `amountsByCurrency`, where the query is put together elsewhere. */
+export function isNamedAsGroups(name: string): boolean {
+  return /[a-z]By[A-Z][a-z]+$/.test(name) && !isId(name);
+}
+
 const isId = (name: string) => /(^|[._"`])id["`]?$|(Id|ID)["`]?$|_id\b/.test(name);
 
 function inOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {

@@ -11,7 +11,7 @@ import { wordIn } from '../values/word.ts';
 import { undescribed, type OperationCallee } from './through-given.ts';
 
 const reading = /^\$?(get|fetch|find|list|query|search|count|head|retrieve|download|describe|look_?up|load|read|exists)(?![a-z])/;
-const making = /^\$?(create|send|post|publish|insert|charge|transfer|refund|submit)(?![a-z])/;
+const making = /^\$?(create|send(?=[A-Z])|post|publish|insert|charge|transfer|refund|submit)(?![a-z])/;
 const otherwise = /^\$?(update|upsert|put|patch|set|save|delete|remove|upload|request|invoke|execute|start|trigger|refresh)(?![a-z])/;
 /** What a client of a peer is called, and what one of a store. */
 const peer = /(Api|API|Sdk|SDK|Rpc|Http|Client|Gateway|Bucket|Bot|^_?(api|sdk|rpc|http|client|gateway|bucket|bot|s3|provider))(Service|Instance)?$/;

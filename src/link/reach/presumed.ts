@@ -22,7 +22,7 @@ export function presumedRemote(program: Program, ref: CallRef, callee: Callee): 
 
 const making = /^(create|send|charge|publish|transfer|refund)([A-Z]|$)/;
 /** Upserts, reads, and what a model works out. */
-export const harmless = /Or[A-Z]|IfNot|Stream|Query|Request|embedding|completion|transcription|moderation|response/;
+const harmless = /Or[A-Z]|IfNot|Stream|Query|Request|embedding|completion|transcription|moderation|response/;
 
 /** Of what it does, its name alone tells: the transport that it was made with does not. */
 function sentByClient(program: Program, ref: CallRef): OperationCallee | undefined {

@@ -10,7 +10,6 @@ import { presumedCallees } from '../../reach/presumed.ts';
 import { functionsInTable } from '../../reach/table.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
 import { keyOf } from './idempotency.ts';
-import { madeOutOfSight } from './out-of-sight.ts';
 import { isMerged } from './merged-insert.ts';
 import { patchAdds } from './patched.ts';
 import { procedureEffect } from './procedure.ts';
@@ -94,7 +93,7 @@ function visit(search: Search, ref: CallRef): void {
     search.known = false;
     return;
   }
-  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, madeOutOfSight(ref, callee) ?? callee);
+  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, callee);
 }
 
 function visitCallee(search: Search, ref: CallRef, callee: Callee): void {
