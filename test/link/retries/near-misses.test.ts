@@ -124,7 +124,7 @@ describe('what never leaves the machine', () => {
     const text = (code: string): string => loading(`for (let n = 0; n < 5; n++) { try { ${attempt} } catch (e) { if (e.code !== '${code}') throw e; } }`);
     expect(retriesIn(text('SQLITE_IOERR'))).toEqual([]);
     expect(retriesIn(text('EEXIST'))).toEqual([]);
-    expect(retryIn(text('ECONNRESET')).purpose).toBe('unknown');
+    expect(retryIn(text('ECONNRESET')).purpose).toBe('remote');
   });
 });
 
