@@ -42,9 +42,15 @@ function endsInTime({ effects }: LockAcquisition['section']): string | undefined
 
 function judgeWork(lock: LockAcquisition, ttl: number | undefined): SiteVerdict<MessageId> {
   const { location, section } = lock;
-  if (ttl === undefined) return unknown(location, { reason: 'the time to live is not known here' });
+  if (lock.unseen === true) return unknown(location, { reason: 'whether the lock extends itself is not seen' });
   if (section.lasts === undefined) return unknown(location, { reason: 'the work under the lock is not in sight' });
-  return judgeTime(lock, ttl, section.lasts);
+  return ttl === undefined ? judgeAnyLease(lock, section.lasts) : judgeTime(lock, ttl, section.lasts);
+}
+
+/** What may never end is longer than any lease. */
+function judgeAnyLease({ location, what, related }: LockAcquisition, { end, endless, because = '' }: SectionTime): SiteVerdict<MessageId> {
+  if (end !== 'unbounded' || endless === undefined) return unknown(location, { reason: 'the time to live is not known here' });
+  return breaks(location, 'endless', { lock: what, ttl: 'a fixed time', because }, { related: [...endless, ...related] });
 }
 
 function judgeTime({ location, what, related }: LockAcquisition, ttl: number, { ms, end, formula, because = '', endless }: SectionTime): SiteVerdict<MessageId> {

@@ -4,6 +4,7 @@ import { callees } from '../calls/callee.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';
+import { roleOf } from './roles.ts';
 
 /** Files that are not in sight may call it: it, or its class, is exported. Unknown in a program that is seen whole. */
 export function mayBeCalledElsewhere(program: Program, { facts }: FileUnit, id: FunctionId): boolean {
@@ -25,7 +26,9 @@ export function isCalled(program: Program, unit: FileUnit, id: FunctionId): bool
 export function isDispatch(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const called = callees(program, ref);
-  return called.length > 1 && called.every(({ is }) => is === 'function') && unit.facts.functions[call.function]?.name === nameCalled(unit, call);
+  if (called.length < 2 || called.some(({ is }) => is !== 'function') || unit.facts.functions[call.function]?.name !== nameCalled(unit, call)) return false;
+  // Beside one in memory the distributed one is what the callers get where it matters.
+  return called.filter((one) => one.is === 'function' && roleOf(program, one.fn.unit, one.fn.function) !== undefined).length > 1;
 }
 
 function leadsTo(program: Program, ref: CallRef, unit: FileUnit, id: FunctionId): boolean {

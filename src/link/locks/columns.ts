@@ -106,7 +106,7 @@ export function clearsColumn(program: Program, ref: CallRef, callee: OperationCa
   return statement?.written.some((named) => plainName(named.name) === column && isCleared(program, named, statement)) === true;
 }
 
-const owners = /owner|holder|lockedby|token|worker|lockid|instance/;
+const owners = /owner|holder|by$|token|worker|lockid|instance/;
 
 /** The condition names the holder, or the very time at which it was taken. */
 export function columnOwner(program: Program, ref: CallRef, callee: OperationCallee, { column }: ColumnLock): LockRelease['owner'] {

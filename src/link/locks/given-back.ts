@@ -1,63 +1,111 @@
 /** Calls that give back what a call has taken, in the function that goes on with it. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callees } from '../calls/callee.ts';
-import { callsWithin } from '../calls/search.ts';
-import type { Program } from '../program/program.ts';
+import { callees, type Callee } from '../calls/callee.ts';
+import { callsRun, callsWithin } from '../calls/search.ts';
+import { calledName, receiverOf, wordOf } from '../clocks/words.ts';
+import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';
 import type { CallRef, FunctionValue } from '../values/abstract.ts';
-import { deletesItsKey } from './deletes-key.ts';
+import { answeredAt, continuationOf } from './continuation.ts';
+import { deletionsAt, deletionsOfLock, keyOfLock, mayDelete, type Deletion } from './deletions.ts';
 import { comesFrom } from './flow.ts';
 import { resultsOf } from './leaves.ts';
+import { speaksOfLock } from './lock-words.ts';
 import { releases } from './release.ts';
 import type { Primitive } from './primitive.ts';
 import type { Acquisition } from './roles.ts';
-import { sameKey } from './same.ts';
+import { sameKey, writtenAlike } from './same.ts';
+import { isUnseen } from './shaped.ts';
 
 export function releaseCalls(program: Program, ref: CallRef, acquisition: Acquisition): readonly CallEvent[] {
+  const find = () => callsWithin(ref.unit, ref.call.function).filter((one) => one !== ref.call && isRelease(program, ref, one, acquisition));
+  return ref.frame === undefined ? once(program, 'locks: given back', ref.call, [], find) : find();
+}
+
+function isRelease(program: Program, ref: CallRef, one: CallEvent, acquisition: Acquisition): boolean {
   const { unit, call } = ref;
   const { primitive, through } = acquisition;
-  const calls = callsWithin(unit, call.function).filter((one) => one !== call);
-  if (through === undefined) return calls.filter((one) => releases(program, one, primitive) || releasesByOwn(program, { unit, call: one }, primitive));
-  return calls.filter((one) => !isWithin(one, call) && (primitive.ref.unit === unit && releases(program, one, primitive) || releasesThrough(program, unit, one, call, acquisition)));
+  if (through !== undefined && one.span[0] >= call.span[0] && one.span[1] <= answeredAt(unit, call)) return false;
+  if (primitive.ref.unit === unit && releases(program, one, primitive)) return true;
+  if (primitive.facts.scope === 'transaction') return false;
+  if (through === undefined && releasesByOwn(program, { unit, call: one }, primitive)) return true;
+  return releasesThrough(program, ref, one, acquisition) || deletionsBy(program, ref, one, primitive).length > 0;
+}
+
+/** The deletes of the lock's key that a call of its holder leads to. */
+export function deletionsBy(program: Program, { unit, call: taken, frame }: CallRef, call: CallEvent, primitive: Primitive): readonly Deletion[] {
+  const key = keyOfLock(program, primitive);
+  if (key === undefined) return [];
+  const found = deletionsOfLock(program, { unit, call, frame }, primitive, key);
+  return found.length === 0 && isToldSameKey(unit, taken, call) ? deletionsAt(program, { unit, call, frame }) : found;
+}
+
+/** `cache.add(key)` and `cache.delete(key)`: whatever that makes of a key, it makes it of both. */
+function isToldSameKey(unit: FileUnit, taken: CallEvent, call: CallEvent): boolean {
+  const [store, other] = [receiverOf(unit, taken), receiverOf(unit, call)];
+  const [key] = taken.arguments;
+  if (store === undefined || other === undefined || key === undefined || !/^(del|delete|remove|unlink|invalidate|evict|forget|clear)(Keys?)?$/.test(calledName(unit, call) ?? '')) return false;
+  return writtenAlike(unit, store, other) && ofOneKey(unit, call, [key.value]);
 }
 
 /** `this.#unlock(id)`: what it runs gives the lock back. */
 function releasesByOwn(program: Program, ref: CallRef, primitive: Primitive): boolean {
   return callees(program, ref).some((callee) => {
-    if (callee.is !== 'function' || callee.fn.unit !== primitive.ref.unit || !releasing.test(nameOf(callee.fn))) return false;
+    if (callee.is !== 'function' || callee.fn.unit !== primitive.ref.unit || !givesBack(nameOf(callee.fn))) return false;
     return callsWithin(callee.fn.unit, callee.fn.function).some((inner) => releases(program, inner, primitive));
   });
 }
 
-function isWithin(one: CallEvent, outer: CallEvent): boolean {
-  return one.span[0] >= outer.span[0] && one.span[1] <= outer.span[1];
-}
+const releasing = /^[_#]*(try|safe(ly)?|force)?_?(un_?lock|release|free|dispose|give)/i;
 
-/** What a function is called that is there for giving back. */
-export const givesBack = (name: string): boolean => releasing.test(name);
-const releasing = /^(#?_?)(un_?lock|release|free|dispose|give)/i;
+/** What a function is called that is there for giving back: `tryRelease`, `clearSyncLock`. */
+export const givesBack = (name: string): boolean => releasing.test(name) || (mayDelete(name) && speaksOfLock(name));
 
 /** `lock.release(key)` of the class that took it, `release(lock)`, or calling what was given. */
-function releasesThrough(program: Program, unit: FileUnit, one: CallEvent, taken: CallEvent, { primitive, through }: Acquisition): boolean {
-  const results = resultsOf(unit, taken);
-  if (results.has(one.callee) || disposes(unit, one, results)) return true;
-  const callee = unit.facts.values[one.callee];
-  if (callee?.kind === 'member' && typeof callee.property === 'string' && releasing.test(callee.property) && comesFrom(unit, callee.object, results)) return true;
+function releasesThrough(program: Program, ref: CallRef, one: CallEvent, acquisition: Acquisition): boolean {
+  const { unit, call: taken } = ref;
+  const { primitive, through } = acquisition;
+  const results = answersOf(unit, taken);
+  const isOwn = through !== undefined || primitive.unseen === true;
+  if (isOwn && isOnAnswer(unit, one, results)) return true;
+  if (!isOwn && primitive.operation.is !== 'lock') return false;
   const given = one.arguments.some(({ value }) => comesFrom(unit, value, results));
   return callees(program, { unit, call: one }).some((found) => {
-    if (found.is === 'operation') return found.operation.is === 'unlock' && found.library === primitive.library;
-    if (found.is !== 'function') return false;
-    if (!releasing.test(nameOf(found.fn))) return ofOneKey(program, unit, one, keysGiven(taken, primitive, through)) && deletesItsKey(program, found.fn, primitive);
-    return given || isOfOneClass(found.fn, through?.fn) || (found.fn.unit === through?.fn.unit && ofOneKey(program, unit, one, keysGiven(taken, primitive, through)));
+    if (found.is === 'operation') return isOwn && found.operation.is === 'unlock' && found.library === primitive.library;
+    return given ? takesBack(unit, one, found, primitive) : isOwn && isCounterpart(program, ref, one, found, acquisition);
   });
 }
 
-/** `lease[Symbol.asyncDispose]()`. */
-function disposes(unit: FileUnit, one: CallEvent, results: ReadonlySet<ValueId>): boolean {
+/** What the call gives, also to its callback. */
+function answersOf(unit: FileUnit, taken: CallEvent): ReadonlySet<ValueId> {
+  return new Set([...resultsOf(unit, taken), ...(continuationOf(unit, taken)?.parameters.slice(1).map(({ value }) => value) ?? [])]);
+}
+
+/** `release()`, `lock.release()`, `lease[Symbol.asyncDispose]()`. */
+function isOnAnswer(unit: FileUnit, one: CallEvent, results: ReadonlySet<ValueId>): boolean {
   const callee = unit.facts.values[one.callee];
-  const key = callee?.kind === 'member' && typeof callee.property === 'number' && results.has(callee.object) ? unit.facts.values[callee.property] : undefined;
-  return key?.kind === 'member' && (key.property === 'asyncDispose' || key.property === 'dispose');
+  if (callee?.kind !== 'member') return callee?.kind !== 'result' ? comesFrom(unit, one.callee, results) : results.has(one.callee);
+  const key = typeof callee.property === 'string' ? callee.property : (wordOf(unit, callee.property) ?? '').replace('async', '');
+  return givesBack(key) && comesFrom(unit, callee.object, results);
+}
+
+/** It is given the lock, and is called after giving back or does so with it. */
+function takesBack(unit: FileUnit, one: CallEvent, callee: Callee, { facts }: Primitive): boolean {
+  const name = calledName(unit, one) ?? '';
+  if (callee.is !== 'function') return isUnseen(callee) && givesBack(name) && facts.gone?.includes(name) !== true;
+  if (facts.scope !== 'lease') return givesBack(nameOf(callee.fn));
+  const { unit: own, function: id } = callee.fn;
+  const given = new Set(own.facts.functions[id]?.parameters.map(({ value }) => value));
+  return givesBack(nameOf(callee.fn)) || callsRun(own, id).some((inner) => /^(release|unlock)$/.test(calledName(own, inner) ?? '') && given.has(receiverOf(own, inner) ?? -1));
+}
+
+/** Called after giving back, and of the class or module that took it. */
+function isCounterpart(program: Program, { unit, call: taken }: CallRef, one: CallEvent, callee: Callee, { primitive, through }: Acquisition): boolean {
+  const keys = () => keysGiven(taken, primitive, through).flatMap((id) => listed(unit, id)).filter((id) => program.evaluate({ unit, id }).is !== 'library');
+  if (callee.is !== 'function') return isUnseen(callee) && givesBack(calledName(unit, one) ?? '') && ofOneKey(unit, one, keys());
+  if (!givesBack(nameOf(callee.fn))) return false;
+  return isOfOneClass(callee.fn, through?.fn) || ((callee.fn.unit === through?.fn.unit || speaksOfLock(nameOf(callee.fn))) && ofOneKey(unit, one, keys()));
 }
 
 export function nameOf(fn: FunctionValue): string {
@@ -69,14 +117,15 @@ function isOfOneClass(one: FunctionValue, other: FunctionValue | undefined): boo
   return owner !== undefined && one.unit === other?.unit && owner === classAround(other.unit, other.function);
 }
 
-/** Functions of one module that are given the same: `takeLock(redis, key)`, `releaseLock(redis, key)`. The client is no key. */
-function ofOneKey(program: Program, unit: FileUnit, one: CallEvent, keys: readonly ValueId[]): boolean {
-  return one.arguments.flatMap(({ value }) => listed(unit, value)).some((value) => keys.some((key) => sameKey(unit, value, key)) && program.evaluate({ unit, id: value }).is !== 'library');
+/** Functions that are given the same: `takeLock(redis, key)`, `releaseLock(redis, key)`. */
+function ofOneKey(unit: FileUnit, one: CallEvent, keys: readonly ValueId[]): boolean {
+  return one.arguments.flatMap(({ value }) => listed(unit, value)).some((value) => keys.some((key) => sameKey(unit, value, key)));
 }
 
-/** `del([key])`. */
+/** `del([key])`, `release({ key })`. */
 function listed(unit: FileUnit, id: ValueId): readonly ValueId[] {
   const value = unit.facts.values[id];
+  if (value?.kind === 'object') return [id, ...value.members.flatMap((member) => (member.kind === 'property' ? [member.value] : []))];
   return value?.kind === 'array' ? value.elements.map((element) => element.value) : [id];
 }
 

@@ -1,5 +1,7 @@
 /** Locks that are held to be somebody: whether they were taken is kept, and decides from then on who works. */
 import type { BindingFacts, CallEvent, FunctionId, Node, ValueId } from '../../extract/file-facts.ts';
+import { callsWithin } from '../calls/search.ts';
+import { calledName } from '../clocks/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';
@@ -18,9 +20,16 @@ import type { Primitive } from './primitive.ts';
 export function electsLeader(program: Program, { unit, call }: CallRef, { facts, resource }: Primitive): boolean {
   if (facts.scope === 'transaction') return false;
   const marks = marksAfter(unit, call);
-  if (marks.length === 0) return false;
+  if (marks.length === 0) return facts.scope === 'lease' && saysWhoLeads(unit, call);
   const isNamed = [...marks.map(({ name }) => name), ...namesAround(unit, call.function)].some((name) => speaksOfLeading(name) || elects.test(name)) || (resource !== undefined && namesLeader(program, resource));
   return isNamed || (marks.some(({ told }) => told) && !isLockClass(unit, call.function) && isAskedAgain(program, unit, call.function));
+}
+
+/** `isLeader()`, `tryBecomeLeader()`: it answers by whether the key was set, and keeps it. */
+function saysWhoLeads(unit: FileUnit, call: CallEvent): boolean {
+  const name = unit.facts.functions[call.function]?.name ?? '';
+  if (!/^[_#]*(try)?(to)?(is|am|check|ensure|become|acquire|claim|elect|take|attempt|run)/i.test(name) || !speaksOfLeading(name) || /with|as(?=[A-Z])|If/.test(name)) return false;
+  return !callsWithin(unit, call.function).some((one) => /^(del|unlock|release)/i.test(calledName(unit, one) ?? ''));
 }
 
 const leading = /lead(er|ing)|elect(ed|ion)|(is|am|become|the)_?(primary|master|(current|active|main|primary|master)_?(instance|node|worker|process|server|scheduler|replica|pod))$|coordinator$/i;

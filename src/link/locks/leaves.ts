@@ -2,16 +2,20 @@
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
+import { usesOf } from '../clocks/uses.ts';
+import { calledName } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
-import { isForLocking } from './lock-words.ts';
+import { answeredAt, endsInCallback } from './continuation.ts';
+import { isForLocking, takesByName } from './lock-words.ts';
 import type { Primitive } from './primitive.ts';
 
 export function callsAfter(unit: FileUnit, call: CallEvent, within: FunctionId = call.function): readonly CallEvent[] {
-  return callsWithin(unit, within).filter((one) => one.span[0] >= call.span[1]);
+  const from = answeredAt(unit, call);
+  return callsWithin(unit, within).filter((one) => one.span[0] >= from);
 }
 
 /**
@@ -20,9 +24,45 @@ export function callsAfter(unit: FileUnit, call: CallEvent, within: FunctionId =
  * be taken is no lock.
  */
 export function leavesIt(program: Program, { unit, call }: CallRef, primitive: Primitive, id: FunctionId): boolean {
-  if (call.function !== id || (call !== primitive.ref.call && !(isWithin(unit, primitive, id) && returnsIt(unit, call)) && !isCalledForLocking(unit, id))) return false;
+  if (call.function !== id || (call !== primitive.ref.call && !handsItOn(unit, call, primitive))) return false;
   if (primitive.facts.scope === 'transaction') return ((isHandedOver(unit, id) && !isTransaction(program, unit, id)) || isGivenHandle(unit, call, id)) && endsThere(program, unit, call);
-  return returnsIt(unit, call) || (primitive.facts.scope === 'session' && returnsSession(unit, call)) || classAround(unit, id) !== undefined || (isHandedOver(unit, id) && endsThere(program, unit, call));
+  return returnsIt(unit, call) || (primitive.facts.scope === 'session' && returnsSession(unit, call)) || isThereToTake(program, unit, call);
+}
+
+const asking = /^p?set|lock|acquire|claim/i;
+
+/** What another function has taken for it. */
+function handsItOn(unit: FileUnit, call: CallEvent, primitive: Primitive): boolean {
+  if (isCalledForLocking(unit, call.function)) return true;
+  return (isWithin(unit, primitive, call.function) || (primitive.facts.scope === 'lease' && asking.test(calledName(unit, call) ?? '') && !worksAfter(unit, call))) && returnsIt(unit, call);
+}
+
+/** It is called so, or waits for nothing else once it has the lock. */
+function isThereToTake(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const name = unit.facts.functions[call.function]?.name ?? '';
+  if (isHandedOver(unit, call.function)) return endsThere(program, unit, call) || classAround(unit, call.function) !== undefined;
+  if (takesByName(name) || (classAround(unit, call.function) !== undefined && isCalledForLocking(unit, call.function))) return true;
+  return !worksAfter(unit, call) && (classAround(unit, call.function) !== undefined || isForLocking(name));
+}
+
+const ofTaking = /sleep|delay|wait|timeout|expire|^(p?ttl|get|Promise|resolve)$|lock|acquire/i;
+
+function worksAfter(unit: FileUnit, call: CallEvent): boolean {
+  return callsAfter(unit, call).some((one) => one.function === call.function && one.used !== 'kept' && one.used !== 'dropped' && !one.construct && !ofTaking.test(calledName(unit, one) ?? ''));
+}
+
+/** Somebody looks at what the call gives: who does not ask whether it got the lock keeps nobody out. */
+export function isAnswerUsed(program: Program, { unit, call }: CallRef): boolean {
+  if (call.used !== 'awaited' && call.used !== 'dropped') return true;
+  const uses = usesOf(program, unit);
+  const names = new Set([call.result]);
+  for (const id of names) {
+    for (const use of uses.get(id) ?? []) {
+      if (use.as !== 'same') return true;
+      names.add(use.by);
+    }
+  }
+  return endsInCallback(unit, call);
 }
 
 /** `take = (key) => pool.run((client) => client.set(key, owner, 'NX'))`: the lock is taken in this function's own text. */

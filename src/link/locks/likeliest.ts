@@ -1,6 +1,7 @@
 /** Which of several calls to name where a failure of any would leave the function. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { reachOfCall } from '../calls/reach.ts';
+import { calledName } from '../clocks/words.ts';
 import { failingCall } from '../errors/failing.ts';
 import { isLog } from '../errors/log.ts';
 import type { Program } from '../program/program.ts';
@@ -15,4 +16,9 @@ function mayFail(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const { calls, ownErrors } = failingCall(program, { unit, call });
   const reached = reachOfCall(program, { unit, call });
   return ownErrors || calls.length > 0 || (call.used === 'awaited' && !reached.complete);
+}
+
+/** The failure of a remote call comes out of it; making the lock last, or taking a further one, is part of the taking. */
+export function failsRemotely(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return !/expire|lock|acquire/i.test(calledName(unit, call) ?? '') && failingCall(program, { unit, call }).calls.length > 0;
 }

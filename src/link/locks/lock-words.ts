@@ -11,3 +11,10 @@ const takers = /^[_#]*(try)?_?([lL]ock|[aA]cquire)(?![a-z])|^[_#]*(try)?_?[cC]la
 export function takesByName(name: string): boolean {
   return takers.test(name);
 }
+
+const locks = /(^|[^a-z])((un|red)?lock(s|er|ing)?|mutex(es)?|leases?)(key|name|id)?([^a-z]|$)(?!out)/;
+
+/** `jobs:lock:42`, `lockKey`, `LockService`; not `block`, `clock`, `lockout` or `release`. */
+export function speaksOfLock(text: string): boolean {
+  return locks.test(text.replace(/([a-z\d])([A-Z])/g, '$1_$2').toLowerCase());
+}

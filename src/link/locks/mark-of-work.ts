@@ -5,7 +5,7 @@ import { boundTo } from '../clocks/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Ref } from '../values/abstract.ts';
 
-const done = /(^|[^a-z])(delivered|processed|handled|seen|sent|notified|announced|received|consumed|visited|reported|dedup(e|ed|lication)?|idempoten(t|cy)|done|nonces?|otp|one_time|single_use|throttled?|cool_?down|rate_limit(ed)?)([^a-z]|$)/;
+const done = /(^|[^a-z])(delivered|processed|handled|seen|sent|notified|announced|received|consumed|visited|reported|dedup(e|ed|lication)?|idempoten(t|cy)|done|(?<!in[_-]?)progress|nonces?|otp|one_time|single_use|throttled?|cool_?down|rate_limit(ed)?)([^a-z]|$)/;
 
 /** `lock:42`, `lockKey`: it is written for a lock. */
 export function namesLock(ref: Ref): boolean {

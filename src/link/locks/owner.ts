@@ -11,11 +11,14 @@ import { conditionsUpTo } from '../tree/conditions.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { columnOwner } from './columns.ts';
+import { endsInCallback } from './continuation.ts';
+import type { Deletion } from './deletions.ts';
 import { comesFrom } from './flow.ts';
 import { resultsOf } from './leaves.ts';
 import type { Primitive } from './primitive.ts';
 import { writtenAlike } from './same.ts';
 import { releaseScript, scriptAt } from './script.ts';
+import { isUnseen } from './shaped.ts';
 import { rowOwner } from './tables.ts';
 
 type Owner = LockRelease['owner'];
@@ -29,16 +32,33 @@ export function ownerOf(program: Program, ref: CallRef, primitive: Primitive): O
   if (callee.operation.is === 'unlock') return { kind: 'unchecked', why: 'plain-delete' };
   if (primitive.column !== undefined) return columnOwner(program, ref, callee, primitive.column);
   if (primitive.row !== undefined) return rowOwner(program, ref, callee, primitive.row);
-  if (primitive.script === true) return byScript(program, releaseScript(program, ref), primitive);
-  if (primitive.facts.releasedByScript?.includes(callee.name) === true) return byScript(program, scriptText(program, ref), primitive);
+  return ownerOfKey(program, ref, callee.name, primitive);
+}
+
+/** By a script, or by a command that deletes. */
+function ownerOfKey(program: Program, ref: CallRef, command: string, primitive: Primitive): Owner {
+  if (primitive.script === true && primitive.facts.releasedBy?.includes(command) !== true) return byScript(program, releaseScript(program, ref) ?? scriptAt(program, ref)?.text, primitive);
+  if (primitive.facts.releasedByScript?.includes(command) === true) return byScript(program, scriptText(program, ref), primitive);
   return isWatched(ref) ? { kind: 'checked' } : { kind: 'unchecked', why: readsBefore(program, ref) ? 'read-then-delete' : 'plain-delete' };
+}
+
+/** Behind whatever functions: one of them may have looked at the owner first. */
+export function ownerOfDeletion(program: Program, { ref, site }: Deletion): Owner {
+  if (isWatched(ref)) return { kind: 'checked' };
+  if (isToldMore(ref) && !/^h|fields?$/i.test(calledName(ref.unit, ref.call) ?? '') && callees(program, ref).every(isUnseen)) return { kind: 'unknown', reason: 'what else the store is told is not seen' };
+  return { kind: 'unchecked', why: readsBefore(program, site) ? 'read-then-delete' : 'plain-delete' };
 }
 
 /** On a client whose make is not known: by a script, or by the key alone. */
 function ownerShaped(program: Program, ref: CallRef, primitive: Primitive): Owner {
   const script = scriptAt(program, ref)?.text;
   if (script !== undefined) return byScript(program, script, primitive);
-  return ref.call.arguments.length > 1 || isWatched(ref) ? { kind: 'unknown', reason: 'what else the store is told is not seen' } : { kind: 'unchecked', why: readsBefore(program, ref) ? 'read-then-delete' : 'plain-delete' };
+  return isToldMore(ref) || isWatched(ref) ? { kind: 'unknown', reason: 'what else the store is told is not seen' } : { kind: 'unchecked', why: readsBefore(program, ref) ? 'read-then-delete' : 'plain-delete' };
+}
+
+/** More than the key and a callback: it may be the owner. */
+function isToldMore({ unit, call }: CallRef): boolean {
+  return call.arguments.length > (endsInCallback(unit, call) ? 2 : 1);
 }
 
 function byScript(program: Program, text: string | undefined, primitive: Primitive): Owner {

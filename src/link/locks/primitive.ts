@@ -3,18 +3,23 @@ import type { LibraryFacts, LockFacts, Operation } from '../../catalog/schema.ts
 import { argumentRef } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { isReached } from '../calls/reached.ts';
+import { calledName } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import type { CallRef, FunctionValue, LibraryValue, Ref } from '../values/abstract.ts';
 import type { LockAcquisition } from '../program-facts.ts';
+import { isCountedLock } from './counted.ts';
+import { decorated } from './decorators.ts';
+import { isAnswerUsed } from './leaves.ts';
 import { marksWork } from './mark-of-work.ts';
 import { deletedAgain } from './put-locks.ts';
 import { isOwnCommand, lockFacts, lockScript } from './script.ts';
-import { shapedTtl } from './shaped.ts';
+import { isOwnCache, shapedTtl } from './shaped.ts';
 import { sqlLocks } from './sql.ts';
 import { sqlOf } from './sql-text.ts';
 import { columnFacts, columnLock, type ColumnLock } from './columns.ts';
 import { rowLock, type RowLock } from './tables.ts';
+import { unseenLock } from './unseen-helper.ts';
 import { judgeTtl } from './judge-ttl.ts';
 
 export interface Primitive {
@@ -35,6 +40,10 @@ export interface Primitive {
   readonly script?: boolean;
   /** On a client whose make is not known. */
   readonly shaped?: boolean;
+  /** Taken by a helper whose code is not in sight: it may make the lease longer by itself. */
+  readonly unseen?: boolean;
+  /** Taken by counting to one, or by a field of a hash. */
+  readonly counted?: boolean;
   /** Put after a look, in a store of whatever make: the calls that delete it again. */
   readonly put?: readonly CallEvent[];
   /** What is stored as the owner, where it is not the second argument. */
@@ -48,20 +57,38 @@ export function primitiveAt(program: Program, ref: CallRef): Primitive | undefin
     const found = callee.is === 'operation' && isReached(program, ref) ? fromOperation(program, ref, callee) : undefined;
     if (found !== undefined) return found;
   }
-  if (isOwnCommand(program, ref) && isReached(program, ref)) return fromOwnCommand(program, ref);
-  const ttl = shapedTtl(program, ref);
-  if (ttl !== undefined) return isReached(program, ref) ? fromShape(program, ref, ttl) : undefined;
+  const found = isOwnCommand(program, ref) ? fromOwnCommand(program, ref) : fromWords(program, ref);
+  return found !== undefined && isReached(program, ref) ? found : undefined;
+}
+
+/** Of a call that the catalog knows no lock of: by what it is called and told. */
+function fromWords(program: Program, ref: CallRef): Primitive | undefined {
+  if (ref.call.arguments.length === 0) return undefined;
   const put = deletedAgain(program, ref);
-  const found = put.length > 0 && isReached(program, ref) ? fromShape(program, ref, { kind: 'unknown', reason: 'how long the store keeps it is not seen' }) : undefined;
-  return found && { ...found, put };
+  if (put.length > 0) return fromShape(program, ref, { kind: 'unknown', reason: 'how long the store keeps it is not seen' }, { put });
+  if (!telling.test(calledName(ref.unit, ref.call) ?? '')) return undefined;
+  const ttl = shapedTtl(program, ref);
+  if (ttl !== undefined) return isAnswerUsed(program, ref) ? fromShape(program, ref, ttl) : undefined;
+  if (isCountedLock(program, ref)) return fromShape(program, ref, { kind: 'none' }, { counted: true });
+  const unseen = unseenLock(program, ref);
+  return unseen && fromShape(program, ref, { kind: 'finite' }, { ...unseen, unseen: true });
+}
+
+/** Asked of every call, so that few get further. */
+const telling = /^[ph]?set|^h?incr|^sadd|lock|acquire|obtain|^(using|run|execute)$/i;
+
+/** `cache.set(key, owner, { nx: true })` of an own class in which no lock is found. */
+export function primitiveOfOwnCache(program: Program, ref: CallRef): Primitive | undefined {
+  const ttl = shapedTtl(program, ref, isOwnCache);
+  return ttl !== undefined && isAnswerUsed(program, ref) && isReached(program, ref) ? fromShape(program, ref, ttl) : undefined;
 }
 
 /** A client of whatever make that takes Redis's words. */
-function fromShape(program: Program, ref: CallRef, ttl: LockAcquisition['ttl']): Primitive | undefined {
+function fromShape(program: Program, ref: CallRef, ttl: LockAcquisition['ttl'], more: Partial<Primitive> = {}): Primitive | undefined {
   const [library] = program.catalog.library('ioredis', undefined);
   const resource = at(ref, 0);
   if (library === undefined || resource === undefined || marksWork(resource)) return undefined;
-  return { ref, library, operation: { is: 'remote-call', judged: 'client', effect: 'unknown' }, on: undefined, facts: lockFacts, resource, ttl, shaped: true };
+  return { ref, library, operation: { is: 'remote-call', judged: 'client', effect: 'unknown' }, on: undefined, facts: lockFacts, resource, ttl, shaped: true, ...more };
 }
 
 /** A command that the file has defined, on a client that it was given. */
@@ -84,15 +111,9 @@ function fromOperation(program: Program, ref: CallRef, callee: OperationCallee):
   if (operation.is !== 'remote-call') return undefined;
   if (operation.lock !== undefined) {
     const key = at(ref, 0);
-    return key !== undefined && marksWork(key) ? undefined : withFacts(base, operation.lock, key);
+    return (key !== undefined && marksWork(key)) || (library.category === 'cache' && !isAnswerUsed(program, ref)) ? undefined : withFacts(base, operation.lock, key);
   }
   return fromScript(program, base) ?? fromSql(program, base) ?? fromTable(program, base, callee);
-}
-
-/** The method under `@Lock(5000)`. */
-function decorated({ unit, call }: CallRef): Ref | undefined {
-  const method = unit.facts.functions.find((fn) => fn.decorators.includes(call.result));
-  return method && { unit, id: method.value };
 }
 
 type Base = Pick<Primitive, 'ref' | 'library' | 'operation' | 'on'>;
@@ -115,7 +136,7 @@ function fromScript(program: Program, base: Base): Primitive | undefined {
   return { ...base, facts: script.facts, resource: script.resource, owner: script.owner, script: true, ttl: ttl ?? { kind: 'none' } };
 }
 
-const scriptUnread: LockAcquisition['ttl'] = { kind: 'unknown', reason: 'the script is in a file of its own' };
+const scriptUnread: LockAcquisition['ttl'] = { kind: 'unknown', reason: 'what time the script gives it is not seen' };
 
 /** `SELECT pg_advisory_lock($1)`, whichever way the text is sent. */
 function fromSql(program: Program, base: Base): Primitive | undefined {
@@ -136,4 +157,3 @@ export function sectionOf(program: Program, runs: Ref): FunctionValue | undefine
   const value = program.evaluate(runs);
   return value.is === 'function' ? value : undefined;
 }
-

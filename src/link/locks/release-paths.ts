@@ -1,20 +1,23 @@
 /** On which ways out of its section a lock is given back. */
-import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { callsWithin } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockAcquisition, Location } from '../program-facts.ts';
 import { callsRunNow } from '../reach/run-now.ts';
+import { standsApart } from '../tree/apart.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { leaves } from '../tree/guards-of-call.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
+import { asksForLock } from './asks.ts';
+import { earlyExit } from './early-exit.ts';
 import { releaseCalls } from './given-back.ts';
 import { callsAfter, resultsOf, returnsIt } from './leaves.ts';
 import { isInCatch, reachedIn } from './flow.ts';
 import { goneRelease } from './gone.ts';
 import { leftBehind, leftBehindWithin } from './left-behind.ts';
-import { likeliestToFail } from './likeliest.ts';
+import { failsRemotely, likeliestToFail } from './likeliest.ts';
 import { isKeptToItself } from './own-object.ts';
 import { isOnPool } from './pooled.ts';
 import { releases } from './release.ts';
@@ -42,9 +45,17 @@ function pathsOf(program: Program, ref: CallRef, acquisition: Acquisition, ttl: 
   const run = new Set(callsRunNow(ref.unit, ref.call.function));
   const inTurn = back.filter((one) => run.has(one));
   if (inTurn.length === 0) return { kind: 'unknown', reason: 'a function that is handed out gives it back' };
-  const safe = throughFinally(ref, inTurn) ?? throughCatch(ref, inTurn, acquisition, ttl);
-  if (safe !== undefined) return safe;
-  return returnsIt(ref.unit, ref.call) ? { kind: 'unknown', reason: 'whoever asked for the lock gives it back' } : leaking(program, ref, inTurn, acquisition);
+  return throughFinally(program, ref, inTurn, acquisition) ?? withoutFinally(program, ref, inTurn, acquisition, ttl);
+}
+
+function withoutFinally(program: Program, ref: CallRef, back: readonly CallEvent[], acquisition: Acquisition, ttl: LockAcquisition['ttl']): Release {
+  const { unit, call } = ref;
+  const caught = throughCatch(ref, back, acquisition, ttl);
+  if (returnsIt(unit, call)) return caught ?? { kind: 'unknown', reason: 'whoever asked for the lock gives it back' };
+  const found = caught ?? leaking(program, ref, back, acquisition);
+  if (found.kind !== 'every-path') return found;
+  const exit = acquisition.through?.written === true ? undefined : earlyExit(unit, call, back, (test) => asksForLock(unit, test, call));
+  return exit === undefined ? found : { kind: 'some-paths', leak: locate(unit, exit) };
 }
 
 function withoutRelease(program: Program, ref: CallRef, acquisition: Acquisition): Release {
@@ -68,15 +79,13 @@ function isDisposed({ unit, call }: CallRef): boolean {
 // ------------------------------------------------------------------------------------------------ finally
 
 /** Released in `finally`, and nothing can leave before the `try`. */
-function throughFinally(ref: CallRef, back: readonly CallEvent[]): Release | undefined {
+function throughFinally(program: Program, ref: CallRef, back: readonly CallEvent[], acquisition: Acquisition): Release | undefined {
   const { unit, call } = ref;
   for (const one of back) {
-    const from = finallyAround(unit, one, call.function);
-    if (from !== undefined) {
-      const leak = from <= call.span[0] ? undefined : leavesBetween(unit, call, from);
-      return leak === undefined ? { kind: 'finally' } : { kind: 'some-paths', leak };
-    }
-    if (one.function !== call.function && isFinallyCallback(unit, one)) return { kind: 'finally' };
+    const from = finallyAround(unit, one, call.function) ?? (one.function !== call.function && isFinallyCallback(unit, one) ? reachedIn(unit, one, call.function).span[0] : undefined);
+    if (from === undefined) continue;
+    const leak = from <= call.span[0] ? undefined : leavesBetween(unit, call, from) ?? failsBetween(program, ref, from, acquisition);
+    return leak === undefined ? { kind: 'finally' } : { kind: 'some-paths', leak };
   }
   return undefined;
 }
@@ -103,6 +112,14 @@ function isFinallyCallback(unit: FileUnit, release: CallEvent): boolean {
   });
 }
 
+/** Another system is waited for between the taking and the `try`. */
+function failsBetween(program: Program, ref: CallRef, until: number, { through }: Acquisition): Location | undefined {
+  const { unit, call } = ref;
+  const isBefore = (one: CallEvent) => one.function === call.function && one.span[1] <= until && one.used === 'awaited' && enclosing(unit, one).every(({ region }) => region.span[0] <= call.span[0] && region.kind === 'branch');
+  const found = callsAfter(unit, call).find((one) => isBefore(one) && !standsApart(unit, call, one) && !isWithoutLock(ref, one, through !== undefined) && failsRemotely(program, unit, one));
+  return found && locate(unit, found.span);
+}
+
 /** A return that depends on something else than whether the lock was taken; within a loop that asks for it again, it was not. */
 function leavesBetween(unit: FileUnit, call: CallEvent, until: number): Location | undefined {
   const facts = unit.facts.functions[call.function];
@@ -110,38 +127,14 @@ function leavesBetween(unit: FileUnit, call: CallEvent, until: number): Location
   let leak: Location | undefined;
   let refused = from;
   walk(facts?.body ?? [], (node) => {
+    // `while (!taken) { … }` has no lock until it has asked again.
+    if (node.kind === 'loop' && node.test !== undefined && asksForLock(unit, node.test, call)) refused = Math.max(refused, node.body.findLast(({ kind }) => kind === 'write')?.span[1] ?? node.span[1]);
     if (node.kind !== 'branch' || node.span[0] < refused || node.span[1] > until) return;
     // What it does without the lock leaves nothing taken.
-    if (asksForLock(unit, node.test, call, 0)) refused = node.span[1];
+    if (asksForLock(unit, node.test, call)) refused = node.span[1];
     else if (node.then.some((inner) => inner.kind === 'return' || inner.kind === 'throw')) leak ??= locate(unit, node.then[0]?.span ?? node.span);
   });
   return leak;
-}
-
-function asksForLock(unit: FileUnit, id: ValueId, call: CallEvent, depth: number): boolean {
-  const value = unit.facts.values[id];
-  if (value === undefined || depth > 8) return false;
-  const asks = (one: ValueId) => asksForLock(unit, one, call, depth + 1);
-  switch (value.kind) {
-    case 'result':
-      return value.call === call.id || (unit.facts.calls[value.call]?.arguments.some((argument) => asks(argument.value)) ?? false);
-    case 'awaited':
-      return asks(value.value);
-    case 'unary':
-      return asks(value.operand);
-    case 'binary':
-      return asks(value.left) || asks(value.right);
-    case 'member':
-      return asks(value.object);
-    case 'choice':
-      return value.options.some(asks);
-    case 'merge':
-      return value.values.some(asks);
-    case 'element':
-      return asks(value.of);
-    default:
-      return false;
-  }
 }
 
 // ------------------------------------------------------------------------------------------------ catch, and without

@@ -1,5 +1,5 @@
 /** Where a lock is given back, and whether it is looked whose it is. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
@@ -7,14 +7,12 @@ import { callsWithin } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';
-import { classAround } from '../tree/class-around.ts';
 import type { CallRef } from '../values/abstract.ts';
-import { deletesItsKey } from './deletes-key.ts';
+import { deletedHere } from './deleted-here.ts';
 import { overtakenAt } from './expiry-in-value.ts';
-import { givesBack, nameOf, releaseCalls } from './given-back.ts';
-import { ownerOf } from './owner.ts';
+import { releaseCalls } from './given-back.ts';
+import { ownerOf, ownerOfDeletion } from './owner.ts';
 import type { Primitive } from './primitive.ts';
-import { isForLocking } from './lock-words.ts';
 import { deletesWhatIsOwned, releases } from './release.ts';
 import type { Acquisition } from './roles.ts';
 
@@ -26,8 +24,9 @@ export interface ReleaseSite {
 export function releaseSites(program: Program, ref: CallRef, acquisition: Acquisition): readonly ReleaseSite[] {
   const { primitive } = acquisition;
   if (primitive.facts.scope === 'transaction') return [];
-  if (acquisition.through === undefined) return ownReleases(program, ref.unit, primitive);
-  return [...releasesByOthers(program, ref, acquisition), ...deletionsThroughStore(program, ref, acquisition)];
+  const own = acquisition.through === undefined ? ownReleases(program, ref.unit, primitive) : releasesByOthers(program, ref, acquisition);
+  const deleted = deletedHere(program, ref, acquisition).filter(({ site }) => !own.some(({ call }) => call === site.call));
+  return [...own, ...deleted.map((one) => ({ call: one.site.call, site: siteAt(program, ref.unit, one.site.call, primitive, ownerOfDeletion(program, one)) }))];
 }
 
 const readThenDelete = { kind: 'unchecked', why: 'read-then-delete' } as const;
@@ -57,31 +56,10 @@ function releasesByOthers(program: Program, ref: CallRef, acquisition: Acquisiti
   });
 }
 
-/** `this.store.delete(lock.key)` in the class that took it by `this.store.set(key, …)`: the store deletes whatever is there. */
-function deletionsThroughStore(program: Program, { unit, call }: CallRef, { primitive, through }: Acquisition): readonly ReleaseSite[] {
-  const owner = classAround(unit, call.function);
-  const name = owner === undefined ? undefined : unit.facts.classes[owner]?.name;
-  if (through?.written !== false || name === undefined || !isForLocking(name) || classAround(through.fn.unit, through.fn.function) === undefined || through.fn.unit === unit) return [];
-  const keys = new Set(call.arguments.map(({ value }) => lastName(unit, value)).filter((one) => one !== undefined));
-  return unit.facts.calls.flatMap((one): readonly ReleaseSite[] => {
-    const [key] = one.arguments;
-    if (key === undefined || classAround(unit, one.function) !== owner || !keys.has(lastName(unit, key.value) ?? '')) return [];
-    if (!callees(program, { unit, call: one }).some((callee) => callee.is === 'function' && deletesItsKey(program, callee.fn, primitive))) return [];
-    return [{ call: one, site: siteAt(program, unit, one, primitive, { kind: 'unchecked', why: 'plain-delete' }) }];
-  });
-}
-
-function lastName(unit: FileUnit, id: ValueId): string | undefined {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'member') return typeof value.property === 'string' ? value.property : undefined;
-  return value?.kind === 'parameter' ? unit.facts.functions[value.function]?.parameters[value.index]?.name : undefined;
-}
-
 /** Of the releases behind the call, those that compare the owner. */
 function ownerThrough(program: Program, ref: CallRef, primitive: Primitive): LockRelease['owner'] | undefined {
   for (const callee of callees(program, ref)) {
     if (callee.is !== 'function') continue;
-    if (!givesBack(nameOf(callee.fn)) && deletesItsKey(program, callee.fn, primitive)) return { kind: 'unchecked', why: 'plain-delete' };
     if (callee.fn.unit !== primitive.ref.unit) continue;
     const { unit, function: id } = callee.fn;
     const inner = callsWithin(unit, id).find((one) => releases(program, one, primitive));
@@ -91,7 +69,7 @@ function ownerThrough(program: Program, ref: CallRef, primitive: Primitive): Loc
   return undefined;
 }
 
-function siteAt(program: Program, unit: FileUnit, call: CallEvent, primitive: Primitive, owner: LockRelease['owner']): LockRelease {
+export function siteAt(program: Program, unit: FileUnit, call: CallEvent, primitive: Primitive, owner: LockRelease['owner']): LockRelease {
   const { ref, library } = primitive;
   return {
     location: locate(unit, call.span),

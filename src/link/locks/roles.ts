@@ -8,12 +8,15 @@ import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
+import { bringsSection, runParameter, sectionParameter, workByName } from './brought.ts';
 import { isDispatch } from './called.ts';
+import { callsAroundMethod, decorated } from './decorators.ts';
 import { isInCatch } from './flow.ts';
 import { electsLeader } from './leadership.ts';
 import { callsAfter, leavesIt, returnsSession } from './leaves.ts';
-import { primitiveAt, type Primitive } from './primitive.ts';
+import { primitiveAt, primitiveOfOwnCache, type Primitive } from './primitive.ts';
 import { releaseCalls } from './given-back.ts';
+import { takesByName } from './lock-words.ts';
 
 export interface Role {
   /** 'runs' brings its section as this parameter; 'takes' leaves the lock to its caller. */
@@ -78,10 +81,14 @@ function givesUp(unit: FileUnit, call: CallEvent): boolean {
   return enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && leaving.has(block.at(-1)?.kind ?? ''));
 }
 
-/** Nothing gives it back, or only a failure does, before the connection that holds it is given to the caller. */
+/** Nothing gives it back but a function that is handed out, a look before it is taken, or a failure before it is given to the caller. */
 function isKeptBy(program: Program, ref: CallRef, found: Acquisition): boolean {
-  const back = releaseCalls(program, ref, found);
-  return back.length === 0 || (found.primitive.facts.scope === 'session' && returnsSession(ref.unit, ref.call) && back.every((one) => isInCatch(ref.unit, one)));
+  const { unit, call } = ref;
+  const run = callsRun(unit, call.function);
+  const back = releaseCalls(program, ref, found).filter((one) => one.span[0] > call.span[0] && run.includes(one));
+  if (back.length === 0) return true;
+  const isTaker = takesByName(unit.facts.functions[call.function]?.name ?? '') || (found.primitive.facts.scope === 'session' && returnsSession(unit, call));
+  return isTaker && !bringsSection(program, unit, call.function, call) && back.every((one) => isInCatch(unit, one) || enclosing(unit, one).some(({ region }) => region.kind === 'branch'));
 }
 
 /** A lock that this call takes: by itself, or through functions that leave section or release to it. */
@@ -94,9 +101,27 @@ export function acquisitionAt(program: Program, ref: CallRef): Acquisition | und
     const frame = role && frameOfCall(callee.fn, ref);
     const reached = role && frame && descend(program, { unit: role.unit, call: role.call, frame }, role);
     if (role === undefined || reached === undefined || isDispatch(program, ref)) continue;
-    return { primitive: reached, through: { fn: callee.fn, role, written: false }, runs: role.section && argumentAt(ref, role.section) };
+    return { primitive: reached, through: { fn: callee.fn, role, written: false }, runs: role.section === undefined ? workByName(program, ref) : argumentAt(ref, role.section) };
   }
-  return throughCallback(program, ref);
+  return throughCallback(program, ref) ?? throughOwnCode(program, ref);
+}
+
+/** By a decorator of one's own, or by a cache class that cannot be followed. */
+function throughOwnCode(program: Program, ref: CallRef): Acquisition | undefined {
+  const callee = callees(program, ref).find((one) => one.is === 'function');
+  if (callee === undefined) return undefined;
+  const primitive = primitiveOfOwnCache(program, ref);
+  return primitive === undefined ? throughDecorator(program, ref, callee.fn) : { primitive };
+}
+
+function throughDecorator(program: Program, ref: CallRef, fn: FunctionValue): Acquisition | undefined {
+  const { unit } = fn;
+  for (const call of callsAroundMethod(program, fn)) {
+    const found = acquisitionAt(program, { unit, call, frame: frameOfCall(fn, ref) });
+    const runs = found !== undefined && (found.runs !== undefined || releaseCalls(program, { unit, call }, acquisitionAt(program, { unit, call }) ?? found).length > 0) ? decorated(ref) : undefined;
+    if (found !== undefined && runs !== undefined) return { primitive: found.primitive, runs, through: { fn, role: { kind: 'runs', call, unit, inner: found.through && found }, written: false } };
+  }
+  return undefined;
 }
 
 /** `keys.map((key) => take(key))`, `withSpan('take', () => take(key))`: the function that is handed over leaves the lock to the caller. */
@@ -115,12 +140,13 @@ function throughCallback(program: Program, ref: CallRef): Acquisition | undefine
 /** The primitive behind the call of a function with a role, in the frame of that call. */
 function descend(program: Program, ref: CallRef, role: Role): Primitive | undefined {
   const { inner } = role;
-  if (inner?.through === undefined) return primitiveAt(program, ref) ?? elsewhereIn(program, role, ref);
+  if (inner?.through === undefined) return primitiveAt(program, ref) ?? primitiveOfOwnCache(program, ref) ?? elsewhereIn(program, role, ref);
   const { through } = inner;
   if (!isReached(program, ref)) return undefined;
   if (through.written) return descend(program, { unit: through.role.unit, call: through.role.call, frame: ref.frame }, through.role);
-  const callee = callees(program, ref).find((one) => one.is === 'function');
-  const frame = callee?.is === 'function' ? frameOfCall(callee.fn, ref) : undefined;
+  const called = callees(program, ref).filter((one) => one.is === 'function');
+  const callee = called.find(({ fn }) => fn.unit === through.fn.unit && fn.function === through.fn.function) ?? called[0];
+  const frame = callee && frameOfCall(callee.fn, ref);
   return frame === undefined ? undefined : descend(program, { unit: through.role.unit, call: through.role.call, frame }, through.role);
 }
 
@@ -142,35 +168,4 @@ function argumentAt(ref: CallRef, { index, path }: Pick<ParameterValue, 'index' 
     id = member?.kind === 'property' ? member.value : undefined;
   }
   return id === undefined ? undefined : { unit: ref.unit, id, frame: ref.frame };
-}
-
-// ------------------------------------------------------------------------------------------------ sections that callers bring
-
-const working = /^(fn|func|function|cb|callback|work|job|task|run|runs|handler|execute|exec|operation|action|routine|section|body|process|\w+(Fn|Func|Callback))$/i;
-
-/** `work()`, or that member of options; not `options.logger.info()`, nor `res.send()`. */
-function isWork(unit: FileUnit, { function: fn, index, path }: ParameterValue): boolean {
-  const [member, ...more] = path;
-  const isTakenApart = unit.facts.functions[fn]?.parameters[index]?.name === undefined;
-  return more.length === 0 && (member === undefined || isTakenApart || working.test(member));
-}
-
-function bringsSection(program: Program, unit: FileUnit, id: FunctionId, call: CallEvent): boolean {
-  return runParameter(program, unit, id, callsAfter(unit, call, id)) !== undefined;
-}
-
-function sectionParameter(program: Program, unit: FileUnit, id: FunctionId, runs: Ref): Role['section'] {
-  const value = program.evaluate(runs);
-  if (value.is === 'parameter') return value.unit === unit && value.function === id ? value : undefined;
-  return value.is === 'function' && value.unit === unit ? runParameter(program, unit, id, callsWithin(unit, value.function)) : undefined;
-}
-
-/** The parameter of the function that these calls run. */
-function runParameter(program: Program, unit: FileUnit, id: FunctionId, calls: readonly CallEvent[]): Role['section'] {
-  for (const call of calls) {
-    for (const callee of callees(program, { unit, call })) {
-      if (callee.is === 'parameter' && callee.value.unit === unit && callee.value.function === id && isWork(unit, callee.value)) return callee.value;
-    }
-  }
-  return undefined;
 }

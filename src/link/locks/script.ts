@@ -53,6 +53,7 @@ function readLock(program: Program, ref: CallRef): ScriptLock | undefined {
   const { text, keys, argv } = script;
   const position = ttlArgument(text);
   const ttl = position === undefined ? undefined : argv[position - 1];
+  if (ttl === undefined && /['"](p?expire(at)?|[ep]x)['"]/i.test(text)) return { facts: lockFacts, resource: keys[0], owner: argv[0], ttl: 'unread' };
   return { facts: lockFacts, resource: keys[0], owner: argv[0], ttl: ttl && { ref: ttl, unit: /['"]ex['"]/i.test(text) ? 's' : 'ms' } };
 }
 
@@ -136,7 +137,9 @@ function textOf(value: Abstract): string {
 }
 
 function takesLock(script: string): boolean {
-  return /['"]set(nx)?['"]/i.test(script) && /['"]nx['"]|setnx/i.test(script);
+  if (/['"]set(nx)?['"]/i.test(script) && /['"]nx['"]|setnx/i.test(script)) return true;
+  // A script is one step, so that it may look first.
+  return /['"]exists['"]\s*,\s*KEYS\[1\]\s*\)\s*==\s*0\s+then\s+redis\.call\(\s*['"]set['"]\s*,\s*KEYS\[1\]/i.test(script);
 }
 
 export const lockFacts: LockFacts = {

@@ -1,35 +1,24 @@
 /** Locks on clients whose make is not known: a pool of somebody's own, one that was handed in. What they are told shows Redis. */
 import { callees, type Callee } from '../calls/callee.ts';
 import { argument, argumentsFrom } from '../calls/arguments.ts';
-import { isSpan } from '../clocks/names.ts';
-import { boundTo, calledName, wordOf } from '../clocks/words.ts';
+import { reachOfCall } from '../calls/reach.ts';
+import { calledName } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';
 import type { Abstract, CallRef } from '../values/abstract.ts';
+import { endsInCallback } from './continuation.ts';
 import { judgeTtl } from './judge-ttl.ts';
 
-const only = /^set_?nx(_?ex)?$/i;
-const asking = /^(try_?)?(acquire|take|get|set)?_?lock$/i;
+const only = /^p?set_?(nx|(key)?if_?(not_?exists?|absent))/i;
 
 /** `set(key, owner, 'PX', 30000, 'NX')`, `set(key, owner, { NX: true })`, `setnx(key, owner)`: the time to live, where it takes a lock. */
-export function shapedTtl(program: Program, ref: CallRef): LockAcquisition['ttl'] | undefined {
+export function shapedTtl(program: Program, ref: CallRef, isStore = isOfNobody): LockAcquisition['ttl'] | undefined {
   const name = calledName(ref.unit, ref.call) ?? '';
   if (ref.call.arguments.length < 2 || ref.unit.facts.values[ref.call.callee]?.kind !== 'member') return undefined;
-  if (asking.test(name) && asksForKey(program, ref)) return isOfNobody(program, ref) ? { kind: 'finite' } : undefined;
-  if (only.test(name)) return isOfNobody(program, ref) ? { kind: 'unknown', reason: 'how long the store keeps it is not seen' } : undefined;
+  if (only.test(name)) return isStore(program, ref) ? { kind: 'unknown', reason: 'how long the store keeps it is not seen' } : undefined;
   if (name !== 'set' || ref.call.arguments.length < 3) return undefined;
   const given = argumentsFrom(program, ref, 2);
-  return given.some((one) => asksForNone(program, one)) && isOfNobody(program, ref) ? ttlIn(program, ref, given) : undefined;
-}
-
-/** `tryLock('report:lock', owner, 60_000)`, with a key, an owner and a time: a mutex of this process asks for none of them, and who locks an account or a sum for no such time. */
-function asksForKey(program: Program, ref: CallRef): boolean {
-  const [key, , time] = ref.call.arguments;
-  if (key === undefined || time === undefined || ref.call.arguments.length !== 3) return false;
-  const names = (id: number) => [wordOf(ref.unit, id) ?? '', ...boundTo(ref.unit, id)];
-  const [text, span] = [argument(program, ref, 0), argument(program, ref, 2)];
-  const isKey = text?.is === 'template' || (text?.is === 'constant' && typeof text.value === 'string') || names(key.value).some((name) => /key$|(?<![bc])lock/i.test(name));
-  return isKey && ((span?.is === 'constant' && typeof span.value === 'number') || names(time.value).some(isSpan));
+  return given.some((one) => asksForNone(program, one)) && isStore(program, ref) ? ttlIn(program, ref, given) : undefined;
 }
 
 /** No code of the program, and no library that the catalog knows. */
@@ -37,7 +26,18 @@ function isOfNobody(program: Program, ref: CallRef): boolean {
   return callees(program, ref).every(isUnseen);
 }
 
-function isUnseen(callee: Callee): boolean {
+/** An own function that leads to a cache, and that does what it is told in a way that cannot be followed: `if (options.nx) words.push('NX')`. */
+export function isOwnCache(program: Program, ref: CallRef): boolean {
+  return callees(program, ref).some((callee) => callee.is === 'function' && reachesCache(program, ref, callee));
+}
+
+/** A cache, an own function in front of one, or what may be either. */
+export function reachesCache(program: Program, ref: CallRef, callee: Callee): boolean {
+  if (callee.is === 'function') return reachOfCall(program, ref).calls.some((one) => one.callee.library.category === 'cache');
+  return callee.is === 'operation' ? callee.library.category === 'cache' : isUnseen(callee);
+}
+
+export function isUnseen(callee: Callee): boolean {
   return callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'external' || (callee.is === 'builtin' && callee.name.startsWith('.'));
 }
 
@@ -67,9 +67,12 @@ function isEndless(program: Program, value: Abstract): boolean {
   return value.is === 'constant' || ((value.is === 'object' || value.is === 'merged') && ends.every((key) => program.property(value, key).is === 'undefined'));
 }
 
-const deleting = /^(del|delete|unlink|remove)(_?keys?)?$/i;
+const deleting = /^(h?del|delete|unlink|remove)(_?(keys?|async|item|cache|(object)?fields?))?$/i;
 
-/** `del(key)` on such a client: it removes whatever is there. */
+/** `del(key)` on such a client: it removes whatever is there. Nobody waits for the `delete` of a map in memory. */
 export function deletesShaped(program: Program, ref: CallRef): boolean {
-  return deleting.test(calledName(ref.unit, ref.call) ?? '') && ref.call.arguments.length > 0 && isOfNobody(program, ref);
+  const { unit, call } = ref;
+  const name = calledName(unit, call) ?? '';
+  const isRemote = /^(h?del|unlink)$/i.test(name) || (call.used !== 'dropped' && call.used !== 'kept') || endsInCallback(unit, call);
+  return deleting.test(name) && isRemote && call.arguments.length > 0 && isOfNobody(program, ref);
 }

@@ -9,10 +9,13 @@ import type { CallRef } from '../values/abstract.ts';
 import { isCalled, mayBeCalledElsewhere } from './called.ts';
 import { resultsOf } from './leaves.ts';
 import { releasePaths } from './release-paths.ts';
-import { releaseSites, type ReleaseSite } from './release-sites.ts';
+import { releaseSites, siteAt, type ReleaseSite } from './release-sites.ts';
+import { deletedForOthers } from './deleted-here.ts';
 import { flagLocks } from './flags.ts';
 import { markedRows } from './marked-rows.ts';
+import { ownerOfDeletion } from './owner.ts';
 import { electsLeader } from './leadership.ts';
+import { isRenewed } from './renewed.ts';
 import { acquisitionAt, roleOf, type Acquisition, type Role } from './roles.ts';
 import { clearedRows } from './rows.ts';
 import { absentSection, criticalSection } from './section/critical-section.ts';
@@ -46,6 +49,9 @@ function findLocks(program: Program, unit: FileUnit): Locks {
     const found = lock ?? (isForOthers && !isKnown ? leakingHelper(program, ref, acquisition, owner) : undefined);
     if (found !== undefined && !locks.has(at.call)) locks.set(at.call, found);
   }
+  for (const [one, primitive] of deletedForOthers(program, unit)) {
+    if (!given.has(one.site.call)) given.set(one.site.call, siteAt(program, unit, one.site.call, primitive, ownerOfDeletion(program, one)));
+  }
   const marked = [...flagLocks(program, unit), ...markedRows(program, unit)];
   const rows = marked.filter(({ location }, index) => marked.findIndex((one) => one.location.start.offset === location.start.offset) === index);
   return { locks: [...locks.values(), ...rows], releases: [...given.values(), ...clearedRows(program, unit).filter(({ location: { start } }) => ![...given.keys()].some(({ span }) => span[0] === start.offset))] };
@@ -54,9 +60,13 @@ function findLocks(program: Program, unit: FileUnit): Locks {
 /** A key that is left to expire is no lock: who gives it up early frees nobody else's. */
 function releasesOf(program: Program, ref: CallRef, acquisition: Acquisition, lock: LockAcquisition | undefined): readonly ReleaseSite[] {
   if (lock?.purpose === 'cooldown' || lock?.purpose === 'claim') return [];
+  // Nobody else can have a counter that never runs out.
+  if (acquisition.primitive.counted === true && isForEver(ttlOf(program, acquisition))) return [];
   const found = releaseSites(program, ref, acquisition);
   return lock?.purpose === 'leadership' ? found.map((one) => ({ ...one, site: { ...one.site, elects: lock.location } })) : found;
 }
+
+const isForEver = (ttl: LockAcquisition['ttl']) => ttl.kind === 'none' && ttl.later !== true;
 
 /** The function that runs its callers' sections leaves the lock taken on some way, or on a connection of the pool: that is its own fault, and said once. */
 function leakingHelper(program: Program, ref: CallRef, acquisition: Acquisition, owner: Owner): LockAcquisition | undefined {
@@ -120,13 +130,14 @@ function lockAt(program: Program, ref: CallRef, at: CallRef, acquisition: Acquis
   return {
     location: locate(at.unit, at.call.span),
     what: calleeName(at.unit, at.call),
-    library: { ...libraryRef(program, primitive.library, primitive.ref.unit.path), ...(primitive.shaped === true && { title: 'a Redis client' }) },
+    library: { ...libraryRef(program, primitive.library, primitive.ref.unit.path), ...(primitive.shaped === true && { title: primitive.unseen === true ? 'a lock service' : 'a Redis client' }) },
     scope: primitive.row === undefined && primitive.column === undefined ? primitive.facts.scope : 'row',
     purpose: electsLeader(program, ref, primitive) ? 'leadership' : purposeOf(acquisition, release, ttl),
     ...(primitive.library.category === 'coordination' && { quorum: true }),
     ttl,
     release,
-    extends: primitive.facts.extends,
+    extends: primitive.facts.extends || isRenewed(acquisition),
+    ...(primitive.unseen === true && { unseen: true }),
     section: sectionAt(program, ref, acquisition, owner),
     related: primitive.ref.call === at.call ? [] : [{ location: locate(primitive.ref.unit, primitive.ref.call.span), message: 'the lock is taken here' }],
   };

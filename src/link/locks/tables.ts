@@ -1,9 +1,12 @@
 /** Tables and collections of locks, where a row is the lock: it is inserted to take it and deleted to give it back. */
 import type { LockFacts } from '../../catalog/schema.ts';
 import { callees, type Callee } from '../calls/callee.ts';
+import { wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
+import { nameAround } from '../retries/effects/question.ts';
 import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
+import { takesByName } from './lock-words.ts';
 import { indexExpires } from './row-expiry.ts';
 import { fieldsOf } from './section/fields.ts';
 import { isDeletion, isInsertion, plainName, statementOf } from './section/statement.ts';
@@ -40,12 +43,34 @@ export function rowLock(program: Program, ref: CallRef, callee: OperationCallee)
   const { library, name } = callee;
   if (library.category !== 'database') return undefined;
   const sql = sqlOf(program, ref);
-  if (!isInsertion(name, { sql }) && name !== 'upsert') return undefined;
-  const { table } = storeOf(program, ref, callee, { sql });
-  if (table === undefined || !isLockTable(table)) return undefined;
-  const row = { table, library: library.id, passesOn: takesOver(sql) || indexExpires(program, ref, callee.on) };
+  const isUpsert = name === 'upsert' || upserts(program, ref);
+  if (!isInsertion(name, { sql }) && !isUpsert) return undefined;
+  const table = lockTableOf(program, ref, callee, sql);
+  if (table === undefined) return undefined;
+  const row = { table, library: library.id, passesOn: takesOver(sql) || (isUpsert && asksForAge(ref)) || indexExpires(program, ref, callee.on) };
   if (!ref.unit.facts.calls.some((call) => erases(program, { unit: ref.unit, call }, row))) return undefined;
   return { row, facts, ttl: expiryOf(program, ref, sql, row) };
+}
+
+/** `updateOne(condition, update, { upsert: true })`. */
+function upserts(program: Program, { unit, call, frame }: CallRef): boolean {
+  const options = call.arguments[2];
+  return options !== undefined && unit.facts.values[options.value]?.kind === 'object' && fieldsOf(program, { unit, id: options.value, frame }).some(({ key }) => key === 'upsert');
+}
+
+/** `{ name, expiresAt: { $lt: now } }`. */
+function asksForAge({ unit, call: { span } }: CallRef): boolean {
+  return unit.index.objects.some(({ members }) => members.some((member) => member.kind === 'property' && /^\$lte?$/.test(member.key) && member.span[0] > span[0] && member.span[1] < span[1]));
+}
+
+/** By its name; where that is not told, by the name of what stands for it, `this.lockRepository`, in a function that is there to take or give back. */
+function lockTableOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined): string | undefined {
+  const { table } = storeOf(program, ref, callee, { sql });
+  if (table !== undefined && isLockTable(table)) return table;
+  const { unit, call } = ref;
+  const name = nameAround(unit, call.function) ?? '';
+  if (sql !== undefined || !(takesByName(name) || /release|unlock/i.test(name)) || name.startsWith('create')) return undefined;
+  return wordsOf(unit, call.callee).map((word) => word.replace(/(Model|Repository|Repo|Collection|Table|Entity)$/, '')).find(isLockTable);
 }
 
 /** `locks`, `job_locks`, `distributedLock`: it ends in what it is. */
@@ -65,7 +90,7 @@ function erases(program: Program, ref: CallRef, row: RowLock): boolean {
 export function erasesRow(program: Program, ref: CallRef, callee: OperationCallee, row: RowLock): boolean {
   if (callee.library.id !== row.library) return false;
   const sql = sqlOf(program, ref);
-  return isDeletion(callee.name, { sql }) && storeOf(program, ref, callee, { sql }).table === row.table;
+  return isDeletion(callee.name, { sql }) && lockTableOf(program, ref, callee, sql) === row.table;
 }
 
 // ------------------------------------------------------------------------------------------------ expiry
@@ -83,7 +108,7 @@ function expiryOf(program: Program, ref: CallRef, sql: string | undefined, { pas
 /** Its own fields, and those of `data`. */
 function nested(program: Program, ref: Ref) {
   const fields = fieldsOf(program, ref);
-  return fields.flatMap((field) => (field.key === 'data' || field.key === 'create' || field.key === 'values' ? fieldsOf(program, field.ref) : [field]));
+  return fields.flatMap((field) => (field.key === 'data' || field.key === 'create' || field.key === 'values' || field.key.startsWith('$set') ? fieldsOf(program, field.ref) : [field]));
 }
 
 function mayBeNothing(program: Program, ref: Ref): Ttl {
@@ -104,12 +129,15 @@ function sqlExpiry(program: Program, ref: CallRef): Ttl {
 
 // ------------------------------------------------------------------------------------------------ whose it is
 
-const owners = /^(owner\w*|holder\w*|lockedby|token|worker\w*|lockid|instance\w*|nodeid|lockvalue|value)$/;
+const owners = /owner|holder|token$|by$|^(worker\w*|lockid|instance\w*|nodeid|lockvalue|value)$/;
+/** What says which lock it is. */
+const naming = /(^id|name|key|type|kind|resource|scope|tenant|entity)(id)?$/;
 
 /** The condition of the deletion names the owner; or the owner was looked at, and nobody takes a row over. */
 export function rowOwner(program: Program, ref: CallRef, callee: OperationCallee, row: RowLock): LockRelease['owner'] {
   const { condition, written } = statementOf(program, ref, callee.name, undefined);
   if ([...condition, ...written].some(({ name }) => owners.test(plainName(name)))) return { kind: 'checked' };
+  if (condition.length > 1 && !condition.every(({ name }) => naming.test(plainName(name)))) return { kind: 'unknown', reason: 'whether the condition names the holder is not known' };
   if (!comparesOwner(ref)) return { kind: 'unchecked', why: 'plain-delete' };
   return row.passesOn ? { kind: 'unchecked', why: 'read-then-delete' } : { kind: 'checked' };
 }

@@ -1,8 +1,9 @@
 /** When a lock becomes free by itself. */
 import type { LockTtl } from '../../catalog/schema.ts';
 import { argument, optionsArgument } from '../calls/arguments.ts';
-import { callees, holds } from '../calls/callee.ts';
+import { holds } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
+import { calledName } from '../clocks/words.ts';
 import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';
@@ -29,13 +30,13 @@ export function ttlOf(program: Program, { primitive, through }: Acquisition): Tt
 
 /** `SETNX`, then `EXPIRE`: nobody sends the second when the process dies after the first. */
 function setLater(program: Program, primitive: Primitive, own: Ttl): Ttl {
-  const { ref, resource, library } = primitive;
+  const { ref, resource } = primitive;
   if (own.kind !== 'none' || resource?.unit !== ref.unit) return own;
   if (overtakenAt(program, primitive).length > 0) return { kind: 'finite' };
   const later = callsAfter(ref.unit, ref.call).some((one) => {
     const key = one.arguments[0]?.value;
     if (key === undefined || !sameKey(ref.unit, key, resource.id)) return false;
-    return callees(program, { unit: ref.unit, call: one }).some((callee) => callee.is === 'operation' && callee.library === library && /^p?expire(at)?$/i.test(callee.name));
+    return /^p?expire/i.test(calledName(ref.unit, one) ?? '');
   });
   return later ? { ...own, later } : own;
 }

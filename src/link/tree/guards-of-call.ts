@@ -13,8 +13,11 @@ export interface GuardOfCall extends Guard {
 /** Up to the root, where callbacks lead there. What several values decide together is left out. */
 export function guardsUpTo(unit: FileUnit, call: CallEvent, root: FunctionId): readonly GuardOfCall[] {
   const found: GuardOfCall[] = [];
-  for (let at: CallEvent | undefined = call; at !== undefined; at = at.function === root ? undefined : enteredBy(unit, at.function)) {
+  // A function whose one call stands in itself leads nowhere.
+  const seen = new Set<FunctionId>();
+  for (let at: CallEvent | undefined = call; at !== undefined && !seen.has(at.function); at = at.function === root ? undefined : enteredBy(unit, at.function)) {
     const { function: id } = at;
+    seen.add(id);
     found.push(...guardsIn(unit, at).map((guard) => ({ ...guard, function: id })));
   }
   return found;

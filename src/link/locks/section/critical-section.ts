@@ -1,13 +1,16 @@
 /** What is done while a lock is held, and what would reject it when the lock is lost. */
+import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsRun } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import { locate } from '../../program/unit.ts';
-import type { CriticalSection } from '../../program-facts.ts';
+import type { CriticalSection, SectionTime } from '../../program-facts.ts';
 import { standsApart } from '../../tree/apart.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
+import { answeredAt } from '../continuation.ts';
 import { reachedIn } from '../flow.ts';
-import { releaseCalls } from '../given-back.ts';
+import { mayDelete } from '../deletions.ts';
+import { givesBack, nameOf, releaseCalls } from '../given-back.ts';
 import { callsAfter } from '../leaves.ts';
 import { sectionOf, type Primitive } from '../primitive.ts';
 import type { Acquisition, Role } from '../roles.ts';
@@ -21,9 +24,12 @@ export function criticalSection(program: Program, ref: CallRef, acquisition: Acq
   if (runs === undefined) return sectionAfter(program, ref, acquisition, visit);
   const fn = sectionOf(program, runs);
   if (fn === undefined) return { seen: 'elsewhere', effects: [], complete: false };
+  visit.signalled ||= (fn.unit.facts.functions[fn.function]?.parameters.length ?? 0) > 0;
   visitFunction(visit, fn, fn.frame);
-  return { location: locate(fn.unit, fn.unit.facts.functions[fn.function]?.span ?? [0, 0]), ...sectionIn(visit), lasts: lastsOfFunction(program, fn, primitive) };
+  return { location: locate(fn.unit, fn.unit.facts.functions[fn.function]?.span ?? [0, 0]), ...sectionIn(visit), lasts: renewed(visit, lastsOfFunction(program, fn, primitive)) };
 }
+
+const renewed = ({ renews }: Visit, lasts: SectionTime): SectionTime => (renews === true ? { ...lasts, extended: true } : lasts);
 
 function sectionIn(visit: Visit): CriticalSection {
   return { seen: 'here', effects: [...visit.effects.values()], complete: visit.complete };
@@ -33,11 +39,16 @@ function sectionIn(visit: Visit): CriticalSection {
 function sectionAfter(program: Program, ref: CallRef, acquisition: Acquisition, visit: Visit): CriticalSection {
   const back = new Set(releaseCalls(program, ref, acquisition));
   const last = Math.max(...[...back].map((call) => call.span[0]));
-  const calls = callsAfter(ref.unit, ref.call).filter((call) => !back.has(call) && (back.size === 0 || call.span[0] < last) && !isWithoutLock(ref, call, acquisition.through !== undefined) && !standsApart(ref.unit, ref.call, reachedIn(ref.unit, call, ref.call.function)));
+  const calls = callsAfter(ref.unit, ref.call).filter((call) => (back.has(call) ? worksToo(program, ref, call) : back.size === 0 || call.span[0] < last) && !isWithoutLock(ref, call, acquisition.through !== undefined) && !standsApart(ref.unit, ref.call, reachedIn(ref.unit, call, ref.call.function)));
   const running = new Set(callsRun(ref.unit, ref.call.function));
-  visitCalls(visit, { unit: ref.unit, root: ref.call.function, from: ref.call.span[1], frame: ref.frame }, calls.filter((call) => running.has(call)));
+  visitCalls(visit, { unit: ref.unit, root: ref.call.function, from: answeredAt(ref.unit, ref.call), frame: ref.frame }, calls.filter((call) => running.has(call)));
   const to = back.size === 0 ? (ref.unit.facts.functions[ref.call.function]?.span[1] ?? last) : last;
-  return { ...sectionIn(visit), lasts: lastsBetween(program, ref, to, calls.filter((call) => running.has(call)), acquisition.primitive) };
+  return { ...sectionIn(visit), lasts: renewed(visit, lastsBetween(program, ref, to, calls.filter((call) => running.has(call)), acquisition.primitive)) };
+}
+
+/** `await sync(id, key)`, which gives the lock back when it is done. */
+function worksToo(program: Program, { unit }: CallRef, call: CallEvent): boolean {
+  return callees(program, { unit, call }).some((callee) => callee.is === 'function' && !givesBack(nameOf(callee.fn)) && !mayDelete(nameOf(callee.fn)));
 }
 
 /** Of a lock whose function is given its section by callers that are not here. */

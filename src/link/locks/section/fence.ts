@@ -56,7 +56,16 @@ function keyed(program: Program, { ref, callee, effect }: Write): Fence {
   if (effect !== 'write') return 'none';
   const span = ref.unit.facts.functions[ref.call.function]?.span ?? ref.call.span;
   const key = keyOf(program, ref, callee, { unit: ref.unit, span, functions: new Set(), by: 'caller' });
-  return key === 'stable' ? 'unique' : key === 'unknown' ? 'unknown' : 'none';
+  return key === 'stable' ? 'unique' : key === 'unknown' && speaksOfKeys(ref) ? 'unknown' : 'none';
+}
+
+const keys = /idempot|dedup|job_?id|request_?id/i;
+
+/** Options that cannot be followed carry such a key only where a function on the way to the call says a word of it. */
+function speaksOfKeys({ unit, frame }: CallRef): boolean {
+  const units = new Set([unit]);
+  for (let at = frame; at !== undefined; at = at.caller) for (const one of [at.unit, ...at.arguments.map(({ ref }) => ref.unit)]) units.add(one);
+  return [...units].some(({ index }) => index.objects.some(({ members }) => members.some((member) => member.kind === 'property' && keys.test(member.key))) || index.texts.some((text) => /idempot/i.test(text)));
 }
 
 /** Who comes this far is not late: what refuses the write also stops its writer. */

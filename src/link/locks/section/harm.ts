@@ -71,4 +71,3 @@ function sqlValues(ref: CallRef, sql: string): readonly Ref[] {
   const chosen = numbered.length > 0 ? numbered : list.elements.map((_, index) => index).slice(0, before.split('?').length - 1);
   return chosen.flatMap((index) => list.elements[index]?.value ?? []).map(at);
 }
-

@@ -17,6 +17,7 @@ import { isStream, leavingCall } from '../../reach/statement.ts';
 import { isWaitedFor } from '../../reach/waited.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import type { Primitive } from '../primitive.ts';
+import { renewsBeside } from '../renewed.ts';
 
 /** Of a function that is run while the lock is held. */
 export function lastsOfFunction(program: Program, fn: FunctionValue, primitive: Primitive): SectionTime {
@@ -61,9 +62,5 @@ function isEndless(program: Program, { ref, callee }: Outgoing): boolean {
 /** Somebody in the function makes the lease longer, or asks whether it holds. */
 function extendedIn(program: Program, unit: CallRef['unit'], calls: readonly CallEvent[], { library, facts }: Primitive): boolean {
   const names = facts.extendedBy ?? [];
-  return calls.some((call) => callees(program, { unit, call }).some((callee) => {
-    if (callee.is === 'operation') return callee.library === library && names.includes(callee.name);
-    const name = callee.is === 'function' ? callee.fn.unit.facts.functions[callee.fn.function]?.name : undefined;
-    return name !== undefined && /extend|renew|refresh|prolong|keep_?alive|heartbeat/i.test(name);
-  }));
+  return calls.some((call) => renewsBeside(unit, call) || callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.library === library && names.includes(callee.name)));
 }

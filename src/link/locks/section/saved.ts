@@ -1,9 +1,11 @@
 /** Entities that are read, changed and saved: `wallet.balance -= amount; await wallet.save()`. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { calledName, callOf, receiverOf } from '../../clocks/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { MemberWrite } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { comesFromRead } from './derived.ts';
+import type { Write } from './fence.ts';
 
 const saving = /^(save|persist|update|flush)(AndFlush|One)?$/;
 
@@ -29,4 +31,21 @@ function follows({ unit }: CallRef, { event }: MemberWrite, isFromRead: (id: Val
   if (event.operator !== '=') return true;
   const value = event.value === undefined ? undefined : unit.facts.values[event.value];
   return event.value !== undefined && ((value?.kind === 'constant' && typeof value.value === 'string') || isFromRead(event.value));
+}
+
+/** `orders.save(orders.create({ … }))`, `new Order({ … }).save()`: what was made here and has no id is inserted. */
+export function effectOfSaving({ ref, callee, effect }: Write): Write['effect'] {
+  if (effect !== 'unknown' || callee.library.category !== 'database' || callee.name !== 'save') return effect;
+  const { unit, call } = ref;
+  const entity = call.arguments.at(-1)?.value ?? receiverOf(unit, call) ?? -1;
+  const made = callOf(unit, entity);
+  if (made === undefined || !(made.construct || calledName(unit, made) === 'create')) return effect;
+  const keys = [...made.arguments.flatMap(({ value }) => keysOf(ref, value)), ...(unit.index.memberWrites.get(entity) ?? []).map(({ property }) => String(property))];
+  return keys.some((key) => /^(_?id|\.\.\.)$/.test(key)) ? effect : 'write';
+}
+
+/** What is not written out may hold an id. */
+function keysOf({ unit }: CallRef, id: ValueId): readonly string[] {
+  const value = unit.facts.values[id];
+  return value?.kind === 'object' ? value.members.map((member) => (member.kind === 'property' ? member.key : '...')) : ['...'];
 }

@@ -11,8 +11,12 @@ import type { PlainEffect, SectionEffect } from '../../program-facts.ts';
 import { runIndirectly } from '../../reach/indirect.ts';
 import { asksOnly } from '../../retries/effects/question.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
+import { keyOfLock } from '../deletions.ts';
+import { keyText } from '../key-text.ts';
+import { speaksOfLock } from '../lock-words.ts';
 import type { Primitive } from '../primitive.ts';
-import { scriptAt, scriptEffect } from '../script.ts';
+import { renewsByName } from '../renewed.ts';
+import { scriptAt, scriptEffect, type Script } from '../script.ts';
 import { sqlOf } from '../sql-text.ts';
 import { methodOf } from './chain.ts';
 import { handsOutToken } from './condition.ts';
@@ -20,7 +24,7 @@ import { fenceOf, stopsLate, type Write } from './fence.ts';
 import { changes, undoes } from './harm.ts';
 import { handedUp, leadsThrough, pathTo, type Path } from './path.ts';
 import { looksIn } from './signal.ts';
-import { savesChanged } from './saved.ts';
+import { effectOfSaving, savesChanged } from './saved.ts';
 import { statementOf } from './statement.ts';
 import { mayBeSame, storeOf, type Store } from './store.ts';
 import { isVersioned } from './unique.ts';
@@ -44,12 +48,17 @@ export interface Visit {
   look?: { readonly read: Store[]; unknown: boolean };
   /** A write has been through that a late holder would not have got through. */
   inTime: boolean;
+  /** The lock hands out something that tells when it is lost: else only a signal in the holder's own file can be the lock's. */
+  signalled: boolean;
+  home?: FileUnit;
+  /** Somewhere in the section the lease is made longer. */
+  renews?: boolean;
   complete: boolean;
   calls: number;
 }
 
 export function newVisit(program: Program, primitive: Primitive): Visit {
-  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), inTime: false, complete: true, calls: 0 };
+  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0 };
 }
 
 export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | undefined): boolean {
@@ -78,9 +87,10 @@ export function visitCalls(visit: Visit, part: Part, calls: readonly CallEvent[]
   const { unit, root, frame } = part;
   const gates: Path[] = [];
   const outer = visit.inTime;
+  visit.home ??= unit;
   for (const item of inOrder(visit.program, part, calls)) {
     if (item === 'look') {
-      visit.look = { read: [], unknown: false };
+      if (visit.signalled || unit === visit.home) visit.look = { read: [], unknown: false };
       continue;
     }
     const path = pathTo(unit, item, root);
@@ -121,12 +131,18 @@ function registers(unit: FileUnit, call: CallEvent): boolean {
 
 function visitCall(visit: Visit, ref: CallRef): boolean {
   if (ref.call === visit.primitive.ref.call || isOtherCase(visit.program, ref)) return false;
-  if (++visit.calls > mostCalls || visit.effects.size >= mostEffects) {
+  if (++visit.calls > mostCalls || hasEnough(visit)) {
     visit.complete = false;
     return false;
   }
+  visit.renews ||= renewsByName(ref.unit, ref.call);
   const [at, found] = calleesOf(visit.program, ref);
   return found.map((callee) => visitCallee(visit, at, callee)).every(Boolean) && found.length > 0;
+}
+
+/** Caches that are cleared and states that are noted do not end the search for a write that harms. */
+function hasEnough({ effects }: Visit): boolean {
+  return effects.size >= mostEffects && [...effects.values()].some(({ effect, fence, undoesNewer }) => fence === 'none' && (effect === 'write' || undoesNewer === true));
 }
 
 /** Seen from anywhere where the chain of calls is too long to tell. */
@@ -176,13 +192,13 @@ function isOfLanguage(name: string, { call }: CallRef): boolean {
 function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): boolean {
   const { program } = visit;
   const { operation, library } = callee;
-  const script = library.category === 'cache' ? scriptAt(program, ref)?.text : undefined;
-  const doing = script === undefined ? undefined : scriptEffect(script);
-  if (extendsLock(visit, callee) || doing === 'looks') {
+  const script = library.category === 'cache' ? scriptAt(program, ref) : undefined;
+  const doing = script && scriptEffect(script.text);
+  if (extendsLock(visit, callee) || (doing === 'looks' && looksAtLock(visit, script))) {
     visit.look = { read: [], unknown: false };
     return false;
   }
-  if (operation.is !== 'remote-call' || operation.lock !== undefined || doing === 'compares' || isControl(program, ref)) return false;
+  if (operation.is !== 'remote-call' || operation.lock !== undefined || (doing ?? 'writes') !== 'writes' || isControl(program, ref)) return false;
   const statement = statementOf(program, ref, callee.name, updateAt(callee));
   const effect = effectIn(visit, ref, callee, statement);
   const store = storeOf(program, ref, callee, statement);
@@ -199,7 +215,7 @@ function visitWrite(visit: Visit, given: Write): boolean {
   const { program } = visit;
   const { ref, callee, store } = given;
   const saves = given.effect === 'unknown' && savesOlder(visit, ref, callee);
-  const write: Write = saves ? { ...given, effect: 'idempotent' } : given;
+  const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(given) };
   const { effect } = write;
   const fence = visit.inTime ? 'earlier-check' : signalFence(visit, store) ?? fenceOf(program, write, visit.primitive);
   const location = locate(ref.unit, ref.call.span);
@@ -211,6 +227,12 @@ function visitWrite(visit: Visit, given: Write): boolean {
 
 function savesOlder({ program, readers }: Visit, ref: CallRef, { library, name, on }: OperationCallee): boolean {
   return library.category === 'database' && !isVersioned(program, on) && savesChanged(program, ref, name, (one) => readers.has(one.call));
+}
+
+/** A script that only reads says something of the lock where it reads its key. */
+function looksAtLock({ program, primitive }: Visit, script: Script | undefined): boolean {
+  const keys = script?.keys.map((key) => keyText(program, key)) ?? [];
+  return keys.length === 0 || keys.some(({ exact, words }) => speaksOfLock(words) || exact === keyOfLock(program, primitive)?.exact);
 }
 
 /** Making the lease longer fails when it is lost: as good as a look at the signal. */

@@ -1,0 +1,47 @@
+/** Sections that callers bring to the function that takes the lock. */
+import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
+import { callsWithin } from '../calls/search.ts';
+import { calledName } from '../clocks/words.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { CallRef, ParameterValue, Ref } from '../values/abstract.ts';
+import { continuationOf, hearsTheEnd } from './continuation.ts';
+import { callsAfter } from './leaves.ts';
+import type { Role } from './roles.ts';
+
+const working = /^(fn|func|function|cb|callback|work|job|task|run|runs|handler|execute|exec|operation|action|routine|section|body|process|\w+(Fn|Func|Callback))$/i;
+
+/** `work()`, or that member of options; not `options.logger.info()`, nor `res.send()`. */
+function isWork(unit: FileUnit, { function: fn, index, path }: ParameterValue): boolean {
+  const [member, ...more] = path;
+  const isTakenApart = unit.facts.functions[fn]?.parameters[index]?.name === undefined;
+  return more.length === 0 && !hearsTheEnd(unit, fn, index) && (member === undefined || isTakenApart || working.test(member));
+}
+
+export function bringsSection(program: Program, unit: FileUnit, id: FunctionId, call: CallEvent): boolean {
+  return runParameter(program, unit, id, callsAfter(unit, call, id)) !== undefined;
+}
+
+export function sectionParameter(program: Program, unit: FileUnit, id: FunctionId, runs: Ref): Role['section'] {
+  const value = program.evaluate(runs);
+  if (value.is === 'parameter') return value.unit === unit && value.function === id && !hearsTheEnd(unit, id, value.index) ? value : undefined;
+  return value.is === 'function' && value.unit === unit ? runParameter(program, unit, id, callsWithin(unit, value.function)) : undefined;
+}
+
+/** The parameter of the function that these calls run. */
+export function runParameter(program: Program, unit: FileUnit, id: FunctionId, calls: readonly CallEvent[]): Role['section'] {
+  for (const call of calls) {
+    for (const callee of callees(program, { unit, call })) {
+      if (callee.is === 'parameter' && callee.value.unit === unit && callee.value.function === id && isWork(unit, callee.value)) return callee.value;
+    }
+  }
+  return undefined;
+}
+
+/** `runWithLock(key, work)` that hands its work on in a way that cannot be followed: it is there to run it. */
+export function workByName(program: Program, { unit, call, frame }: CallRef): Ref | undefined {
+  if (!/^(with|using|(run|execute|do)(With|In|Under))\w*Lock/.test(calledName(unit, call) ?? '')) return undefined;
+  const given = call.arguments.slice(0, continuationOf(unit, call) === undefined ? undefined : -1);
+  return given.map(({ value: id }) => ({ unit, id, frame })).find((one) => program.evaluate(one).is === 'function');
+}

@@ -1,0 +1,74 @@
+/** Where in a file the key of a lock is deleted, through whatever cache of the program's own. */
+import type { CallEvent } from '../../extract/file-facts.ts';
+import { calledName } from '../clocks/words.ts';
+import { once, type Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { callersOf } from '../reach/callers.ts';
+import { nameAround } from '../retries/effects/question.ts';
+import { classAround } from '../tree/class-around.ts';
+import type { CallRef } from '../values/abstract.ts';
+import { deletionsAt, keyOfLock, mayDelete, type Deletion } from './deletions.ts';
+import { deletionsBy, givesBack, releaseCalls } from './given-back.ts';
+import type { KeyText } from './key-text.ts';
+import { isForLocking, speaksOfLock } from './lock-words.ts';
+import { primitiveAt, type Primitive } from './primitive.ts';
+import { acquisitionAt, type Acquisition } from './roles.ts';
+import { rootOf } from './rows.ts';
+
+/** By the function that holds it, and by others that delete keys of its sort. */
+export function deletedHere(program: Program, ref: CallRef, acquisition: Acquisition): readonly Deletion[] {
+  const { unit, call } = ref;
+  const key = keyOfLock(program, acquisition.primitive);
+  if (key === undefined) return [];
+  const own = releaseCalls(program, ref, acquisition).filter((one) => one.span[0] > call.span[0]).flatMap((one) => deletionsBy(program, ref, one, acquisition.primitive));
+  const takers = [ref, acquisition.primitive.ref].flatMap((one) => (one.unit === unit ? [rootOf(unit, one.call.function)] : []));
+  const others = deletionsIn(program, unit).filter(({ site, keys }) => !takers.includes(rootOf(unit, site.call.function)) && keys.some((one) => isOfSort(one, key, site, ref)));
+  return [...own, ...others].filter(({ site, scripted }) => site.unit === unit && !scripted && !isForced(site) && !takesOver(program, site));
+}
+
+/** The deletes of a file that stand where it is known what they delete. */
+function deletionsIn(program: Program, unit: FileUnit): readonly Deletion[] {
+  return once(program, 'locks: deletions', unit, [], () => deleting(unit).flatMap((call) => deletionsAt(program, { unit, call }).filter(({ site }) => site.call === call)));
+}
+
+function deleting(unit: FileUnit): readonly CallEvent[] {
+  return [...unit.index.callsNamed].flatMap(([name, calls]) => (mayDelete(name) ? calls : []));
+}
+
+/** The text of both says that it is a lock; or it says nothing, and the one function is there for taking and the other for giving back. */
+function isOfSort(one: KeyText, key: KeyText, site: CallRef, taken: CallRef): boolean {
+  if (one.pattern !== key.pattern) return false;
+  if (speaksOfLock(key.pattern) || ((one.exact === key.exact || /[a-z]/i.test(key.pattern)) && speaksOfLock(one.words) && speaksOfLock(key.words))) return true;
+  return givesBack(functionOf(site)) && isForLocking(functionOf(taken)) && classOf(site) === classOf(taken) && speaksOfLock(`${functionOf(site)} ${classOf(site)} ${one.words}`);
+}
+
+const functionOf = ({ unit, call }: CallRef) => nameAround(unit, call.function) ?? '';
+const classOf = ({ unit, call }: CallRef) => unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? '';
+
+/** What is deleted right before it is taken has been found run out. */
+function takesOver(program: Program, { unit, call }: CallRef): boolean {
+  return (unit.index.callsOf.get(call.function) ?? []).some((one) => one.span[0] > call.span[1] && primitiveAt(program, { unit, call: one }) !== undefined);
+}
+
+/** `forceUnlock`, `clearStaleLocks`: it is meant to remove the lock of somebody else. */
+function isForced(site: CallRef): boolean {
+  return /[fF]orce|Stale|Stuck|Orphan|Expired|[aA]dmin|^reset|All(?![a-z])/.test(functionOf(site));
+}
+
+/** Of `releaseLock` in a file that takes none: its callers tell that it is the release of a lock, and of which. */
+export function deletedForOthers(program: Program, unit: FileUnit): readonly (readonly [Deletion, Primitive])[] {
+  return deleting(unit).flatMap((call) => {
+    const name = functionOf({ unit, call });
+    if (!givesBack(name) || !speaksOfLock(`${name} ${classOf({ unit, call })}`) || isForced({ unit, call }) || speaksOfLock(calledName(unit, call) ?? '')) return [];
+    const callers = callersOf(program, { is: 'function', unit, function: rootOf(unit, call.function) });
+    return callers.flatMap((caller) => heldBy(program, caller, call)).slice(0, 1);
+  });
+}
+
+function heldBy(program: Program, { unit, call: back }: CallRef, site: CallEvent): readonly (readonly [Deletion, Primitive])[] {
+  return (unit.index.callsOf.get(back.function) ?? []).filter(({ span }) => span[0] < back.span[0]).flatMap((call) => {
+    const primitive = acquisitionAt(program, { unit, call })?.primitive;
+    if (primitive === undefined) return [];
+    return deletionsBy(program, { unit, call }, back, primitive).filter((one) => one.site.call === site && !one.scripted).map((one) => [one, primitive] as const);
+  });
+}

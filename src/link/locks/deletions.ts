@@ -1,0 +1,76 @@
+/** Keys that a call deletes in a shared cache: by itself, or through the functions that it leads to. */
+import { callees, type Callee } from '../calls/callee.ts';
+import { frameOfCall } from '../calls/frames.ts';
+import { isReached } from '../calls/reached.ts';
+import { callsRun } from '../calls/search.ts';
+import { calledName } from '../clocks/words.ts';
+import type { Program } from '../program/program.ts';
+import { nameAround } from '../retries/effects/question.ts';
+import { classAround } from '../tree/class-around.ts';
+import type { CallRef, Ref } from '../values/abstract.ts';
+import { keyText, type KeyText } from './key-text.ts';
+import { speaksOfLock } from './lock-words.ts';
+import type { Primitive } from './primitive.ts';
+import { scriptAt } from './script.ts';
+import { deletesShaped, isUnseen } from './shaped.ts';
+
+export interface Deletion {
+  /** The command. */
+  readonly ref: CallRef;
+  /** The last call on the way that knows what it deletes: what comes behind it is a cache that deletes whatever it is told to. */
+  readonly site: CallRef;
+  readonly keys: readonly KeyText[];
+  /** By a script, which may look at the owner first. */
+  readonly scripted: boolean;
+}
+
+/** Functions between the holder and the command: a service, its lock, a cache, a client. */
+const deepest = 4;
+/** What has more calls does other work, and is followed only where it is called by the holder itself. */
+const mostCalls = 25;
+
+export function deletionsAt(program: Program, ref: CallRef, depth = 0): readonly Deletion[] {
+  return callees(program, ref).flatMap((callee): readonly Deletion[] => {
+    if (callee.is !== 'function') return commandAt(program, ref, callee);
+    const { unit, function: id } = callee.fn;
+    const calls = callsRun(unit, id);
+    const frame = depth < deepest && (depth === 0 || calls.length <= mostCalls) ? frameOfCall(callee.fn, ref) : undefined;
+    if (frame === undefined) return [];
+    const inner = calls.filter((call) => depth === 0 || mayLead.test(calledName(unit, call) ?? '')).flatMap((call) => deletionsAt(program, { unit, call, frame }, depth + 1));
+    return inner.map((one) => (one.site.frame === frame && deletesAnyKey(one.site) ? { ...one, site: ref } : one));
+  });
+}
+
+const removing = /^[_#]*(safe|try)?_?(h?del|delete|remove|unlink|clear|invalidate|evict|forget|drop|destroy|purge)/i;
+const mayLead = /del|remove|unlink|clear|invalidate|evict|forget|drop|lock|release|free|eval|clean/i;
+
+/** What it is called says that it may be the delete of a cache. */
+export const mayDelete = (name: string): boolean => removing.test(name);
+
+/** `del(key)` of a cache, and not `clearLock(name)`, nor `delete(key)` of a `LockStore`. */
+function deletesAnyKey({ unit, call }: CallRef): boolean {
+  const name = nameAround(unit, call.function) ?? '';
+  return removing.test(name) && !speaksOfLock(name) && !speaksOfLock(unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? '');
+}
+
+const commands = /^(del|unlink|hdel|getdel)$/i;
+
+function commandAt(program: Program, ref: CallRef, callee: Callee): readonly Deletion[] {
+  const { unit, call, frame } = ref;
+  const isCache = callee.is === 'operation' && callee.library.category === 'cache';
+  if (!isCache && !isUnseen(callee)) return [];
+  const deletion = (keys: readonly Ref[], scripted: boolean) => (isReached(program, ref) ? [{ ref, site: ref, keys: keys.map((key) => keyText(program, key)), scripted }] : []);
+  if (isCache ? commands.test(callee.name) : deletesShaped(program, ref)) return deletion(call.arguments.map(({ value: id }) => ({ unit, id, frame })), false);
+  const script = scriptAt(program, ref);
+  return script !== undefined && /['"]h?(del|unlink)['"]/i.test(script.text) ? deletion(script.keys, true) : [];
+}
+
+/** The key of a lock that is kept in a cache. */
+export function keyOfLock(program: Program, { library, resource }: Primitive): KeyText | undefined {
+  return resource !== undefined && (library.category === 'cache' || library.category === 'lock') ? keyText(program, resource) : undefined;
+}
+
+/** What the call deletes is the very key of the lock. */
+export function deletionsOfLock(program: Program, ref: CallRef, primitive: Primitive, key: KeyText): readonly Deletion[] {
+  return deletionsAt(program, ref).filter((one) => one.ref.call !== primitive.ref.call && one.keys.some(({ exact }) => exact === key.exact));
+}

@@ -1,0 +1,53 @@
+/** Lock helpers whose code is not in sight: of a package of the company, or injected by a token. A time to live shows that it is no mutex of this process. */
+import { callees } from '../calls/callee.ts';
+import { isSpan } from '../clocks/names.ts';
+import { boundTo, calledName, receiverOf, wordOf } from '../clocks/words.ts';
+import type { Program } from '../program/program.ts';
+import type { CallRef, Ref } from '../values/abstract.ts';
+import { continuationOf } from './continuation.ts';
+import { keyText } from './key-text.ts';
+import { speaksOfLock } from './lock-words.ts';
+import { isUnseen } from './shaped.ts';
+
+export interface UnseenLock {
+  readonly resource: Ref;
+  readonly runs: Ref | undefined;
+}
+
+const locking = /^(try|wait)?_?(for|to)?_?(acquire|take|obtain|get|set|with|using|(run|execute|do)(With|In|Under)|run)?(distributed|redis)?_?lock(ed)?$/i;
+/** `acquireAccountLock`. */
+const lockingSomething = /^(try|acquire|tryAcquire|obtain|with|set)[A-Z]\w*Lock$/;
+const onLocks = /^(try)?(acquire|obtain|using|run|execute)$/i;
+
+/** `locks.acquire('order:1', 30_000)`, `withLock(key, { ttl }, work)`. Who locks an account or a sum says no key. */
+export function unseenLock(program: Program, ref: CallRef): UnseenLock | undefined {
+  const { unit, call, frame } = ref;
+  if (call.arguments.length < 2 || !isCalledForLock(ref) || !callees(program, ref).every(isUnseen)) return undefined;
+  const [resource, ...others] = call.arguments.map(({ value: id }): Ref => ({ unit, id, frame }));
+  if (resource === undefined || !isKey(program, resource) || !others.some((one) => isTimeToLive(program, one))) return undefined;
+  const isRunning = continuationOf(unit, call) === undefined;
+  return { resource, runs: isRunning ? others.find((one) => program.evaluate(one).is === 'function') : undefined };
+}
+
+function isCalledForLock({ unit, call }: CallRef): boolean {
+  const name = calledName(unit, call) ?? '';
+  if (locking.test(name) || lockingSomething.test(name)) return true;
+  const on = onLocks.test(name) ? receiverOf(unit, call) : undefined;
+  return on !== undefined && [wordOf(unit, on) ?? '', ...boundTo(unit, on)].some(speaksOfLock);
+}
+
+function isKey(program: Program, ref: Ref): boolean {
+  const { pattern, words } = keyText(program, ref);
+  return /[a-z]/i.test(pattern) || /key\b/i.test(words) || speaksOfLock(words);
+}
+
+const lasting = /ttl|expir|lease|duration/i;
+
+/** Of options only such a name tells: a `timeout` is how long a mutex of this process is waited for. */
+function isTimeToLive(program: Program, ref: Ref): boolean {
+  const written = ref.unit.facts.values[ref.id];
+  if (written?.kind === 'object') return written.members.some((member) => member.kind === 'property' && lasting.test(member.key));
+  const value = program.evaluate(ref);
+  const names = [wordOf(ref.unit, ref.id) ?? '', ...boundTo(ref.unit, ref.id)];
+  return (value.is === 'constant' && typeof value.value === 'number' && value.value > 1) || names.some((name) => isSpan(name) || lasting.test(name));
+}
