@@ -15,8 +15,9 @@ const working = /^(fn|func|function|cb|callback|work|job|task|run|runs|handler|e
 /** `work()`, or that member of options; not `options.logger.info()`, nor `res.send()`. */
 function isWork(unit: FileUnit, { function: fn, index, path }: ParameterValue): boolean {
   const [member, ...more] = path;
-  const isTakenApart = unit.facts.functions[fn]?.parameters[index]?.name === undefined;
-  return more.length === 0 && !hearsTheEnd(unit, fn, index) && (member === undefined || isTakenApart || working.test(member));
+  const name = unit.facts.functions[fn]?.parameters[index]?.name;
+  const isTakenApart = name === undefined;
+  return more.length === 0 && name !== 'resolve' && name !== 'reject' && !hearsTheEnd(unit, fn, index) && (member === undefined || isTakenApart || working.test(member));
 }
 
 export function bringsSection(program: Program, unit: FileUnit, id: FunctionId, call: CallEvent): boolean {

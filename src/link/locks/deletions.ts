@@ -42,6 +42,7 @@ export function deletionsAt(program: Program, ref: CallRef, depth = 0): readonly
 }
 
 const removing = /^[_#]*(safe|try)?_?(h?del|delete|remove|unlink|clear|invalidate|evict|forget|drop|destroy|purge)/i;
+const ofAnyKey = /^(ete)?(_?(keys?|cached?|items?|values?|many|multiple|data|entry|from|by|async|redis|safe(ly)?))*$/i;
 const mayLead = /del|remove|unlink|clear|invalidate|evict|forget|drop|lock|release|free|eval|clean/i;
 
 /** What it is called says that it may be the delete of a cache. */
@@ -50,7 +51,7 @@ export const mayDelete = (name: string): boolean => removing.test(name);
 /** `del(key)` of a cache, and not `clearLock(name)`, nor `delete(key)` of a `LockStore`. */
 function deletesAnyKey({ unit, call }: CallRef): boolean {
   const name = nameAround(unit, call.function) ?? '';
-  return removing.test(name) && !speaksOfLock(name) && !speaksOfLock(unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? '');
+  return removing.test(name) && ofAnyKey.test(name.replace(removing, '')) && !speaksOfLock(unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? '');
 }
 
 const commands = /^(del|unlink|hdel|getdel)$/i;

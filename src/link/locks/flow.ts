@@ -49,3 +49,7 @@ export function reachedIn(unit: FileUnit, call: CallEvent, id: FunctionId): Call
 export function isInCatch(unit: FileUnit, call: CallEvent): boolean {
   return enclosing(unit, call).some(({ region, block }) => region.kind === 'try' && region.catch?.body === block);
 }
+
+export function isInFinally(unit: FileUnit, call: CallEvent): boolean {
+  return enclosing(unit, call).some(({ region, block }) => region.kind === 'try' && region.finally === block);
+}

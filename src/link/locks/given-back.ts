@@ -9,9 +9,10 @@ import { classAround } from '../tree/class-around.ts';
 import type { CallRef, FunctionValue } from '../values/abstract.ts';
 import { answeredAt, continuationOf } from './continuation.ts';
 import { deletionsAt, deletionsOfLock, keyOfLock, mayDelete, type Deletion } from './deletions.ts';
-import { comesFrom } from './flow.ts';
+import { comesFrom, isInFinally } from './flow.ts';
 import { resultsOf } from './leaves.ts';
 import { speaksOfLock } from './lock-words.ts';
+import { endsWork, speaksOfMark } from './mark-of-work.ts';
 import { releases } from './release.ts';
 import type { Primitive } from './primitive.ts';
 import type { Acquisition } from './roles.ts';
@@ -19,8 +20,19 @@ import { sameKey, writtenAlike } from './same.ts';
 import { isUnseen } from './shaped.ts';
 
 export function releaseCalls(program: Program, ref: CallRef, acquisition: Acquisition): readonly CallEvent[] {
-  const find = () => callsWithin(ref.unit, ref.call.function).filter((one) => one !== ref.call && isRelease(program, ref, one, acquisition));
+  const find = () => {
+    const found = callsWithin(ref.unit, ref.call.function).filter((one) => one !== ref.call && isRelease(program, ref, one, acquisition));
+    return acquisition.through !== undefined && isGivenUp(program, ref, found, acquisition.primitive) ? [] : found;
+  };
   return ref.frame === undefined ? once(program, 'locks: given back', ref.call, [], find) : find();
+}
+
+/** Nothing speaks of a lock, and the key is deleted only in some cases, so that the work can be done again: a mark. */
+function isGivenUp(program: Program, { unit, call: taken }: CallRef, back: readonly CallEvent[], primitive: Primitive): boolean {
+  if (back.length === 0 || primitive.library.category !== 'cache') return false;
+  const name = calledName(unit, taken) ?? '';
+  if (speaksOfLock(`${name} ${keyOfLock(program, primitive)?.words ?? ''}`)) return false;
+  return speaksOfMark(name) || back.every((one) => !givesBack(calledName(unit, one) ?? '') && !endsWork(unit, taken, one) && !isInFinally(unit, one));
 }
 
 function isRelease(program: Program, ref: CallRef, one: CallEvent, acquisition: Acquisition): boolean {

@@ -22,12 +22,21 @@ export function keyText(program: Program, ref: Ref, depth = 0): KeyText {
   const value = ref.unit.facts.values[ref.id];
   const found = value === undefined || depth > deepest ? undefined : read(program, ref, value, depth + 1);
   const names = [wordOf(ref.unit, ref.id) ?? '', ...boundTo(ref.unit, ref.id)].join(' ');
-  const { exact, pattern, words } = found ?? open(`${ref.unit.path}#${String(ref.id)}`);
+  const { exact, pattern, words } = found ?? unread(program, ref, depth + 1);
   return { exact, pattern, words: `${words} ${names}` };
 }
 
 const written = (text: string): KeyText => ({ exact: text, pattern: text, words: text });
 const open = (name: string, words = ''): KeyText => ({ exact: `\0${name}\0`, pattern: '*', words });
+
+/** What a function makes of its arguments in a way that is not read is the same only where they are. */
+function unread(program: Program, { unit, id, frame }: Ref, depth: number): KeyText {
+  const [start = 0, end = 0] = frame?.unit === unit ? (unit.facts.functions[frame.function]?.span ?? []) : [];
+  const at = unit.facts.values[id]?.span[0] ?? -1;
+  const given = at >= start && at < end ? (frame?.arguments ?? []) : [];
+  const told = depth > deepest && given.length > 0 ? [String(given[0]?.ref.id)] : given.map(({ ref }) => keyText(program, ref, depth + 2).exact);
+  return open(`${unit.path}#${String(id)}(${told.join()})`);
+}
 
 function joined(parts: readonly KeyText[]): KeyText {
   return { exact: parts.map(({ exact }) => exact).join(''), pattern: parts.map(({ pattern }) => pattern).join('').replace(/\*+/g, '*'), words: parts.map(({ words }) => words).join(' ') };
@@ -91,8 +100,9 @@ function givenFor(ref: Ref, depth: number): Ref | undefined {
   }
 }
 
-function argumentFor({ frame, unit }: Ref, { function: id, index }: Extract<Value, { kind: 'parameter' }>): Ref | undefined {
-  return frameOf(frame, unit, id)?.arguments[index]?.ref;
+function argumentFor({ frame, unit }: Ref, { function: id, index, rest }: Extract<Value, { kind: 'parameter' }>): Ref | undefined {
+  const given = frameOf(frame, unit, id)?.arguments ?? [];
+  return rest && given.length > index + 1 ? undefined : given[index]?.ref;
 }
 
 function onlyOf(ref: Ref, { elements: [only, ...others] }: Extract<Value, { kind: 'array' }>): Ref | undefined {

@@ -1,9 +1,11 @@
 /** Keys that say what has been done: set once so that it is not done again, and deleted so that it can be. */
-import type { ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import { boundTo } from '../clocks/words.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { enclosing } from '../tree/enclosing.ts';
 import type { Ref } from '../values/abstract.ts';
+import { isInCatch } from './flow.ts';
 
 const done = /(^|[^a-z])(delivered|processed|handled|seen|sent|notified|announced|received|consumed|visited|reported|dedup(e|ed|lication)?|idempoten(t|cy)|done|(?<!in[_-]?)progress|nonces?|otp|one_time|single_use|throttled?|cool_?down|rate_limit(ed)?)([^a-z]|$)/;
 
@@ -16,6 +18,17 @@ export function namesLock(ref: Ref): boolean {
 export function marksWork(ref: Ref): boolean {
   const words = wordsAt(ref);
   return done.test(words) && !/lock|mutex|lease|leader/.test(words);
+}
+
+/** `claimIdempotencyKey`. */
+export function speaksOfMark(name: string): boolean {
+  return done.test(name.replace(/([a-z\d])([A-Z])/g, '$1_$2').toLowerCase());
+}
+
+/** Not only where the work has failed, so that it can be tried again: that gives up a mark. */
+export function endsWork(unit: FileUnit, taken: CallEvent, back: CallEvent): boolean {
+  const around = new Set(enclosing(unit, taken).map(({ region }) => region));
+  return !isInCatch(unit, back) && enclosing(unit, back).every(({ region }) => region.kind !== 'branch' || around.has(region));
 }
 
 function wordsAt({ unit, id }: Ref): string {

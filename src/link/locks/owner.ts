@@ -14,6 +14,7 @@ import { columnOwner } from './columns.ts';
 import { endsInCallback } from './continuation.ts';
 import type { Deletion } from './deletions.ts';
 import { comesFrom } from './flow.ts';
+import { givesBack } from './given-back.ts';
 import { resultsOf } from './leaves.ts';
 import type { Primitive } from './primitive.ts';
 import { writtenAlike } from './same.ts';
@@ -37,9 +38,14 @@ export function ownerOf(program: Program, ref: CallRef, primitive: Primitive): O
 
 /** By a script, or by a command that deletes. */
 function ownerOfKey(program: Program, ref: CallRef, command: string, primitive: Primitive): Owner {
-  if (primitive.script === true && primitive.facts.releasedBy?.includes(command) !== true) return byScript(program, releaseScript(program, ref) ?? scriptAt(program, ref)?.text, primitive);
+  if (primitive.script === true && !(primitive.facts.releasedBy?.includes(command) === true && isOfHolder(ref, primitive))) return byScript(program, releaseScript(program, ref) ?? scriptAt(program, ref)?.text, primitive);
   if (primitive.facts.releasedByScript?.includes(command) === true) return byScript(program, scriptText(program, ref), primitive);
   return isWatched(ref) ? { kind: 'checked' } : { kind: 'unchecked', why: readsBefore(program, ref) ? 'read-then-delete' : 'plain-delete' };
+}
+
+/** A script may be any command of a client: only its holder, or what is called after giving back, deletes a lock. */
+function isOfHolder({ unit, call }: CallRef, { ref }: Primitive): boolean {
+  return call.function === ref.call.function || givesBack(unit.facts.functions[call.function]?.name ?? '');
 }
 
 /** Behind whatever functions: one of them may have looked at the owner first. */

@@ -13,9 +13,9 @@ import type { Program } from '../program/program.ts';
 import type { TwoStepLock } from '../program-facts.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { walk } from '../tree/walk.ts';
-import { isInCatch } from './flow.ts';
+import { isInFinally } from './flow.ts';
 import { isForLocking } from './lock-words.ts';
-import { marksWork, namesLock } from './mark-of-work.ts';
+import { endsWork, marksWork, namesLock } from './mark-of-work.ts';
 import { acquisitionAt } from './roles.ts';
 import { writtenAlike } from './same.ts';
 import { lockFacts } from './script.ts';
@@ -112,17 +112,10 @@ function lockOf(program: Program, unit: FileUnit, { looked, taken, back }: Steps
 
 /** The key, the call or what is looked up speaks of a lock, or it is given back whatever happens: `typing:42` for five seconds keeps nobody from working. */
 function isMeantAsLock(unit: FileUnit, { looked, taken, back }: Steps): boolean {
-  const isFinal = enclosing(unit, back).some(({ region, block }) => region.kind === 'try' && block === region.finally);
-  return isFinal || isForLocking(calledName(unit, taken) ?? '') || [taken.arguments[0]?.value ?? -1, looked.result, ...awaitedOf(unit, looked)].some((id) => namesLock({ unit, id }));
+  return isInFinally(unit, back) || isForLocking(calledName(unit, taken) ?? '') || [taken.arguments[0]?.value ?? -1, looked.result, ...awaitedOf(unit, looked)].some((id) => namesLock({ unit, id }));
 }
 
 const awaitedOf = (unit: FileUnit, { result }: CallEvent): readonly ValueId[] => unit.facts.values.flatMap((value, id) => (value.kind === 'awaited' && value.value === result ? [id] : []));
-
-/** Not only where the work has failed, so that it can be tried again: that gives up a mark. */
-function endsWork(unit: FileUnit, taken: CallEvent, back: CallEvent): boolean {
-  const around = new Set(enclosing(unit, taken).map(({ region }) => region));
-  return !isInCatch(unit, back) && enclosing(unit, back).every(({ region }) => region.kind !== 'branch' || around.has(region));
-}
 
 /** `set(key, true)`, `set(key, Date.now())`: it says nothing of whose lock it is. */
 function storesSame(program: Program, unit: FileUnit, taken: CallEvent): boolean {

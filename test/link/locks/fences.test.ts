@@ -68,10 +68,14 @@ describe('an entity that is read, changed and saved', () => {
   it.each([
     ['what was given', `const one = await Account.findById(id); one.limit = amount; await one.save();`, undefined],
     ['nothing', `const one = await Account.findById(id); await one.save();`, undefined],
-    ['something new', `const one = new Account({}); one.balance += amount; await one.save();`, undefined],
+    ['something new under an id', `const one = new Account({ _id: id }); one.balance += amount; await one.save();`, undefined],
     ['where the store refuses what is older', `const one = await Account.findById(id); one.balance += amount; await one.save();`, account(', { optimisticConcurrency: true }')],
   ])('is not told: %s', (_name, body, before) => {
     expect(saved(body, before).map(([effect]) => effect)).toEqual(['unknown']);
+  });
+
+  it('is inserted where it is new', () => {
+    expect(saved(`const one = new Account({}); one.balance += amount; await one.save();`).map(([effect]) => effect)).toEqual(['write']);
   });
 });
 

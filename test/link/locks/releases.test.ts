@@ -10,7 +10,7 @@ describe('whose lock is given back', () => {
     ['a key deleted round the library', `export const f = async (id: string) => { await redlock.acquire([id], 1000); try { await pool.query('SELECT 1'); } finally { await redis.del(id); } };`, ['plain-delete']],
     ['a script over lists of keys', `export const f = async (id: string, me: string) => { if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; await redis.eval(RELEASE, [id], [me]); };`, ['checked']],
     ['a key of a parameter, and of the field of that name', `class JobLock { constructor(private id: string) {} lock() { return this.take(this.id); } take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free() { return redis.del(\`lock:\${this.id}\`); } }`, ['plain-delete']],
-    ['a key of a parameter, and of another field', `class JobLock { constructor(private id: string, private other: string) {} lock() { return this.take(this.id); } take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free() { return redis.del(\`lock:\${this.other}\`); } }`, []],
+    ['a lock of the same sort, by another field', `class JobLock { constructor(private id: string, private other: string) {} lock() { return this.take(this.id); } take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free() { return redis.del(\`lock:\${this.other}\`); } }`, ['plain-delete']],
     ['a key in a template of one name', `class JobLock { take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free(id: string) { return redis.del(\`lock:\${id}\`); } }`, ['plain-delete']],
   ])('%s', (_name, text, expected) => {
     expect(owners(text)).toEqual(expected);
@@ -134,8 +134,8 @@ describe('the ways on which it is given back', () => {
 
   it.each([
     ['not where it was refused', `const taken = await redis.set(id, me, 'PX', 1000, 'NX'); if (!taken) { return skip('busy'); } await work();`],
-    ['not at a line in a log', `await redis.set(id, me, 'PX', 1000, 'NX'); console.info('taken'); await work();`],
-    ['not at what catches its failures', `await redis.set(id, me, 'PX', 1000, 'NX'); await seen(); await work();`],
+    ['not at a line in a log', `if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; console.info('taken'); await work();`],
+    ['not at what catches its failures', `if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; await seen(); await work();`],
   ])('names the way out that leaks, and %s', (_name, body) => {
     const helpers = `const skip = (why: string) => why; const work = () => pool.query('SELECT 1'); const seen = async () => { try { await pool.query('SELECT 2'); return true; } catch { return false; } };`;
     const text = `${helpers} export const f = async (id: string, me: string) => { ${body} await redis.eval(RELEASE, 1, id, me); console.info('done'); };`;
@@ -144,7 +144,7 @@ describe('the ways on which it is given back', () => {
   });
 
   it('leaves nothing taken where nothing stands before the release', () => {
-    expect(releaseOf(`export const f = async (id: string, me: string) => { await redis.set(id, me, 'PX', 1000, 'NX'); await redis.eval(RELEASE, 1, id, me); await pool.query('SELECT 1'); };`)).toBe('every-path');
+    expect(releaseOf(`export const f = async (id: string, me: string) => { if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; await redis.eval(RELEASE, 1, id, me); await pool.query('SELECT 1'); };`)).toBe('every-path');
   });
 
   it('leaves the others taken where one of several is refused', () => {

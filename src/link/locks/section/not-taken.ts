@@ -1,5 +1,5 @@
 /** Code behind the taking of a lock that runs where somebody else has it: `if (!taken) return later()`, `if (holder !== me) return forward(holder)`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { guardsUpTo } from '../../tree/guards-of-call.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -22,7 +22,12 @@ function refused(unit: FileUnit, test: ValueId, wanted: boolean, taken: Taken): 
   if (value?.kind === 'unary' && value.operator === '!') return refused(unit, value.operand, !wanted, taken);
   if (value?.kind === 'choice' && value.operator !== '?:') return (value.operator === '&&') === wanted && value.options.some((one) => refused(unit, one, wanted, taken));
   if (value?.kind === 'binary') return isOther(unit, value, wanted, taken);
-  return !wanted && !taken.isOwnFunction && comesFrom(unit, test, taken.results);
+  return !wanted && (!taken.isOwnFunction || saysObtained(value)) && comesFrom(unit, test, taken.results);
+}
+
+/** `answer.claimed`. */
+function saysObtained(value: Value | undefined): boolean {
+  return value?.kind === 'member' && /^(claimed|acquired|obtained)$/.test(String(value.property));
 }
 
 type Compared = Extract<FileUnit['facts']['values'][number], { kind: 'binary' }>;
