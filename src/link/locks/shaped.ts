@@ -5,6 +5,7 @@ import { reachOfCall } from '../calls/reach.ts';
 import { calledName } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';
+import { registers } from '../reach/run-now.ts';
 import type { Abstract, CallRef } from '../values/abstract.ts';
 import { endsInCallback } from './continuation.ts';
 import { judgeTtl } from './judge-ttl.ts';
@@ -73,6 +74,8 @@ const deleting = /^(h?del|delete|unlink|remove)(_?(keys?|async|item|cache|(objec
 export function deletesShaped(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const name = calledName(unit, call) ?? '';
-  const isRemote = /^(h?del|unlink)$/i.test(name) || (call.used !== 'dropped' && call.used !== 'kept') || endsInCallback(unit, call);
+  const passed = unit.index.passedTo.get(call.function)?.call;
+  const isDropped = call.used === 'dropped' || call.used === 'kept' || (call.used === 'returned' && passed !== undefined && registers(unit, passed));
+  const isRemote = /^(h?del|unlink)$/i.test(name) || !isDropped || endsInCallback(unit, call);
   return deleting.test(name) && isRemote && call.arguments.length > 0 && isOfNobody(program, ref);
 }
