@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId, ObjectMember, Span, ValueId } from '../../extract/file-facts.ts';
 import { callsNamed } from '../calls/search.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { memberAt } from './states.ts';
 import { calledName, callOf, receiverOf } from './words.ts';
 
 export interface Comparison {
@@ -80,21 +81,37 @@ export function queryComparisonsIn(unit: FileUnit): readonly QueryComparison[] {
   for (const { id: within, members } of unit.index.objects) {
     for (const member of members) {
       if (member.kind !== 'property') continue;
-      for (const side of relationsOf(unit, member.value)) found.push({ span: member.span, within, key: member.key.split('.').at(-1) ?? member.key, ...side });
+      for (const side of relationsOf(unit, member.value)) found.push({ span: member.span, within, key: pathOf(unit, member.value) ?? lastOf(member.key), ...side });
+      const [, key, relation] = (member.key.includes('_') ? suffixed.exec(member.key) : null) ?? [];
+      if (key !== undefined) found.push({ span: member.span, within, key, value: member.value, later: relation === 'g' });
     }
   }
   for (const call of callsNamed(unit, ['gt', 'gte', 'lt', 'lte'])) found.push(...conditionBuilt(unit, call));
   return found;
 }
 
+/** `createdAt_gt`. */
+const suffixed = /^(\w*[^\W_])_+([gl])te?$/;
+
+/** `status.lockedAt` of a document, `jobs.locked_at` of a table. */
+export function lastOf(key: string): string {
+  return key.slice(key.lastIndexOf('.') + 1);
+}
+
+/** `{ path: ['lockedAt'], lt: limit }`: a member of a JSON column. */
+function pathOf(unit: FileUnit, id: ValueId): string | undefined {
+  const path = unit.facts.values[memberAt(unit, id, 'path') ?? -1];
+  const last = path?.kind === 'array' ? unit.facts.values[path.elements.at(-1)?.value ?? -1] : undefined;
+  return last?.kind === 'constant' ? String(last.value) : undefined;
+}
+
 /** `lt(jobs.lockedAt, value)` of Drizzle: the column and what it is compared with. */
 function conditionBuilt(unit: FileUnit, call: CallEvent): readonly QueryComparison[] {
   const [column, value] = call.arguments.map((argument) => argument.value);
-  const callee = unit.facts.values[call.callee];
-  if (column === undefined || value === undefined || callee?.kind !== 'import' || !callee.specifier.startsWith('drizzle-orm')) return [];
+  if (column === undefined || value === undefined) return [];
   const member = unit.facts.values[column];
   if (member?.kind !== 'member' || typeof member.property !== 'string') return [];
-  return [{ span: call.span, within: call.result, key: member.property, value, later: callee.name.startsWith('g') }];
+  return [{ span: call.span, within: call.result, key: member.property, value, later: calledName(unit, call)?.startsWith('g') === true }];
 }
 
 function relationsOf(unit: FileUnit, id: ValueId): readonly { readonly value: ValueId; readonly later: boolean }[] {
@@ -111,14 +128,14 @@ function relationsOf(unit: FileUnit, id: ValueId): readonly { readonly value: Va
 
 /** `MoreThan(value)`. */
 function relationCall(unit: FileUnit, call: CallEvent): ReturnType<typeof relationsOf> {
-  const name = /^(less|more)than(orequal)?$/i.exec(calledName(unit, call) ?? '');
+  const name = /^(less|more|greater)than(or)?(equal(to)?|null)?$/i.exec(calledName(unit, call) ?? '');
   const given = call.arguments[0]?.value;
-  return name === null || given === undefined ? [] : [{ value: given, later: name[1]?.toLowerCase() === 'more' }];
+  return name === null || given === undefined ? [] : [{ value: given, later: name[1]?.toLowerCase() !== 'less' }];
 }
 
 function relationName(unit: FileUnit, member: ObjectMember): string | undefined {
   const key = member.kind === 'property' ? member.key : member.kind === 'computed' ? computedName(unit, member.key) : undefined;
-  return /^\$?([gl]te?)$/.exec(key ?? '')?.[1];
+  return /^[$_]?([gl]te?|(?:less|greater)_?than(?:_?(?:or)?_?equal)?)$/i.exec(key ?? '')?.[1];
 }
 
 /** `[Op.gt]`. */

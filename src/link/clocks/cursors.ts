@@ -8,11 +8,14 @@ import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
 import { asksForLater } from './asked-later.ts';
 import { decision } from './decision.ts';
-import { latestReading } from './latest.ts';
+import { latestHanded, latestReading } from './latest.ts';
+import { speaksOfProgress } from './names.ts';
 import type { ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
+import { neighboursOf, readsOf } from './watermarks.ts';
 import { boundTo, calledName, wordOf } from './words.ts';
+import { workAt } from './work.ts';
 
 /** `redis.set(LAST, new Date().toISOString())` after `{ createdAt: { gt: await redis.get(LAST) } }`; or by functions that say so, `saveLastSync(new Date())`. */
 export function cursorsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
@@ -20,9 +23,9 @@ export function cursorsIn(program: Program, unit: FileUnit): readonly ClockDecis
   const found = new Map<string, ClockDecision>();
   for (const call of unit.facts.calls) {
     const kept = keptBy(program, unit, call) ?? keptBySetter(program, unit, call);
-    const reading = kept && (kept.value === undefined ? readByCallee(program, unit, call) : latestReading(program, unit, kept.value));
+    const reading = kept && (kept.value === undefined ? readByCallee(program, unit, call) : latestHanded(program, unit, kept.value));
     if (kept === undefined || reading === undefined) continue;
-    const read = kept.reads().some((id) => asksForLater(program, unit, id));
+    const read = kept.reads().some((id) => asksForLater(program, unit, id)) || kept.elsewhere?.().some((one) => asksForLater(program, one.unit, one.id)) === true;
     if (read) found.set(kept.what, decision(unit, reading.call.span, { decides: 'watermark', subject: kept.name }, [reading]));
   }
   return [...found.values()];
@@ -36,9 +39,11 @@ interface Kept {
   readonly what: string;
   /** The values that are what was kept the time before. */
   readonly reads: () => readonly ValueId[];
+  /** The same as members of rows, here and in the files around. */
+  readonly elsewhere?: () => readonly Read[];
 }
 
-const keeping = /^(?:hSet|h?set|save|store|update|write|put|record|persist|remember)([A-Z]\w*)?$/;
+const keeping = /^(?:hSet|h?set|save|store|update|write|put|record|persist|remember|advance|commit)([A-Z]\w*)?$/;
 
 function keptBy(program: Program, unit: FileUnit, call: CallEvent): Kept | undefined {
   const name = calledName(unit, call) ?? '';
@@ -53,9 +58,21 @@ function keptBy(program: Program, unit: FileUnit, call: CallEvent): Kept | undef
   const what = keeping.exec(name)?.[1];
   const last = given.at(-1);
   if (what === undefined) return undefined;
+  const byName = () => (speaksOfProgress(what) ? readsAround(program, unit, call, what) : []);
   const keys = given.slice(0, -1).map((id) => constantAt(unit, id));
   const isOfOther = (one: CallEvent) => keys.some((text, index) => text !== undefined && (constantAt(unit, one.arguments[index]?.value ?? -1) ?? text) !== text);
-  return { value: last, name: what, what: [what, ...keys].join('\0'), reads: resultsOf((one) => new RegExp(`^(get|load|read|fetch|find|retrieve)${what}$`).test(calledName(unit, one) ?? '') && !isOfOther(one)) };
+  return { value: last, name: what, what: [what, ...keys].join('\0'), reads: resultsOf((one) => new RegExp(`^(get|load|read|fetch|find|retrieve)${what}$`).test(calledName(unit, one) ?? '') && !isOfOther(one)), ...(keys.every((text) => text === undefined) && { elsewhere: byName }) };
+}
+
+interface Read {
+  readonly unit: FileUnit;
+  readonly id: ValueId;
+}
+
+function readsAround(program: Program, unit: FileUnit, call: CallEvent, what: string): readonly Read[] {
+  const work = workAt(unit, call.span);
+  const units = new Set([unit, ...(work === undefined ? [] : neighboursOf(program, unit, work))]);
+  return [...units].flatMap((home) => [what, `${what}At`].flatMap((name) => readsOf(home, name)).map((id) => ({ unit: home, id })));
 }
 
 /** `const [lastRun, setLastRun] = await progressOf('orders')`. */
@@ -73,7 +90,7 @@ function readByCallee(program: Program, unit: FileUnit, call: CallEvent): ClockO
   const { unit: home, function: id } = callee.fn;
   const stores = operationsIn(program, home, 'clock').some(({ call: { result } }) =>
     latestReading(program, home, result) !== undefined && sinksOf(program, home, result).some((sink) => sink.unit === home && sink.call.function === id));
-  return stores ? { is: 'clock', clock: 'wall', call, shifted: false, kept: false } : undefined;
+  return stores ? { is: 'clock', clock: 'wall', call, unit, shifted: false, kept: false } : undefined;
 }
 
 /** `'orders'` of `setLastSync('orders', now)`. */

@@ -11,6 +11,6 @@ export function decision(unit: FileUnit, span: Span, what: What, origins: readon
     location: locate(unit, span),
     clock: readings.some(({ clock }) => clock === 'monotonic') ? 'monotonic' : 'wall',
     ...what,
-    readings: readings.map(({ call }) => ({ location: locate(unit, call.span), message: 'the clock is read here' })),
+    readings: readings.map(({ unit: home, call }) => ({ location: locate(home, call.span), message: 'the clock is read here' })),
   };
 }

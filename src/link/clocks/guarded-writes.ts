@@ -1,6 +1,5 @@
 /** Last write wins, told by what is done: a time that comes along is compared with the stored one, and then stored in its place. */
 import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
-import { callsNamed } from '../calls/search.ts';
 import { writtenAlike } from '../locks/same.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -22,17 +21,6 @@ export function writeGuarded(program: Program, unit: FileUnit, { left, right, sp
     if (subject !== undefined && placesOf(program, unit, value).includes('test')) return [decision(unit, span, { decides: 'last-write-wins', subject })];
   }
   return [];
-}
-
-/** `.where('updated_at', '<', at).update({ state, updated_at: at })`. */
-export function guardedUpdatesIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return callsNamed(unit, ['where', 'andWhere']).flatMap((call) => {
-    const [column = '', relation = ''] = call.arguments.map(({ value }) => unit.facts.values[value]).map((one) => (one?.kind === 'constant' ? String(one.value) : ''));
-    const given = call.arguments[2]?.value;
-    if (given === undefined || !/^<=?$/.test(relation) || !isStamp(column)) return [];
-    const chain = unit.facts.calls.filter(({ span }) => span[0] === call.span[0]);
-    return chain.some(({ span }) => storesBeside(program, unit, column, given, span)) ? [decision(unit, call.span, { decides: 'last-write-wins', subject: column })] : [];
-  });
 }
 
 function columnReplaced(program: Program, unit: FileUnit, stored: ValueId, given: ValueId, rest: Span): string | undefined {

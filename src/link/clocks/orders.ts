@@ -33,8 +33,8 @@ export function orderCompared(program: Program, unit: FileUnit, comparison: Comp
 }
 
 /** `if (row.at < first.at) first.at = row.at`: the earliest or latest of many is kept, whoever stamped it. */
-function keepsExtreme(unit: FileUnit, { function: id, value, left, right }: Comparison): boolean {
-  let found = false;
+export function keepsExtreme(unit: FileUnit, { function: id, value, left, right }: Comparison): boolean {
+  let found = unit.facts.values.some((one) => one.kind === 'choice' && one.test === value && [left, right].some((side) => writtenAlike(unit, side, one.options[0])));
   walk(unit.facts.functions[id]?.body ?? [], (node) => {
     if (node.kind !== 'branch' || node.test !== value || node.else.length > 0) return;
     const [only, ...others] = node.then;

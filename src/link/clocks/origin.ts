@@ -1,11 +1,12 @@
 /** Where a time comes from: this process's clock, or a stamp that something carries. */
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { walk } from '../tree/walk.ts';
+import { conversionOf } from './conversions.ts';
 import { isSpan } from './names.ts';
-import { calledName, receiverOf } from './words.ts';
+import { calledName, receiverOf, wordOf } from './words.ts';
 
 export type Origin = ClockOrigin | StampOrigin;
 
@@ -14,6 +15,7 @@ export interface ClockOrigin {
   readonly clock: 'wall' | 'monotonic';
   /** The reading as it is seen in this file: the clock's call, or the call of an own function that reads it. */
   readonly call: CallEvent;
+  readonly unit: FileUnit;
   /** Something was added or taken away, or it was rounded. */
   readonly shifted: boolean;
   /** It was kept in a variable or field that is written again. */
@@ -29,9 +31,6 @@ export interface StampOrigin {
 }
 
 const deepest = 40;
-const conversions = /^(getTime|valueOf|toISOString|toISO|toJSON|toMillis|toSeconds|toUnixInteger|toDate|toJSDate|unix|toString|toUTCString|utc|tz|format|clone|toFixed|padStart)$/;
-const converters = /^(Number|String|parseInt|parseFloat|floor|round|trunc|ceil|BigInt|parse|parseISO|fromMillis|fromISO|fromJSDate|toDate|getTime|getUnixTime|toISOString)$/;
-const shifters = /^(sub|add|subtract|minus|plus|startOf|endOf|set)([A-Z]\w*)?$/;
 
 /** Asked of every value once; a value that leads back to itself comes from nowhere on that way. */
 export function originOf(program: Program, unit: FileUnit, id: ValueId, depth = 0): Origin | undefined {
@@ -104,9 +103,14 @@ function ofArithmetic(unit: FileUnit, value: Extract<Value, { kind: 'binary' }>,
   const left = from(value.left);
   const right = from(value.right);
   const time = left ?? right;
-  if (left !== undefined && right !== undefined) return left.is === 'clock' && right.is === 'stamp' && isSpan(right.name) ? { ...left, shifted: true } : undefined;
+  if (left !== undefined && right !== undefined) return ofBoth(left, right);
   if (time === undefined) return undefined;
   return isScaled(unit, value.operator, left === undefined ? value.left : value.right) ? time : { ...time, shifted: true };
+}
+
+/** `now - options.leaseMs`, `row.lockedAt + this.ttl`: one of the two is how long, and not when. */
+function ofBoth(left: Origin, right: Origin): Origin | undefined {
+  return right.is === 'stamp' && isSpan(right.name) ? { ...left, shifted: true } : undefined;
 }
 
 /** Seconds made of milliseconds, or the other way round. */
@@ -132,42 +136,43 @@ function ofMember(program: Program, unit: FileUnit, value: Extract<Value, { kind
 function ofCall(program: Program, unit: FileUnit, call: CallEvent, depth: number): Origin | undefined {
   const found = callees(program, { unit, call });
   for (const callee of found) {
-    const reading = ofCallee(program, callee, call, depth);
-    if (reading !== undefined) return { is: 'clock', clock: reading, call, shifted: false, kept: false };
+    const reading = ofCallee(program, unit, callee, call, depth);
+    if (reading !== undefined) return { is: 'clock', ...reading, call, unit, kept: false };
   }
-  const [first] = call.arguments;
-  const inner = (id: ValueId | undefined) => (id === undefined ? undefined : originOf(program, unit, id, depth + 1));
-  if (found.some((callee) => callee.is === 'operation' && callee.operation.is === 'clock')) return call.arguments.length === 1 ? inner(first?.value) : undefined;
-  return converted(unit, call, inner);
+  const inner = (id: ValueId) => originOf(program, unit, id, depth + 1);
+  if (found.some((callee) => callee.is === 'operation' && callee.operation.is === 'clock')) return call.arguments.length === 1 ? inner(call.arguments[0]?.value ?? -1) : undefined;
+  const made = conversionOf(unit, call);
+  const time = made && (made.shifts === undefined ? firstOf(made.from, inner) : made.from.map(inner).find((one) => one !== undefined));
+  return time !== undefined && made?.shifts === true ? { ...time, shifted: true } : time;
 }
 
-/** `stamp.getTime()`, `Number(stamp)`, `subDays(stamp, 2)`. */
-function converted(unit: FileUnit, call: CallEvent, inner: (id: ValueId | undefined) => Origin | undefined): Origin | undefined {
-  const name = calledName(unit, call) ?? '';
-  const object = receiverOf(unit, call);
-  const given = call.arguments[0]?.value;
-  if (object !== undefined && conversions.test(name)) return inner(object);
-  if (converters.test(name)) return inner(given);
-  const time = shifters.test(name) ? (inner(given) ?? inner(object)) : undefined;
-  return time && { ...time, shifted: true };
-}
+type Read = Pick<ClockOrigin, 'clock' | 'shifted'>;
 
-function ofCallee(program: Program, callee: Callee, call: CallEvent, depth: number): 'wall' | 'monotonic' | undefined {
+function ofCallee(program: Program, unit: FileUnit, callee: Callee, call: CallEvent, depth: number): Read | undefined {
   if (callee.is === 'operation') {
     const { operation } = callee;
     if (operation.is !== 'clock' || operation.gives === 'id') return undefined;
-    return operation.withoutArguments === true && call.arguments.length > 0 ? undefined : operation.clock;
+    return operation.withoutArguments === true && call.arguments.length > 0 ? undefined : { clock: operation.clock, shifted: false };
   }
-  if (callee.is !== 'function' || depth > 4) return undefined;
-  const { unit } = callee.fn;
-  const facts = unit.facts.functions[callee.fn.function];
+  if (callee.is === 'function') return depth > 6 ? undefined : returnedBy(program, callee.fn.unit, callee.fn.function, depth);
+  return asksHandedClock(unit, call) ? { clock: 'wall', shifted: false } : undefined;
+}
+
+function returnedBy(program: Program, unit: FileUnit, id: FunctionId, depth: number): Read | undefined {
+  const facts = unit.facts.functions[id];
   if (facts === undefined || facts.span[1] - facts.span[0] > 400) return undefined;
-  return once<'wall' | 'monotonic' | undefined>(program, 'clock returned', facts, undefined, () => {
+  return once<Read | undefined>(program, 'clock returned', facts, undefined, () => {
     const given: (Origin | undefined)[] = [];
     walk(facts.body, (node) => {
       if (node.kind === 'return') given.push(node.value === undefined ? undefined : originOf(program, unit, node.value, depth + 1));
     });
     const [only] = given;
-    return given.length === 1 && only?.is === 'clock' && !only.shifted ? only.clock : undefined;
+    return given.length === 1 && only?.is === 'clock' && !only.kept ? { clock: only.clock, shifted: only.shifted } : undefined;
   });
+}
+
+/** `this.clock.now()`, `timer.getTimestamp()`: a clock that is handed in so that tests can set it. */
+function asksHandedClock(unit: FileUnit, call: CallEvent): boolean {
+  if (call.arguments.length > 0 || !/^(get)?(now|current_?(time|date)|utc_?(now|date)|timestamp)/i.test(calledName(unit, call) ?? '')) return false;
+  return /(clock|timer|(time|date)_?(provider|service|source))$/i.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
 }

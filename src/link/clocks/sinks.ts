@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName } from './words.ts';
+import { calledName, receiverOf } from './words.ts';
 
 export interface Sink {
   readonly unit: FileUnit;
@@ -30,12 +30,12 @@ const passing = /^(stringify|from|String|toString|concat|join|replace|toLowerCas
 export function isRemote(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const found = presumedCallees(program, { unit, call });
   if (found.some((callee) => callee.is === 'operation' && (callee.operation.is === 'remote-call' || isLink(callee)))) return true;
-  return found.every((callee) => callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin') && (sending.test(calledName(unit, call) ?? '') || isSaved(unit, call));
+  return found.every((callee) => callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin' || callee.is === 'external') && (sending.test(calledName(unit, call) ?? '') || isSaved(unit, call));
 }
 
 /** `await orders.save(order)` of a repository out of sight: nobody waits for memory. */
 export function isSaved(unit: FileUnit, call: CallEvent): boolean {
-  return call.used === 'awaited' && /^(save|upsert|insert)$/.test(calledName(unit, call) ?? '');
+  return call.used === 'awaited' && /^(save|upsert|insert|create|createMany|bulkCreate|values)$/.test(calledName(unit, call) ?? '');
 }
 
 /** A link of a query that goes out when it is awaited: `db.insert(orders).values(row)`. */
@@ -78,8 +78,14 @@ function follow(program: Program, step: Step, use: Use, open: Step[], found: Sin
       argumentOf(program, step, use.call, use.index, open, found);
       return;
     default:
-      return;
+      open.push(...mappedBy(step, use));
   }
+}
+
+/** `rows.map((row) => ({ … }))`: what the callback gives is in the list. */
+function mappedBy(step: Step, use: Use): readonly Step[] {
+  const call = use.as === 'return' ? step.unit.index.passedTo.get(use.function)?.call : undefined;
+  return call !== undefined && /^(map|flatMap)$/.test(calledName(step.unit, call) ?? '') ? [{ ...step, id: call.result }] : [];
 }
 
 function argumentOf(program: Program, step: Step, call: CallEvent, index: number, open: Step[], found: Sink[]): void {
@@ -93,5 +99,6 @@ function argumentOf(program: Program, step: Step, call: CallEvent, index: number
     const parameter = callee.fn.unit.facts.functions[callee.fn.function]?.parameters[index];
     if (parameter !== undefined) open.push({ unit: callee.fn.unit, id: parameter.value, keys });
   }
+  if (calledName(unit, call) === 'push') open.push({ ...step, id: receiverOf(unit, call) ?? -1 });
   if (call.construct || passing.test(calledName(unit, call) ?? '')) open.push({ ...step, id: call.result });
 }

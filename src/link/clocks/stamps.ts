@@ -1,8 +1,8 @@
 /** Which members hold the time of something: by their name, or because this file fills them from the clock. */
 import type { ValueId } from '../../extract/file-facts.ts';
-import type { Program } from '../program/program.ts';
+import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { isStamp } from './names.ts';
+import { arranges, isManaged, isStamp, spelt } from './names.ts';
 import { originOf, type StampOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 
@@ -32,8 +32,23 @@ function findStamps(program: Program, unit: FileUnit): ReadonlyMap<string, 'wall
     for (const member of members) {
       if (member.kind !== 'property') continue;
       const origin = originOf(program, unit, member.value);
-      if (origin?.is === 'clock' && !origin.shifted && sinksOf(program, unit, id).length > 0) found.set(member.key, origin.clock);
+      if (origin?.is === 'clock' && !origin.shifted && !arranges(member.key) && sinksOf(program, unit, id).length > 0) found.set(member.key, origin.clock);
     }
   }
   return found;
+}
+
+/** Somewhere in the program a member of that name is given the local clock; `updatedAt` the mapper stamps so. */
+export function isStampedByClock(program: Program, unit: FileUnit, name: string): boolean {
+  if (isManaged(name) || fills(program, unit, name)) return true;
+  return once(program, 'clocks: stamped anywhere', spelt(name), false, () => (program.files ?? []).some((path) => {
+    const other = program.unit(path);
+    return other !== undefined && fills(program, other, name);
+  }));
+}
+
+function fills(program: Program, unit: FileUnit, name: string): boolean {
+  const isClock = (id: ValueId | undefined) => id !== undefined && originOf(program, unit, id)?.is === 'clock';
+  return unit.index.objects.some(({ members }) => members.some((member) => member.kind === 'property' && member.key === name && isClock(member.value)))
+    || [...unit.index.memberWrites.values()].some((writes) => writes.some(({ property, event }) => property === name && isClock(event.value)));
 }

@@ -4,10 +4,11 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
 import type { Comparison } from './comparisons.ts';
+import { basesOf } from './conversions.ts';
 import { decision } from './decision.ts';
 import { decidesStored } from './decides-stored.ts';
-import { readingAt } from './leases.ts';
-import { isStamp, speaksOfLocks } from './names.ts';
+import { readingAt } from './handed.ts';
+import { isOfChange, isStamp, speaksOfLocks } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf } from './uses.ts';
 import { boundTo, callOf, calledName, wordOf } from './words.ts';
@@ -26,12 +27,12 @@ export function startCompared(program: Program, unit: FileUnit, { function: id, 
 }
 
 /** Of this work, and of no day or month. */
-const beginning = /^(since|((request|fetch|load|call|run|work|job|task|sync|refresh)_?)?(start(ed)?|began|begun)(_?(at|time|ms|timestamp))*)$/i;
+const beginning = /^(since|((request|fetch|load|call|run|work|job|task|sync|refresh)_?)?(start(ed)?|began|begun|snapshot|fetched|read|loaded|as_?of)(_?(at|time|ms|timestamp))*)$/i;
 
 /** What the reading is called, or the parameter that it is handed over as; a reading in place is no beginning, and none that is set to another hour. */
 function isBeginning(program: Program, unit: FileUnit, id: ValueId): boolean {
   if ((usesOf(program, unit).get(id) ?? []).some((use) => use.as === 'object' && typeof use.property === 'string' && /^set[A-Z]/.test(use.property))) return false;
-  return [wordOf(unit, id), ...boundTo(unit, id)].some((name) => name !== undefined && beginning.test(name));
+  return [id, ...basesOf(unit, id)].flatMap((one) => [wordOf(unit, one), ...boundTo(unit, one)]).some((name) => name !== undefined && beginning.test(name));
 }
 
 const event = /(invalidat|updat|chang|modif|creat|delet|refresh|clear|revok|writ|replac)\w*?(at|on|time|date|ms|timestamp)+$/i;
@@ -40,6 +41,8 @@ const event = /(invalidat|updat|chang|modif|creat|delet|refresh|clear|revok|writ
 function storedEvent(program: Program, unit: FileUnit, id: ValueId): string | undefined {
   const origin = originOf(program, unit, id);
   if (origin?.is === 'stamp') return !origin.shifted && isStamp(origin.name) && !/^publish/i.test(origin.name) && unit.facts.values[origin.of]?.kind !== 'this' ? origin.name : undefined;
+  const handed = basesOf(unit, id).map((base) => (unit.facts.values[base]?.kind === 'parameter' ? wordOf(unit, base) : undefined)).find((one) => isOfChange(one ?? ''));
+  if (origin === undefined && handed !== undefined) return handed;
   const name = boundTo(unit, id).find((one) => event.test(one) && !/expir|until/i.test(one) && !speaksOfLocks(one));
   return origin === undefined && name !== undefined && isReadFrom(unit, id, 0) ? name : undefined;
 }

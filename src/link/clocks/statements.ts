@@ -1,4 +1,4 @@
-/** Statements in which the later stamp wins, or a lock is taken over. */
+/** Statements in which the later stamp wins. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { argumentsFrom } from '../calls/arguments.ts';
 import { sqlText } from '../calls/effect.ts';
@@ -8,20 +8,16 @@ import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
 import { positionOf } from './columns.ts';
 import { decision } from './decision.ts';
-import { readingAt } from './leases.ts';
-import { isStamp, speaksOfLocks } from './names.ts';
+import { isStamp } from './names.ts';
 import { originOf, type Origin } from './origin.ts';
 
 const parameter = String.raw`(?:\$\d+|\?|:\w+|excluded\.)`;
 const guarded = new RegExp(String.raw`\bset\b[\s\S]*\bwhere\b[\s\S]*?\b(\w{1,64})["\`]?\s*<=?\s*${parameter}`, 'i');
-const leased = new RegExp(String.raw`\bupdate\s+["\`]?\w*(?:locks?|leases?)\b[\s\S]*\bwhere\b[\s\S]*?\b(\w{0,64}(?:expir|until|locked)\w{0,64})["\`]?\s*<=?\s*${parameter}`, 'i');
 
 export function statementsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return operationsIn(program, unit, 'remote-call').flatMap(({ call }) => {
     const text = argumentsFrom(program, { unit, call }, 0).map(sqlText).find((one) => one !== undefined);
     if (text === undefined) return [];
-    const taken = leaseTaken(program, unit, call, text);
-    if (taken.length > 0) return taken;
     const judged = judge(text);
     if (judged === undefined) return [];
     const origins = readingsOf(program, unit, decidingIn(unit, call, text, judged.decides));
@@ -69,29 +65,11 @@ const longest = 20_000;
 
 function judge(text: string): Pick<ClockDecision, 'decides' | 'subject'> | undefined {
   if (text.length > longest) return undefined;
-  const lease = leased.exec(text)?.[1];
-  if (lease !== undefined) return { decides: 'lease', subject: lease };
   const newer = /\bwhere\s+excluded\.["`]?(\w{1,64})["`]?\s*>/i.exec(text)?.[1];
   if (newer !== undefined && isStamp(newer)) return { decides: 'last-write-wins', subject: newer };
   const column = guarded.exec(text)?.[1];
   // From and to: a window of rows.
   return column !== undefined && isStamp(column) && !new RegExp(String.raw`\b${column}["\`]?\s*>`).test(text) ? { decides: 'last-write-wins', subject: column } : undefined;
-}
-
-const compared = /\b(\w{1,64})["`]?\s*<=?\s*(?=\$\d|\?)/g;
-
-/** `SET locked_at = $1 … WHERE locked_at <= $2`: a lock that is taken over where it is older than a time of this process. */
-function leaseTaken(program: Program, unit: FileUnit, call: CallEvent, text: string): readonly ClockDecision[] {
-  if (text.length > longest || !/^\s*update\b/i.test(text)) return [];
-  const list = unit.facts.values[call.arguments[1]?.value ?? -1];
-  const set = /\bset\b([\s\S]*?)\bwhere\b/i.exec(text)?.[1] ?? '';
-  if (list?.kind !== 'array') return [];
-  return [...text.matchAll(compared)].flatMap(({ 0: match, 1: column = '', index }) => {
-    const value = list.elements[positionOf(text, index + match.length)]?.value;
-    if (value === undefined || !speaksOfLocks(column) || !new RegExp(String.raw`\b${column}["\`]?\s*=`).test(set)) return [];
-    const reading = readingAt(program, unit, value);
-    return reading === undefined ? [] : [decision(unit, call.span, { decides: 'lease', subject: column }, [reading.origin])];
-  });
 }
 
 /** What a statement is given, in a list, by name, or in its text. */

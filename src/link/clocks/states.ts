@@ -18,3 +18,7 @@ export function membersAt(unit: FileUnit, id: ValueId): readonly Member[] {
   const value = unit.facts.values[id];
   return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' ? [member] : [])) : [];
 }
+
+export function memberAt(unit: FileUnit, id: ValueId, key: string): ValueId | undefined {
+  return membersAt(unit, id).find((member) => member.key === key)?.value;
+}

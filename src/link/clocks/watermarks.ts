@@ -1,99 +1,113 @@
 /** How far a synchronisation has come, kept as a time of the local clock. */
-import type { FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
-import { rootOf } from '../locks/rows.ts';
+import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
+import { callsWithin } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
-import { callersOf } from './callers.ts';
-import type { QueryComparison } from './comparisons.ts';
 import { asksForLater } from './asked-later.ts';
+import { callersOf } from './callers.ts';
 import { columnsWritten } from './columns.ts';
+import { lastOf, type QueryComparison } from './comparisons.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
-import { latestReading } from './latest.ts';
-import { isStamp, isWatermark, speaksOfProgress } from './names.ts';
-import { originOf } from './origin.ts';
+import { latestHanded, latestReading } from './latest.ts';
+import { isStamp, isWatermark, speaksOfProgress, spelt } from './names.ts';
+import { originOf, type ClockOrigin } from './origin.ts';
 import { isRemote, sinksOf } from './sinks.ts';
-import { calledName } from './words.ts';
-import { membersWritten } from './writes.ts';
-
-/** `{ since: new Date() }` is stored, and `state.since` is what the rows of another are asked for by. */
-export function watermarksIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return [...inObjects(program, unit), ...inStatements(program, unit), ...inMembers(program, unit)].flatMap(({ name, value }) => {
-    const reading = latestReading(program, unit, value);
-    return reading !== undefined && asksBy(program, unit, name, reading.call.function) ? [decision(unit, reading.call.span, { decides: 'watermark', subject: name }, [reading])] : [];
-  });
-}
+import { membersAt } from './states.ts';
+import { calledName, wordsOf } from './words.ts';
+import { isWithin, workAt } from './work.ts';
 
 interface Kept {
   readonly name: string;
-  readonly value: ValueId;
+  readonly reading: ClockOrigin;
+  /** In a field of the process's own object. */
+  readonly inMemory?: boolean;
 }
 
-const keeps = (name: string): boolean => isWatermark(name) || speaksOfProgress(name);
+/** `{ since: new Date() }` is stored, and `state.since` is what the rows of another are asked for by. */
+export function watermarksIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
+  const asked = [...inObjects(program, unit), ...inStatements(program, unit), ...inMembers(program, unit)].flatMap((kept) => {
+    const work = workAt(unit, kept.reading.call.span);
+    const where = work && askedBy(program, unit, kept, work);
+    return where === undefined ? [] : [{ ...kept, where }];
+  });
+  // One watermark is one finding: where the rows are asked for, else where it is moved on last; elsewhere it is begun or reset.
+  const found = asked.filter((one) => one.where === 'here' || one === asked.findLast(({ name }) => name === one.name && !asked.some((other) => other.name === name && other.where === 'here')));
+  return [...new Map(found.map(({ name, reading }) => [reading.call, decision(unit, reading.call.span, { decides: 'watermark', subject: name }, [reading])])).values()];
+}
+
+/** `checkpoint.timestamp`, `syncState.update({ value })`: the row says what it is. */
+const anyTime = /^(time(stamp)?|date|value|at|position)$/;
+const keepsProgress = (word: string): boolean => /checkpoint|cursor|water_?mark|sync_?(state|status|log|meta)/i.test(word);
+
+function kept(program: Program, unit: FileUnit, key: string, value: ValueId | undefined, row?: () => readonly string[]): readonly Kept[] {
+  const kind = unit.facts.values[value ?? -1]?.kind;
+  if (value === undefined || kind === 'constant' || kind === 'object' || kind === 'function') return [];
+  const name = lastOf(key);
+  const reading = isWatermark(name) || speaksOfProgress(name) || (anyTime.test(name) && row?.().some(keepsProgress) === true) ? latestHanded(program, unit, value) : undefined;
+  return reading === undefined ? [] : [{ name, reading }];
+}
 
 /** `UPDATE sync_state SET since = $1`. */
 function inStatements(program: Program, unit: FileUnit): readonly Kept[] {
-  return columnsWritten(program, unit).flatMap(({ column, value }) => (keeps(column) ? [{ name: column, value }] : []));
+  return columnsWritten(program, unit).flatMap(({ column, value }) => kept(program, unit, column, value));
 }
 
 function inObjects(program: Program, unit: FileUnit): readonly Kept[] {
-  return unit.index.objects.flatMap(({ id, members }) =>
-    members.flatMap((member) => (member.kind === 'property' && keeps(member.key) && isStored(program, unit, id) ? [{ name: member.key, value: member.value }] : [])),
-  );
+  const found: Kept[] = [];
+  for (const { id, members } of unit.index.objects) {
+    const table = () => (membersAt(unit, id).some(({ value }) => originOf(program, unit, value)?.is === 'clock') ? wordsOf(unit, holdingOf(program, unit, id)?.call.callee ?? -1) : []);
+    for (const member of members) if (member.kind === 'property') found.push(...kept(program, unit, member.key, member.value, table).filter(() => isStored(program, unit, id)));
+  }
+  return found;
 }
 
-/** By a call of another process, or by one that says that it stores, on whatever it is called. */
+/** By a call of another process, or by one that says that it stores, on whatever it is called; what is returned, the host or the client keeps. */
 function isStored(program: Program, unit: FileUnit, id: ValueId): boolean {
   const call = holdingOf(program, unit, id)?.call;
-  return (call !== undefined && storing.test(calledName(unit, call) ?? '')) || sinksOf(program, unit, id).length > 0;
+  return call === undefined || storing.test(calledName(unit, call) ?? '') || sinksOf(program, unit, id).length > 0;
 }
 
-const storing = /^(update|save|upsert|create|insert|patch|set|put|store|persist|write|remember)([A-Z]\w*)?$/;
+const storing = /^(update|save|upsert|create|insert|patch|set|put|store|persist|write|remember|mark|record|commit|values|findOneAnd|findByIdAnd|stringify|json)([A-Z]\w*)?$/;
 
-/** `state.since = new Date(); await state.save()`. */
+/** `state.since = new Date()`. */
 function inMembers(program: Program, unit: FileUnit): readonly Kept[] {
-  return membersWritten(program, unit).flatMap(({ property, value }) => (value !== undefined && keeps(property) ? [{ name: property, value }] : []));
+  return [...unit.index.memberWrites].flatMap(([object, writes]) => writes.flatMap(({ property, event }) =>
+    kept(program, unit, String(property), event.value, () => wordsOf(unit, object)).map((one) => ({ ...one, inMemory: unit.facts.values[object]?.kind === 'this' }))));
 }
 
-/** A member of that name is a parameter of a remote call: `{ updatedSince: state.since }`, `{ updatedAt: { gt: state.since } }`, `?since=${state.since}`. */
-function asksBy(program: Program, unit: FileUnit, name: string, id: FunctionId): boolean {
-  if (isWatermark(name) && (asksInObject(program, unit, name) || asksInAddress(program, unit, name))) return true;
+/** Another job of the file may keep its progress under the same name: what the work itself reads says it, if it reads any. */
+function askedBy(program: Program, unit: FileUnit, { name, inMemory }: Kept, work: FunctionFacts): 'here' | 'elsewhere' | undefined {
+  const asks = (home: FileUnit, reads: readonly ValueId[]) => reads.some((read) => asksForLater(program, home, read, inMemory));
   const reads = readsOf(unit, name);
-  // `markSynced(id)` of a repository: whoever calls it has asked for the rows.
-  if (reads.length === 0) return callersOf(program, unit, rootOf(unit, id)).some(({ unit: from }) => readsOf(from, name).some(([read]) => asksForLater(program, from, read)));
-  // Another job of the file may keep its progress under the same name.
-  const [from, to] = unit.facts.functions[rootOf(unit, id)]?.span ?? [0, 0];
-  const own = reads.filter(([, { span }]) => span[0] >= from && span[1] <= to);
-  return (own.length > 0 ? own : reads).some(([read]) => asksForLater(program, unit, read));
+  const own = reads.filter((id) => isWithin(work.span, unit.facts.values[id]?.span ?? [-1, -1]));
+  if (asks(unit, own)) return 'here';
+  const others = inMemory === true ? [unit] : own.length > 0 ? calledBy(program, unit, work).filter((one) => one !== unit) : [unit, ...neighboursOf(program, unit, work)];
+  return [...new Set(others)].some((home) => asks(home, readsOf(home, name))) ? 'elsewhere' : undefined;
 }
 
-function readsOf(unit: FileUnit, name: string): readonly (readonly [ValueId, Value])[] {
-  return unit.facts.values.flatMap((value, id) => (value.kind === 'member' && value.property === name ? [[id, value] as const] : []));
+/** The files of those who call it, and of those whom it calls: one of them has asked for the rows. */
+export function neighboursOf(program: Program, unit: FileUnit, work: FunctionFacts): readonly FileUnit[] {
+  return [...callersOf(program, unit, work.id).map((caller) => caller.unit), ...calledBy(program, unit, work)];
 }
 
-function asksInAddress(program: Program, unit: FileUnit, name: string): boolean {
-  return unit.facts.values.some((value, id) => value.kind === 'template' && value.parts.some((part, index) => {
-    if (!/[?&]\w*(since|after|from)=$/i.test(value.quasis[index] ?? '')) return false;
-    const origin = originOf(program, unit, part);
-    return origin?.is === 'stamp' && origin.name === name && sinksOf(program, unit, id).length > 0;
-  }));
+function calledBy(program: Program, unit: FileUnit, work: FunctionFacts): readonly FileUnit[] {
+  return callsWithin(unit, work.id).flatMap((call) => callees(program, { unit, call }).flatMap((callee) => (callee.is === 'function' ? [callee.fn.unit] : [])));
 }
 
-function asksInObject(program: Program, unit: FileUnit, name: string): boolean {
-  return unit.index.objects.some(({ id, members }) =>
-    members.some((member) => {
-      if (member.kind === 'accessor' || member.kind === 'spread') return false;
-      const origin = originOf(program, unit, member.value);
-      if (origin?.is !== 'stamp' || origin.name !== name) return false;
-      if (member.kind === 'computed' || /^\$?gte?$/.test(member.key) || /since|after|from/i.test(member.key)) return true;
-      // Under its own name it may be there to be shown: `return { lastSyncAt: connection.lastSyncAt }`.
-      return isWatermark(member.key) && (member.key !== name || holdingOf(program, unit, id) !== undefined);
-    }),
-  );
+/** Members of that name, however it is spelt, and what its getter gives. */
+export function readsOf(unit: FileUnit, name: string): readonly ValueId[] {
+  const wanted = spelt(name);
+  const letters = wanted.replaceAll(' ', '').length;
+  const isIt = (word: string) => word.length >= letters && word.length < letters + 6 && spelt(word) === wanted;
+  const members = unit.facts.values.flatMap((value, id) => (value.kind === 'member' && typeof value.property === 'string' && isIt(value.property) ? [id] : []));
+  const getters = [...unit.index.callsNamed].flatMap(([called, calls]) => (isIt(called.replace(/^(get|load|read|fetch|find|retrieve)/, '')) ? calls.map(({ result }) => result) : []));
+  return [...members, ...getters];
 }
 
-/** `{ updatedAt: { gt: lastSync } }`, where `lastSync` is kept in this process and set from its clock. */
+/** `{ updatedAt: { gt: lastSync } }`, where `lastSync` is a variable of this process and set from its clock. */
 export function watermarkQueried(program: Program, unit: FileUnit, query: QueryComparison): readonly ClockDecision[] {
   if (!query.later || !isStamp(query.key)) return [];
   const origin = originOf(program, unit, query.value);

@@ -1,5 +1,5 @@
 /** The last word of a callee or of a value, by syntax alone. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { wordIn } from '../values/word.ts';
 
@@ -48,4 +48,27 @@ export function boundTo(unit: FileUnit, id: ValueId): readonly string[] {
     bound.set(unit, table);
   }
   return table.get(id) ?? [];
+}
+
+const deepest = 8;
+
+/** The names in an expression, and those that it goes by. */
+export function wordsWithin(unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
+  const value = unit.facts.values[id];
+  if (value === undefined || depth > deepest) return [];
+  return [...boundTo(unit, id), ...wordsOf(unit, id), ...operandsOf(unit, value).flatMap((one) => wordsWithin(unit, one, depth + 1))];
+}
+
+function operandsOf(unit: FileUnit, value: Value): readonly ValueId[] {
+  if (value.kind === 'binary') return [value.left, value.right];
+  if (value.kind === 'awaited') return [value.value];
+  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const object = call && receiverOf(unit, call);
+  return [...(call?.arguments.map((argument) => argument.value) ?? []), ...(object !== undefined && callOf(unit, object) !== undefined ? [object] : [])];
+}
+
+/** What a string says; of a template, with `?` for what is filled in. */
+export function textOf(value: Value | undefined): string | undefined {
+  if (value?.kind === 'template') return value.quasis.join('?');
+  return value?.kind === 'constant' && typeof value.value === 'string' ? value.value : undefined;
 }

@@ -214,7 +214,7 @@ describe('leases', () => {
     expect(decided(take('locked_at = now(), locked_by = $1', 'locked_at IS NULL OR locked_at <= $2'))).toEqual(['lease locked_at']);
     expect(decided(take('locked_at = now(), locked_by = $1', 'locked_at IS NULL AND run_at <= $2'))).toEqual([]);
     expect(decided(take('locked_at = now(), locked_by = $1', "locked_at <= now() - interval '1 minute' AND run_at <= $2"))).toEqual([]);
-    expect(decided(take('owner = $1', 'locked_at <= $2'))).toEqual([]);
+    expect(decided(take('owner = $1', 'locked_at <= $2'))).toEqual(['lease locked_at']);
   });
 
   it('are older than a length of time that something carries', () => {

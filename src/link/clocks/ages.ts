@@ -1,0 +1,97 @@
+/** A stored time that is held against the local clock, in code or in a query, with the names that stand around it. */
+import type { CallEvent, FunctionFacts, Span, ValueId } from '../../extract/file-facts.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { Comparison } from './comparisons.ts';
+import { chainOf, type Condition } from './conditions.ts';
+import { basesOf } from './conversions.ts';
+import { handedFor, readingAt, type Reading } from './handed.ts';
+import { isTime } from './names.ts';
+import { originOf } from './origin.ts';
+import { boundTo, callOf, wordOf, wordsOf, wordsWithin } from './words.ts';
+import { isWithin, workAt } from './work.ts';
+
+export interface Age {
+  readonly span: Span;
+  readonly column: string;
+  /** What the row, its table or its model is called. */
+  readonly rows: readonly string[];
+  /** The names in the limit, and those that the limit and the answer go by. */
+  readonly limits: readonly string[];
+  readonly work: FunctionFacts;
+  /** Of a query: the call that asks with it, and the links of its chain. */
+  readonly chain?: readonly CallEvent[];
+  /** Where the other conditions on the same row stand. */
+  readonly beside: Span;
+  /** Asked last, for it may lead to the callers. */
+  readonly reading: () => Reading | undefined;
+}
+
+/** `now - row.at > limit`, `row.at < now - limit` and `row.at + limit < now` are one question. */
+export function ageCompared(program: Program, unit: FileUnit, { left, right, limit, span, value, equality }: Comparison): (Age & { readonly row?: ValueId }) | undefined {
+  if (equality) return undefined;
+  const sides = limit === undefined ? [left, right] : [left, right, limit];
+  const isClock = (id: ValueId) => originOf(program, unit, id)?.is === 'clock';
+  const now = sides.find(isClock) ?? sides.find((id) => isCalledNow(unit, id));
+  const others = sides.filter((id) => id !== now);
+  const [stored] = now === undefined ? [] : others.flatMap((id) => (isClock(id) ? [] : (storedAt(program, unit, id) ?? [])));
+  const work = stored && workAt(unit, span);
+  if (now === undefined || stored === undefined || work === undefined) return undefined;
+  const limits = [...boundTo(unit, value), ...sides.flatMap((id) => wordsWithin(unit, id))].filter((word) => word !== stored.column && !stored.rows.includes(word));
+  return { span, ...stored, limits, work, beside: [work.span[0], span[1] + restOfTest], reading: () => readingAt(program, unit, now) };
+}
+
+/** Characters after a comparison in which the same test may go on. */
+const restOfTest = 80;
+
+function isCalledNow(unit: FileUnit, id: ValueId): boolean {
+  return basesOf(unit, id).some((base) => /^now|cutoff|(stale|stuck|expired)_?(before|threshold)/i.test(wordOf(unit, base) ?? ''));
+}
+
+const isOfSettings = (word: string): boolean => /^(config|options|opts|env)$/i.test(word);
+
+interface Stored {
+  readonly column: string;
+  readonly rows: readonly string[];
+  readonly row?: ValueId;
+}
+
+/** A member of a row; a time that is handed in; or what was read from a store, by the name that it is given. */
+function storedAt(program: Program, unit: FileUnit, id: ValueId): Stored | undefined {
+  const origin = originOf(program, unit, id);
+  if (origin?.is === 'stamp') return isTime(origin.name) && !wordsOf(unit, origin.of).some(isOfSettings) ? { column: origin.name, rows: wordsOf(unit, origin.of), row: origin.of } : undefined;
+  for (const base of basesOf(unit, id)) {
+    const kind = unit.facts.values[base]?.kind;
+    const names = [wordOf(unit, base) ?? '', ...boundTo(unit, base), ...boundTo(unit, id)];
+    if (kind === 'awaited') return { column: names.findLast((name) => name !== '') ?? 'the stored time', rows: [...names, ...wordsWithin(unit, base)] };
+    const column = kind === 'parameter' ? names.find(isTime) : undefined;
+    if (column !== undefined && !handedFor(program, unit, base).some(({ unit: from, value }) => originOf(program, from, value)?.is === 'clock')) return { column, rows: [] };
+  }
+  return undefined;
+}
+
+export function ageQueried(program: Program, unit: FileUnit, condition: Condition): (Age & { readonly chain: readonly CallEvent[] }) | undefined {
+  const { span, key, value, within, text } = condition;
+  if (!isTime(key) || (originOf(program, unit, value)?.is !== 'clock' && !basesOf(unit, value).some((base) => isHandedIn(unit, base)))) return undefined;
+  const work = workAt(unit, span);
+  if (work === undefined) return undefined;
+  const chain = chainOf(program, unit, condition);
+  const beside = chain.reduce((widest, call) => (isWithin(call.span, widest) ? call.span : widest), unit.facts.values[within]?.span ?? span);
+  const tables = [...(text ?? '').matchAll(/\b(?:update|from|into)\s+["`]?([\w.]{1,64})/gi)].map(([, name = '']) => name);
+  const rows = [...tables, ...chain.flatMap((call) => namesOfTable(unit, call)), ...wordsOf(unit, callOf(unit, within)?.arguments[0]?.value ?? -1)];
+  return { span, column: key, rows, limits: wordsWithin(unit, value), work, beside, chain, reading: () => readingAt(program, unit, value) };
+}
+
+function isHandedIn(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return (value?.kind === 'member' ? unit.facts.values[value.object] : value)?.kind === 'parameter';
+}
+
+/** `db.locks.find(…)`, `collection('locks')`, `update(jobLocks)`. */
+function namesOfTable(unit: FileUnit, call: CallEvent): readonly string[] {
+  const words = wordsOf(unit, call.callee);
+  const given = call.arguments[0]?.value ?? -1;
+  const first = unit.facts.values[given];
+  if (/where|select|order|^[gl]te?$|^eq$/i.test(words.at(-1) ?? '')) return words;
+  return [...words, first?.kind === 'constant' && /^[\w.-]+$/.test(String(first.value)) ? String(first.value) : (wordOf(unit, given) ?? '')];
+}

@@ -1,0 +1,107 @@
+/** Whether an age says who may work: that of a lock, or of work that is handed to another when it is too old. */
+import type { ValueId } from '../../extract/file-facts.ts';
+import { callsWithin } from '../calls/search.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { classAround } from '../tree/class-around.ts';
+import type { Age } from './ages.ts';
+import { isUnderWay, speaksOfDeath, speaksOfPeople, spelt } from './names.ts';
+import { membersAt, stateOf } from './states.ts';
+import { calledName, textOf, wordOf } from './words.ts';
+import { isWithin, writesColumn, writtenWithin } from './work.ts';
+
+const locking = / (locks?|locked|leases?|leased|leader(ship)?|mutex) /;
+/** What merely runs while a lock is held is not there for it. */
+const forLocking = /(?<! with| under| in| without) (locks?|leases?|leader(ship)?|mutex) /;
+const claiming = / ((re)?claim(s|ed|able)?|processing|heart ?beat|in flight|invisible|visibility|picked|reserved) /;
+const beginning = / (requested|started|begun|began|attempted|processed|heart ?beat) /;
+const ofWork = / (updated?|modified|changed|created|expir\w+|attempt|dispatched|progress|activity|touched|start|run|processing|claimed|picked) /;
+const ending = / (until|expir\w*|exp|deadline|ttl|time ?out|stale|stuck|abandoned|orphan\w*|zombie|dead) /;
+/** Who is locked out has to wait while nobody works; money, prices and flats are locked and leased, too; and what is kept for days is cleaned up. */
+const otherLocks = / (lock ?out|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|cache|retention|days?|token expir\w+) /;
+/** When it is due, whoever will do it. */
+const due = / (due|schedul\w+|run at|run after|next|publish\w*|send at|remind\w*|available|retry|wait|not before|process (at|after)|execute at|start at) /;
+
+const say = (words: RegExp, names: readonly string[]): boolean => names.some((name) => words.test(spelt(name)));
+
+/** The column says so by itself. */
+export const isEndOfClaim = (column: string): boolean => say(locking, [column]);
+
+export function isOfClaim(program: Program, unit: FileUnit, age: Age): boolean {
+  const { column, rows, limits, work } = age;
+  const name = work.name ?? '';
+  if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isHolders(age)) return false;
+  if (say(locking, [column])) return !isLockout(unit, age);
+  return isOfLock(unit, age) || isClaimed(program, unit, age) || beginsAnew(program, unit, age) || isHandedOn(program, unit, age);
+}
+
+/** `user.lockedUntil`; where the row has no name, the file says whose it is. */
+function isLockout({ path }: FileUnit, { column, rows }: Age): boolean {
+  if (say(/ (sync|job|task|processing|refresh|lease) /, [column])) return false;
+  return rows.some(speaksOfPeople) || (spelt(column) === ' locked until ' && say(/ (users?|auth|accounts?|log ?in) /, path.split('/').slice(-2)));
+}
+
+/** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. */
+function isOfLock(unit: FileUnit, age: Age): boolean {
+  const { column, rows, limits, work: { name = '' } } = age;
+  return say(locking, [...rows, ...limits]) || (say(ending, [column, name, ...limits]) && say(forLocking, [name, ownerOf(unit, age)]));
+}
+
+/** `processingUntil`, `claimedAt` against a time-out, `STALE_CLAIM_MS`, `claimStaleJobs`. Of a heartbeat it has to be asked what follows. */
+function isClaimed(program: Program, unit: FileUnit, age: Age): boolean {
+  const { column, limits, work: { name = '' } } = age;
+  if (say(claiming, [column])) return !/beat|complet|finish|ended|queued/i.test(column) && (say(ending, [column]) || (say(ending, limits) && isTakenAgain(program, unit, age)));
+  return limits.some((limit) => say(/ claim /, [limit]) && say(ending, [limit])) || (say(/ (claim|reclaim|acquire) /, [name]) && [name, ...limits].some(speaksOfDeath));
+}
+
+/** A query that removes the row, or in whose file nobody writes the time, gives the work up. */
+function isTakenAgain(program: Program, unit: FileUnit, { chain, column }: Age): boolean {
+  return chain === undefined || (!chain.some((call) => /^(delete|destroy|remove)/.test(calledName(unit, call) ?? '')) && writesColumn(program, unit, column));
+}
+
+/** Who began before is taken for dead, and the time begins anew: the column says that something began, or one beside it tells of a holder. */
+function beginsAnew(program: Program, unit: FileUnit, age: Age): boolean {
+  const { column, limits, work, beside } = age;
+  if (!limits.some(speaksOfDeath) || !isTakenAgain(program, unit, age)) return false;
+  const keys = unit.index.objects.flatMap(({ id }) => (isWithin(beside, unit.facts.values[id]?.span ?? [-1, -1]) ? membersAt(unit, id).map(({ key }) => key) : []));
+  return (say(beginning, [column]) || say(locking, keys)) && writesColumn(program, unit, column, work.span);
+}
+
+/** Whoever holds it asks its own clock when to renew, and whether there is still something to give back. */
+function isHolders({ work: { name = '' }, limits, chain }: Age): boolean {
+  return (chain === undefined && say(/^ (renew|extend|keep|touch|release|unlock) /, [name]) && !say(ending, [name])) || say(/ (renew\w*|warn\w*|log) /, limits);
+}
+
+function ownerOf(unit: FileUnit, { work }: Age): string {
+  return unit.facts.classes[classAround(unit, work.id) ?? -1]?.name ?? '';
+}
+
+const waiting = /^(pending|queued|enqueued|ready|waiting|idle|scheduled|new|created|available|retry(ing)?|todo|open)$/i;
+const isState = (key: string): boolean => /(status|state)$/i.test(key);
+
+/** The row says that somebody works on it, and afterwards it says so of another, or that it waits for one. What is only given up is not handed on. */
+function isHandedOn(program: Program, unit: FileUnit, { work, beside, column, chain }: Age): boolean {
+  if (!say(beginning, [column]) && !say(ofWork, [column])) return false;
+  const mentions = unit.facts.values.flatMap((value, id) => (isWithin(beside, value.span) && saysUnderWay(unit, id) ? [id] : []));
+  if (mentions.length === 0) return false;
+  const written = writtenWithin(program, unit, work.span);
+  if (mentions.every((id) => written.some(({ value }) => value === id))) return false;
+  // It was given a time when it was taken.
+  if (/expir/i.test(column)) return chain !== undefined && writesColumn(program, unit, column);
+  const next = [...written.flatMap(({ key, value }) => (isState(key) ? [stateOf(program, unit, value)] : [])), ...statesSet(unit, mentions)];
+  if (next.some((state) => isUnderWay(state) || waiting.test(state))) return true;
+  if (next.length === 0 && written.some(({ key }) => key === column)) return true;
+  return callsWithin(unit, work.id).some((call) => /^re_?(en)?queue/i.test(calledName(unit, call) ?? ''));
+}
+
+function saysUnderWay(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'member') return isUnderWay((wordOf(unit, id) ?? '').replace(/^(is|currently)_?/, ''));
+  const text = textOf(value) ?? '';
+  return isUnderWay(text) || [...(text.split(/\bwhere\b/i).at(-1) ?? '').matchAll(/'(\w+)'/g)].some(([, state = '']) => isUnderWay(state));
+}
+
+/** `SET status = 'pending'`. */
+function statesSet(unit: FileUnit, texts: readonly ValueId[]): readonly string[] {
+  return texts.flatMap((id) => /(?:status|state)["`]?\s*=\s*'(\w+)'/i.exec(/\bset\b([\s\S]*?)\bwhere\b/i.exec(textOf(unit.facts.values[id]) ?? '')?.[1] ?? '')?.[1] ?? []);
+}

@@ -1,0 +1,87 @@
+/** Conditions on a time that the store judges, however they are written: as an object, as links of a chain, or in the text of a statement. */
+import type { CallEvent, Span, Value, ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
+import { once, type Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { positionOf } from './columns.ts';
+import { lastOf, queryComparisonsIn, type QueryComparison } from './comparisons.ts';
+import { holdingOf } from './holding.ts';
+import { isTime } from './names.ts';
+import { membersAt, type Member } from './states.ts';
+import { calledName, callOf, receiverOf, textOf, wordOf } from './words.ts';
+
+export interface Condition extends QueryComparison {
+  /** Of a condition in a text: all of it, with `?` for what is filled in. */
+  readonly text?: string;
+}
+
+export function conditionsIn(program: Program, unit: FileUnit): readonly Condition[] {
+  return once<readonly Condition[]>(program, 'clocks: conditions', unit, [], () => [...queryComparisonsIn(unit), ...chainedIn(unit), ...writtenIn(program, unit)]);
+}
+
+/** The call that asks with it, and the links of its chain. */
+export function chainOf(program: Program, unit: FileUnit, { within }: Condition): readonly CallEvent[] {
+  const own = callOf(unit, within);
+  const call = own !== undefined && linking.includes(calledName(unit, own) ?? '') && receiverOf(unit, own) !== undefined ? own : holdingOf(program, unit, within, true)?.call;
+  return call === undefined ? [] : (unit.index.callsOf.get(call.function) ?? []).filter(({ span }) => span[0] === call.span[0]);
+}
+
+// ------------------------------------------------------------------------------------------------ chains
+
+const linking = ['where', 'andWhere', 'orWhere', 'eb', 'lt', 'lte', 'gt', 'gte'];
+
+function chainedIn(unit: FileUnit): readonly Condition[] {
+  return callsNamed(unit, linking).flatMap((call) => {
+    const [column, relation] = linkOf(unit, call);
+    const value = call.arguments.at(-1)?.value;
+    if (column === undefined || value === undefined || !/^([<>]=?|[gl]te?)$/.test(relation ?? '')) return [];
+    const span: Span = [call.anchors.open, call.span[1]];
+    return [{ span, within: call.result, key: lastOf(column), value, later: /^[>g]/.test(relation ?? '') }];
+  });
+}
+
+/** `where(column, '<', limit)`, `lt(column, limit)`, `where(column).lt(limit)`. */
+function linkOf(unit: FileUnit, call: CallEvent): readonly (string | undefined)[] {
+  const textAt = (one: CallEvent | undefined, index: number) => textOf(unit.facts.values[one?.arguments[index]?.value ?? -1]);
+  if (call.arguments.length === 3) return [textAt(call, 0), textAt(call, 1)];
+  return [textAt(call.arguments.length === 2 ? call : callOf(unit, receiverOf(unit, call) ?? -1), 0), calledName(unit, call)];
+}
+
+// ------------------------------------------------------------------------------------------------ texts
+
+/** Characters; longer than any statement that somebody wrote. */
+const longest = 20_000;
+const relation = /(?:^|[\w"`]) ?[<>]=? ?[$?:@{]|(?:^|[\w"`]) [<>]=? $/;
+const compared = /(?:\b(\w{1,64})["`]?|\?)\s*([<>])=?\s*(\$\d+|\?|[:@{]\w+)/g;
+
+function writtenIn(program: Program, unit: FileUnit): readonly Condition[] {
+  if (!unit.index.texts.some((text) => (text.includes('<') || text.includes('>')) && relation.test(text))) return [];
+  return unit.facts.values.flatMap((value, within) => {
+    const text = textOf(value);
+    if (text === undefined || text.length > longest) return [];
+    return [...text.matchAll(compared)].flatMap(({ 0: match, 1: column, 2: sign, 3: place = '', index }): readonly Condition[] => {
+      const key = column ?? wordOf(unit, partAt(value, index) ?? -1) ?? '';
+      const at = index + match.length - place.length;
+      const given = isTime(key) ? (partAt(value, at) ?? boundAt(program, unit, within, text, at, place)) : undefined;
+      return given === undefined ? [] : [{ span: value.span, within, key, value: given, later: sign === '>', text }];
+    });
+  });
+}
+
+/** What a template is filled with there. */
+function partAt(value: Value, at: number): ValueId | undefined {
+  if (value.kind !== 'template') return undefined;
+  let end = -1;
+  return value.parts.find((_, index) => (end += (value.quasis[index] ?? '').length + 1) === at);
+}
+
+/** What the call that gets the text gives for `$2` in a list, or for `:limit` by name. */
+function boundAt(program: Program, unit: FileUnit, id: ValueId, text: string, at: number, place: string): ValueId | undefined {
+  const call = holdingOf(program, unit, id)?.call;
+  const given = call?.arguments.flatMap(({ value }) => [value, ...membersAt(unit, value).map((member) => member.value)]) ?? [];
+  const isIt = ({ key }: Member) => key === place || key === place.slice(1);
+  // A text that is put together from pieces gets its parameters somewhere else in the file.
+  if (/^[:@{]/.test(place)) return (given.flatMap((one) => membersAt(unit, one)).find(isIt) ?? unit.index.objects.flatMap((object) => membersAt(unit, object.id)).find(isIt))?.value;
+  const list = given.map((one) => unit.facts.values[one]).find((one) => one?.kind === 'array');
+  return list?.kind === 'array' ? list.elements[positionOf(text, at)]?.value : undefined;
+}

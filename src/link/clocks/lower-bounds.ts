@@ -1,0 +1,93 @@
+/** The places where a time says from when on things are wanted: in a query, in the parameters of a peer, in a filter over what was fetched. */
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { conditionsIn } from './conditions.ts';
+import { holdingOf } from './holding.ts';
+import { isOfEvent, spelt } from './names.ts';
+import { originOf } from './origin.ts';
+import { usesOf, type Use } from './uses.ts';
+import { calledName, wordOf, wordsOf } from './words.ts';
+
+/** `since`, `updated_after`, `startDate`, `minTimestamp`, `created[gte]`. */
+const from = /^ (since|after|oldest|newer than|(date|time) from|(start|from|min|begin|since|after) (date|time|timestamp|ts|date time|updated|modified|created)( at)?|(\w+ )?(updated|modified|changed|created|edited|received)( at| on| date| time)? (since|after|from|min|start|gte?)) $/;
+/** `?since=`, `after:`, `modifiedTime > '`, `receivedDateTime ge `. */
+const parameter = /[?&]([\w[\].-]{1,40})=$|\b(after|since):$/;
+const relation = /\b(\w{1,64})["`]?(?::?\s?>=?|\s(?:gt|ge))\s?(?:\w{1,30}\()?['"]?$/;
+
+export function isLowerBound(program: Program, unit: FileUnit, id: ValueId): boolean {
+  if (conditionsIn(program, unit).some(({ value, later, key }) => value === id && later && isOfEvent(key))) return true;
+  return isAssigned(unit, id) || (usesOf(program, unit).get(id) ?? []).some((use) => isAskedOfPeer(program, unit, id, use));
+}
+
+function isAskedOfPeer(program: Program, unit: FileUnit, id: ValueId, use: Use): boolean {
+  switch (use.as) {
+    case 'property':
+      return isFrom(use.key) && isQuestion(unit, holdingOf(program, unit, use.by, true)?.call);
+    case 'part':
+      return isFilledIn(unit, id, use.by);
+    case 'argument':
+      return use.index === 1 && /^(set|append)$/.test(calledName(unit, use.call) ?? '') && wordsOf(unit, use.call.callee).some((word) => /params$/i.test(word)) && isFrom(textAt(unit, use.call.arguments[0]?.value));
+    case 'element':
+      return isSearchTerm(unit, use.by);
+    default:
+      return false;
+  }
+}
+
+const isFrom = (key: string): boolean => from.test(spelt(key));
+
+function textAt(unit: FileUnit, id: ValueId | undefined): string {
+  const value = unit.facts.values[id ?? -1];
+  return value?.kind === 'constant' ? String(value.value) : '';
+}
+
+/** Somebody waits for its answer, and it neither stores nor reports. */
+function isQuestion(unit: FileUnit, call: CallEvent | undefined): boolean {
+  const name = call && (calledName(unit, call) ?? '');
+  if (call === undefined || name === 'URLSearchParams') return call !== undefined;
+  return call.used !== 'dropped' && !/^(update|save|upsert|create|insert|set|put|post|log|info|debug|warn|error|json|send|emit|track|render|notify)/.test(name ?? '');
+}
+
+function isFilledIn(unit: FileUnit, id: ValueId, by: ValueId): boolean {
+  const text = unit.facts.values[by];
+  const before = text?.kind === 'template' ? (text.quasis[text.parts.indexOf(id)] ?? '') : text?.kind === 'binary' && text.right === id ? textAt(unit, text.left) : '';
+  const end = before.slice(-120);
+  const [, key, word] = parameter.exec(end) ?? [];
+  return isFrom(key ?? word ?? '') || isOfEvent(relation.exec(end)?.[1] ?? '');
+}
+
+/** `['SINCE', value]` of IMAP. */
+function isSearchTerm(unit: FileUnit, id: ValueId): boolean {
+  const list = unit.facts.values[id];
+  return list?.kind === 'array' && list.elements.length === 2 && textAt(unit, list.elements[0]?.value) === 'SINCE';
+}
+
+/** `params.since = value`, `where.createdAt_gt = value`. */
+function isAssigned(unit: FileUnit, id: ValueId): boolean {
+  for (const [object, writes] of unit.index.memberWrites) {
+    const write = writes.find(({ event }) => event.value === id);
+    if (write !== undefined && isFrom(String(write.property)) && write.property !== wordOf(unit, id) && unit.facts.values[object]?.kind !== 'this') return true;
+  }
+  return false;
+}
+
+/** `items.filter((item) => item.publishedAt > value)`, `if (item.updatedAt <= value) continue`: each of many is held against it. */
+export function picksLater(program: Program, unit: FileUnit, id: ValueId): boolean {
+  return unit.index.comparisons.some(({ event: { left, right, operator } }) => {
+    if ((left !== id && right !== id) || !/^[<>]/.test(operator)) return false;
+    const stamp = originOf(program, unit, left === id ? right : left);
+    return stamp?.is === 'stamp' && !stamp.shifted && isOfEvent(stamp.name) && isOneOfMany(unit, stamp.of);
+  });
+}
+
+function isOneOfMany(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'member') return isOneOfMany(unit, value.object);
+  return value?.kind === 'element' || (value?.kind === 'parameter' && /^(filter|some|find)$/.test(nameOfTaker(unit, value.function)));
+}
+
+function nameOfTaker(unit: FileUnit, id: number): string {
+  const call = unit.index.passedTo.get(id)?.call;
+  return (call && calledName(unit, call)) ?? '';
+}

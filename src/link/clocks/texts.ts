@@ -1,0 +1,141 @@
+/** The texts that a reading of the clock is put into, and what else in them tells two apart. */
+import type { CallEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { callersOf, type Caller } from './callers.ts';
+import { entropyOf, greatest, type Entropy } from './entropy.ts';
+import { isCategory, isIdentifier } from './names.ts';
+import { originOf } from './origin.ts';
+import { usesOf } from './uses.ts';
+import { calledName, textOf, wordsOf } from './words.ts';
+
+export interface Text {
+  readonly unit: FileUnit;
+  readonly id: ValueId;
+  /** Some text, or a hash, stands around the clock. */
+  readonly composed: boolean;
+  readonly hashed: boolean;
+  readonly entropy: Entropy;
+  /** Something else in it tells two apart. */
+  readonly apart: boolean;
+  /** As `2024-05-31T…`, whose beginning is a day or an hour that all share who make it then. */
+  readonly iso?: boolean;
+  /** The call by which it came into the function that it is in. */
+  readonly from?: Caller | undefined;
+}
+
+const textual = /^(toString|getTime|valueOf|toISOString|String|Number|floor|round|toJSON|replace|slice|substring|substr|toMillis|unix|padStart|toUpperCase|toLowerCase|replaceAll)$/;
+const hashing = /hash|md5|sha\d|digest/i;
+
+/** The texts that it goes into next. */
+export function composed(program: Program, text: Text): readonly Text[] {
+  const { unit } = text;
+  return (usesOf(program, unit).get(text.id) ?? []).flatMap((use): readonly Text[] => {
+    switch (use.as) {
+      case 'same':
+        return standsIn(unit, text.id, use.by) ? [] : [{ ...text, id: use.by }];
+      case 'part':
+        return joined(program, unit, text, use.by);
+      case 'operand':
+        return isInSeconds(unit, use.by) ? [{ ...text, id: use.by }] : [];
+      case 'object':
+        return ofMethod(text, use.by, String(use.property));
+      case 'callee':
+        return isCoarse(text, use.call) ? [] : [{ ...text, id: use.call.result }];
+      case 'argument':
+        return converted(program, unit, text, use.call);
+      default:
+        return use.as === 'return' ? returned(program, text, use.function) : [];
+    }
+  });
+}
+
+function ofMethod(text: Text, id: ValueId, name: string): readonly Text[] {
+  return textual.test(name) || name === 'format' ? [{ ...text, id, iso: text.iso === true || name === 'toISOString' }] : [];
+}
+
+/** A day, an hour or a minute, which all share who make it then. */
+function isCoarse({ unit, iso }: Text, call: CallEvent): boolean {
+  if (calledName(unit, call) === 'format') return !/ss|^x$/i.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '');
+  return iso === true && isBeginning(unit, call);
+}
+
+/** Back to the call that has brought it; of a generator, to all who call it. */
+function returned(program: Program, text: Text, id: FunctionId): readonly Text[] {
+  if (!text.composed) return [];
+  return (text.from === undefined ? callersOf(program, text.unit, id) : [text.from]).map(({ unit, call }) => ({ ...text, unit, id: call.result, from: undefined }));
+}
+
+/** Into an own function, which may make a key of it. */
+function entered(program: Program, text: Text, call: CallEvent): readonly Text[] {
+  const index = call.arguments.findIndex(({ value }) => value === text.id);
+  return callees(program, { unit: text.unit, call }).flatMap((callee) => {
+    const parameter = callee.is === 'function' && text.from === undefined ? callee.fn.unit.facts.functions[callee.fn.function]?.parameters[index] : undefined;
+    return callee.is !== 'function' || parameter === undefined ? [] : [{ ...text, unit: callee.fn.unit, id: parameter.value, from: { unit: text.unit, call } }];
+  });
+}
+
+/** `Date.now() / 1000`: the fewer there are, the sooner two meet. */
+function isInSeconds(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  const by = value?.kind === 'binary' && value.operator === '/' ? unit.facts.values[value.right] : undefined;
+  return by?.kind === 'constant' && by.value === 1000;
+}
+
+/** `message.id || Date.now()`: only where an identifier is missing. */
+function standsIn(unit: FileUnit, id: ValueId, by: ValueId): boolean {
+  return optionsIn(unit, by).some((option) => option !== id && (isIdentifier(wordsOf(unit, option).at(-1) ?? '') || optionsIn(unit, option).some((inner) => isIdentifier(wordsOf(unit, inner).at(-1) ?? ''))));
+}
+
+function optionsIn(unit: FileUnit, id: ValueId): readonly ValueId[] {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'choice') return value.options;
+  return value?.kind === 'default' ? [value.value, value.fallback] : [];
+}
+
+/** `.slice(0, 10)`: the minute at most, and not the moment. */
+function isBeginning(unit: FileUnit, call: CallEvent): boolean {
+  const [from, to] = call.arguments.map(({ value }) => unit.facts.values[value]);
+  return from?.kind === 'constant' && from.value === 0 && to?.kind === 'constant' && typeof to.value === 'number' && to.value > 0 && to.value <= 16;
+}
+
+/** `String(now)`, `hash(text)`, `path.join(directory, text)`. */
+function converted(program: Program, unit: FileUnit, text: Text, call: CallEvent): readonly Text[] {
+  const name = calledName(unit, call) ?? '';
+  if (textual.test(name)) return [{ ...text, id: call.result }];
+  if (name === 'join') return joined(program, unit, text, call.result, call.arguments.map(({ value }) => value));
+  return hashing.test(name) && call.arguments.length === 1 ? [{ ...text, id: call.result, composed: true, hashed: true }] : entered(program, text, call);
+}
+
+function joined(program: Program, unit: FileUnit, text: Text, id: ValueId, all?: readonly ValueId[]): readonly Text[] {
+  const value = unit.facts.values[id];
+  const parts = (all ?? (value === undefined ? [] : partsOf(value))).filter((part) => part !== text.id);
+  const chances = parts.map((part) => entropyOf(program, unit, part));
+  // What else the caller hands in may be an identifier, whatever the parameter is called.
+  const tellsApart = (part: ValueId) => (text.from !== undefined && unit.facts.values[part]?.kind === 'parameter') || !tellsNothingApart(program, unit, part);
+  const apart = text.apart || parts.some((part, index) => chances[index] === 'none' && tellsApart(part));
+  if (value?.kind !== 'template' && all === undefined && !text.composed && !parts.some((part) => isTextual(program, unit, part))) return [];
+  return [{ ...text, id, composed: true, apart, entropy: greatest([text.entropy, ...chances]) }];
+}
+
+function partsOf(value: Value): readonly ValueId[] {
+  if (value.kind === 'template') return value.parts;
+  return value.kind === 'binary' ? [value.left, value.right] : [];
+}
+
+/** Not `Date.now() + delay`. */
+function isTextual(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = program.evaluate({ unit, id });
+  if (value.is === 'template' || (value.is === 'constant' && typeof value.value === 'string')) return true;
+  return entropyOf(program, unit, id) === 'enough' || wordsOf(unit, id).slice(-1).some((word) => isCategory(word)) || unit.facts.values[id]?.kind === 'binary';
+}
+
+/** A constant, the clock once more, or a word that many share. */
+function tellsNothingApart(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'constant' || originOf(program, unit, id)?.is === 'clock') return true;
+  if (value?.kind === 'binary' && value.operator === '+') return tellsNothingApart(program, unit, value.left) && tellsNothingApart(program, unit, value.right);
+  if (program.evaluate({ unit, id }).is === 'constant') return true;
+  return wordsOf(unit, id).slice(-1).some((word) => isCategory(word));
+}
