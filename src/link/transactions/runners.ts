@@ -1,6 +1,7 @@
 /** Own functions that run what they are given inside a transaction: `withTransaction(work)`, a middleware, a decorator, an interceptor. */
 import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
+import { isRuledOut } from '../calls/reached.ts';
 import { callsTo } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -14,6 +15,8 @@ export interface HeldParameter {
   /** `['handle']` of `next.handle()`, `['value', 'apply']` of a decorated method. */
   readonly path: readonly string[];
   readonly opening: Opening;
+  /** The function's own call that puts it into the transaction. */
+  readonly at: CallEvent;
 }
 
 /** The parameters that a function calls inside a transaction, where it does nothing else there. */
@@ -27,7 +30,7 @@ function find(program: Program, unit: FileUnit, facts: FunctionFacts): readonly 
   return bodiesIn(program, unit).flatMap((body) => {
     if (doesMore(program, unit, body)) return [];
     const run = body.brought === undefined ? body.calls.flatMap((call) => [...parametersCalled(program, { unit, call }), ...parametersGivenOn(program, { unit, call })]) : optionsOf(program.evaluate(body.brought)).filter(isParameter);
-    return run.filter((one) => one.unit === unit && one.function === facts.id).map(({ index, path }) => ({ index, path, opening: body.opening }));
+    return run.filter((one) => one.unit === unit && one.function === facts.id).map(({ index, path }) => ({ index, path, opening: body.opening, at: body.at }));
   });
 }
 
@@ -65,12 +68,18 @@ function handedOver(program: Program, ref: CallRef): readonly Body[] {
   if (ref.call.arguments.length === 0) return [];
   return callees(program, ref).flatMap((callee) => {
     if (callee.is !== 'function') return [];
-    return heldParameters(program, callee.fn).flatMap(({ index, path, opening }) => {
+    return heldParameters(program, callee.fn).filter((held) => isAskedFor(program, ref, callee.fn, held)).flatMap(({ index, path, opening }) => {
       const given = ref.call.arguments[index];
       const runs = given === undefined || given.spread ? undefined : memberAt(ref.unit, given.value, path);
       return runs === undefined ? [] : [bodyOf(program, opening, ref, { unit: ref.unit, id: runs, frame: ref.frame })];
     });
   });
+}
+
+/** Not where the function opens one on request, `if (options.atomic) …`, and this caller does not ask. */
+function isAskedFor(program: Program, ref: CallRef, fn: FunctionValue, { at }: HeldParameter): boolean {
+  const frame = program.frame(fn, ref);
+  return frame === undefined || !isRuledOut(program, { unit: fn.unit, call: at }, frame, fn.function);
 }
 
 /** `work` of `inTransaction({ work: async (tx) => …, isolation })`. */
