@@ -13,6 +13,7 @@ const client = ({ Etcd3 }: Library, port: number, options = {}): Client => new E
 async function get({ lib, port, options, mute }: Call<Library, unknown>, request?: () => object): Promise<unknown> {
   const etcd = client(lib, port, options);
   // Whatever is to be tried, the connection stands first; a server that never answers is not waited for here.
+  // fallacies-ignore-next-line no-swallowed-remote-error -- only the second request is measured
   await Promise.race([etcd.get('key').string().catch(() => undefined), new Promise((resolve) => setTimeout(resolve, 300))]);
   mute();
   return request === undefined ? etcd.get('key').string() : etcd.get('key').options(request()).string();

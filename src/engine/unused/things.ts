@@ -87,10 +87,11 @@ function exportedNames({ exports: given, values }: FileFacts): ReadonlyMap<strin
   const names = new Map<string, string>();
   const add = (id: ValueId, name: string): void => {
     const value = values[id];
-    if (value?.kind === 'function') names.set(`function ${value.function}`, name);
-    if (value?.kind === 'class') names.set(`class ${value.class}`, name);
+    if (value === undefined) return;
+    if (value.kind === 'function') names.set(`function ${value.function}`, name);
+    if (value.kind === 'class') names.set(`class ${value.class}`, name);
     // The members of a namespace have its span, and those of a literal their own.
-    for (const member of value?.kind === 'object' ? value.members : []) if (member.kind === 'property' && member.span[0] === value?.span[0]) add(member.value, member.key);
+    if (value.kind === 'object') for (const member of value.members) if (member.kind === 'property' && member.span[0] === value.span[0]) add(member.value, member.key);
   };
   for (const one of given) {
     if (one.kind === 'value') add(one.value, one.name);

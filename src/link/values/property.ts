@@ -7,6 +7,7 @@ import type { Program } from '../program/program.ts';
 import { absent, choose, optionsOf, settled, unknown, widest, type Abstract, type LibraryOperation, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
 import { instanceMember, staticMember } from './class-members.ts';
 import { interfaceMember } from './interface-members.ts';
+import { lastWriteTo } from './last-write.ts';
 import { externalMember, namespaceExport } from './modules.ts';
 import { injectedByName } from './registered.ts';
 import { typedValue } from './typed.ts';
@@ -172,8 +173,7 @@ function mayBeAbsent(held: Abstract): boolean {
 }
 
 function lastWrite(program: Program, ref: Ref, name: string): Abstract | undefined {
-  const writes = ref.unit.index.memberWrites.get(ref.id)?.filter((write) => write.property === name && write.event.value !== undefined);
-  const last = writes?.at(-1)?.event.value;
+  const last = lastWriteTo(ref.unit, ref.id, name)?.value;
   return last === undefined ? undefined : program.evaluate({ ...ref, id: last });
 }
 

@@ -29,7 +29,7 @@ const refused = /unsupported|not[ _]?supported|supported[ _]only|only[ _]support
 const perhapsDone = /^(500|502|504|ECONNRESET|ECONNABORTED|ETIMEDOUT|ESOCKETTIMEDOUT|EPIPE|UND_ERR_(HEADERS_TIMEOUT|BODY_TIMEOUT|SOCKET))$/;
 
 /** Somebody else holds the lock: `if (!(error instanceof ResourceLockedError)) throw error`. */
-const lockTaken = /contention|contended|(resource|already|is|be)_?locked|^E?LOCKED$|^LockedError$|lock_?(is_?)?(taken|held|busy|not_?(available|acquired)|unavailable)|(taken|held|busy)_?lock|could_?not_?(acquire|obtain|get)_?lock|^55P03$/i;
+const lockTaken = /contention|contended|(resource|already|is|be)_?locked|^E?LOCKED$|^LockedError$|lock_?(is_?)?(taken|held|busy|conflict|not_?(available|acquired)|unavailable)|(taken|held|busy)_?lock|could_?not_?(acquire|obtain|get)_?lock|^55P03$/i;
 
 /** `sleep(options.reconnectDelay)` says what it waits for. */
 const reconnecting = /re-?_?(connect|subscri)/i;

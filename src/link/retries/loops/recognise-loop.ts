@@ -49,7 +49,7 @@ function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPat
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
   const paced = isPacedByFailure(program, loop, paths);
   const same = paced ? 'same' : sameness(program, loop, tried);
-  if (same === 'differs' || isPollName(loop.unit, loop.function) || isNotThereYet(program, loop.unit, paths.failing, tried)) return false;
+  if (same === 'differs' || isNamedAsPoll(loop, paths) || isNotThereYet(program, loop.unit, paths.failing, tried)) return false;
   if (drawsAnother(program, loop, paths.failing, tried) || asksPerson(program, loop.unit, callsIn([loop.region]))) return false;
   if (isPerhapsReady(program, loop.unit, paths.failing, tried)) return false;
   if (paths.clean.length === 0 || paced) return true;
@@ -58,6 +58,11 @@ function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly
   if (isHeldUp(loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));
+}
+
+/** `waitForLock` waits too, but for somebody else to let go: that is tried again like a failure. */
+function isNamedAsPoll(loop: Loop, { failing }: LoopPaths): boolean {
+  return isPollName(loop.unit, loop.function) && !failing.every(({ failure }) => failure?.by === 'test' && failure.contention);
 }
 
 /** `do { await sleep(1000); … } while (current === mine)`: it asks again in any case, and a failure that it bears is left out. Attempts that are counted in the head are another matter. */

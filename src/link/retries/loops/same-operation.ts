@@ -158,7 +158,7 @@ function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: Va
 
 function carried(program: Program, loop: Again, id: ValueId, value: Extract<Value, { kind: 'merge' | 'variable' }>, depth: number): Sameness {
   const change = changeOf(program, { unit: loop.unit, id }, loop.turn);
-  if (change?.how !== 'added' && isChosenAnew(program, loop, value.binding)) return 'differs';
+  if (change?.how === 'added' ? isMovedOn(loop, value.binding) : isChosenAnew(program, loop, value.binding)) return 'differs';
   if (change !== undefined) return 'counter';
   return value.kind === 'merge' && depth < 6 && !isLoopHead(loop, value) ? worst(value.values.map((one) => of(program, loop, one, depth + 2))) : 'same';
 }
@@ -249,6 +249,17 @@ function isChosenAnew(program: Program, loop: Again, binding: number): boolean {
     if (kind === 'template' && contains(whole, write.span)) return true;
     return catches.some((span) => contains(span, write.span)) && kind !== 'constant' && kind !== 'undefined' && kind !== 'caught' && !isCounted(facts, write.value);
   }) ?? false;
+}
+
+/** `catch { port++ }`: a number that only a failure moves on, and that by its name does not count the turns, is the next candidate. */
+function isMovedOn({ unit: { facts }, region }: Again, binding: number): boolean {
+  const { name = '', writes = [] } = facts.bindings[binding] ?? {};
+  if (region === undefined || counters.test(name) || /fail|error/i.test(name)) return false;
+  const catches: Span[] = [];
+  walk([region], (node) => {
+    if (node.kind === 'try' && node.catch !== undefined) catches.push(node.catch.span);
+  });
+  return writes.every(({ span }) => !contains(region.span, span) || catches.some((around) => contains(around, span)));
 }
 
 function isLoopHead(loop: Again, value: Extract<Value, { kind: 'merge' }>): boolean {

@@ -4,6 +4,7 @@ import { creationOptions } from '../../library/option-path.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { optionsOf, type Abstract, type Ref } from '../../values/abstract.ts';
+import { lastWriteTo } from '../../values/last-write.ts';
 import { isLeftOutByCallers } from './left-out-by-callers.ts';
 
 export interface Written {
@@ -118,7 +119,7 @@ function firstOf(parts: readonly (() => Found)[]): Found {
 }
 
 function objectMember(program: Program, ref: Ref, name: string, depth: number): Found {
-  const later = ref.unit.index.memberWrites.get(ref.id)?.filter((write) => write.property === name && write.event.value !== undefined).at(-1)?.event;
+  const later = lastWriteTo(ref.unit, ref.id, name);
   if (later?.value !== undefined) return { written: [written(program, { ...ref, id: later.value }, later.span)], open: false };
   const value = ref.unit.facts.values[ref.id];
   if (value?.kind === 'rest') {

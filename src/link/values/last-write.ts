@@ -1,0 +1,49 @@
+/** What is written into an object after it is made. */
+import type { ValueId, WriteEvent } from '../../extract/file-facts.ts';
+import type { FileUnit, MemberWrite } from '../program/unit.ts';
+
+/** Members of members: more than is written. */
+const deepest = 4;
+
+const known = new WeakMap<FileUnit, ReadonlyMap<ValueId, readonly MemberWrite[]>>();
+
+/** The last write of that name: to the object itself, else to an expression that leads to it. */
+export function lastWriteTo(unit: FileUnit, object: ValueId, name: string): WriteEvent | undefined {
+  const isOfName = ({ property, event }: MemberWrite): boolean => property === name && event.value !== undefined;
+  return (unit.index.memberWrites.get(object)?.findLast(isOfName) ?? writtenThrough(unit, object)?.findLast(isOfName))?.event;
+}
+
+/** What is written into `{}` of `options = options ?? {}; options.timeout = 500`, and of `options.http = {}; options.http.timeout = 500`. */
+function writtenThrough(unit: FileUnit, literal: ValueId): readonly MemberWrite[] | undefined {
+  let index = known.get(unit);
+  if (index === undefined) known.set(unit, (index = indexOf(unit)));
+  return index.get(literal);
+}
+
+function indexOf(unit: FileUnit): ReadonlyMap<ValueId, readonly MemberWrite[]> {
+  const index = new Map<ValueId, MemberWrite[]>();
+  for (const [target, writes] of unit.index.memberWrites) {
+    const literal = literalBehind(unit, target, 0);
+    if (literal === undefined || literal === target) continue;
+    const list = index.get(literal);
+    if (list === undefined) index.set(literal, [...writes]);
+    else for (const write of writes) list.push(write);
+  }
+  return index;
+}
+
+function literalBehind(unit: FileUnit, id: ValueId, depth: number): ValueId | undefined {
+  const value = depth > deepest ? undefined : unit.facts.values[id];
+  switch (value?.kind) {
+    case 'object':
+      return id;
+    case 'choice':
+      return value.operator === '??' || value.operator === '||' ? literalBehind(unit, value.options[1], depth + 1) : undefined;
+    case 'member': {
+      const held = unit.index.memberWrites.get(value.object)?.findLast(({ property }) => property === value.property)?.event.value;
+      return held === undefined ? undefined : literalBehind(unit, held, depth + 1);
+    }
+    default:
+      return undefined;
+  }
+}
