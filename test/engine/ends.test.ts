@@ -66,6 +66,12 @@ ${times(6, (m) => `  await m${String((n + m * m + 1) % count)}(id, m${String((n 
     expect(findings.filter((one) => /^src\/m\d+\.ts:\d+ require-timeout$/.test(one))).toHaveLength(count);
   });
 
+  it('with a list that forty functions hand to each other before they fan out over it', async () => {
+    const others = (n: number): string => times(6, (m) => `  await f${String((n + m * m + 1) % 40)}(ids);\n`).join('');
+    const text = times(40, (n) => `export async function f${String(n)}(ids) {\n${others(n)}  await Promise.all(ids.map((id) => fetch('https://peer.example/' + id)));\n}\n`).join('');
+    expect((await found([['src/lists.js', text]])).filter((one) => one.endsWith('require-timeout'))).toHaveLength(40);
+  });
+
   it('with classes a hundred deep that override each other, and a service behind an interface with fifty implementations', async () => {
     const deep = times(100, (n) => `export class C${String(n + 1)} extends C${String(n)} { async send(id) { await this.hook${String(n)}(id); return super.send(id); } async hook${String(n)}(id) { return this.send(id); } }\n`).join('');
     const heirs = times(50, (n) => `export class H${String(n)} extends C${String(n)} implements Port { async go(id) { await this.send(id); await this.other?.go(id); } constructor(private readonly other?: Port) { super(); } }\n`).join('');

@@ -30,10 +30,13 @@ export interface Place {
 
 /** Steps from a collection to where it comes from. */
 const longest = 24;
+/** Steps over all ways together: functions that hand a list to each other have more ways than can be gone. */
+const mostSteps = 5000;
 
 export class Sizes {
   private readonly program: Program;
   private readonly open = new Set<Value>();
+  private steps = 0;
 
   constructor(program: Program) {
     this.program = program;
@@ -42,7 +45,8 @@ export class Sizes {
   /** `path`: members that lead from the value to the collection, `data.ids`. */
   of(place: Place, id: ValueId, path: readonly string[] = []): Size {
     const value = place.unit.facts.values[id];
-    if (value === undefined || this.open.size >= longest || this.open.has(value)) return unknownSize('it goes too far');
+    this.steps = this.open.size === 0 ? 0 : this.steps + 1;
+    if (value === undefined || this.steps > mostSteps || this.open.size >= longest || this.open.has(value)) return unknownSize('it goes too far');
     this.open.add(value);
     try {
       return this.compute(place, value, id, path);
