@@ -6,9 +6,16 @@ const minute = 60_000;
 const seconds = 2000;
 
 /** Why a pace that stays the same does no harm: a growing delay would ask hardly less. */
-export function whyUnhurried({ delay, purpose }: Pick<RetryConstruct, 'delay' | 'purpose'>): string | undefined {
-  // Who turns the growth off that was there had it for nothing.
-  if (delay.kind !== 'constant' || delay.ms === undefined || delay.stopped === true) return undefined;
-  if (delay.ms >= minute) return 'a minute or more between the attempts';
-  return purpose === 'connection' && delay.ms >= seconds ? 'a process asks for its own connection at an unhurried pace' : undefined;
+export function whyUnhurried(retry: RetryConstruct): string | undefined {
+  return paceOf(retry) >= minute ? 'a minute or more between the attempts' : undefined;
+}
+
+/** Whether it may go on for ever. That a whole fleet comes back in step is for backoff and jitter to say. */
+export function isPatient(retry: RetryConstruct): boolean {
+  return paceOf(retry) >= (retry.purpose === 'connection' ? seconds : minute);
+}
+
+/** In ms; 0 where the delay is not always the same. Who turns the growth off that was there had it for nothing. */
+function paceOf({ delay }: RetryConstruct): number {
+  return delay.kind === 'constant' && delay.stopped !== true ? (delay.ms ?? 0) : 0;
 }

@@ -1,5 +1,5 @@
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import { whyUnhurried } from '../unhurried.ts';
+import { isPatient } from '../unhurried.ts';
 import type { RetryConstruct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'endless' | 'contention' | 'keeper';
@@ -80,7 +80,7 @@ function judgeKeeper(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, delay, what, library, related } = retry;
   if (delay.kind === 'unknown') return unknown(location, delay);
   if (delay.kind === 'growing' || delay.kind === 'server-directed') return holds(location, 'the process keeps its connection, and backs off');
-  if (whyUnhurried(retry) !== undefined) return holds(location, 'the process keeps its connection, at an unhurried pace');
+  if (isPatient(retry)) return holds(location, 'the process keeps its connection, at an unhurried pace');
   return breaks(location, 'keeper', { what, library: library?.title ?? '' }, { related, yieldsTo: { rules: ['require-backoff'], at: [location] } });
 }
 
