@@ -28,7 +28,7 @@ export default {
       members: {
         request: { ...call, effect: { method: 0 } },
         graphql: { ...call, effect: 'unknown' },
-        paginate: { ...call, effect: 'read' },
+        paginate: { ...call, effect: 'read', most: 'all' },
         '*': call,
       },
       notMembers: ['hook', 'log', 'auth', 'endpoint', 'iterator', 'defaults', 'wrap'],

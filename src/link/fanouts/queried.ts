@@ -14,7 +14,7 @@ import { linksBefore } from './links.ts';
 import { person } from './of-one-person.ts';
 import { isAllOfTenant } from './of-a-tenant.ts';
 import { isOfOneThing } from './of-one-thing.ts';
-import { bounded, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
+import { bounded, ofOneAnswer, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { wholeOf } from './whole.ts';
 
 /** A page of more than this is no bound for calls that start at once. */
@@ -28,11 +28,11 @@ const answering = new Set<Category>(['http', 'rpc', 'graphql', 'cloud', 'vendor'
 /** Undefined: the call is no query. */
 export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): Size | undefined {
   const limit = limitIn(program, unit, call, given);
-  if (limit !== undefined) return limit;
+  if (limit !== undefined) return walksPages(program, unit, call) ? unbounded('it gathers every page that there is') : ofOneAnswer(limit);
   for (const callee of presumedCallees(program, { unit, call })) {
     if (callee.is !== 'operation' || callee.operation.is !== 'remote-call') continue;
     const most = mostAnswered(program, { unit, call }, callee);
-    if (most !== undefined) return atATime(most, callee.name);
+    if (most !== undefined) return ofOneAnswer(atATime(most, callee.name));
     if (answering.has(callee.library.category)) return perhapsLong(`the answer of ${callee.name} is as long as its peer makes it`);
     if (callee.library.category !== 'database') return wholeOf(program, unit, call, callee.name);
     const effect = effectOf(program, { unit, call }, callee);
@@ -43,6 +43,11 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
   }
   if (!isBuilt(program, unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
+}
+
+/** `paginate(list, { per_page: 100 })`: what looks like a limit is the length of each of its pages. */
+function walksPages(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.name === 'paginate' && mostAnswered(program, { unit, call }, callee) === 'all' && call.arguments.length < 3);
 }
 
 /** The whole of what the query asks for is a parameter of the function around it. */

@@ -7,6 +7,7 @@ import { boundTo, wordOf, wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
+import { allPages } from './all-pages.ts';
 import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
@@ -129,7 +130,7 @@ export class Sizes {
     const loops = enclosing(place.unit, push).map(({ region }) => region).filter((region): region is LoopRegion => region.kind === 'loop' && !(region.span[0] <= made[0] && made[1] <= region.span[1]));
     const loop = loops.at(-1);
     const spread = push.arguments.filter((argument) => argument.spread).map((argument) => this.of(place, argument.value));
-    if (loop !== undefined) return allPages(loops, either([this.ofLoop(place, loop), ...spread]));
+    if (loop !== undefined) return allPages(place.unit, list, loops, [this.ofLoop(place, loop), ...spread]);
     const passed = place.unit.index.passedTo.get(push.function);
     const callee = passed && place.unit.facts.values[passed.call.callee];
     return callee?.kind === 'member' && callee.property === 'forEach' ? either([this.of(place, callee.object), ...spread]) : either([bounded('a list in the code'), ...spread]);
@@ -261,13 +262,6 @@ export class Sizes {
 }
 
 const listening = /^(on|once|process|subscribe|addListener|addEventListener)$/;
-
-/** What is asked for again and again, `while (next)`, or read to its end, comes to all that there is, however short one answer may be. */
-function allPages(loops: readonly LoopRegion[], turn: Size): Size {
-  const isRead = turn.kind !== 'bounded' && loops.some(({ form }) => form === 'for-await');
-  const isPaged = turn.kind === 'unbounded' && loops.some(({ over }) => over === undefined);
-  return isRead || isPaged ? unbounded('all that there are were gathered before') : turn;
-}
 
 function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
   return unit.facts.calls.filter((call) => {
