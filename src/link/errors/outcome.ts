@@ -74,7 +74,7 @@ function isEmptyMade(program: Program, unit: FileUnit, { construct, result, span
 
 /** Work that may fail by what its name says. */
 const bestEffort = /best_?effort|telemetry|analytics|prefetch|preload|warm_?up|heartbeat|clean_?up|tear_?down|shut_?down|dispose/i;
-const leaving = /^_?(track(Event|Usage|Activity|Page)|ping|probe|try|stop|kill|terminate|cancel|abort|close|destroy|disconnect|release|unlock|leave|logout|revoke|rollback)(?![a-z])/;
+const leaving = /^_?(track(Event|Usage|Activity|Page)|ping|probe|sample|try|stop|kill|terminate|cancel|abort|close|destroy|disconnect|release|unlock|leave|logout|revoke|rollback)(?![a-z])/;
 
 /** Handlers of what is over: `onSocketClose`. */
 const over = /^_?(on|handle)\w{0,40}(Close|Closed|Disconnect|Disconnected|Exit|Unload)$/;

@@ -13,7 +13,9 @@ export function isQuestion({ name = '', parameters }: FunctionFacts): boolean {
   return question.test(name) && !doing.test(name) && !(ofPeer.test(name) && !/exist/i.test(name)) && (parameters.length > 0 || /exist|^has/i.test(name));
 }
 
-/** `getBranch(name)`, `findCustomer(id)`: who gets nothing takes it that there is none. */
+const byKey = /[a-z](By|From|For)(Id|Name|Email|Slug|Key|Handle|Username|Code)$/;
+
+/** `getBranch(name)`, `findCustomer(id)`, `domainFromName(name)`: who gets nothing takes it that there is none. */
 export function isLookup({ name = '', parameters }: FunctionFacts): boolean {
-  return parameters.length > 0 && /^_?(get|find|fetch|load|look_?up|resolve|retrieve)(?![a-z])/.test(name);
+  return parameters.length > 0 && (/^_?(get|find|fetch|load|look_?up|resolve|retrieve)(?![a-z])/.test(name) || byKey.test(name));
 }
