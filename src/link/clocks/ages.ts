@@ -7,7 +7,7 @@ import { chainOf, type Condition } from './conditions.ts';
 import { basesOf } from './conversions.ts';
 import { handedFor, readingAt, type Reading } from './handed.ts';
 import { isTime } from './names.ts';
-import { originOf } from './origin.ts';
+import { originOf, type StampOrigin } from './origin.ts';
 import { boundTo, callOf, wordOf, wordsOf, wordsWithin } from './words.ts';
 import { isWithin, workAt } from './work.ts';
 
@@ -59,7 +59,7 @@ interface Stored {
 /** A member of a row; a time that is handed in; or what was read from a store, by the name that it is given. */
 function storedAt(program: Program, unit: FileUnit, id: ValueId): Stored | undefined {
   const origin = originOf(program, unit, id);
-  if (origin?.is === 'stamp') return isTime(origin.name) && !wordsOf(unit, origin.of).some(isOfSettings) ? { column: origin.name, rows: wordsOf(unit, origin.of), row: origin.of } : undefined;
+  if (origin?.is === 'stamp') return ofRow(unit, origin, id);
   for (const base of basesOf(unit, id)) {
     const kind = unit.facts.values[base]?.kind;
     const names = [wordOf(unit, base) ?? '', ...boundTo(unit, base), ...boundTo(unit, id)];
@@ -68,6 +68,13 @@ function storedAt(program: Program, unit: FileUnit, id: ValueId): Stored | undef
     if (column !== undefined && !handedFor(program, unit, base).some(({ unit: from, value }) => originOf(program, from, value)?.is === 'clock')) return { column, rows: [] };
   }
   return undefined;
+}
+
+/** `[holder, expiresAt]` of `Object.entries(holders)` has no name but the one that it is given. */
+function ofRow(unit: FileUnit, { name, of }: StampOrigin, id: ValueId): Stored | undefined {
+  const column = /^\d+$/.test(name) ? [id, ...basesOf(unit, id)].flatMap((one) => boundTo(unit, one)).find(isTime) : name;
+  const rows = wordsOf(unit, of);
+  return column !== undefined && isTime(column) && !rows.some(isOfSettings) ? { column, rows, row: of } : undefined;
 }
 
 export function ageQueried(program: Program, unit: FileUnit, condition: Condition): (Age & { readonly chain: readonly CallEvent[] }) | undefined {

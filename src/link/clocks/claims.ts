@@ -12,7 +12,7 @@ import { isWithin, writesColumn, writtenWithin } from './work.ts';
 
 const locking = / (locks?|locked|leases?|leased|leader(ship)?|mutex) /;
 /** What merely runs while a lock is held is not there for it. */
-const forLocking = /(?<! with| under| in| without) (locks?|leases?|leader(ship)?|mutex) /;
+const forLocking = /(?<! with| under| in| without) (locks?|leases?|leader(ship)?|mutex|semaphore) /;
 const claiming = / ((re)?claim(s|ed|able)?|processing|heart ?beat|in flight|invisible|visibility|picked|reserved) /;
 const beginning = / (requested|started|begun|began|attempted|processed|heart ?beat) /;
 const ofWork = / (updated?|modified|changed|created|expir\w+|attempt|dispatched|progress|activity|touched|start|run|processing|claimed|picked) /;

@@ -43,8 +43,14 @@ function chainedIn(unit: FileUnit): readonly Condition[] {
 /** `where(column, '<', limit)`, `lt(column, limit)`, `where(column).lt(limit)`. */
 function linkOf(unit: FileUnit, call: CallEvent): readonly (string | undefined)[] {
   const textAt = (one: CallEvent | undefined, index: number) => textOf(unit.facts.values[one?.arguments[index]?.value ?? -1]);
-  if (call.arguments.length === 3) return [textAt(call, 0), textAt(call, 1)];
+  if (call.arguments.length === 3) return [textAt(call, 0) ?? columnAt(unit, call), textAt(call, 1)];
   return [textAt(call.arguments.length === 2 ? call : callOf(unit, receiverOf(unit, call) ?? -1), 0), calledName(unit, call)];
+}
+
+/** `Locks.columns.expiresAt`: the name of the column is kept in a member of that name. */
+function columnAt(unit: FileUnit, { arguments: [first] }: CallEvent): string | undefined {
+  const value = unit.facts.values[first?.value ?? -1];
+  return value?.kind === 'member' && typeof value.property === 'string' ? value.property : undefined;
 }
 
 // ------------------------------------------------------------------------------------------------ texts

@@ -14,6 +14,7 @@ import { parameterOf } from './handed.ts';
 import { isInMemory } from './in-memory.ts';
 import { isRowOfLocks } from './lease-rows.ts';
 import { isManaged } from './names.ts';
+import { isOnlyTold } from './only-told.ts';
 import { placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
 import { calledName } from './words.ts';
@@ -27,7 +28,7 @@ export function leaseCompared(program: Program, unit: FileUnit, comparison: Comp
   const age = claimCompared(program, unit, comparison);
   if (age === undefined) return [];
   const places = placesOf(program, unit, comparison.value);
-  if (places.length === 0 || !changesSomething(program, unit, age.work.id, callers)) return [];
+  if (places.length === 0 || isOnlyTold(program, unit, comparison) || !changesSomething(program, unit, age.work.id, callers)) return [];
   // A list that is filtered may be one to show.
   if (!places.includes('test') && unit.index.passedTo.has(comparison.function) && !writesColumn(program, unit, age.column)) return [];
   // It is asked once more by the statement that takes it, and that one decides.

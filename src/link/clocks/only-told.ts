@@ -1,0 +1,30 @@
+/** Comparisons that choose what is written to the log, and nothing else. */
+import type { Block, BranchRegion, CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { isLog } from '../errors/log.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { nodesIn } from '../tree/nodes.ts';
+import type { Comparison } from './comparisons.ts';
+import { usesOf } from './uses.ts';
+import { isWithin } from './work.ts';
+
+export function isOnlyTold(program: Program, unit: FileUnit, { value, function: id }: Comparison): boolean {
+  const truths = new Set<ValueId>([value]);
+  for (const at of truths) {
+    for (const use of usesOf(program, unit).get(at) ?? []) {
+      if (use.as === 'same' || use.as === 'operand') truths.add(use.by);
+      else if (use.as !== 'test' || use.function !== id) return false;
+    }
+  }
+  const nodes = nodesIn(unit.facts.functions[id]?.body ?? []);
+  if (nodes.some((node) => node.kind === 'loop' && truths.has(node.test ?? -1))) return false;
+  const branches = nodes.filter((node): node is BranchRegion => node.kind === 'branch' && truths.has(node.test));
+  return branches.some(({ form }) => form === 'if') && branches.every((branch) => onlyTells(program, unit, [...branch.then, ...branch.else]));
+}
+
+/** What is worked out for a line of the log stands within its call. */
+function onlyTells(program: Program, unit: FileUnit, block: Block): boolean {
+  const nodes = nodesIn(block);
+  const logs = nodes.filter((node): node is CallEvent => node.kind === 'call' && isLog(program, unit, node));
+  return nodes.every(({ span }) => logs.some((log) => isWithin(log.span, span)));
+}
