@@ -20,6 +20,8 @@ interface Step {
   readonly unit: FileUnit;
   readonly id: ValueId;
   readonly keys: readonly string[];
+  /** The call by which it came into the function that it is in. */
+  readonly entered?: { readonly unit: FileUnit; readonly call: CallEvent; readonly function: number };
 }
 
 const most = 120;
@@ -68,8 +70,7 @@ function follow(program: Program, step: Step, use: Use, open: Step[], found: Sin
       open.push({ ...step, id: use.by, keys: [...step.keys, use.key] });
       return;
     case 'object':
-      // `stamp.toString()`: the method is called on it.
-      if (typeof use.property === 'string' && passing.test(use.property)) open.push({ ...step, id: use.by });
+      open.push(...takenOut(program, step, use.by, use.property));
       return;
     case 'callee':
       open.push({ ...step, id: use.call.result });
@@ -80,6 +81,27 @@ function follow(program: Program, step: Step, use: Use, open: Step[], found: Sin
     default:
       open.push(...mappedBy(step, use));
   }
+}
+
+/** `stamp.toString()`; `request.rows` of `{ rows }`; each `row` of `rows.map((row) => …)`. */
+function takenOut(program: Program, step: Step, by: ValueId, property: string | ValueId): readonly Step[] {
+  const { unit, keys } = step;
+  if (property === keys.at(-1)) return [{ unit, id: by, keys: keys.slice(0, -1) }];
+  if (property !== 'map') return typeof property === 'string' && passing.test(property) ? [{ ...step, id: by }] : [];
+  return (usesOf(program, unit).get(by) ?? []).flatMap((use) => {
+    const each = use.as === 'callee' ? unit.facts.values[use.call.arguments[0]?.value ?? -1] : undefined;
+    const element = each?.kind === 'function' ? unit.facts.functions[each.function]?.parameters[0] : undefined;
+    return element === undefined ? [] : [{ ...step, id: element.value }];
+  });
+}
+
+/** `state.rows.push(row)`: it is in the list, and so in what holds the list, for whoever handed that in too. */
+function holders(step: Step, list: ValueId): readonly Step[] {
+  const value = step.unit.facts.values[list];
+  const own = { ...step, id: list };
+  if (value?.kind === 'member' && typeof value.property === 'string') return [own, ...holders({ ...step, keys: [...step.keys, value.property] }, value.object)];
+  const given = value?.kind === 'parameter' && value.function === step.entered?.function ? step.entered.call.arguments[value.index] : undefined;
+  return given === undefined || step.entered === undefined ? [own] : [own, { unit: step.entered.unit, id: given.value, keys: step.keys }];
 }
 
 /** `rows.map((row) => ({ … }))`: what the callback gives is in the list. */
@@ -97,8 +119,8 @@ function argumentOf(program: Program, step: Step, call: CallEvent, index: number
   for (const callee of callees(program, { unit, call })) {
     if (callee.is !== 'function') continue;
     const parameter = callee.fn.unit.facts.functions[callee.fn.function]?.parameters[index];
-    if (parameter !== undefined) open.push({ unit: callee.fn.unit, id: parameter.value, keys });
+    if (parameter !== undefined) open.push({ unit: callee.fn.unit, id: parameter.value, keys, entered: { unit, call, function: callee.fn.function } });
   }
-  if (calledName(unit, call) === 'push') open.push({ ...step, id: receiverOf(unit, call) ?? -1 });
+  if (calledName(unit, call) === 'push') open.push(...holders(step, receiverOf(unit, call) ?? -1));
   if (call.construct || passing.test(calledName(unit, call) ?? '')) open.push({ ...step, id: call.result });
 }
