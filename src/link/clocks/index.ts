@@ -17,6 +17,7 @@ import { statementsIn } from './statements.ts';
 import { sweepQueried } from './sweeps.ts';
 import { syncTokensIn } from './sync-tokens.ts';
 import { tokenCompared } from './tokens.ts';
+import { variablesIn } from './variables.ts';
 import { versionCompared } from './version-order.ts';
 import { versionsIn } from './versions.ts';
 import { watermarkQueried, watermarksIn } from './watermarks.ts';
@@ -37,7 +38,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...sortsIn(program, unit),
     ...leasesFed(program, unit),
     ...versionsIn(program, unit),
-    ...onceEach(queried, [...watermarksIn(program, unit), ...cursorsIn(program, unit), ...syncTokensIn(program, unit)]),
+    ...onceEach(queried, [...watermarksIn(program, unit), ...cursorsIn(program, unit), ...syncTokensIn(program, unit), ...variablesIn(program, unit, queried)]),
     ...idsIn(program, unit),
     ...statementsIn(program, unit),
     ...durationsIn(program, unit, taken),

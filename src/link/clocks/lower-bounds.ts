@@ -16,8 +16,13 @@ const parameter = /[?&]([\w[\].-]{1,40})=$|\b(after|since):$/;
 const relation = /\b(\w{1,64})["`]?(?::?\s?>=?|\s(?:gt|ge))\s?(?:\w{1,30}\()?['"]?$/;
 
 export function isLowerBound(program: Program, unit: FileUnit, id: ValueId): boolean {
-  if (conditionsIn(program, unit).some(({ value, later, key }) => value === id && later && isOfEvent(key))) return true;
+  if (conditionsIn(program, unit).some(({ value, later, key }) => value === id && later && isOfEvent(key) && !isDue(program, unit, key))) return true;
   return isAssigned(unit, id) || (usesOf(program, unit).get(id) ?? []).some((use) => isAskedOfPeer(program, unit, id, use));
+}
+
+/** `status = 'scheduled' AND publishedAt <= now` elsewhere in the file: the column is written ahead of its time, and no row comes late. */
+function isDue(program: Program, unit: FileUnit, column: string): boolean {
+  return conditionsIn(program, unit).some(({ key, later, text = '', value }) => key === column && !later && /'scheduled'/i.test(text) && originOf(program, unit, value)?.is === 'clock');
 }
 
 function isAskedOfPeer(program: Program, unit: FileUnit, id: ValueId, use: Use): boolean {
@@ -25,7 +30,7 @@ function isAskedOfPeer(program: Program, unit: FileUnit, id: ValueId, use: Use):
     case 'property':
       return isFrom(use.key) && isQuestion(unit, holdingOf(program, unit, use.by, true)?.call);
     case 'part':
-      return isFilledIn(unit, id, use.by);
+      return isFilledIn(program, unit, id, use.by);
     case 'argument':
       return use.index === 1 && /^(set|append)$/.test(calledName(unit, use.call) ?? '') && wordsOf(unit, use.call.callee).some((word) => /params$/i.test(word)) && isFrom(textAt(unit, use.call.arguments[0]?.value));
     case 'element':
@@ -49,12 +54,17 @@ function isQuestion(unit: FileUnit, call: CallEvent | undefined): boolean {
   return call.used !== 'dropped' && !/^(update|save|upsert|create|insert|set|put|post|log|info|debug|warn|error|json|send|emit|track|render|notify)/.test(name ?? '');
 }
 
-function isFilledIn(unit: FileUnit, id: ValueId, by: ValueId): boolean {
+function isFilledIn(program: Program, unit: FileUnit, id: ValueId, by: ValueId): boolean {
   const text = unit.facts.values[by];
   const before = text?.kind === 'template' ? (text.quasis[text.parts.indexOf(id)] ?? '') : text?.kind === 'binary' && text.right === id ? textAt(unit, text.left) : '';
   const end = before.slice(-120);
   const [, key, word] = parameter.exec(end) ?? [];
-  return isFrom(key ?? word ?? '') || isOfEvent(relation.exec(end)?.[1] ?? '');
+  return isFrom(key ?? word ?? '') || endsInColumn(program, unit, end);
+}
+
+function endsInColumn(program: Program, unit: FileUnit, text: string): boolean {
+  const column = relation.exec(text)?.[1] ?? '';
+  return isOfEvent(column) && !isDue(program, unit, column);
 }
 
 /** `['SINCE', value]` of IMAP. */

@@ -1,7 +1,7 @@
 /** What the names of members say of the times in them. */
 
 const stamp = /[a-z](Updated|Modified|Changed)_?At$|^(last_?event|created|updated|modified|changed|edited|written|inserted|occurred|emitted|published|received|recorded|last_?(modified|updated|changed|edited))(_?(at|on|time|date|ts|ms))?$|^(event_?)?(time_?stamp|timestamp_?ms)$|^ts$/i;
-const event = /(ed|sent|paid) (at|on|date|time|date time)( ms)? $| (timestamp|ts|modified|updated|created|(create|update|event|processing|change|pub|iso) (time|date)) $|^ (time|date|date \w+ed) $/;
+const event = /(ed|sent|paid) (at|on|date|time|date time)( ms)? $| (timestamp|ts|modified|updated|created|(create|update|event|emit|processing|change|pub|iso) (time|date)) $|^ (time|date|date \w+ed) $/;
 const change = / (updated?|modified|modification|changed?|edited|last event)( (at|on|time|date|date time|ts|timestamp))?( ms)? $/;
 const version = /^_?(version|fencing_?token|revision|sequence(_?(number|no))?|seq(_?no)?|epoch|term|generation)$/i;
 const compoundVersion = /[a-z\d](Version|Revision|Epoch|Generation)$|_(version|revision|epoch|generation)$/;
