@@ -1,9 +1,10 @@
 /** Who calls a function: in the program, or in this file where no more is seen. */
-import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
+import type { FunctionId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';
+import { isDispatch, nameCalled } from './dispatch.ts';
 import { roleOf } from './roles.ts';
 
 /** Files that are not in sight may call it: it, or its class, is exported. Unknown in a program that is seen whole. */
@@ -22,18 +23,9 @@ export function isCalled(program: Program, unit: FileUnit, id: FunctionId): bool
   return once(program, 'locks: is called', facts, false, () => (callsByName(program, unit).get(name) ?? []).some((ref) => leadsTo(program, ref, unit, id)));
 }
 
-/** `acquire(key) { return this.provider.acquire(key); }`: it chooses among implementations, and each of them answers for itself. */
-export function isDispatch(program: Program, ref: CallRef): boolean {
-  const { unit, call } = ref;
-  const called = callees(program, ref);
-  if (called.length < 2 || called.some(({ is }) => is !== 'function') || unit.facts.functions[call.function]?.name !== nameCalled(unit, call)) return false;
-  // Beside one in memory the distributed one is what the callers get where it matters.
-  return called.filter((one) => one.is === 'function' && roleOf(program, one.fn.unit, one.fn.function) !== undefined).length > 1;
-}
-
 function leadsTo(program: Program, ref: CallRef, unit: FileUnit, id: FunctionId): boolean {
   const called = callees(program, ref).filter((callee) => callee.is === 'function');
-  return called.some(({ fn }) => fn.unit === unit && fn.function === id) && !isDispatch(program, ref);
+  return called.some(({ fn }) => fn.unit === unit && fn.function === id) && !isDispatch(program, ref, roleOf);
 }
 
 function callsByName(program: Program, unit: FileUnit): ReadonlyMap<string, readonly CallRef[]> {
@@ -52,21 +44,4 @@ function callsByName(program: Program, unit: FileUnit): ReadonlyMap<string, read
     }
     return found;
   });
-}
-
-function nameCalled(unit: FileUnit, call: CallEvent): string | undefined {
-  const callee = unit.facts.values[call.callee];
-  switch (callee?.kind) {
-    case 'member':
-      return typeof callee.property === 'string' ? callee.property : undefined;
-    case 'import':
-      return callee.name;
-    case 'function':
-      return unit.facts.functions[callee.function]?.name;
-    case 'variable':
-    case 'merge':
-      return unit.facts.bindings[callee.binding]?.name;
-    default:
-      return undefined;
-  }
 }

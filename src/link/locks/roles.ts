@@ -9,7 +9,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
 import { bringsSection, runParameter, sectionParameter, workByName } from './brought.ts';
-import { isDispatch } from './called.ts';
+import { isDispatch } from './dispatch.ts';
 import { callsAroundMethod, decorated } from './decorators.ts';
 import { isInCatch } from './flow.ts';
 import { electsLeader } from './leadership.ts';
@@ -100,7 +100,7 @@ export function acquisitionAt(program: Program, ref: CallRef): Acquisition | und
     const role = roleOf(program, callee.fn.unit, callee.fn.function);
     const frame = role && frameOfCall(callee.fn, ref);
     const reached = role && frame && descend(program, { unit: role.unit, call: role.call, frame }, role);
-    if (role === undefined || reached === undefined || isDispatch(program, ref)) continue;
+    if (role === undefined || reached === undefined || isDispatch(program, ref, roleOf)) continue;
     return { primitive: reached, through: { fn: callee.fn, role, written: false }, runs: role.section === undefined ? workByName(program, ref) : argumentAt(ref, role.section) };
   }
   return throughCallback(program, ref) ?? throughOwnCode(program, ref);
