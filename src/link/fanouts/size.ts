@@ -3,10 +3,11 @@ import type { CallEvent, LoopRegion, Value, ValueId } from '../../extract/file-f
 import { callees } from '../calls/callee.ts';
 import { returnsOf } from '../calls/result.ts';
 import { callersOf } from '../clocks/callers.ts';
-import { boundTo, wordOf } from '../clocks/words.ts';
+import { boundTo, wordOf, wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
+import { allPages } from './all-pages.ts';
 import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
@@ -29,11 +30,14 @@ export interface Place {
 }
 
 /** Steps from a collection to where it comes from. */
-const longest = 14;
+const longest = 24;
+/** Steps over all ways together: functions that hand a list to each other have more ways than can be gone. */
+const mostSteps = 5000;
 
 export class Sizes {
   private readonly program: Program;
   private readonly open = new Set<Value>();
+  private steps = 0;
 
   constructor(program: Program) {
     this.program = program;
@@ -42,7 +46,8 @@ export class Sizes {
   /** `path`: members that lead from the value to the collection, `data.ids`. */
   of(place: Place, id: ValueId, path: readonly string[] = []): Size {
     const value = place.unit.facts.values[id];
-    if (value === undefined || this.open.size >= longest || this.open.has(value)) return unknownSize('it goes too far');
+    this.steps = this.open.size === 0 ? 0 : this.steps + 1;
+    if (value === undefined || this.steps > mostSteps || this.open.size >= longest || this.open.has(value)) return unknownSize('it goes too far');
     this.open.add(value);
     try {
       return this.compute(place, value, id, path);
@@ -115,9 +120,13 @@ export class Sizes {
 
   private ofArray(place: Place, { elements }: Extract<Value, { kind: 'array' }>, id: ValueId): Size {
     const spread = elements.filter((element) => element.spread).map((element) => this.of(place, element.value));
-    const pushed = pushesTo(place.unit, id).map((push) => this.ofPush(place, push, id));
-    if (elements.length === 0 && pushed.length === 0) return unknownSize('where the list is filled');
-    return either([bounded('a list in the code'), ...spread, ...pushed]);
+    return this.ofFilled(place, id, elements.length === 0 ? [] : [bounded('a list in the code'), ...spread]);
+  }
+
+  /** A list or a set, with what is added to it. Not a map, which mostly gathers many under few keys. */
+  private ofFilled(place: Place, id: ValueId, first: readonly Size[]): Size {
+    const all = [...first, ...pushesTo(place.unit, id).map((push) => this.ofPush(place, push, id))];
+    return all.length === 0 ? unknownSize('where the list is filled') : either(all);
   }
 
   private ofPush(place: Place, push: CallEvent, list: ValueId): Size {
@@ -125,7 +134,7 @@ export class Sizes {
     const loops = enclosing(place.unit, push).map(({ region }) => region).filter((region): region is LoopRegion => region.kind === 'loop' && !(region.span[0] <= made[0] && made[1] <= region.span[1]));
     const loop = loops.at(-1);
     const spread = push.arguments.filter((argument) => argument.spread).map((argument) => this.of(place, argument.value));
-    if (loop !== undefined) return allPages(loops, either([this.ofLoop(place, loop), ...spread]));
+    if (loop !== undefined) return allPages(place.unit, list, loops, [this.ofLoop(place, loop), ...spread]);
     const passed = place.unit.index.passedTo.get(push.function);
     const callee = passed && place.unit.facts.values[passed.call.callee];
     return callee?.kind === 'member' && callee.property === 'forEach' ? either([this.of(place, callee.object), ...spread]) : either([bounded('a list in the code'), ...spread]);
@@ -133,7 +142,7 @@ export class Sizes {
 
   private ofMember(place: Place, value: Extract<Value, { kind: 'member' }>, id: ValueId, path: readonly string[]): Size {
     const word = wordOf(place.unit, id);
-    if (isPieceName(word)) return bounded('a part of a list');
+    if (isPieceName(typeof value.property === 'string' ? word : wordsOf(place.unit, value.object).at(-1))) return bounded('a part of a list');
     if (isModelRequest(word ?? '')) return unknownSize('how many tools a model asks for');
     const object = place.unit.facts.values[value.object];
     if (object?.kind === 'this' || object?.kind === 'import' || object?.kind === 'module' || object?.kind === 'global') return this.evaluated(place, id, path);
@@ -201,6 +210,7 @@ export class Sizes {
     if (call === undefined) return unknownSize('no such call');
     if (keepsOnePerson(place.unit, call)) return unknownSize('how many one person has');
     if (boundTo(place.unit, call.result).some(isOfFew)) return unknownSize('how many administrate it');
+    if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
     const shape = shapeOfCall(place.unit, call);
     switch (shape.is) {
       case 'bounded':
@@ -256,13 +266,6 @@ export class Sizes {
 }
 
 const listening = /^(on|once|process|subscribe|addListener|addEventListener)$/;
-
-/** What is asked for again and again, `while (next)`, or read to its end, comes to all that there is, however short one answer may be. */
-function allPages(loops: readonly LoopRegion[], turn: Size): Size {
-  const isRead = turn.kind !== 'bounded' && loops.some(({ form }) => form === 'for-await');
-  const isPaged = turn.kind === 'unbounded' && loops.some(({ over }) => over === undefined);
-  return isRead || isPaged ? unbounded('all that there are were gathered before') : turn;
-}
 
 function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
   return unit.facts.calls.filter((call) => {

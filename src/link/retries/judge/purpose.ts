@@ -3,6 +3,7 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { callees } from '../../calls/callee.ts';
+import { askedByWords } from '../../reach/by-words.ts';
 import { presumedRemote } from '../../reach/presumed.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
 import { returnsOf } from '../../calls/result.ts';
@@ -28,7 +29,7 @@ const refused = /unsupported|not[ _]?supported|supported[ _]only|only[ _]support
 const perhapsDone = /^(500|502|504|ECONNRESET|ECONNABORTED|ETIMEDOUT|ESOCKETTIMEDOUT|EPIPE|UND_ERR_(HEADERS_TIMEOUT|BODY_TIMEOUT|SOCKET))$/;
 
 /** Somebody else holds the lock: `if (!(error instanceof ResourceLockedError)) throw error`. */
-const lockTaken = /contention|contended|(resource|already|is|be)_?locked|^E?LOCKED$|^LockedError$|lock_?(is_?)?(taken|held|busy|not_?(available|acquired)|unavailable)|(taken|held|busy)_?lock|could_?not_?(acquire|obtain|get)_?lock|^55P03$/i;
+const lockTaken = /contention|contended|(resource|already|is|be)_?locked|^E?LOCKED$|^LockedError$|lock_?(is_?)?(taken|held|busy|conflict|not_?(available|acquired)|unavailable)|(taken|held|busy)_?lock|could_?not_?(acquire|obtain|get)_?lock|^55P03$/i;
 
 /** `sleep(options.reconnectDelay)` says what it waits for. */
 const reconnecting = /re-?_?(connect|subscri)/i;
@@ -42,7 +43,7 @@ export function purposeOf(program: Program, unit: FileUnit, tried: readonly Call
   if ((failing.length > 0 && failing.every(conflict)) || tried.some((call) => isVersionedWrite(unit, call))) return 'local-conflict';
   if (tried.some((call) => connects(unit, call) || handsOutConnection(program, unit, call)) || failing.some(({ waits }) => waits.some((id) => wordsIn(program, unit, id, 0).some((word) => reconnecting.test(word))))) return 'connection';
   if (tried.length > 0 && tried.every((call) => takesLock(program, { unit, call }))) return 'contention';
-  if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => presumedRemote(program, { unit, call }, callee) !== undefined))) return 'remote';
+  if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => (presumedRemote(program, { unit, call }, callee) ?? askedByWords({ unit, call }, callee)) !== undefined))) return 'remote';
   return tried.some((call) => isHandedOver(program, { unit, call })) ? 'handed' : 'unknown';
 }
 

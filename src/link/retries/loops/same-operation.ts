@@ -8,7 +8,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import { reachOfCall } from '../tried/reach.ts';
-import { changeOf } from '../turns/carried.ts';
+import { changeOf, nextOfProperty } from '../turns/carried.ts';
 import { walk } from '../../tree/walk.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 
@@ -66,7 +66,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'parameter':
       return parameterSameness(program, loop, id, value);
     case 'member':
-      return isNextElement(program, loop, value) ? 'differs' : memberSameness(value, into);
+      return isNextElement(program, loop, value) ? 'differs' : isHandedCounter(program, loop, id, value) ? 'counter' : memberSameness(value, into);
     case 'template':
       return derived(value.parts.map(into));
     case 'binary':
@@ -146,13 +146,19 @@ function isNextElement(program: Program, { unit, turn, region }: Again, { proper
   return [...unit.index.memberWrites.values()].flat().some((write) => write.property === index.property && isInTurn(write.event.span, write.function));
 }
 
+/** `args.index` of a function that calls itself with `{ ...args, index: index + 1 }`. */
+function isHandedCounter(program: Program, { unit, turn }: Again, id: ValueId, value: Extract<Value, { kind: 'member' }>): boolean {
+  const next = nextOfProperty({ unit, id }, value, turn);
+  return next !== undefined && (isCounted(next.unit.facts, next.id) || changeOf(program, { unit, id }, turn) !== undefined);
+}
+
 function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: ValueId) => Sameness): Sameness {
   return worst([into(value.object), typeof value.property === 'string' ? 'same' : derived([into(value.property)])]);
 }
 
 function carried(program: Program, loop: Again, id: ValueId, value: Extract<Value, { kind: 'merge' | 'variable' }>, depth: number): Sameness {
   const change = changeOf(program, { unit: loop.unit, id }, loop.turn);
-  if (change?.how !== 'added' && isChosenAnew(program, loop, value.binding)) return 'differs';
+  if (change?.how === 'added' ? isMovedOn(loop, value.binding) : isChosenAnew(program, loop, value.binding)) return 'differs';
   if (change !== undefined) return 'counter';
   return value.kind === 'merge' && depth < 6 && !isLoopHead(loop, value) ? worst(value.values.map((one) => of(program, loop, one, depth + 2))) : 'same';
 }
@@ -243,6 +249,17 @@ function isChosenAnew(program: Program, loop: Again, binding: number): boolean {
     if (kind === 'template' && contains(whole, write.span)) return true;
     return catches.some((span) => contains(span, write.span)) && kind !== 'constant' && kind !== 'undefined' && kind !== 'caught' && !isCounted(facts, write.value);
   }) ?? false;
+}
+
+/** `catch { port++ }`: a number that only a failure moves on, and that by its name does not count the turns, is the next candidate. */
+function isMovedOn({ unit: { facts }, region }: Again, binding: number): boolean {
+  const { name = '', writes = [] } = facts.bindings[binding] ?? {};
+  if (region === undefined || counters.test(name) || /fail|error/i.test(name)) return false;
+  const catches: Span[] = [];
+  walk([region], (node) => {
+    if (node.kind === 'try' && node.catch !== undefined) catches.push(node.catch.span);
+  });
+  return writes.every(({ span }) => !contains(region.span, span) || catches.some((around) => contains(around, span)));
 }
 
 function isLoopHead(loop: Again, value: Extract<Value, { kind: 'merge' }>): boolean {
