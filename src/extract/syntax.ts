@@ -18,6 +18,11 @@ export function isDeclared(modifiers: readonly ts.ModifierLike[] | undefined): b
   return hasModifier(modifiers, SyntaxKind.DeclareKeyword);
 }
 
+/** `declare const global: OwnGlobal`: the type says what the program keeps on it, as that of a variable does that is set elsewhere. */
+export function describesGlobal({ modifiers, declarationList: { declarations } }: ts.VariableStatement): boolean {
+  return isDeclared(modifiers) && declarations.every(({ name, type }) => name.kind === SyntaxKind.Identifier && nameText(name) === 'global' && type?.kind === SyntaxKind.TypeReference);
+}
+
 /** `=`, `+=`, `??=` and the like. */
 export function isAssignmentOperator(kind: ts.SyntaxKind): boolean {
   return kind >= SyntaxKind.FirstAssignment && kind <= SyntaxKind.LastAssignment;

@@ -1,6 +1,6 @@
 import { ts } from '../parse.ts';
 import type { BindingKind } from '../scopes.ts';
-import { isDeclared } from '../syntax.ts';
+import { describesGlobal, isDeclared } from '../syntax.ts';
 import type { Scan } from './scan.ts';
 import { scanPattern, scanTarget } from './targets.ts';
 
@@ -32,7 +32,7 @@ function visitCatch(scan: Scan, node: ts.CatchClause): void {
 }
 
 export function scanVariableStatement(scan: Scan, node: ts.VariableStatement): void {
-  if (!isDeclared(node.modifiers)) scanVariables(scan, node.declarationList);
+  if (!isDeclared(node.modifiers) || describesGlobal(node)) scanVariables(scan, node.declarationList);
 }
 
 export function scanVariables(scan: Scan, node: ts.VariableDeclarationList): void {

@@ -1,7 +1,7 @@
 import type { BindingFacts } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { resolve } from '../scopes.ts';
-import { isDeclared, nameText } from '../syntax.ts';
+import { describesGlobal, isDeclared, nameText } from '../syntax.ts';
 import { exportBinding } from './exporting.ts';
 import { bindingName, evaluateNamed } from './functions.ts';
 import { bindPattern } from './patterns.ts';
@@ -12,10 +12,19 @@ const { ExportKeyword, Identifier, OmittedExpression } = ts.SyntaxKind;
 const { BlockScoped, Const, Using } = ts.NodeFlags;
 
 export function visitVariableStatement(walk: Walk, node: ts.VariableStatement): void {
+  if (describesGlobal(node)) noteTypes(walk, node.declarationList);
   if (isDeclared(node.modifiers)) return;
   visitVariables(walk, node.declarationList);
   if (node.modifiers?.some(({ kind }) => kind === ExportKeyword) !== true) return;
   for (const { name } of node.declarationList.declarations) exportNames(walk, name);
+}
+
+function noteTypes(walk: Walk, { declarations }: ts.VariableDeclarationList): void {
+  for (const { name, type } of declarations) {
+    const binding = name.kind === Identifier ? resolve(walk.scope, nameText(name)) : undefined;
+    const typed = type && typeFacts(walk, type);
+    if (binding !== undefined && typed !== undefined) binding.type = typed;
+  }
 }
 
 function exportNames(walk: Walk, name: ts.BindingName): void {
