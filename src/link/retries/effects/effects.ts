@@ -170,7 +170,7 @@ function visitOperation(search: Search, ref: CallRef, callee: Extract<Callee, { 
 }
 
 function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): void {
-  if (search.transaction && callee.library.category === 'database') return;
+  if (isNoEffect(search, callee.library.category)) return;
   const alone = worksOutOnly(ref, callee.library.category) ? 'read' : effectOf(search.program, ref, callee);
   const plain = alone === 'write' && callee.library.category === 'database' && isMerged(ref) ? 'idempotent' : alone;
   const http = callee.library.category === 'http';
@@ -187,6 +187,13 @@ function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'ope
     effect,
     key: effect === 'write' ? keyOf(search.program, ref, callee, search.attempt) : 'none',
   });
+}
+
+const logging = /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End))$/;
+
+/** Undone with its transaction, or a line of a log that is kept in the database: each attempt is meant to write its own. */
+function isNoEffect({ transaction, names }: Search, category: string): boolean {
+  return category === 'database' && (transaction || names.some((name) => logging.test(name ?? '')));
 }
 
 const workedOut = /^(preview|estimate|simulate|calculate|compute|quote|validate|verify)(?![a-z])|Preview$|^createPreview/;

@@ -5,7 +5,7 @@ import { wordIn } from '../../values/word.ts';
 
 const lockers = /^(try)?_?(acquire|lock|obtainLock|getLock|takeLock|setnx)(Lock|_)?$/i;
 /** `getOrderLock`, and neither `getBlock` nor `getClock`. */
-const lockersOf = /^[_#]?(try|attempt|acquire|obtain|get|take)\w*(Lock|_lock)$/;
+const lockersOf = /^[_#]?(try|attempt|acquire|obtain|get|take|insert)\w*(Lock|_lock)$/;
 
 /** Whether the call tries to take a lock. */
 export function takesLock(program: Program, from: CallRef): boolean {
