@@ -23,7 +23,9 @@ export function deletedHere(program: Program, ref: CallRef, acquisition: Acquisi
   const own = releaseCalls(program, ref, acquisition).filter((one) => one.span[0] > call.span[0]).flatMap((one) => deletionsBy(program, ref, one, acquisition.primitive));
   const takers = [ref, acquisition.primitive.ref].flatMap((one) => (one.unit === unit ? [rootOf(unit, one.call.function)] : []));
   const others = deletionsIn(program, unit).filter(({ site, keys }) => !takers.includes(rootOf(unit, site.call.function)) && keys.some((one) => isOfSort(one, key, site, ref)));
-  return [...own, ...others].filter(({ site, scripted }) => site.unit === unit && !scripted && !isForced(site) && !takesOver(program, site));
+  // Beside the taking, the helper's own delete is marked already.
+  const found = [...own, ...others].filter((one) => one.untold !== true || one.ref.unit !== acquisition.primitive.ref.unit);
+  return found.filter(({ site, scripted }) => site.unit === unit && !scripted && !isForced(site) && !takesOver(program, site));
 }
 
 /** The deletes of a file that stand where it is known what they delete. */

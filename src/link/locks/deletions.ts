@@ -2,12 +2,14 @@
 import { callees, type Callee } from '../calls/callee.ts';
 import { frameOfCall } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
-import { callsRun } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { callsRun, callsWithin } from '../calls/search.ts';
+import { calledName, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import { nameAround } from '../retries/effects/question.ts';
 import { classAround } from '../tree/class-around.ts';
+import { guardsUpTo } from '../tree/guards-of-call.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
+import { comesFrom } from './flow.ts';
 import { keyText, type KeyText } from './key-text.ts';
 import { speaksOfLock } from './lock-words.ts';
 import type { Primitive } from './primitive.ts';
@@ -22,6 +24,8 @@ export interface Deletion {
   readonly keys: readonly KeyText[];
   /** By a script, which may look at the owner first. */
   readonly scripted: boolean;
+  /** A helper would have looked at the owner, had its caller told it one. */
+  readonly untold?: boolean;
 }
 
 /** Functions between the holder and the command: a service, its lock, a cache, a client. */
@@ -33,11 +37,11 @@ export function deletionsAt(program: Program, ref: CallRef, depth = 0): readonly
   return callees(program, ref).flatMap((callee): readonly Deletion[] => {
     if (callee.is !== 'function') return commandAt(program, ref, callee);
     const { unit, function: id } = callee.fn;
-    const calls = callsRun(unit, id);
+    const calls = speaksOfLock(unit.facts.functions[id]?.name ?? '') && mayDelete(calledName(ref.unit, ref.call) ?? '') ? callsWithin(unit, id) : callsRun(unit, id);
     const frame = depth < deepest && (depth === 0 || calls.length <= mostCalls) ? frameOfCall(callee.fn, ref) : undefined;
     if (frame === undefined) return [];
     const inner = calls.filter((call) => depth === 0 || mayLead.test(calledName(unit, call) ?? '')).flatMap((call) => deletionsAt(program, { unit, call, frame }, depth + 1));
-    return inner.map((one) => (one.site.frame === frame && deletesAnyKey(one.site) ? { ...one, site: ref } : one));
+    return inner.map((one) => (one.site.frame === frame && (deletesAnyKey(one.site) || (one.untold === true && one.site === one.ref)) ? { ...one, site: ref } : one));
   });
 }
 
@@ -60,10 +64,21 @@ function commandAt(program: Program, ref: CallRef, callee: Callee): readonly Del
   const { unit, call, frame } = ref;
   const isCache = callee.is === 'operation' && callee.library.category === 'cache';
   if (!isCache && !isUnseen(callee)) return [];
-  const deletion = (keys: readonly Ref[], scripted: boolean) => (isReached(program, ref) ? [{ ref, site: ref, keys: keys.map((key) => keyText(program, key)), scripted }] : []);
+  const deletion = (keys: readonly Ref[], scripted: boolean) => (isReached(program, ref) ? [{ ref, site: ref, keys: keys.map((key) => keyText(program, key)), scripted, ...withoutOwner(program, ref) }] : []);
   if (isCache ? commands.test(callee.name) : deletesShaped(program, ref)) return deletion(call.arguments.map(({ value: id }) => ({ unit, id, frame })), false);
   const script = scriptAt(program, ref);
   return script !== undefined && /['"]h?(del|unlink)['"]/i.test(script.text) ? deletion(script.keys, true) : [];
+}
+
+const owners = /token|owner|holder/i;
+
+/** `if (token) compareAndDelete(key, token); else del(key)`: the caller decides, and one that hands over anything at all means the check. */
+function withoutOwner(program: Program, { unit, call, frame }: CallRef): Partial<Deletion> {
+  if (frame?.unit !== unit) return {};
+  const given = new Set(unit.facts.functions[frame.function]?.parameters.map(({ value }) => value));
+  const guard = guardsUpTo(unit, call, call.function).find(({ test, wanted }) => !wanted && owners.test(wordOf(unit, test) ?? '') && comesFrom(unit, test, given));
+  if (guard === undefined) return {};
+  return program.evaluate({ unit, id: guard.test, frame }).is === 'undefined' ? { untold: true } : { scripted: true };
 }
 
 /** The key of a lock that is kept in a cache. */
