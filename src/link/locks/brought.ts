@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef, ParameterValue, Ref } from '../values/abstract.ts';
@@ -32,12 +32,17 @@ export function sectionParameter(program: Program, unit: FileUnit, id: FunctionI
 
 /** The parameter of the function that these calls run. */
 export function runParameter(program: Program, unit: FileUnit, id: FunctionId, calls: readonly CallEvent[]): Role['section'] {
-  for (const call of calls) {
+  for (const call of calls.filter((one) => !endsHandler(unit, one, id))) {
     for (const callee of callees(program, { unit, call })) {
       if (callee.is === 'parameter' && callee.value.unit === unit && callee.value.function === id && isWork(unit, callee.value)) return callee.value;
     }
   }
   return undefined;
+}
+
+/** `res.json(result); next();` in a handler that has done the work itself: nobody waits for what comes next. */
+function endsHandler(unit: FileUnit, call: CallEvent, id: FunctionId): boolean {
+  return call.used === 'dropped' && unit.facts.functions[id]?.async === true && wordOf(unit, call.callee) === 'next';
 }
 
 /** `runWithLock(key, work)` that hands its work on in a way that cannot be followed: it is there to run it. */

@@ -24,6 +24,13 @@ export function endsInCallback(unit: FileUnit, call: CallEvent): boolean {
   return unit.facts.values[last]?.kind === 'function' || isCallbackName(wordOf(unit, last));
 }
 
+/** `done(null, () => unlock(key))`: the call stands in what its caller is answered with, and is made when that one likes. */
+export function isInAnswer(unit: FileUnit, call: CallEvent, id: FunctionId): boolean {
+  const passed = unit.index.passedTo.get(call.function);
+  const callee = passed !== undefined && passed.position > 0 ? unit.facts.values[passed.call.callee] : undefined;
+  return callee?.kind === 'parameter' && callee.function === id && hearsTheEnd(unit, id, callee.index);
+}
+
 /** In a function of that style the parameter hears how it has ended, and is no work that is handed in. */
 export function hearsTheEnd(unit: FileUnit, id: FunctionId, index: number): boolean {
   const fn = unit.facts.functions[id];

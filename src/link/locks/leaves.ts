@@ -62,7 +62,7 @@ export function isAnswerUsed(program: Program, { unit, call }: CallRef): boolean
       names.add(use.by);
     }
   }
-  return endsInCallback(unit, call);
+  return endsInCallback(unit, call) || unit.facts.values.some((value) => value.kind === 'choice' && value.test !== undefined && names.has(value.test));
 }
 
 /** `take = (key) => pool.run((client) => client.set(key, owner, 'NX'))`: the lock is taken in this function's own text. */

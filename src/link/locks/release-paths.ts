@@ -6,11 +6,12 @@ import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockAcquisition, Location } from '../program-facts.ts';
 import { callsRunNow } from '../reach/run-now.ts';
 import { standsApart } from '../tree/apart.ts';
-import { enclosing } from '../tree/enclosing.ts';
+import { enclosing, type Enclosure } from '../tree/enclosing.ts';
 import { leaves } from '../tree/guards-of-call.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { asksForLock } from './asks.ts';
+import { isInAnswer } from './continuation.ts';
 import { earlyExit } from './early-exit.ts';
 import { releaseCalls } from './given-back.ts';
 import { callsAfter, resultsOf, returnsIt } from './leaves.ts';
@@ -43,7 +44,7 @@ function pathsOf(program: Program, ref: CallRef, acquisition: Acquisition, ttl: 
   const back = releaseCalls(program, ref, acquisition);
   if (back.length === 0) return withoutRelease(program, ref, acquisition);
   const run = new Set(callsRunNow(ref.unit, ref.call.function));
-  const inTurn = back.filter((one) => run.has(one));
+  const inTurn = back.filter((one) => run.has(one) && !isInAnswer(ref.unit, one, ref.call.function));
   if (inTurn.length === 0) return { kind: 'unknown', reason: 'a function that is handed out gives it back' };
   return throughFinally(program, ref, inTurn, acquisition) ?? withoutFinally(program, ref, inTurn, acquisition, ttl);
 }
@@ -115,7 +116,9 @@ function isFinallyCallback(unit: FileUnit, release: CallEvent): boolean {
 /** Another system is waited for between the taking and the `try`. */
 function failsBetween(program: Program, ref: CallRef, until: number, { through }: Acquisition): Location | undefined {
   const { unit, call } = ref;
-  const isBefore = (one: CallEvent) => one.function === call.function && one.span[1] <= until && one.used === 'awaited' && enclosing(unit, one).every(({ region }) => region.span[0] <= call.span[0] && region.kind === 'branch');
+  // `if (lock) { await load(); try {`: the branch that leads to the `try` is no detour.
+  const isOnTheWay = ({ region, block }: Enclosure) => region.kind === 'branch' && (region.span[0] <= call.span[0] || block.some(({ span }) => span[0] === until));
+  const isBefore = (one: CallEvent) => one.function === call.function && one.span[1] <= until && one.used === 'awaited' && enclosing(unit, one).every(isOnTheWay);
   const found = callsAfter(unit, call).find((one) => isBefore(one) && !standsApart(unit, call, one) && !isWithoutLock(ref, one, through !== undefined) && failsRemotely(program, unit, one));
   return found && locate(unit, found.span);
 }

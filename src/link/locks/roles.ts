@@ -4,12 +4,14 @@ import { callees } from '../calls/callee.ts';
 import { frameOfCall } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
+import { calledName } from '../clocks/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
 import { bringsSection, runParameter, sectionParameter, workByName } from './brought.ts';
 import { isDispatch } from './called.ts';
+import { isInAnswer } from './continuation.ts';
 import { callsAroundMethod, decorated } from './decorators.ts';
 import { isInCatch } from './flow.ts';
 import { electsLeader } from './leadership.ts';
@@ -17,6 +19,7 @@ import { callsAfter, leavesIt, returnsSession } from './leaves.ts';
 import { primitiveAt, primitiveOfOwnCache, type Primitive } from './primitive.ts';
 import { releaseCalls } from './given-back.ts';
 import { takesByName } from './lock-words.ts';
+import { writtenAlike } from './same.ts';
 
 export interface Role {
   /** 'runs' brings its section as this parameter; 'takes' leaves the lock to its caller. */
@@ -85,7 +88,7 @@ function givesUp(unit: FileUnit, call: CallEvent): boolean {
 function isKeptBy(program: Program, ref: CallRef, found: Acquisition): boolean {
   const { unit, call } = ref;
   const run = callsRun(unit, call.function);
-  const back = releaseCalls(program, ref, found).filter((one) => one.span[0] > call.span[0] && run.includes(one));
+  const back = releaseCalls(program, ref, found).filter((one) => one.span[0] > call.span[0] && run.includes(one) && !isInAnswer(unit, one, call.function));
   if (back.length === 0) return true;
   const isTaker = takesByName(unit.facts.functions[call.function]?.name ?? '') || (found.primitive.facts.scope === 'session' && returnsSession(unit, call));
   return isTaker && !bringsSection(program, unit, call.function, call) && back.every((one) => isInCatch(unit, one) || enclosing(unit, one).some(({ region }) => region.kind === 'branch'));
@@ -142,12 +145,23 @@ function descend(program: Program, ref: CallRef, role: Role): Primitive | undefi
   const { inner } = role;
   if (inner?.through === undefined) return primitiveAt(program, ref) ?? primitiveOfOwnCache(program, ref) ?? elsewhereIn(program, role, ref);
   const { through } = inner;
-  if (!isReached(program, ref)) return undefined;
+  if (!isReached(program, ref)) return byOtherBranch(program, ref, role);
   if (through.written) return descend(program, { unit: through.role.unit, call: through.role.call, frame: ref.frame }, through.role);
   const called = callees(program, ref).filter((one) => one.is === 'function');
   const callee = called.find(({ fn }) => fn.unit === through.fn.unit && fn.function === through.fn.function) ?? called[0];
   const frame = callee && frameOfCall(callee.fn, ref);
   return frame === undefined ? undefined : descend(program, { unit: through.role.unit, call: through.role.call, frame }, through.role);
+}
+
+/** `if (wait) { while (…) take(key) } else take(key)`: the same function is called on the way that this caller goes. */
+function byOtherBranch(program: Program, { unit, call, frame }: CallRef, role: Role): Primitive | undefined {
+  const others = (unit.index.callsNamed.get(calledName(unit, call) ?? '') ?? []).filter((one) => one !== call && one.function === call.function && isSameCall(unit, one, call));
+  const other = others.find((one) => isReached(program, { unit, call: one, frame }));
+  return other && descend(program, { unit, call: other, frame }, role);
+}
+
+function isSameCall(unit: FileUnit, one: CallEvent, other: CallEvent): boolean {
+  return writtenAlike(unit, one.callee, other.callee) && one.arguments.every(({ value }, index) => writtenAlike(unit, value, other.arguments[index]?.value ?? -1));
 }
 
 /** Another call of the same function that takes the lock in this frame. */

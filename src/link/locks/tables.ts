@@ -129,7 +129,7 @@ function sqlExpiry(program: Program, ref: CallRef): Ttl {
 
 // ------------------------------------------------------------------------------------------------ whose it is
 
-const owners = /owner|holder|token$|by$|^(worker\w*|lockid|instance\w*|nodeid|lockvalue|value)$/;
+const owners = /owner|holder|token$|by$|^(worker\w*|lockid|instance\w*|nodeid|hostname|lockvalue|value)$/;
 /** What says which lock it is. */
 const naming = /(^id|name|key|type|kind|resource|scope|tenant|entity)(id)?$/;
 

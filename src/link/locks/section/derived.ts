@@ -2,10 +2,12 @@
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { frameOf } from '../../calls/frames.ts';
+import { reachOfCall } from '../../calls/reach.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, Frame, Ref } from '../../values/abstract.ts';
+import { continuationOf } from '../continuation.ts';
 
 export interface Origin {
   /** The call reads the store in question. */
@@ -87,12 +89,21 @@ function fromCall(program: Program, ref: Ref, id: number, origin: Origin, depth:
 }
 
 function fromParameter(program: Program, ref: Ref, fn: FunctionId, index: number, origin: Origin, depth: number): boolean {
+  if (index > 0 && isAnsweredWithRead(program, ref, fn, origin)) return true;
   const given = argumentFor(ref.frame, ref.unit, fn, index);
   if (given !== undefined) return comesFromRead(program, given, origin, depth + 1);
   // `.then((row) => …)`, `rows.map((row) => …)`: what the method is called on.
   const passed = ref.unit.index.passedTo.get(fn);
   const callee = passed && ref.unit.facts.values[passed.call.callee];
   return callee?.kind === 'member' && comesFromRead(program, { ...ref, id: callee.object }, origin, depth + 1);
+}
+
+/** `findOrder(id, (error, order) => …)`: the call reads, by itself or through own functions. */
+function isAnsweredWithRead(program: Program, { unit }: Ref, fn: FunctionId, { isRead }: Origin): boolean {
+  const call = unit.index.passedTo.get(fn)?.call;
+  if (call === undefined || continuationOf(unit, call)?.id !== fn) return false;
+  const ref = { unit, call };
+  return isRead(ref) || reachOfCall(program, ref).calls.some((one) => isRead(one.ref));
 }
 
 function argumentFor(frame: Frame | undefined, unit: FileUnit, fn: FunctionId, index: number): Ref | undefined {

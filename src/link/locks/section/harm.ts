@@ -29,10 +29,12 @@ function adds(program: Program, ref: Ref): boolean {
   return text?.kind === 'constant' && /\w\s*[+-]\s*[\w?:]/.test(String(text.value));
 }
 
+const definesSchema = /^(create|ensure)(Index(es)?|Collection)$/;
+
 /** Read, changed and written back, or a state that follows from what was read: late, it undoes a newer one. */
 export function undoes(visit: Visit, { ref, callee, statement, effect, store }: Write): boolean {
   const { program } = visit;
-  if (effect !== 'idempotent' || isDeletion(callee.name, statement) || !visit.read.some((one) => mayBeSame(one, store))) return false;
+  if (effect !== 'idempotent' || isDeletion(callee.name, statement) || definesSchema.test(callee.name) || !visit.read.some((one) => mayBeSame(one, store))) return false;
   if (callee.library.category === 'database' && setsState(program, statement)) return true;
   const isRead = (one: CallRef) => visit.readers.has(one.call) && callees(program, one).some((found) => found.is === 'operation' && found.library === callee.library);
   return valuesOf(ref, statement).some((value) => comesFromRead(program, value, { isRead, seen: new Set() }));

@@ -4,6 +4,7 @@ import type { Callee } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, LibraryValue } from '../../values/abstract.ts';
+import { keyText } from '../key-text.ts';
 import { chainOf, methodOf } from './chain.ts';
 import type { Statement } from './statement.ts';
 
@@ -38,12 +39,19 @@ function modelOf(program: Program, { unit, call }: CallRef, on: LibraryValue | u
     const { creation } = at;
     if (creation !== undefined && creation.call === at.from?.creation?.call) return at === on ? propertyBefore(unit, call) : undefined;
     if (creation === undefined) return at === on && at.from !== undefined ? propertyBefore(unit, call) : undefined;
-    const [first] = creation.call.arguments;
-    const name = first && program.evaluate({ unit: creation.unit, id: first.value, frame: creation.frame });
-    if (name?.is === 'constant') return String(name.value);
+    const name = nameGiven(program, creation);
+    if (name !== undefined) return name;
     if (at.kind !== 'document') return `${creation.unit.path}:${String(creation.call.span[0])}`;
   }
   return undefined;
+}
+
+/** As it is written, or behind the name of a tenant: `${tenant}.orders`. */
+function nameGiven(program: Program, { unit, call: { arguments: [first] }, frame }: CallRef): string | undefined {
+  if (first === undefined) return undefined;
+  const ref = { unit, id: first.value, frame };
+  const name = program.evaluate(ref);
+  return name.is === 'constant' ? String(name.value).split('.').at(-1) : /^\*[._:-](\w+)$/.exec(keyText(program, ref).pattern)?.[1];
 }
 
 function propertyBefore(unit: FileUnit, call: CallEvent): string | undefined {

@@ -5,12 +5,14 @@ import { effectOf } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
 import { isOtherCase } from '../../calls/reached.ts';
 import { callsRun } from '../../calls/search.ts';
+import { calledName } from '../../clocks/words.ts';
 import type { Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { PlainEffect, SectionEffect } from '../../program-facts.ts';
 import { runIndirectly } from '../../reach/indirect.ts';
 import { asksOnly } from '../../retries/effects/question.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
+import { answeredAt } from '../continuation.ts';
 import { keyOfLock } from '../deletions.ts';
 import { keyText } from '../key-text.ts';
 import { speaksOfLock } from '../lock-words.ts';
@@ -18,11 +20,11 @@ import type { Primitive } from '../primitive.ts';
 import { renewsByName } from '../renewed.ts';
 import { scriptAt, scriptEffect, type Script } from '../script.ts';
 import { sqlOf } from '../sql-text.ts';
-import { methodOf } from './chain.ts';
+import { answersEarly, isRecord, runsLater } from './aside.ts';
 import { handsOutToken } from './condition.ts';
 import { fenceOf, stopsLate, type Write } from './fence.ts';
 import { changes, undoes } from './harm.ts';
-import { handedUp, leadsThrough, pathTo, type Path } from './path.ts';
+import { leadsThrough, pathTo, type Path } from './path.ts';
 import { looksIn } from './signal.ts';
 import { effectOfSaving, savesChanged } from './saved.ts';
 import { statementOf } from './statement.ts';
@@ -33,7 +35,10 @@ type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
 /** Enough to judge and to show, and as far as a section is followed. */
 const mostEffects = 12;
-const mostCalls = 500;
+const mostCalls = 4000;
+/** One look-up with its caches and query builders can have that many: from then on only what is near the holder is entered. */
+const mostFarCalls = 500;
+const near = 5;
 
 export interface Visit {
   readonly program: Program;
@@ -53,24 +58,41 @@ export interface Visit {
   home?: FileUnit;
   /** Somewhere in the section the lease is made longer. */
   renews?: boolean;
+  /** A further lock is asked for: the long work behind it is judged there. */
+  locksAgain?: boolean;
   complete: boolean;
   calls: number;
+  /** Functions between the holder and the call at hand, and how many were too far to be entered. */
+  depth: number;
+  passedOver: number;
 }
 
 export function newVisit(program: Program, primitive: Primitive): Visit {
-  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0 };
+  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0, depth: 0, passedOver: 0 };
 }
 
 export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | undefined): boolean {
   const key = `${fn.unit.path}#${String(fn.function)}`;
   const known = visit.entered.get(key);
   if (known !== undefined) return known;
+  if (visit.calls > mostFarCalls && visit.depth >= near) return passOver(visit);
+  const { passedOver } = visit;
   visit.entered.set(key, false);
   const facts = fn.unit.facts.functions[fn.function];
   if (facts === undefined || (facts.kind === 'method' && facts.body.length === 0)) visit.complete = false;
+  visit.depth += 1;
   const passed = visitCalls(visit, { unit: fn.unit, root: fn.function, from: facts?.span[0] ?? 0, frame }, callsRun(fn.unit, fn.function));
-  visit.entered.set(key, passed);
+  visit.depth -= 1;
+  // What was seen in part may be met again nearer by.
+  if (visit.passedOver > passedOver && !passed) visit.entered.delete(key);
+  else visit.entered.set(key, passed);
   return passed;
+}
+
+function passOver(visit: Visit): false {
+  visit.passedOver += 1;
+  visit.complete = false;
+  return false;
 }
 
 /** The part of a function that is followed. */
@@ -101,40 +123,27 @@ export function visitCalls(visit: Visit, part: Part, calls: readonly CallEvent[]
   return gates.some((gate) => gate.length === 0);
 }
 
-/** Arguments come before the call that they are given to: by where a call ends. */
+/** Arguments come before the call that they are given to: by where a call ends, or its callback begins. */
 function inOrder(program: Program, { unit, root, from }: Part, calls: readonly CallEvent[]): readonly (CallEvent | 'look')[] {
   const run = calls.filter((call) => !runsLater(unit, call, root));
   const functions = new Set([root, ...run.map((call) => call.function)]);
   const looks = looksIn(program, unit).filter((look) => functions.has(look.function) && look.span[0] >= from);
   const all: { readonly at: number; readonly item: CallEvent | 'look' }[] = [
-    ...run.map((item) => ({ at: item.span[1], item })),
+    ...run.map((item) => ({ at: answeredAt(unit, item), item })),
     ...looks.map(({ span }) => ({ at: span[1], item: 'look' as const })),
   ];
   return all.sort((a, b) => a.at - b.at).map(({ item }) => item);
-}
-
-const registering = new Set(['on', 'once', 'addListener', 'addEventListener', 'setTimeout', 'setInterval', 'setImmediate', 'nextTick']);
-
-/** In a handler that is only registered here, or in a closure that writes a log. */
-function runsLater(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
-  if (call.function !== root && isRecord(unit.facts.functions[call.function]?.name)) return true;
-  return handedUp(unit, call, root).some((passed) => registers(unit, passed));
-}
-
-function registers(unit: FileUnit, call: CallEvent): boolean {
-  const callee = unit.facts.values[call.callee];
-  const name = callee?.kind === 'global' ? callee.name : methodOf(unit, call);
-  return name !== undefined && registering.has(name);
 }
 
 // ------------------------------------------------------------------------------------------------ one call
 
 function visitCall(visit: Visit, ref: CallRef): boolean {
   if (ref.call === visit.primitive.ref.call || isOtherCase(visit.program, ref)) return false;
-  if (++visit.calls > mostCalls || hasEnough(visit)) {
+  if (++visit.calls > (visit.locksAgain === true ? mostFarCalls : mostCalls) || hasEnough(visit)) {
     visit.complete = false;
     return false;
   }
+  visit.locksAgain ||= visit.depth < near && ref.call.used === 'awaited' && /^((try)?acquire(lock)?|lock)$/i.test(calledName(ref.unit, ref.call) ?? '');
   visit.renews ||= renewsByName(ref.unit, ref.call);
   const [at, found] = calleesOf(visit.program, ref);
   return found.map((callee) => visitCallee(visit, at, callee)).every(Boolean) && found.length > 0;
@@ -159,7 +168,7 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
     case 'operation':
       return visitOperation(visit, ref, callee);
     case 'function':
-      return isRecord(callee.fn.unit.facts.functions[callee.fn.function]?.name) ? false : visitFunction(visit, callee.fn, visit.program.frame(callee.fn, ref));
+      return isRecord(callee.fn.unit.facts.functions[callee.fn.function]?.name) || answersEarly(ref, callee.fn) ? false : visitFunction(visit, callee.fn, visit.program.frame(callee.fn, ref));
     case 'class':
       return false;
     default:
@@ -167,13 +176,6 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
       if (callee.is !== 'builtin' || !isOfLanguage(callee.name, ref)) lose(visit, ref);
       return false;
   }
-}
-
-const records = /^(log|logger|log[A-Z]\w*|capture(Exception|Message|Error)\w*|\w*([Aa]udit|[Aa]ctivity)_?[Ll]ogs?\w*)$/;
-
-/** Logs and their like: a line that is written late or twice harms nobody. */
-function isRecord(name: string | undefined): boolean {
-  return name !== undefined && records.test(name);
 }
 
 /** Where it leads is not seen. What nobody waits for is done with at once. */
@@ -208,21 +210,32 @@ function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): bo
     if (library.category === 'database' || library.category === 'cache') visit.look?.read.push(store);
     return false;
   }
-  return !handsOutToken(program, ref) && !isRecord(store.table) && visitWrite(visit, { ref, callee, statement, effect, store });
+  return !handsOutToken(program, ref) && !isRecord(store.table) && !isOfLocks(visit, store) && visitWrite(visit, { ref, callee, statement, effect, store });
+}
+
+/** A further lock that is taken or given back on the way. */
+function isOfLocks({ primitive: { row } }: Visit, { table }: Store): boolean {
+  return row !== undefined && row.table === table;
 }
 
 function visitWrite(visit: Visit, given: Write): boolean {
   const { program } = visit;
-  const { ref, callee, store } = given;
+  const { ref, callee } = given;
   const saves = given.effect === 'unknown' && savesOlder(visit, ref, callee);
   const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(given) };
   const { effect } = write;
-  const fence = visit.inTime ? 'earlier-check' : signalFence(visit, store) ?? fenceOf(program, write, visit.primitive);
+  const fence = fenceIn(visit, write);
   const location = locate(ref.unit, ref.call.span);
   const undoesNewer = saves || undoes(visit, write);
   const key = `${location.path}:${String(location.start.offset)}`;
   if (!visit.effects.has(key)) visit.effects.set(key, { location, callee: calleeName(ref.unit, ref.call), effect, fence, ...(undoesNewer ? { undoesNewer } : {}) });
   return stopsLate(program, fence, ref);
+}
+
+/** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer is judged. */
+function fenceIn(visit: Visit, write: Write): SectionEffect['fence'] {
+  const fence = visit.inTime ? 'earlier-check' : signalFence(visit, write.store) ?? fenceOf(visit.program, write, visit.primitive);
+  return fence === 'none' && visit.calls > mostFarCalls && /^(database|cache)$/.test(write.callee.library.category) ? 'unknown' : fence;
 }
 
 function savesOlder({ program, readers }: Visit, ref: CallRef, { library, name, on }: OperationCallee): boolean {
@@ -240,7 +253,8 @@ function extendsLock({ primitive }: Visit, { library, name }: OperationCallee): 
   return library === primitive.library && primitive.facts.extendedBy?.includes(name) === true;
 }
 
-function updateAt({ operation }: OperationCallee): number | undefined {
+function updateAt({ operation, name }: OperationCallee): number | undefined {
+  if (/^(replaceOne|findOneAndReplace)$/.test(name)) return 1;
   return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
 }
 

@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { sectionIn } from './support.ts';
+
+/** What is written under a lock after a query of 600 parts, so many functions away from the holder. */
+function writesAfterQuery(away: number, first = ''): readonly string[] {
+  const before = `
+    const query = () => [${'String(1), '.repeat(600)}];
+    const step0 = () => Promise.all([pool.query('INSERT INTO tags (name) VALUES (1)'), api.post('/charges', { total: 1 })]);
+    ${Array.from({ length: away }, (_, at) => `const step${String(at + 1)} = () => step${String(at)}();`).join('\n')}`;
+  return sectionIn(`${first} query(); await step${String(away)}();`, {}, before).effects.filter(({ fence }) => fence === 'none').map(({ callee }) => callee);
+}
+
+describe('a section of many calls', () => {
+  it('is followed on near its holder, to what is done at a peer', () => {
+    expect(writesAfterQuery(2)).toEqual(['api.post']);
+  });
+
+  it('is left to a further lock that is taken in it', () => {
+    expect(writesAfterQuery(2, 'await billing.acquire(id);')).toEqual([]);
+  });
+
+  it('is not followed far from it', () => {
+    expect(writesAfterQuery(8)).toEqual([]);
+  });
+});
