@@ -1,5 +1,5 @@
 /** Branches on whether there is a transaction: `if (transaction) transaction.afterCommit(send); else send()`. */
-import type { ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { valueName } from '../calls/name.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -7,12 +7,17 @@ import type { Step } from '../reach/ruled-out.ts';
 import { guardsUpTo } from '../tree/guards-of-call.ts';
 import { truthOf } from '../values/operators.ts';
 
-const HANDLE = /^(?:transaction|trx|txn?)$/i;
+const HANDLE = /^_?(?:transaction|trx|txn?)$/i;
 
 /** Inside one there is one, unless the arguments on the way show that it was not handed over. */
 export function needsNone(program: Program, { unit, call, frame }: Step): boolean {
   if (frame === undefined) return false;
   return guardsUpTo(unit, call, frame.function).some(({ test, wanted }) => asksForNone(unit, test, wanted) && truthOf(program.evaluate({ unit, id: test, frame })) === undefined);
+}
+
+/** `if (!trx) trx = await db.transaction()`: who is spared the opening has brought a transaction. */
+export function isForWantOfOne(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
+  return guardsUpTo(unit, call, root).some(({ test, wanted }) => asksForNone(unit, test, wanted));
 }
 
 function asksForNone(unit: FileUnit, test: ValueId, wanted: boolean): boolean {

@@ -7,6 +7,7 @@ import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { calledName } from '../reach/background.ts';
 import { optionsOf, type CallRef, type FunctionValue, type ParameterValue, type Ref } from '../values/abstract.ts';
+import { isForWantOfOne } from './asked-for.ts';
 import { bodyOf, openedIn, type Body, type Opening } from './body.ts';
 import { isOutOfSight } from './controls.ts';
 
@@ -79,7 +80,7 @@ function handedOver(program: Program, ref: CallRef): readonly Body[] {
 /** Not where the function opens one on request, `if (options.atomic) …`, and this caller does not ask. */
 function isAskedFor(program: Program, ref: CallRef, fn: FunctionValue, { at }: HeldParameter): boolean {
   const frame = program.frame(fn, ref);
-  return frame === undefined || !isRuledOut(program, { unit: fn.unit, call: at }, frame, fn.function);
+  return frame === undefined || isForWantOfOne(fn.unit, at, fn.function) || !isRuledOut(program, { unit: fn.unit, call: at }, frame, fn.function);
 }
 
 /** `work` of `inTransaction({ work: async (tx) => …, isolation })`. */
