@@ -9,6 +9,7 @@ const known = new WeakMap<FileUnit, ReadonlyMap<ValueId, readonly MemberWrite[]>
 
 /** The last write of that name: to the object itself, else to an expression that leads to it. */
 export function lastWriteTo(unit: FileUnit, object: ValueId, name: string): WriteEvent | undefined {
+  if (unit.index.memberWrites.size === 0) return undefined;
   const isOfName = ({ property, event }: MemberWrite): boolean => property === name && event.value !== undefined;
   return (unit.index.memberWrites.get(object)?.findLast(isOfName) ?? writtenThrough(unit, object)?.findLast(isOfName))?.event;
 }
