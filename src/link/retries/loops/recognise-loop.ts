@@ -60,7 +60,7 @@ function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));
 }
 
-/** `waitForLock` waits too, but for somebody else to let go: that is tried again like a failure. */
+/** `waitTurn`, which asks for a lock, waits too, but for somebody else to let go: that is tried again like a failure. */
 function isNamedAsPoll(loop: Loop, { failing }: LoopPaths): boolean {
   return isPollName(loop.unit, loop.function) && !failing.every(({ failure }) => failure?.by === 'test' && failure.contention);
 }
