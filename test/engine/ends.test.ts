@@ -72,6 +72,13 @@ ${times(6, (m) => `  await m${String((n + m * m + 1) % count)}(id, m${String((n 
     expect((await found([['src/lists.js', text]])).filter((one) => one.endsWith('require-timeout'))).toHaveLength(40);
   });
 
+  it('with a timeout that is handed down twelve layers, each of which calls the next six times', async () => {
+    const layers = times(12, (n) => `async function f${String(n)}(ms) {\n${times(6, () => `  await f${String(n + 1)}(ms);\n`).join('')}}\n`).join('');
+    const last = "async function f12(ms) { await fetch('https://peer.example/', { signal: AbortSignal.timeout(ms) }); }\n";
+    const first = "export const run = () => Promise.race([f11(9000), f0(Number(process.env.MS)), new Promise((_, reject) => setTimeout(reject, 1000))]);\n";
+    expect((await found([['src/layers.js', first + layers + last]])).filter((one) => one.endsWith('no-timeout-inversion'))).not.toEqual([]);
+  });
+
   it('with classes a hundred deep that override each other, and a service behind an interface with fifty implementations', async () => {
     const deep = times(100, (n) => `export class C${String(n + 1)} extends C${String(n)} { async send(id) { await this.hook${String(n)}(id); return super.send(id); } async hook${String(n)}(id) { return this.send(id); } }\n`).join('');
     const heirs = times(50, (n) => `export class H${String(n)} extends C${String(n)} implements Port { async go(id) { await this.send(id); await this.other?.go(id); } constructor(private readonly other?: Port) { super(); } }\n`).join('');

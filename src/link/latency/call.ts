@@ -11,7 +11,7 @@ import type { Program } from '../program/program.ts';
 import { handedByName } from '../reach/handed.ts';
 import { registers } from '../reach/run-now.ts';
 import type { FileUnit } from '../program/unit.ts';
-import type { CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
+import type { CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
 import { boundMs } from './bound.ts';
 import { remoteTime } from './remote.ts';
 import { beside, inWords, most, noTime, plus, repeated, unknownTime, within, type Time } from './time.ts';
@@ -86,8 +86,18 @@ function calleeTime(timing: Timing, ref: CallRef, callee: Callee): Time {
 function functionTime(timing: Timing, ref: CallRef, fn: FunctionValue): Time {
   const atOnce = !isWaited(timing, ref);
   const time = timing.body(unframed(fn.unit, fn.function), atOnce);
-  const frame = time.byCaller === true ? timing.program.frame(fn, ref) : undefined;
+  const frame = time.byCaller === true && waysBelow(ref.frame) <= mostWays ? timing.program.frame(fn, ref) : undefined;
   return frame === undefined ? time : timing.body({ ...fn, frame }, atOnce);
+}
+
+/** Each way through the calls has a frame of its own, so that their number grows with every layer. */
+const mostWays = 1000;
+
+/** As many as there would be if every call that is awaited on the way here led as far. */
+function waysBelow(frame: Frame | undefined): number {
+  if (frame === undefined) return 1;
+  const calls = frame.unit.index.callsOf.get(frame.function) ?? [];
+  return waysBelow(frame.caller) * Math.max(1, calls.filter(({ used }) => used === 'awaited' || used === 'returned').length);
 }
 
 function unframed(unit: FileUnit, id: FunctionId): FunctionValue {
