@@ -1,10 +1,10 @@
 import { RuleCreator } from '@typescript-eslint/utils/eslint-utils';
 import type { JSONSchema, TSESLint } from '@typescript-eslint/utils';
 import type { Message, Rule } from '../../rules/define-rule.ts';
-import type { Judgement } from '../../rules/finding.ts';
-import { writeEdits, type EditSettings, type WrittenEdits } from '../edit/index.ts';
+import type { WrittenEdits } from '../edit/index.ts';
 import { ruleUrl } from '../tool.ts';
 import { analysisWith } from './file-analysis.ts';
+import type { Report } from './question.ts';
 
 type Options = readonly [object?];
 type RuleContext = Readonly<TSESLint.RuleContext<string, Options>>;
@@ -34,14 +34,11 @@ export function createRule(rule: Rule): RuleModule {
   return { ...named, create: (context) => listen(rule.id, context) };
 }
 
-const NOTHING: TSESLint.RuleListener = {};
-
 function listen(rule: string, context: RuleContext): TSESLint.RuleListener {
-  const analysis = analysisWith(rule, context.options[0], context);
-  if (analysis === undefined) return NOTHING;
+  const analysis = analysisWith(rule, context.options[0] ?? {}, context);
   return {
     Program() {
-      for (const judgement of analysis.shown(rule)) report(context, judgement, analysis.settings);
+      for (const one of analysis.reports(rule)) report(context, one);
     },
   };
 }
@@ -52,12 +49,12 @@ function messagesOf({ messages }: Rule): Record<string, string> {
   return Object.fromEntries(written);
 }
 
-function report(context: RuleContext, { messageId = '', data = {}, location: { start, end }, edits = [] }: Judgement, settings: EditSettings): void {
+function report(context: RuleContext, { messageId, data, location: { start, end }, suggestion }: Report): void {
   context.report({
     messageId,
     data,
     loc: { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } },
-    suggest: suggestions(writeEdits(edits, context.sourceCode.text, settings)),
+    suggest: suggestions(suggestion),
   });
 }
 

@@ -1,0 +1,73 @@
+import { spawnSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { ESLint } from 'eslint';
+import { afterEach, describe, expect, it } from 'vitest';
+import { layOut } from '../support/lay-out.ts';
+
+const project = path.resolve(import.meta.dirname, '../..');
+const numbers = Array.from({ length: 40 }, (_, index) => String(index).padStart(2, '0'));
+
+/** A configuration that tells on leaving whether the linter's own thread has looked for the wrapper. */
+const configWith = (...more: readonly object[]): string => `import fs from 'node:fs';
+import plugin from '${pathToFileURL(path.join(project, 'dist/eslint.js')).href}';
+const { statSync } = fs;
+let looked = false;
+fs.statSync = (file, options) => ((looked ||= String(file).endsWith('http.js')), statSync(file, options));
+process.on('exit', () => console.error('looked here:', looked));
+export default [plugin.configs.recommended, ...${JSON.stringify(more)}];
+`;
+
+/** Every other route leaves out the timeout of a wrapper in another file. */
+const service = {
+  'package.json': '{ "type": "module" }',
+  'src/http.js': 'export const get = (url, options) => fetch(url, { ...options });\n',
+  ...Object.fromEntries(numbers.map((number, index) => [
+    `src/routes/r${number}.js`,
+    `import { get } from '../http.js';\nexport const load = () => get('https://peer.example/${number}', { ${index % 2 === 0 ? '' : 'signal: AbortSignal.timeout(500)'} });\n`,
+  ])),
+};
+const everyOther = numbers.filter((_, index) => index % 2 === 0).map((number) => `r${number}.js:2 fallacies/require-timeout`);
+
+let root = '';
+afterEach(() => { rmSync(root, { recursive: true }); });
+
+describe.each(['eslint9', 'eslint'])('the command of %s', (linter) => {
+  function lint(files: Readonly<Record<string, string>>, args: readonly string[], { input = '', NODE_OPTIONS = '' } = {}) {
+    root = layOut({ ...service, 'eslint.config.js': configWith(), ...files });
+    const { stdout, stderr, status } = spawnSync(process.execPath, [path.join(project, 'node_modules', linter, 'bin/eslint.js'), '--format', 'json', ...args], { cwd: root, input, env: { ...process.env, NODE_OPTIONS }, encoding: 'utf8' });
+    const results = stdout === '' ? [] : (JSON.parse(stdout) as ESLint.LintResult[]);
+    const messages = results.flatMap(({ filePath, messages }) => messages.map((message) => ({ ...message, file: path.basename(filePath) })));
+    return { status, stderr, messages, found: messages.map(({ file, line, ruleId }) => `${file}:${String(line)} ${String(ruleId)}`).sort() };
+  }
+
+  it('is answered by another thread where there is a core for it', () => {
+    const { found, stderr } = lint({}, ['src']);
+    expect(found).toEqual(everyOther);
+    expect(stderr).toContain(`looked here: ${String(availableParallelism() < 2)}`);
+  });
+
+  it('is answered all the same where no thread may be started', () => {
+    const { found, stderr } = lint({ 'forbid.cjs': "require('node:worker_threads').Worker = class { constructor() { throw new Error('forbidden'); } };" }, ['src'], { NODE_OPTIONS: '--require ./forbid.cjs' });
+    expect(found).toEqual(everyOther);
+    expect(stderr).toContain('looked here: true');
+  });
+
+  it('takes no answer that was made ahead for other options', () => {
+    const { found } = lint({ 'eslint.config.js': configWith({ files: ['**/r31.js'], rules: { 'fallacies/require-timeout': ['error', { max: 100 }] } }) }, ['src']);
+    expect(found).toEqual([...everyOther, 'r31.js:2 fallacies/require-timeout'].sort());
+  });
+
+  it('judges the text that it is given, and suggests an edit of that', () => {
+    const { messages } = lint({}, ['--stdin', '--stdin-filename', 'src/routes/r01.js'], { input: "\n\nexport const load = () => fetch('https://peer.example/');\n" });
+    expect(messages).toMatchObject([{ line: 3, suggestions: [{ fix: { text: expect.stringContaining('AbortSignal.timeout') as string } }] }]);
+  });
+
+  it('says what is wrong with the settings', () => {
+    const { status, stderr } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
+    expect(status).toBe(2);
+    expect(stderr).toContain('src/routes/fallacies.config.json:1');
+  });
+});
