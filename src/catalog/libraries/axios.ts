@@ -137,6 +137,11 @@ export default {
           ],
         },
         ...agents,
+        // Who cancels the token, and when, is not followed.
+        {
+          path: 'cancelToken', at: 'both', form: 'function', coverage: 'call',
+          evidence: [{ kind: 'source', version: '0.21.4', file: 'lib/adapters/http.js', says: 'aborts the request when the promise of cancelToken resolves' }],
+        },
       ],
       fix: 'timeout: 5000 in the config',
       suggest: { option: 'timeout', value: 'ms' },

@@ -23,10 +23,19 @@ function settles(unit: FileUnit, executor: number, timer: CallEvent): boolean {
   const run = timer.arguments[0]?.value;
   if (run !== undefined && ways.has(run)) return true;
   const body = run === undefined ? undefined : unit.facts.values[run];
-  const calls = body?.kind === 'function' ? (unit.index.callsOf.get(body.function) ?? []) : [];
+  const own = body?.kind === 'function' ? (unit.index.callsOf.get(body.function) ?? []) : [];
+  const calls = [...own, ...own.flatMap((one) => failingIn(unit, executor, one))];
   if (calls.some((one) => endsWork(unit, executor, one))) return true;
   const settling = calls.filter(({ callee }) => ways.has(callee));
   return settling.length > 0 && settling.every((one) => one.arguments.every(({ value }) => unit.facts.values[value]?.kind !== 'result' || isMade(unit, value)));
+}
+
+/** `setTimeout(() => fail(new Error('late')), ms)`, with a function of the executor that tidies up and rejects. */
+function failingIn(unit: FileUnit, executor: number, { callee: id }: CallEvent): readonly CallEvent[] {
+  const callee = unit.facts.values[id];
+  const reject = unit.facts.functions[executor]?.parameters[1]?.value;
+  const calls = callee?.kind === 'function' && unit.facts.functions[callee.function]?.parent === executor ? (unit.index.callsOf.get(callee.function) ?? []) : [];
+  return calls.some(({ used }) => used === 'awaited' || used === 'chained') ? [] : calls.filter((one) => one.callee === reject);
 }
 
 /** `const request = https.get(url, done); setTimeout(() => request.destroy(late), ms)`. */

@@ -3,12 +3,11 @@ import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
-import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import { optionsOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
-import { durationOutcome } from './duration.ts';
 import type { Outcome } from './outcome.ts';
+import { timeOfBound } from './time-of-bound.ts';
 
 export interface HandedWork {
   readonly operand: ValueId;
@@ -20,12 +19,10 @@ export function boundByMade(program: Program, unit: FileUnit, call: CallEvent, {
   const creation = on?.creation;
   const made = creation && callees(program, creation).find((one) => one.is === 'operation' && one.operation.is === 'bound');
   if (creation === undefined || made?.is !== 'operation' || made.operation.is !== 'bound' || typeof made.operation.bounds !== 'number') return [];
-  const { bounds, duration, unit: scale } = made.operation;
-  const written = duration.option === undefined ? undefined : optionAt(program, creationOptions(program, creation), duration.option);
-  const given = durationOutcome(written ?? { is: 'undefined' }, { path: duration.option ?? made.name, unit: scale, coverage: 'call', off: duration.off ?? [] });
-  if (given.kind === 'off') return [];
-  const outcome: Outcome = { kind: 'set', coverage: 'call', how: made.name, at: locate(unit, call.span), ms: given.kind === 'set' ? given.ms : duration.byDefault };
-  return placesRun(program, creation, bounds).flatMap((index) => {
+  const time = timeOfBound(program, creation, made.operation);
+  if (time === 'off') return [];
+  const outcome: Outcome = { kind: 'set', coverage: 'call', how: made.name, at: locate(unit, call.span), ms: time };
+  return placesRun(program, creation, made.operation.bounds).flatMap((index) => {
     const operand = call.arguments[index];
     return operand === undefined || operand.spread ? [] : [{ operand: operand.value, outcome }];
   });

@@ -2,14 +2,16 @@
 import type { CallEvent, CallId, Value, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { calleeOf, callees, type Callee } from '../calls/callee.ts';
-import { callsWithin } from '../calls/search.ts';
+import { callsWithin, methodCalls } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
-import { optionsOf, type FunctionValue } from '../values/abstract.ts';
+import type { FunctionValue } from '../values/abstract.ts';
 import { besideTimer } from './beside-timer.ts';
 import { boundByMade } from './bound-by-made.ts';
 import { durationOutcome } from './duration.ts';
+import { callsReached, workIn } from './operand-calls.ts';
 import type { Outcome } from './outcome.ts';
+import { timeOfBound } from './time-of-bound.ts';
 import { armsTimer, executorOf, isTimer, timerDuration } from './timers.ts';
 
 /** The bound around a call, when there is one. It ends the wait, not always the work. */
@@ -37,7 +39,7 @@ export interface BoundOperand {
 
 /** What the call gives up on after a time. */
 export function boundedOperands(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
-  if (!call.arguments.some(({ value }) => mayWait.has(unit.facts.values[value]?.kind))) return [];
+  if (!call.arguments.some(({ value }) => mayWait.has(unit.facts.values[value]?.kind) || workIn(unit, value).length > 0)) return [];
   const callee = calleeOf(program, { unit, call });
   if (isRace(unit, call, callee)) return racedOperands(program, unit, call);
   if (callee.is === 'operation' && callee.operation.is === 'bound') return boundByLibrary(program, unit, call, callee);
@@ -66,8 +68,9 @@ function isRace(unit: FileUnit, call: CallEvent, callee: Callee): boolean {
 function racedOperands(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
   const [list] = call.arguments;
   const array = list && unit.facts.values[list.value];
-  if (array?.kind !== 'array') return [];
-  const operands = array.elements.map(({ value }) => value);
+  if (list === undefined || array?.kind !== 'array') return [];
+  const pushed = methodCalls(unit, 'push').filter(({ object }) => object === list.value).flatMap((one) => one.call.arguments);
+  const operands = [...array.elements, ...pushed].map(({ value }) => value);
   const timer = operands.find((operand) => isTimer(program, unit, operand, 0));
   if (timer === undefined) return [];
   const outcome: Outcome = { kind: 'set', coverage: 'call', how: 'a race with a timer', at: locate(unit, call.span), ...timerDuration(program, unit, timer) };
@@ -80,10 +83,8 @@ function boundByLibrary(program: Program, unit: FileUnit, call: CallEvent, calle
   if (typeof operation.bounds !== 'number') return boundByMade(program, unit, call, callee);
   const operand = call.arguments.at(operation.bounds)?.value;
   if (operand === undefined) return [];
-  const duration = operation.duration.argument === undefined ? undefined : argument(program, { unit, call }, operation.duration.argument);
-  const outcome = durationOutcome(duration ?? { is: 'undefined' }, { path: callee.name, unit: operation.unit, coverage: 'call', off: ['Infinity'] });
-  const ms = outcome.kind === 'set' ? outcome.ms : operation.duration.byDefault;
-  return outcome.kind === 'off' ? [] : [{ operand, outcome: { kind: 'set', coverage: 'call', how: callee.name, at: locate(unit, call.span), ms } }];
+  const time = timeOfBound(program, { unit, call }, operation);
+  return time === 'off' ? [] : [{ operand, outcome: { kind: 'set', coverage: 'call', how: callee.name, at: locate(unit, call.span), ms: time } }];
 }
 
 /** `source.pipe(timeout(2000))`: an operator among the others gives up on what flows through. */
@@ -179,57 +180,4 @@ function parametersReached(unit: FileUnit, id: number, operand: ValueId, depth: 
     default:
       return [];
   }
-}
-
-// ------------------------------------------------------------------------------------------------ what an operand holds
-
-/** Calls whose outcome the operand waits for. */
-function callsReached(program: Program, unit: FileUnit, operand: ValueId, depth: number): readonly CallId[] {
-  const value = unit.facts.values[operand];
-  if (value === undefined || depth > 8) return [];
-  const into = (id: ValueId) => callsReached(program, unit, id, depth + 1);
-  switch (value.kind) {
-    case 'result': {
-      const call = unit.facts.calls[value.call];
-      if (call === undefined) return [];
-      const callee = unit.facts.values[call.callee];
-      const chained = callee?.kind === 'member' ? into(callee.object) : [];
-      const inline = callee?.kind === 'function' ? into(call.callee) : localBody(program, unit, call);
-      return [call.id, ...chained, ...inline, ...executorCalls(program, unit, call), ...ranCalls(program, unit, call)];
-    }
-    case 'function':
-      return callsWithin(unit, value.function).map((call) => call.id);
-    case 'awaited':
-      return into(value.value);
-    case 'choice':
-      return value.options.flatMap(into);
-    case 'merge':
-      return value.values.flatMap(into);
-    case 'array':
-      return value.elements.flatMap((element) => into(element.value));
-    default:
-      return [];
-  }
-}
-
-/** A closure of this file that is called as the operand: `race([work(), timer])`. */
-function localBody(program: Program, unit: FileUnit, call: CallEvent): readonly CallId[] {
-  const callee = calleeOf(program, { unit, call });
-  if (callee.is !== 'function' || callee.fn.unit !== unit) return [];
-  const facts = unit.facts.functions[callee.fn.function];
-  return facts?.parent === undefined || facts.kind === 'method' || facts.parent === 0 ? [] : callsWithin(unit, callee.fn.function).map((inner) => inner.id);
-}
-
-/** What a library is given to run at once: `Effect.tryPromise(() => fetch(url))`. */
-function ranCalls(program: Program, unit: FileUnit, call: CallEvent): readonly CallId[] {
-  const callee = calleeOf(program, { unit, call });
-  if (callee.is !== 'operation' || callee.operation.is !== 'runs' || typeof callee.operation.runs !== 'number') return [];
-  const given = argument(program, { unit, call }, callee.operation.runs);
-  const functions = given === undefined ? [] : optionsOf(given).filter((one) => one.is === 'function' && one.unit === unit);
-  return functions.flatMap((fn) => (fn.is === 'function' ? callsWithin(unit, fn.function).map((inner) => inner.id) : []));
-}
-
-function executorCalls(program: Program, unit: FileUnit, call: CallEvent): readonly CallId[] {
-  const executor = executorOf(program, unit, call);
-  return executor === undefined ? [] : callsWithin(unit, executor).map((inner) => inner.id);
 }

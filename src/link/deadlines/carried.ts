@@ -1,8 +1,10 @@
 /** What the calls on a client say themselves of how long they wait. */
+import type { DeadlineOption } from '../../catalog/schema.ts';
 import { openOptions } from '../calls/arguments.ts';
+import { creationOptions } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { Deadline } from '../program-facts.ts';
-import { optionsOf, type CallRef } from '../values/abstract.ts';
+import { optionsOf, type Abstract, type CallRef } from '../values/abstract.ts';
 import { boundAround } from './bounded.ts';
 import { ownOutcome, type RemoteCallee } from './call.ts';
 import { deadlineFacts, overlayOutcome, type Client } from './client.ts';
@@ -21,10 +23,20 @@ export function carried(program: Program, ref: CallRef, callee: RemoteCallee, cl
   return { bounded, written: !bounded && own.kind === 'unknown' && own.otherwise === undefined && writesDeadline(program, ref, callee, client) };
 }
 
-/** Its options, each that it may be given, name the time in the code. */
 function writesDeadline(program: Program, ref: CallRef, { library, operation }: RemoteCallee, client: Client | undefined): boolean {
-  const names = new Set((deadlineFacts(library, operation) ?? client?.facts)?.options.map(({ path }) => path.split('.')[0]));
-  return optionsOf(openOptions(program, ref, operation.options ?? [])).every((one) => {
+  return namesDeadline(openOptions(program, ref, operation.options ?? []), (deadlineFacts(library, operation) ?? client?.facts)?.options ?? []);
+}
+
+/** `{ commandTimeout: settings.timeout }`: whoever wrote it has such a setting, be it out of sight. */
+export function writesTime(program: Program, { creation, facts }: Client): boolean {
+  const times = facts?.options.filter(({ form, coverage, path }) => form === 'duration' && coverage !== 'connect' && !path.includes('.'));
+  return namesDeadline(creationOptions(program, creation), times ?? []);
+}
+
+/** The options, each that they may be, name the time in the code. */
+function namesDeadline(options: Abstract, rows: readonly DeadlineOption[]): boolean {
+  const names = new Set(rows.map(({ path }) => path.split('.')[0]));
+  return optionsOf(options).every((one) => {
     const literal = one.is === 'object' ? one.ref.unit.facts.values[one.ref.id] : undefined;
     return literal?.kind === 'object' && literal.members.some((member) => member.kind === 'property' && names.has(member.key));
   });

@@ -3,12 +3,14 @@ import { argument } from '../calls/arguments.ts';
 import { callees } from '../calls/callee.ts';
 import { frameOfCall } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
-import { callsWithin, methodCalls } from '../calls/search.ts';
+import { callsWithin, methodCalls, operationsIn } from '../calls/search.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf, type Abstract, type CallRef, type Frame, type FunctionValue } from '../values/abstract.ts';
+import { wordIn } from '../values/word.ts';
+import { isTimer } from './timers.ts';
 
 export interface Linked {
   readonly signal: Abstract;
@@ -69,6 +71,17 @@ function handings(program: Program, { unit, call: made, frame }: CallRef): reado
 
 function handedTo(unit: FileUnit, id: ValueId): readonly CallEvent[] {
   return unit.facts.calls.filter((call) => call.arguments.some(({ value }) => value === id));
+}
+
+const OF_TIME = /timeout|timer|deadline|delay|sleep|schedul/i;
+
+/** `sleep(ms).then(() => controller.abort())`, `setTimeout(() => stop('late'), ms)`: a function aborts it at no event, and there is a timer beside it. */
+export function mayBeTimed(program: Program, creation: CallRef): boolean {
+  const { unit, call: made, frame } = creation;
+  const later = methodCalls(unit, 'abort').some(({ call }) => call.function !== made.function && !isAtEvent(unit, call) && isAbort(program, creation, { unit, call, frame }));
+  if (!later) return false;
+  const beside = callsWithin(unit, made.function);
+  return operationsIn(program, unit, 'delay').some(({ call }) => beside.includes(call)) || beside.some((call) => OF_TIME.test(wordIn(unit.facts, call.callee) ?? '') || isTimer(program, unit, call.result, 0));
 }
 
 // ------------------------------------------------------------------------------------------------ events alone

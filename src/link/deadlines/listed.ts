@@ -92,13 +92,13 @@ const unclear: Deadline = { kind: 'unknown', reason: 'whether anything that the 
 function usesInModule(program: Program, unit: FileUnit, { library, operation, members }: Listed): readonly InjectedUse[] | 'nobody' | 'unclear' {
   if (operation.provides === undefined) return [];
   const kind = instanceKind(library, library.exports[operation.provides] ?? operation.provides);
-  const anybody = (): readonly InjectedUse[] => injectedUses(program, library, kind);
-  if (elementsOf(program, unit, members, 'exports').some((element) => element.is !== 'class')) return anybody();
+  const exported = elementsOf(program, unit, members, 'exports');
+  if (exported.some((element) => element.is === 'library')) return injectedUses(program, library, kind);
   const listed = ['providers', 'controllers'].flatMap((key) => elementsOf(program, unit, members, key)).flatMap((element) => providedBy(program, element));
   const made = [...listed, ...applied(program, unit), ...listed.flatMap((element) => guarding(program, element))].flatMap((element) => withParents(program, element));
   const own = [...usesInFile(program, unit, library, kind), ...made.flatMap((element) => (element.is === 'class' ? usesByClass(program, element, library, kind) : []))];
   if (own.length > 0) return own;
-  return made.every((element) => element.is === 'class' || asksForOwn(element)) ? 'nobody' : 'unclear';
+  return [...made, ...exported].every((element) => element.is === 'class' || asksForOwn(element)) ? 'nobody' : 'unclear';
 }
 
 /** `consumer.apply(Metering).forRoutes('*')`: the module makes its middleware, too. */

@@ -29,9 +29,10 @@ function isModule(unit: FileUnit, id: FunctionId): boolean {
 }
 
 function goesOn(program: Program, { unit, call }: CallRef): boolean {
-  return unit.index.callsOf.get(call.function)?.some(({ callee, arguments: [first] }) => {
-    const value = unit.facts.values[callee];
-    return value?.kind === 'member' && value.object === call.result && leadsOn(program, unit, value.property, first?.value);
+  return unit.index.callsOf.get(call.function)?.some((next) => {
+    const value = unit.facts.values[next.callee];
+    if (value?.kind !== 'member' || value.object !== call.result) return false;
+    return leadsOn(program, unit, value.property, next.arguments[0]?.value) || (value.property === 'on' && goesOn(program, { unit, call: next }));
   }) ?? false;
 }
 

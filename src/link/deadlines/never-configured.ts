@@ -5,9 +5,10 @@ import type { CallRef, ParameterValue } from '../values/abstract.ts';
 import { isCalledHere } from './forwarding.ts';
 import { absentOutcome, type Outcome } from './outcome.ts';
 
-/** It is for users of the project: what they get without it is judged. */
-export function unlessConfigured(program: Program, { unit, call }: CallRef, outcome: Outcome): Outcome {
+/** It is for users of the project: what they get without it is judged. A function that makes the call, or calls its wrapper (`from`), hands the value on. */
+export function unlessConfigured(program: Program, { unit, call }: CallRef, outcome: Outcome, from?: CallRef): Outcome {
   if (outcome.kind !== 'parameter' || isAround(unit, call.function, outcome.value) || !isSetter(outcome.value)) return outcome;
+  if (from !== undefined && isAround(from.unit, from.call.function, outcome.value)) return outcome;
   if (program.files === undefined) return { kind: 'unknown', reason: 'whether anybody configures it', seen: 'only-from-importers' };
   return isCalledHere(program, unit, outcome.value) ? outcome : absentOutcome;
 }
@@ -22,7 +23,7 @@ function isAround(unit: FileUnit, from: number, { unit: home, function: id }: Pa
 function isSetter({ unit, function: id }: ParameterValue): boolean {
   const setter = unit.facts.functions[id];
   const home = unit.facts.functions[setter?.parent ?? -1];
-  return home?.kind === 'module' && unit.facts.bindings.some(({ writes }) => writes.length > 1 && writes.some((write) => isWithin(unit, write.value, id)));
+  return home?.kind === 'module' && unit.facts.bindings.some(({ function: scope, writes }) => scope === home.id && writes.length > 1 && writes.some((write) => isWithin(unit, write.value, id)));
 }
 
 function isWithin({ facts }: FileUnit, value: number, id: number): boolean {

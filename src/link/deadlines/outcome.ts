@@ -70,7 +70,7 @@ export const byCaller = 'the caller decides';
 export function toDeadline(outcome: Outcome, otherwise: () => Deadline): Deadline {
   switch (outcome.kind) {
     case 'set':
-      if (outcome.coverage === 'connect') return withCause(otherwise(), 'connect-only');
+      if (outcome.coverage === 'connect') return withCause(otherwise(), 'connect-only', outcome.how);
       return { kind: 'set', coverage: outcome.coverage, how: outcome.how, ...(outcome.ms === undefined ? {} : { ms: outcome.ms }), ...place(outcome.at) };
     case 'off':
       return { kind: 'none', cause: 'disabled', says: outcome.how, ...place(outcome.at) };
@@ -79,7 +79,7 @@ export function toDeadline(outcome: Outcome, otherwise: () => Deadline): Deadlin
     case 'partial':
       return { kind: 'none', cause: 'nothing-set', says: `${outcome.how} is set on one way to it, and not on the other` };
     case 'ineffective':
-      return withCause(otherwise(), 'no-effect');
+      return withCause(otherwise(), 'no-effect', outcome.how);
     case 'parameter':
       return { kind: 'unknown', reason: byCaller };
     case 'unknown':
@@ -89,8 +89,8 @@ export function toDeadline(outcome: Outcome, otherwise: () => Deadline): Deadlin
   }
 }
 
-function withCause(deadline: Deadline, cause: 'no-effect' | 'connect-only'): Deadline {
-  return deadline.kind === 'none' ? { ...deadline, cause } : deadline;
+function withCause(deadline: Deadline, cause: 'no-effect' | 'connect-only', option: string): Deadline {
+  return deadline.kind === 'none' ? { ...deadline, cause, option } : deadline;
 }
 
 function place(at: Location | undefined): { at?: Location } {

@@ -6,10 +6,10 @@ import { methodCalls, operationsIn } from '../calls/search.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { once, type Program } from '../program/program.ts';
 import { enclosing } from '../tree/enclosing.ts';
-import { optionsOf, type Abstract, type CallRef, type LibraryValue } from '../values/abstract.ts';
+import { optionsOf, unknown, type Abstract, type CallRef, type LibraryValue } from '../values/abstract.ts';
 import { truthOf } from '../values/operators.ts';
 import { durationOutcome } from './duration.ts';
-import { aborts, isLeftToEvents, linkedSignals } from './linked.ts';
+import { aborts, isLeftToEvents, linkedSignals, mayBeTimed } from './linked.ts';
 import { absentOutcome, either, strongest, type Outcome } from './outcome.ts';
 
 const how = 'an abort signal';
@@ -73,7 +73,10 @@ function elementsOf(program: Program, value: Abstract): readonly Abstract[] {
   if (value.is === 'choice') return value.options.flatMap((option) => elementsOf(program, option));
   if (value.is !== 'array') return [value];
   const array = value.ref.unit.facts.values[value.ref.id];
-  return array?.kind === 'array' ? array.elements.map((element) => program.evaluate({ ...value.ref, id: element.value })) : [value];
+  if (array?.kind !== 'array') return [value];
+  const written = array.elements.map((element) => program.evaluate({ ...value.ref, id: element.value }));
+  const grows = ['push', 'unshift'].some((name) => methodCalls(value.ref.unit, name).some(({ object }) => object === value.ref.id));
+  return grows ? [...written, unknown('added to the list later')] : written;
 }
 
 // ------------------------------------------------------------------------------------------------ controllers
@@ -88,6 +91,7 @@ function controllerOutcome(program: Program, creation: CallRef, coverage: Covera
   ];
   const best = strongest(outcomes);
   if (timers.length > 0 || best.kind !== 'absent') return best;
+  if (mayBeTimed(program, creation)) return { kind: 'unknown', reason: 'a timer may lead to what aborts the controller' };
   if (escapes(creation) && !isLeftToEvents(program, creation)) return { kind: 'unknown', reason: 'the controller is aborted elsewhere' };
   return linked.length > 0 ? absentOutcome : { kind: 'no-timer', how };
 }

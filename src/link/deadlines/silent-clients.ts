@@ -7,9 +7,10 @@ import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { optionsOf, type Abstract, type CallRef, type LibraryValue } from '../values/abstract.ts';
 import type { Client } from './client.ts';
+import { isNeverRead } from './never-read.ts';
 
 export function asksNobody(program: Program, client: Client): boolean {
-  return isMocked(program, client.creation) || isOnlyHeard(program, client.creation) || (client.operation.is === 'client' && isNeverOpened(program, client, client.operation));
+  return isMocked(program, client.creation) || isOnlyHeard(program, client.creation) || isNeverRead(program, client.creation) || (client.operation.is === 'client' && isNeverOpened(program, client, client.operation));
 }
 
 /** `new MockAdapter(client)` in the program itself: in its tests it would say nothing, and those are not among its files. */

@@ -14,7 +14,7 @@ import type { CallRef } from '../values/abstract.ts';
 import { joinAlternatives } from './alternatives.ts';
 import { isToldToCallers } from './bare-branch.ts';
 import { callOutcome, defaultDeadline, ownOutcome, type RemoteCallee } from './call.ts';
-import { carriedByUses } from './carried.ts';
+import { carriedByUses, writesTime } from './carried.ts';
 import { carrierOf, clientOf, clientOutcome, deadlineFacts, type Client } from './client.ts';
 import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
 import { isHandedIn } from './handed-in.ts';
@@ -25,7 +25,9 @@ import { isLetGo, needsNone } from './needs-none.ts';
 import { unlessOnPurpose } from './on-purpose.ts';
 import { readsOwnFile } from './own-file.ts';
 import { isNeverNeeded, isNeverTaken } from './never-taken.ts';
+import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { remedyFor } from './remedy.ts';
+import { areOptionsFilled, isSetForSessions, setAside } from './set-aside.ts';
 import { asksNobody } from './silent-clients.ts';
 import { asRunHere } from './runtime.ts';
 import { adoptsClient, usesOf, type ClientUse } from './uses.ts';
@@ -90,7 +92,7 @@ function callSite(program: Program, ref: CallRef, callee: RemoteCallee, ineffect
   if (facts === undefined || leavesItToClient(program, ref, callee, client) || readsOwnFile(ref, callee.operation)) return undefined;
   const streams = callee.operation.stream === true || callee.operation.blocking === true;
   const { outcome, related } = unlessLeftOut(program, ref, callOutcome(program, ref, callee));
-  const deadline: Deadline = streams ? { kind: 'not-applicable', why: 'stream' } : unlessNoNeed(program, ref, callee, unlessOnPurpose(ref, toDeadline(outcome, () => defaultDeadline(facts))));
+  const deadline: Deadline = streams ? { kind: 'not-applicable', why: 'stream' } : unlessNoNeed(program, ref, callee, facts, unlessOnPurpose(ref, toDeadline(outcome, () => defaultDeadline(facts))));
   return {
     ...common(program, ref, callee, facts, ineffective),
     subject: 'call',
@@ -103,12 +105,17 @@ function callSite(program: Program, ref: CallRef, callee: RemoteCallee, ineffect
   };
 }
 
-function unlessNoNeed(program: Program, ref: CallRef, callee: RemoteCallee, deadline: Deadline): Deadline {
+function unlessNoNeed(program: Program, ref: CallRef, callee: RemoteCallee, facts: DeadlineFacts, deadline: Deadline): Deadline {
   if (deadline.kind !== 'none' || deadline.cause !== 'nothing-set') return deadline;
   const why = needsNone(program, ref, callee);
   if (why !== undefined) return { kind: 'not-applicable', why };
   if (callee.library.category === 'http' && asksItself(program, ref, callee.operation.url ?? 0)) return { kind: 'unknown', reason: 'it asks a server of its own program' };
   if (isNeverTaken(program, ref)) return neverTaken;
+  return areOptionsFilled(program, ref, facts) ? setAside : unlessFurtherOut(program, ref, deadline);
+}
+
+function unlessFurtherOut(program: Program, ref: CallRef, deadline: Deadline): Deadline {
+  if (isRacedByCallers(program, ref)) return racedByCallers;
   if (isUnderWatchdog(program, ref)) return { kind: 'unknown', reason: 'a timer that ends the process bounds the wait' };
   return isToldToCallers(program, ref) ? { kind: 'unknown', reason: 'its callers are told of it', seen: 'importer-exempts' } : deadline;
 }
@@ -201,12 +208,23 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
   if (waits) return { kind: 'not-applicable', why: 'blocking-connection' };
   if (isForWorkers(program, client, uses)) return { kind: 'unknown', reason: 'it is made for workers, which are not in sight' };
   const { outcome } = unlessLeftOut(program, client.creation, clientOutcome(program, client));
-  const deadline = toDeadline(asLeftAlone(program, client.creation, outcome), () => defaultDeadline(facts));
-  if (deadline.kind !== 'none') return deadline;
+  const deadline = toDeadline(asLeftAlone(program, client, outcome), () => defaultDeadline(facts));
+  return deadline.kind === 'none' ? (doubtOf(program, client, facts, uses) ?? deadline) : deadline;
+}
+
+/** What speaks against reporting a client that has none. */
+function doubtOf(program: Program, client: Client, facts: DeadlineFacts, uses: readonly ClientUse[]): Deadline | undefined {
   if (isNeverNeeded(program, client.creation)) return neverTaken;
+  if (areOptionsFilled(program, client.creation, facts) || (client.value.library.category === 'database' && isSetForSessions(client.creation.unit))) return setAside;
   if (standsIn(program, client, uses)) return { kind: 'unknown', reason: "it stands in for another on a developer's machine" };
   if (asksNobody(program, client)) return { kind: 'unknown', reason: 'as far as is seen it asks nobody', seen: 'importer-exempts' };
-  return uses.length > 0 ? (carriedByUses(uses.flatMap((use) => throughAdopter(program, use))) ?? deadline) : deadline;
+  return byUses(program, uses.flatMap((use) => throughAdopter(program, use)));
+}
+
+/** Each use has a deadline of its own, or its callers have one for it. */
+function byUses(program: Program, uses: readonly ClientUse[]): Deadline | undefined {
+  const isRaced = uses.length > 0 && uses.every(({ bounded, blocking, ref }) => bounded || blocking || (!ref.call.construct && isRacedByCallers(program, ref)));
+  return carriedByUses(uses) ?? (isRaced ? racedByCallers : undefined);
 }
 
 /** All that is seen of it is whether the server is there; its options say what it is for. */
@@ -226,7 +244,9 @@ function opensStream({ operation }: Client): boolean {
 }
 
 /** Options that a user may give, with a default that sets nothing: the default is judged, unless the users are here and are judged themselves. */
-function asLeftAlone(program: Program, made: CallRef, outcome: Outcome): Outcome {
+function asLeftAlone(program: Program, client: Client, outcome: Outcome): Outcome {
+  const made = client.creation;
+  if (outcome.kind === 'unknown' && writesTime(program, client)) return outcome;
   if (outcome.kind === 'parameter' && callersSettle(program, made, outcome.value)) return outcome;
   return (outcome.kind === 'parameter' || outcome.kind === 'unknown') && outcome.otherwise === 'absent' && !areTested(made) ? absentOutcome : outcome;
 }

@@ -7,7 +7,13 @@ import type { CallRef } from '../values/abstract.ts';
 
 /** Whoever sets the time decides, and not the code around the call. */
 export function isAsTold({ unit, call }: CallRef): boolean {
-  return call.arguments.some(({ value }) => choicesIn(unit, value).some((choice) => decidesItself(unit, choice)));
+  return call.arguments.some(({ value }) => hasSignalMade(unit, value) || choicesIn(unit, value).some((choice) => decidesItself(unit, choice)));
+}
+
+/** `signal: limit(5000)`: a function that gives none at times goes by a flag or a setting, and is the same for all its callers. */
+function hasSignalMade({ facts: { values } }: FileUnit, id: ValueId): boolean {
+  const object = values[id];
+  return object?.kind === 'object' && object.members.some((member) => member.kind === 'property' && member.key === 'signal' && values[member.value]?.kind === 'result');
 }
 
 type Choice = Extract<Value, { kind: 'choice' }>;

@@ -14,6 +14,7 @@ import { isRemote } from './forwarding.ts';
 import { unlessConfigured } from './never-configured.ts';
 import { unlessOnPurpose } from './on-purpose.ts';
 import { absentOutcome, toDeadline, type Outcome } from './outcome.ts';
+import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { wrappedAt, type Wrapped } from './wrapped.ts';
 
 /** A call of an own function that leaves the deadline to its caller, and this caller leaves it out (or not). */
@@ -22,7 +23,9 @@ export function wrapperSites(program: Program, ref: CallRef, callee: Extract<Cal
   const [found] = wrapped;
   const [site] = siteOf(program, ref, wrapped);
   if (found === undefined || site === undefined) return [];
-  return [site.deadline.kind === 'none' && mayHaveCommonCause(program, ref.unit, callee.fn, found) ? { ...site, deadline: ofInjected } : site];
+  if (site.deadline.kind !== 'none') return [site];
+  if (isRemote(found.callee) && isRacedByCallers(program, ref)) return [{ ...site, deadline: racedByCallers }];
+  return [mayHaveCommonCause(program, ref.unit, callee.fn, found) ? { ...site, deadline: ofInjected } : site];
 }
 
 const ofInjected: Deadline = { kind: 'unknown', reason: 'whether the client that is injected is the cause for all its callers', seen: 'injected' };
@@ -34,7 +37,7 @@ export function constructedSites(program: Program, ref: CallRef): readonly Deadl
 
 function siteOf(program: Program, ref: CallRef, [found]: readonly Wrapped[]): readonly DeadlineSite[] {
   if (found === undefined) return [];
-  const deadline = unlessOnPurpose(ref, toDeadline(unlessConfigured(program, found.ref, found.outcome), () => defaultDeadline(found.facts)));
+  const deadline = unlessOnPurpose(ref, toDeadline(unlessConfigured(program, found.ref, found.outcome, ref), () => defaultDeadline(found.facts)));
   if (deadline.kind === 'none' && hasCommonCause(program, ref.unit, found)) return [];
   const name = calleeName(ref.unit, ref.call);
   return [

@@ -57,8 +57,8 @@ export type Deadline =
   | { readonly kind: 'set'; readonly ms?: number; readonly coverage: Coverage; readonly how: string; readonly at?: Location }
   /** The library's own finite default. */
   | { readonly kind: 'default'; readonly ms: number; readonly coverage: Coverage }
-  /** `cause` chooses the message; `on`: what it says holds there alone. */
-  | { readonly kind: 'none'; readonly cause: 'nothing-set' | 'disabled' | 'connect-only' | 'signal-without-timer' | 'no-effect'; readonly says?: string; readonly on?: 'node'; readonly at?: Location }
+  /** `cause` chooses the message; `on`: what it says holds there alone; `option`: the one that is written and does too little. */
+  | { readonly kind: 'none'; readonly cause: 'nothing-set' | 'disabled' | 'connect-only' | 'signal-without-timer' | 'no-effect'; readonly says?: string; readonly option?: string; readonly on?: 'node'; readonly at?: Location }
   | { readonly kind: 'not-applicable'; readonly why: 'stream' | 'blocking-connection' | NoNeed }
   | Unknown;
 

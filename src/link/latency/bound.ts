@@ -1,12 +1,12 @@
 /** The time after which a call gives up on what it is given, where that can be computed. */
 import type { BoundOperation } from '../../catalog/schema.ts';
-import { argument, optionsArgument } from '../calls/arguments.ts';
+import { argument } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
 import type { BoundOperand } from '../deadlines/bounded.ts';
 import { isTimerFunction } from '../deadlines/timers.ts';
 import { durationOutcome } from '../deadlines/duration.ts';
-import { optionAt } from '../library/option-path.ts';
+import { timeOfBound } from '../deadlines/time-of-bound.ts';
 import type { Program } from '../program/program.ts';
 import { optionsOf, type Abstract, type CallRef, type FunctionValue } from '../values/abstract.ts';
 
@@ -27,9 +27,9 @@ function msOf(program: Program, ref: CallRef, callee: Callee): number | undefine
   return creation !== undefined && made?.is === 'operation' && made.operation.is === 'bound' ? writtenMs(program, creation, made.operation) : undefined;
 }
 
-function writtenMs(program: Program, ref: CallRef, { duration, unit, options }: BoundOperation): number | undefined {
-  const given = duration.argument !== undefined ? argument(program, ref, duration.argument) : duration.option === undefined ? undefined : optionAt(program, optionsArgument(program, ref, options ?? 'any'), duration.option);
-  return given === undefined ? duration.byDefault : millisecondsOf(given, unit);
+function writtenMs(program: Program, ref: CallRef, operation: BoundOperation): number | undefined {
+  const time = timeOfBound(program, ref, operation);
+  return time === 'off' ? undefined : time;
 }
 
 function millisecondsOf(value: Abstract, unit: 'ms' | 's'): number | undefined {

@@ -1,0 +1,35 @@
+/** Calls in functions that nobody waits for longer than a time: `withTimeout(recognise(file), 10_000)`, and no other way to `recognise`. */
+import type { FunctionFacts } from '../../extract/file-facts.ts';
+import { usesOf } from '../clocks/uses.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { Deadline } from '../program-facts.ts';
+import { registers } from '../reach/run-now.ts';
+import { isWaitedFor } from '../reach/waited.ts';
+import type { CallRef } from '../values/abstract.ts';
+import { boundAround } from './bounded.ts';
+import { callersOf } from './forwarding.ts';
+import { mayBeBounded } from './named-bounds.ts';
+
+/** Callers that are not in sight may wait for ever: that is why it does not hold. */
+export const racedByCallers: Deadline = { kind: 'unknown', reason: 'what waits for it further out seems to give up after a time', seen: 'importer-exempts' };
+
+/** Further out a time is that of a whole job, and says little of one call. */
+const farthest = 3;
+
+export function isRacedByCallers(program: Program, ref: CallRef, depth = 0): boolean {
+  const { unit, call } = ref;
+  const fn = unit.facts.functions[call.function];
+  if (mayBeBounded(program, ref)) return true;
+  if (fn === undefined || depth >= farthest || !isWaitedFor(ref)) return false;
+  const passed = unit.index.passedTo.get(fn.id)?.call;
+  if (passed !== undefined) return !registers(unit, passed) && isRacedByCallers(program, { unit, call: passed }, depth);
+  const callers = callersOf(program, program.files ?? [unit.path]).get(fn) ?? [];
+  const isRaced = (from: CallRef) => boundAround(program, from.unit, from.call) !== undefined || isRacedByCallers(program, from, depth + 1);
+  return callers.length > 0 && callers.every(({ from }) => isRaced(from)) && !isHandedOn(program, unit, fn);
+}
+
+/** `texts.map(spell)`: a way to it that is no call. */
+function isHandedOn(program: Program, unit: FileUnit, { value }: FunctionFacts): boolean {
+  return (usesOf(program, unit).get(value) ?? []).some(({ as }) => as === 'argument');
+}

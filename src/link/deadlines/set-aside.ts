@@ -1,0 +1,45 @@
+/** Deadlines that are set by a statement of its own, which the value of the options does not show. */
+import type { DeadlineFacts } from '../../catalog/schema.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
+import { methodCalls } from '../calls/search.ts';
+import { optionAt } from '../library/option-path.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { Deadline } from '../program-facts.ts';
+import type { CallRef, FunctionValue } from '../values/abstract.ts';
+
+export const setAside: Deadline = { kind: 'unknown', reason: 'another statement may set it' };
+
+/** `Object.assign(options, { timeout })`, `addDefaults(options)`. */
+export function areOptionsFilled(program: Program, { unit, call }: CallRef, { options }: DeadlineFacts): boolean {
+  const names = options.filter(({ coverage, form }) => coverage !== 'connect' && (form === 'duration' || form === 'abort-signal')).map(({ path }) => path);
+  return call.arguments.some(({ value: id }) => {
+    const object = unit.facts.values[id];
+    const isNamed = object?.kind === 'object' && (object.span[0] < call.span[0] || object.span[1] > call.span[1]);
+    return isNamed && (isAssigned(program, unit, id, names) || unit.facts.calls.some((other) => other !== call && fills(program, unit, other, id, names)));
+  });
+}
+
+function isAssigned(program: Program, unit: FileUnit, id: ValueId, names: readonly string[]): boolean {
+  return methodCalls(unit, 'assign').some(({ call: { arguments: [target, ...sources] } }) => {
+    return target?.value === id && sources.some(({ value }) => names.some((name) => optionAt(program, program.evaluate({ unit, id: value }), name).is !== 'undefined'));
+  });
+}
+
+function fills(program: Program, unit: FileUnit, call: CallEvent, id: ValueId, names: readonly string[]): boolean {
+  const position = call.arguments.findIndex(({ value }) => value === id);
+  return position >= 0 && callees(program, { unit, call }).some((callee) => callee.is === 'function' && writesInto(callee.fn, position, names));
+}
+
+function writesInto({ unit, function: id }: FunctionValue, position: number, names: readonly string[]): boolean {
+  const parameter = unit.facts.functions[id]?.parameters[position]?.value;
+  return (unit.index.memberWrites.get(parameter ?? -1) ?? []).some(({ property }) => typeof property === 'string' && names.includes(property));
+}
+
+const FOR_THE_SESSION = /\bset\s{1,9}(?:session\s{1,9})?(?:statement_timeout|max_execution_time)\b(?!\s{0,9}(?:=|to)\s{0,9}'?0\b)/i;
+
+/** `pool.on('connect', (client) => client.query('SET statement_timeout = 5000'))`, beside the client. */
+export function isSetForSessions({ index }: FileUnit): boolean {
+  return index.texts.some((text) => FOR_THE_SESSION.test(text));
+}
