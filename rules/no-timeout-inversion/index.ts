@@ -31,6 +31,8 @@ function judgeBound({ location, outer, inner, unknown: reason, related }: Timeou
   if (reason !== undefined) return unknown(location, { reason });
   if (inner === undefined) return holds(location, 'nothing inside has a time of its own');
   if (inner.ms <= outer.ms) return holds(location, `at most ${duration(inner.ms)} inside ${duration(outer.ms)}`);
-  const data = { what: inner.what, inner: duration(inner.ms), formula: inner.formula, bound: outer.what, outer: duration(outer.ms) };
+  // Where the attempts have no time of their own there is nothing to multiply.
+  const formula = inner.formula.includes('×') ? inner.formula : 'its delays alone';
+  const data = { what: inner.what, inner: duration(inner.ms), formula, bound: outer.what, outer: duration(outer.ms) };
   return breaks(location, inner.by, data, { related });
 }

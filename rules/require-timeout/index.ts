@@ -59,7 +59,7 @@ function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId>
 
 function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<MessageId> {
   const { remedy, ineffectiveAt = [] } = site;
-  return breaks(site.location, messageOf(site, deadline), wordsOf(site, deadline.says), {
+  return breaks(site.location, messageOf(site, deadline), { ...wordsOf(site, deadline.says), ...(deadline.option !== undefined && { says: deadline.option }) }, {
     related: relatedOf(site, deadline.at),
     ...(site.letGo === true && { severity: 'medium' }),
     ...(remedy.edit && { edits: [remedy.edit] }),

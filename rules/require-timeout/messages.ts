@@ -17,7 +17,7 @@ export const messages: Readonly<Record<MessageId, Message>> = {
   client: {
     what: '{callee} gives its calls no deadline.',
     why: 'A peer that is slow or gone holds every caller of this client: {otherwise}.',
-    fix: 'Write {fix}, once for all its calls.',
+    fix: 'Write {fix}.',
   },
   wrapper: {
     what: '{callee} leads to a remote call, and this caller gives it no deadline.',

@@ -11,6 +11,7 @@ describe('no-timeout-inversion', () => {
     const judgement = judge({ inner: { what: 'this loop', ms: 15_600, formula: '3 × 5 s + 600 ms', by: 'retry' } });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'retry', severity: 'medium' });
     expect(judgement.message).toContain('Inside pTimeout, which gives up after 10 s, this loop may take 15.6 s: 3 × 5 s + 600 ms.');
+    expect(judge({ inner: { what: 'pRetry', ms: 31_000, formula: '31 s', by: 'retry' } }).message).toContain('may take 31 s: its delays alone.');
   });
 
   it('names the one call that is longer', () => {

@@ -18,7 +18,12 @@ describe('require-timeout: what breaks', () => {
   it('reports a client once, in the same words however many of its calls are seen', () => {
     const { message } = judge({ subject: 'client', callee: 'axios.create', uses: 40 });
     expect(message).toContain('axios.create gives its calls no deadline. ');
-    expect(message).toContain('axios sets none by itself. Write timeout: 5000 in the config, once for all its calls.');
+    expect(message).toContain('axios sets none by itself. Write timeout: 5000 in the config.');
+  });
+
+  it('names the option that bounds connecting alone, and not what the library does without it', () => {
+    const { message } = judge({ deadline: { kind: 'none', cause: 'connect-only', says: 'a command waits for ever', option: 'connectTimeout' } });
+    expect(message).toContain('for connecting alone (connectTimeout).');
   });
 
   it('reports the caller of a wrapper', () => {
