@@ -144,6 +144,8 @@ import jsforce_ from './libraries/jsforce.ts';
 import jwksRsa_ from './libraries/jwks-rsa.ts';
 import kafkajs_ from './libraries/kafkajs.ts';
 import keycloakAdminClient_ from './libraries/keycloak-admin-client.ts';
+import keyvRedis_ from './libraries/keyv-redis.ts';
+import keyvRedis2_ from './libraries/keyv-redis-2.ts';
 import knex_ from './libraries/knex.ts';
 import koa_ from './libraries/koa.ts';
 import ksuid_ from './libraries/ksuid.ts';
@@ -542,6 +544,8 @@ export const libraries: readonly LibraryFacts[] = [
   jwksRsa_,
   kafkajs_,
   keycloakAdminClient_,
+  keyvRedis_,
+  keyvRedis2_,
   knex_,
   koa_,
   ksuid_,

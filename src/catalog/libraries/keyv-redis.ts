@@ -1,0 +1,34 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const store = { is: 'client', returns: 'store', options: [0], adopts: { argument: 0 }, deadline: 'command' } as const;
+const madeOfIt = { kind: 'source', version: '5.1.3', file: 'dist/index.js', says: 'options go to createClient as they are; an address gets a reconnectStrategy and nothing else' } as const;
+const socketTimeout = { at: 'client', form: 'duration', unit: 'ms', coverage: 'idle', off: [0], evidence: [madeOfIt] } as const;
+
+export default {
+  id: 'keyv-redis',
+  title: '@keyv/redis',
+  packages: ['@keyv/redis'],
+  versions: '>=4',
+  category: 'cache',
+  checked: '5.1.3',
+  exports: { '.': 'KeyvRedis', default: 'KeyvRedis', createKeyv: 'createKeyv' },
+  kinds: { KeyvRedis: { construct: store }, createKeyv: { call: store }, store: {} },
+  deadlines: {
+    command: {
+      byDefault: {
+        kind: 'none',
+        says: 'a command to a server that has fallen silent waits for ever, and connectionTimeout bounds connecting alone',
+        evidence: [madeOfIt, { kind: 'proven', result: 'lab/results/redis-5.json#deadlines.command.byDefault' }],
+      },
+      options: [
+        { ...socketTimeout, path: 'socket.socketTimeout' },
+        { ...socketTimeout, path: 'defaults.socket.socketTimeout' },
+      ],
+      fix: '{ url, socket: { socketTimeout: 5000 }, pingInterval: 2000 } as its first argument, with a reconnectStrategy, from version 5 on',
+    },
+  },
+  unstated: {
+    retries: { is: 'not-applicable', why: 'node-redis connects again' },
+    idempotency: { is: 'not-applicable', why: 'commands are those of node-redis' },
+  },
+} as const satisfies LibraryFacts;
