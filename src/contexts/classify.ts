@@ -14,7 +14,7 @@ import { placeOf } from './path-parts.ts';
 import type { Place } from './path-parts.ts';
 import { byDirectory, servedFolder } from './side-directories.ts';
 import { testByPath, testByText } from './tests.ts';
-import { actsOnPage, fetchesPath, isInteractive, queriesTables, readText, usesBrowser, usesExtension, usesHooks } from './text-signals.ts';
+import { actsOnPage, fetchesPath, isInteractive, livesOnWindow, queriesTables, readText, usesBrowser, usesExtension, usesHooks } from './text-signals.ts';
 import type { TextSignals } from './text-signals.ts';
 import { toolingByPath, toolingByText } from './tooling.ts';
 import { isLeftBehind } from './unpublished.ts';
@@ -63,7 +63,7 @@ function ownSide(host: ContextHost, place: Place, home: Package, signals: TextSi
 function runsInPage(signals: TextSignals): Classification | undefined {
   if (signals.imports().some((specifier) => isServerJsx(specifier) || isServerOnly(specifier))) return undefined;
   if (fetchesPath(signals)) return certainly('browser', 'fetches a path of its own origin');
-  if (actsOnPage(signals)) return certainly('browser', 'acts on the page that it is in');
+  if (actsOnPage(signals) || livesOnWindow(signals)) return certainly('browser', 'acts on the page that it is in');
   return usesHooks(signals) ? certainly('browser', 'uses hooks of React') : undefined;
 }
 

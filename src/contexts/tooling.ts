@@ -5,19 +5,19 @@ import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
 /** Directories of what is run by developers and pipelines, or by nobody, as long as they stand outside a package's own sources. */
 const DIRECTORY =
-  /^(\.[a-z].*|script|scripts([-_].+)?|tooling|dev-?tools|(dev|local)-?(server|env|infra|stack)|build-(scripts|tools|utils)|bench|benches|benchmarks?|load-?test(s|ing)?|(.+[-_])?migrations?|one[-_]?off([-_].+)?|seed(s|ers?|ing)?|codemods?|codegen|gulp|docs?|documentation|(.+[-_])?(examples?|demos?)([-_].+)?|playgrounds?|__templates?__|disabled|boilerplates?|starters?|scaffold(s|ing)?|eslint-.*|tsconfig|config-(eslint|prettier|typescript|ts|tailwind|jest|vitest)|(eslint|prettier|typescript|ts|tailwind|jest|vitest)-config)$/i;
+  /^(\.[a-z].*|script|scripts([-_].+)?|tooling|dev-?(tools|scripts)|k6|bruno|(dev|local)-?(server|env|infra|stack)|build-(scripts|tools|utils)|bench|benches|benchmarks?|load-?test(s|ing)?|(.+[-_])?migrations?|one[-_]?off([-_].+)?|seed(s|ers?|ing)?|codemods?|codegen|gulp|docs?|documentation|(.+[-_])?(examples?|demos?)([-_].+)?|playgrounds?|__templates?__|disabled|boilerplates?|starters?|scaffold(s|ing)?|eslint-.*|tsconfig|config-(eslint|prettier|typescript|ts|tailwind|jest|vitest)|(eslint|prettier|typescript|ts|tailwind|jest|vitest)-config)$/i;
 /** Code that shows how something is used, also among the sources that it uses. */
 const EXAMPLES = /^examples?$/i;
 /** The same for names that a package may have for what it does, or a layer of a service. */
-const TOP_DIRECTORY = /^(tools?|build|ci|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?)$/i;
+const TOP_DIRECTORY = /^(dev|tools?|build|ci|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?)$/i;
 /** The same for names that mean it at the top of a repository alone. */
-const ROOT_DIRECTORY = /^(tools?|build|ci|dev-?ops|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?|templates?)$/i;
+const ROOT_DIRECTORY = /^(dev|tools?|build|ci|dev-?ops|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?|templates?)$/i;
 
 /** The same for directories in which a repository keeps packages. */
 const GROUP_DIRECTORY = /^(tools?|hack)$/i;
 
 /** Settings of tools, at the top of a package. */
-const CONFIG = /(\.(config|conf|setup)|^(\.\w+|prettier|eslint|babel|stylelint)rc|^(gulp|grunt|jake|plop|danger|cake|make)file|^(codegen|webpack|rollup|vite|babel|lint-staged|eslint-[a-z0-9]+|build|bundle|define_\w+_config)([-_.].*)?|\.pnpmfile)\.[cm]?[jt]s$/i;
+const CONFIG = /(\.(config|conf|setup)|^(\.\w+|prettier|eslint|babel|stylelint)rc|^(gulp|grunt|jake|plop|danger|cake|make)file|^(codegen|knip|webpack|rollup|vite|babel|lint-staged|eslint-[a-z0-9]+|build|bundle|define_\w+_config)([-_.].*)?|\.pnpmfile)\.[cm]?[jt]s$/i;
 /** Waits until a neighbour has started, before anything else does: `wait-for-db.js`. */
 const WAITS = /^wait[-_]for[-_][\w-]{1,60}\.[cm]?[jt]s$/;
 /** Scripts that fill a database, at the top of a package. */
@@ -44,8 +44,14 @@ export function toolingByPath(place: Place, home: Package): string | undefined {
   if (isToolConfig(place)) return 'configures a tool';
   if (place.inPackage.length === 0 && SEED.test(place.name)) return 'fills a database';
   if (place.inPackage.length === 0 && WAITS.test(place.name)) return 'waits for a neighbour to start';
+  if (isRetired(place)) return 'a package that was put aside';
   const directory = home.tooling === undefined ? toolDirectory(place) ?? place.segments.find((segment) => EXAMPLES.test(segment)) : undefined;
   return directory === undefined ? home.tooling : `in ${directory}/`;
+}
+
+/** `archive/old-bot/package.json`; a package that is itself called so may well keep archives. */
+function isRetired({ segments, inPackage }: Place): boolean {
+  return segments.length - inPackage.length > 1 && /^_?(?:archived?|attic|deprecated|graveyard)$/i.test(segments[0] ?? '');
 }
 
 function toolDirectory({ segments, inPackage }: Place): string | undefined {
@@ -72,6 +78,8 @@ function isToolConfig({ name, inPackage }: Place): boolean {
 const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: string) => boolean])[] = [
   ['a migration', isMigration],
   ['a command', isCommand],
+  ['commands of a module', isCommandsOfModule],
+  ['tries something out', ({ name }, text) => /smoke[-_]?test/i.test(name) && !GIVES.test(text)],
   ['a script that does its work once', isScript],
   ['talks to somebody at a terminal', (_, text) => talksAtTerminal(text) || asksAtTerminal(text)],
   ['tells whoever runs it how to', (_, text) => explainsItself(text) || saysHowToRun(text)],
@@ -145,6 +153,12 @@ function isCommand({ segments }: Place, text: string): boolean {
   const isNamed = text.startsWith('#!');
   const isAmong = segments.some((segment) => (isNamed && SCRIPTS.test(segment)) || COMMANDS.test(segment));
   return isAmong && (isNamed || text.includes('process.exit(') || PARSES.test(text)) && !GIVES.test(text);
+}
+
+/** `billing/cli.ts`, `commands/repair.ts`: what a part of the service adds to its command line. They print; the top `cli.ts` may start the service. */
+function isCommandsOfModule({ name, inPackage }: Place, text: string): boolean {
+  const isOwn = /^cli\.[cm]?[jt]s$/.test(name) ? inPackage.length > 1 : inPackage.at(-1) === 'commands' && text.includes('.command(') && text.includes('.option(');
+  return isOwn && /\bconsole\.(?:log|table)\(/.test(text) && !/child_process|execa|\.start\(/.test(text) && !keepsRunning(text);
 }
 
 /** `if (import.meta.url.endsWith(process.argv[1])) { … }`, `purge().then(() => …)`. */

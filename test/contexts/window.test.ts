@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest';
+import { createClassifier } from '../../src/contexts/index.ts';
+import { memoryHost } from '../support/memory-host.ts';
+
+const classify = createClassifier(memoryHost({ 'package.json': JSON.stringify({ name: 'desk', private: true, dependencies: { express: '5' } }) }));
+const contextOf = (text: string): string => classify('src/usage.js', text).context;
+
+describe('a file in a package that draws nothing', () => {
+  it.each([
+    'export const usage = () => fetch(`${window.apiOrigin}/usage`, { headers: { token: window.token } });',
+    "export function show() {\n  $('#usage').on('click', () => fetch(window.apiOrigin));\n}",
+  ])('is of a page where it lives on its globals: %s', (text) => {
+    expect(contextOf(text)).toBe('browser');
+  });
+
+  it.each([
+    'export const usage = (window) => count(window.start, window.end);',
+    'for (const window of windows) count(window.start, window.end);',
+    'export const usage = () => windows.map(window => count(window.start, window.end));',
+    "export const origin = typeof window === 'undefined' ? process.env.ORIGIN : window.origin + window.base;",
+    'export const boot = (user) => `window.user = ${user}; window.ready = true;`;',
+    "export const boot = 'var ready; window.user = null; window.ready = true;';",
+    'export const size = (page) => page.evaluate(() => window.innerWidth * window.innerHeight);',
+  ])("is the server's where the window is another: %s", (text) => {
+    expect(contextOf(text)).toBe('server');
+  });
+});
