@@ -1,5 +1,7 @@
+import { mayBeLoaded } from './loaded.ts';
 import type { Modules } from './modules.ts';
 import { namesModule, namesPath, startsModule } from './texts.ts';
+import { isUnlisted } from './unlisted.ts';
 
 /** So many neighbours, and this share of them, have to be imported before one that is not stands out: others are loaded by their place. */
 const NEIGHBOURS = 3;
@@ -11,8 +13,14 @@ const HANDLES = /\bexport\b[^\n]{0,100}\bhandler\b|\bexports\.handler\b/;
 /** `export const sync = schedules.task({ … })`, `inngest.createFunction(…)`: a platform finds these by their directory. */
 const REGISTERS = /^export\s{1,5}(?:const\s{1,5}[\w$]{1,100}|default)\s{0,5}=?\s{0,5}(?:[\w$]{1,50}\.){0,2}(?:task|schemaTask|createFunction|defineFunction|defineTask|defineJob)\(/m;
 
+/** A framework serves these, whoever else imports them. */
+const ROUTED = /(?:^|\/)pages\/|\/(?:route|page|layout)\.[jt]sx?$/;
+
 /** It starts something: a server, a worker, a schedule, or a function of its own. */
 const ACTS = /\.(?:listen|bindAsync|start|run|launch|process|schedule|consume)\(|\bsetInterval\(|\bnew \w{0,60}(?:Worker|Consumer|Cron\w{0,20})\(|^(?:void |await )?[\w$]{1,100}\([^\n]{0,200}\)(?:;|\.|$)|^\(async\b/m;
+
+/** dotenv's `config();` reads settings, and starts nothing. */
+const SETTINGS = /^config\(\);?$/m;
 
 /** `typeorm migration:run -d src/data-source.ts`: the connection of a tool. */
 const TOLD = /\b(?:typeorm|knex|sequelize|drizzle-kit|mikro-orm)\b[^"\n]{0,300}?\s(?:-d|--(?:dataSource|datasource|knexfile|config))[ =][^\s"]{1,300}/g;
@@ -21,16 +29,25 @@ const TOLD = /\b(?:typeorm|knex|sequelize|drizzle-kit|mikro-orm)\b[^"\n]{0,300}?
 export function isLeftBehind(modules: Modules, path: string, text: string, isLeft: (path: string) => boolean): boolean {
   if (modules.packageOf(path).library) return false;
   const importers = modules.importersOf(path);
-  if (importers.length > 0) return importers.every(isLeft);
+  if (importers.length > 0) return importers.every(isLeft) && !hasOtherWayIn(modules, path, text);
   const stem = /([^/]+?)(?:\.[cm]?[jt]sx?)$/.exec(path)?.[1] ?? path;
-  return stem !== 'index' && !runsByItself(text) && isNamedByNobody(modules, path, stem, text);
+  if (stem === 'index' || isCalledFromOutside(text)) return false;
+  return (!runsByItself(text.replace(SETTINGS, '')) && isNamedByNobody(modules, path, stem, text)) || isUnlisted(modules, path, text);
 }
 
 /** Without any of these nothing can come of an answer: a client is made and left there. */
 const WORKS = /=>|\bfunction\b|\bawait\b|\.then\(/;
 
 function runsByItself(text: string): boolean {
-  return (!GIVES.test(text) && WORKS.test(text)) || HANDLES.test(text) || ACTS.test(text) || REGISTERS.test(text);
+  return (!GIVES.test(text) && WORKS.test(text)) || ACTS.test(text);
+}
+
+function hasOtherWayIn(modules: Modules, path: string, text: string): boolean {
+  return isCalledFromOutside(text) || ROUTED.test(path) || mayBeLoaded(modules, path, modules.users);
+}
+
+function isCalledFromOutside(text: string): boolean {
+  return HANDLES.test(text) || REGISTERS.test(text);
 }
 
 function isNamedByNobody(modules: Modules, path: string, stem: string, text: string): boolean {

@@ -1,6 +1,6 @@
 import { readPackages, type Package, type TextSignals } from '../../contexts/index.ts';
 import type { ModuleBinder } from '../../link/index.ts';
-import { importersOf, importsOf } from '../importers.ts';
+import { importersOf, importsOf, nameOf } from '../importers.ts';
 import type { SourceHost } from '../source-host.ts';
 import type { Survey, SurveyedFile } from '../survey.ts';
 
@@ -13,13 +13,14 @@ export interface UserFile {
 /** The files of a repository with their texts, and who imports them. */
 export class Modules {
   readonly packageOf: (path: string) => Package;
-  readonly #host: SourceHost;
+  readonly host: SourceHost;
   readonly #files: readonly SurveyedFile[];
   readonly #components: readonly string[];
   readonly #binder: ModuleBinder;
   readonly #importers = new Map<string, ReadonlyMap<string, readonly string[]>>();
   readonly #counts: ReadonlySet<string>;
   #users: ReadonlyMap<string, UserFile> | undefined;
+  #list: readonly UserFile[] | undefined;
   #all: readonly UserFile[] | undefined;
   #programs: readonly UserFile[] | undefined;
   readonly #read: Map<string, string>;
@@ -30,7 +31,7 @@ export class Modules {
     this.#counts = new Set(['server', 'generated', ...contexts]);
     const packages = readPackages(host);
     this.packageOf = (path) => packages(directoryOf(path));
-    this.#host = host;
+    this.host = host;
     this.#files = files;
     this.#components = components;
     this.#read = new Map(unparsed);
@@ -43,7 +44,29 @@ export class Modules {
 
   /** Files that count as users. */
   get users(): readonly UserFile[] {
-    return (this.#all ??= [...this.#byPath().values()]);
+    return (this.#list ??= [...this.#byPath().values()]);
+  }
+
+  /** Those and all others that are no tests. */
+  get all(): readonly UserFile[] {
+    return (this.#all ??= this.#files.filter(({ context }) => context !== 'test').map((file) => this.user(file.path) ?? { path: file.path, text: this.#textOf(file) }));
+  }
+
+  /** Whether the file has an import that may lead there and that `importersOf` does not show: by an alias that is not known, to what is compiled, or from a tool. */
+  mayImportUnseen(file: UserFile, path: string): boolean {
+    return importsOf(file).some((specifier) => {
+      if (nameOf(specifier) !== nameOf(path)) return false;
+      const resolution = this.#binder.resolve(file.path, specifier);
+      if (resolution.kind !== 'file') return specifier.startsWith('.') ? COMPILED.test(specifier) : specifier.includes('/') || resolution.kind === 'unresolved';
+      return resolution.path === path ? this.user(file.path) === undefined : COMPILED.test(resolution.path);
+    });
+  }
+
+  /** Whether its package is started by a file that is not read, such as `bin/www`: that may import anything. */
+  startsUnseen(path: string): boolean {
+    const { directory, scripts } = this.packageOf(path);
+    const started = [...scripts.services].filter((one) => one.startsWith('bin/')).map((one) => (directory === '' ? one : `${directory}/${one}`));
+    return started.some((one) => !this.#files.some((file) => file.path.startsWith(`${one}.`) || file.path.startsWith(`${one}/index.`)));
   }
 
   user(path: string): UserFile | undefined {
@@ -105,7 +128,7 @@ export class Modules {
     const places = new Set(['', this.packageOf(path).directory]);
     return [...places].flatMap((place) => {
       const inside = (name: string): string => (place === '' ? name : `${place}/${name}`);
-      return (this.#host.listDirectory(place) ?? []).filter((name) => MANIFEST.test(name)).map((name) => this.#host.readText(inside(name)) ?? '');
+      return (this.host.listDirectory(place) ?? []).filter((name) => MANIFEST.test(name)).map((name) => this.host.readText(inside(name)) ?? '');
     });
   }
 
@@ -113,7 +136,7 @@ export class Modules {
   #textOf({ path, text }: Pick<SurveyedFile, 'path' | 'text'>): string {
     if (text !== undefined) return text;
     let read = this.#read.get(path);
-    if (read === undefined) this.#read.set(path, (read = this.#host.readSource(path).text ?? ''));
+    if (read === undefined) this.#read.set(path, (read = this.host.readSource(path).text ?? ''));
     return read;
   }
 }

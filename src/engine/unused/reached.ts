@@ -2,6 +2,7 @@
 import type { Package } from '../../contexts/index.ts';
 import type { Span } from '../../extract/index.ts';
 import type { World } from '../world.ts';
+import { mayBeComputed } from './computed.ts';
 import { demoIn } from './demos.ts';
 import { isLeftBehind } from './left-behind.ts';
 import type { Modules, UserFile } from './modules.ts';
@@ -51,7 +52,7 @@ export class Reached {
     if (known !== undefined) return known;
     const seen = new Map([[keyOf(thing), thing]]);
     // Who imports it is asked first: only of what they do not use, all others have to be asked.
-    const isReached = this.#leadsOut(seen, (one) => this.#near(one.path)) || this.#leadsOut(seen, () => this.#modules.users);
+    const isReached = this.#leadsOut(seen, (one) => this.#near(one.path)) || this.#leadsOut(seen, () => this.#modules.users) || [...seen.values()].some((one) => one.method === true && mayBeComputed(this.#world, this.#modules, one));
     if (isReached) this.#things.set(keyOf(thing), true);
     else for (const key of seen.keys()) this.#things.set(key, false);
     return isReached;

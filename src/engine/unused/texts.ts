@@ -114,6 +114,6 @@ export function namesPath(text: string, path: string): boolean {
   return new RegExp(`(?:\\./|(?<![\\w-])${escaped(parent)}/)${escaped(stem)}['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b`).test(text.replace(IMPORTED, '').replace(REMARKS, ''));
 }
 
-function escaped(name: string): string {
+export function escaped(name: string): string {
   return name.replace(/[$.*+?^(){}|[\]\\-]/g, '\\$&');
 }

@@ -1,0 +1,30 @@
+/** `provider[request.method](…)`: a method may be called by a name that no call spells. */
+import type { World } from '../world.ts';
+import type { Modules, UserFile } from './modules.ts';
+import type { Thing } from './things.ts';
+
+const COMPUTED = /(?<![\w$])([\w$]{1,100})(?: as \w{1,60}\))?\[[a-zA-Z_`][^[\]\n]{0,100}\](?:\?\.)?\(/g;
+
+export function mayBeComputed(world: World, modules: Modules, { path, name, span: [start], hidden }: Thing): boolean {
+  const own = modules.user(path);
+  if (own !== undefined && receiversIn(own).includes('this')) return true;
+  const owner = world.sources.file(path)?.facts.classes.find(({ span }) => span[0] <= start && start < span[1])?.name;
+  if (owner === undefined || hidden === true) return false;
+  const receivers = modules.users.flatMap(receiversIn);
+  if (receivers.some((one) => one.replace(/^_/, '').toLowerCase() === owner.toLowerCase())) return true;
+  // Where the receiver is one of many, `provider`, a page that sends the name tells which methods are meant.
+  const quoted = ["'", '"', '`'].map((quote) => `${quote}${name}${quote}`);
+  return receivers.some((one) => lastWord(one) === lastWord(owner)) && modules.programs.some(({ text }) => quoted.some((one) => text.includes(one)));
+}
+
+const known = new WeakMap<UserFile, readonly string[]>();
+
+function receiversIn(file: UserFile): readonly string[] {
+  let receivers = known.get(file);
+  if (receivers === undefined) known.set(file, (receivers = /\](?:\?\.)?\(/.test(file.text) ? [...file.text.matchAll(COMPUTED)].flatMap(([, one]) => one ?? []) : []));
+  return receivers;
+}
+
+function lastWord(name: string): string {
+  return (name.split(/(?=[A-Z])|_/).at(-1) ?? name).toLowerCase();
+}
