@@ -2,7 +2,6 @@
 import type { Judgement } from '../../../rules/finding.ts';
 import type { JudgedFile } from '../judge-file.ts';
 import type { World } from '../world.ts';
-import { idleField } from './idle-field.ts';
 import type { Modules } from './modules.ts';
 import { Reached } from './reached.ts';
 import { thingsAround } from './things.ts';
@@ -30,13 +29,11 @@ function leftOpen(judgement: Judgement, reason: string | undefined): Judgement {
   return { rule, verdict: 'unknown', location, related: [], reason, seen: 'importer-exempts' };
 }
 
-function whyUnused({ location }: Judgement, world: World, modules: Modules, reached: Reached): string | undefined {
-  const { path, start } = location;
+function whyUnused({ location: { path, start } }: Judgement, world: World, modules: Modules, reached: Reached): string | undefined {
   const file = world.sources.file(path);
   if (file === undefined) return undefined;
   if (reached.isLeft(path)) return 'nothing here imports this file';
   if (reached.isTriedOut(path, start.offset)) return 'it runs only where somebody starts this file by hand';
   const thing = thingsAround(world, modules, path, start.offset).find((one) => !reached.isReached(one));
-  const name = thing?.name ?? idleField(world, modules, location);
-  return name === undefined ? undefined : `nothing here that runs uses ${name}`;
+  return thing === undefined ? undefined : `nothing here that runs uses ${thing.name}`;
 }
