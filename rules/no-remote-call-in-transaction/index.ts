@@ -70,6 +70,7 @@ const excuses = {
 
 function judgeTransaction(site: TransactionSite): readonly SiteVerdict<MessageId>[] {
   const { location, calls, complete, callersUnseen = false, excused } = site;
+  if (excused === 'remembered') return [unknown(location, { reason: 'how often the answer that the process keeps is missing' })];
   if (excused !== undefined) return [notApplicable(location, excuses[excused])];
   if (calls.length > 0) return calls.map((call) => breaksAt(site, call));
   if (callersUnseen) return [unknown(location, { reason: 'callers that are not here bring a part of it', seen: 'only-from-importers' })];

@@ -19,9 +19,10 @@ export interface TransactionSite {
   readonly unused?: boolean;
   /**
    * Why none of the calls inside is told of. 'for-lock': it was opened to hold an advisory lock, and has written nothing
-   * yet; 'told-inside': a function that is called has a transaction of its own around the call.
+   * yet; 'told-inside': a function that is called has a transaction of its own around the call; 'remembered': the call
+   * is made only when the process does not have its answer yet.
    */
-  readonly excused?: 'for-lock' | 'told-inside';
+  readonly excused?: 'for-lock' | 'told-inside' | 'remembered';
 }
 
 /** A statement that leads to a call of another service and waits for it. */

@@ -15,7 +15,7 @@ import { callsRunNow } from './run-now.ts';
 import { mostStayHere } from './stay-here.ts';
 import { functionsInTable } from './table.ts';
 import { mailedOutOfSight, sentOutOfSight } from './through-given.ts';
-import { isWaitedFor } from './waited.ts';
+import { isLeftRunning, isWaitedFor } from './waited.ts';
 
 export interface Outgoing {
   /** The remote call itself. */
@@ -43,7 +43,13 @@ export function outgoingOf(program: Program, unit: FileUnit, id: FunctionId, wan
 /** Of one that was made by a call also what that was given: `run` of `const safely = (run) => async () => { … await run(); }`, `http` of `createRates({ http })`. */
 export function outgoingOfFunction(program: Program, fn: FunctionValue, wanted: Wanted): readonly Outgoing[] {
   const { unit, frame } = fn;
-  return onceFor(program, `outgoing ${wanted}`, fn, none, () => nearest(callsRunNow(unit, fn.function).flatMap((call) => outgoingOfCall(program, { unit, call, frame }, wanted))));
+  return onceFor(program, `outgoing ${wanted}`, fn, none, () => nearest(callsRunNow(unit, fn.function).flatMap((call) => outgoingWithin(program, { unit, call, frame }, fn.function, wanted))));
+}
+
+/** Of a call in the function or in one of its callbacks. */
+export function outgoingWithin(program: Program, ref: CallRef, root: FunctionId, wanted: Wanted): readonly Outgoing[] {
+  const reached = outgoingOfCall(program, ref, wanted);
+  return reached.length > 0 && isLeftRunning(ref, root) ? reached.map((one) => ({ ...one, waited: false })) : reached;
 }
 
 export function outgoingOfCall(program: Program, ref: CallRef, wanted: Wanted): readonly Outgoing[] {

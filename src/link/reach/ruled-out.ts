@@ -4,7 +4,7 @@ import { frameOfCall } from '../calls/frames.ts';
 import { isRuledOut } from '../calls/reached.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef, Frame } from '../values/abstract.ts';
-import { outgoingOfCall, type Outgoing, type Wanted } from './outgoing.ts';
+import { outgoingWithin, type Outgoing, type Wanted } from './outgoing.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor } from './waited.ts';
 
@@ -15,12 +15,36 @@ export interface Step extends CallRef {
 }
 
 export function stepsOf(program: Program, { hops, ref }: Outgoing): readonly Step[] {
+  const way = [...hops, ref];
   const steps: Step[] = [];
   for (const [index, hop] of hops.entries()) {
     const next = hops[index + 1] ?? ref;
-    steps.push({ ...next, frame: frameAt(program, { ...hop, frame: steps.at(-1)?.frame }, next) });
+    const before = steps.at(-1)?.frame;
+    const frame = frameAt(program, { ...hop, frame: before }, next);
+    steps.push({ ...next, frame: frame ?? (before && frameOfLast(program, way.slice(1, index + 2))) });
   }
   return steps;
+}
+
+/** A long way has no room for all its frames: the first calls are let go, for an option is mostly set near where it is asked for. */
+function frameOfLast(program: Program, way: readonly CallRef[]): Frame | undefined {
+  for (let start = Math.max(0, way.length - nearest); start < way.length - 1; start += 1) {
+    const frame = frameAlong(program, way.slice(start));
+    if (frame !== undefined) return frame;
+  }
+  return undefined;
+}
+
+/** Calls of a way from which an option is followed then. */
+const nearest = 5;
+
+function frameAlong(program: Program, [first, ...rest]: readonly CallRef[]): Frame | undefined {
+  let from = first && { ...first, frame: undefined as Frame | undefined };
+  for (const next of rest) {
+    const frame: Frame | undefined = from && frameAt(program, from, next);
+    from = frame && { ...next, frame };
+  }
+  return from?.frame;
 }
 
 /** More ways than these are not looked at. */
@@ -49,13 +73,22 @@ export function openWay(program: Program, found: Outgoing, wanted: Wanted, accep
   return undefined;
 }
 
+/** The nearest of them that has an open way. */
+export function firstOpen(program: Program, found: readonly Outgoing[], wanted: Wanted, accepts: (one: Outgoing) => boolean, closes?: Closes): Outgoing | undefined {
+  for (const one of found) {
+    const way = openWay(program, one, wanted, accepts, closes);
+    if (way !== undefined) return way;
+  }
+  return undefined;
+}
+
 /** What the function that the step stands in leads to by its other calls. */
 function besides(program: Program, { hops }: Outgoing, { unit, call: taken, frame }: Step, index: number, wanted: Wanted, closes: Closes): readonly Outgoing[] {
   if (frame === undefined) return [];
   const before = hops.slice(0, index + 1);
   const waits = before.every((hop) => isWaitedFor(hop));
   const others = callsRunNow(unit, frame.function).filter((call) => call !== taken && !isRuledOut(program, { unit, call }, frame, frame.function) && !closes(program, { unit, call, frame }));
-  return others.flatMap((call) => outgoingOfCall(program, { unit, call }, wanted)).map((one) => ({ ...one, hops: [...before, ...one.hops], waited: one.waited && waits }));
+  return others.flatMap((call) => outgoingWithin(program, { unit, call }, frame.function, wanted)).map((one) => ({ ...one, hops: [...before, ...one.hops], waited: one.waited && waits }));
 }
 
 /** Of the function that the next call stands in, where this call is what enters it. */

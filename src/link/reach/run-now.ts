@@ -12,15 +12,28 @@ export function callsRunNow(unit: FileUnit, id: FunctionId): readonly CallEvent[
 function isLater(unit: FileUnit, fn: FunctionId, root: FunctionId): boolean {
   for (let at = unit.facts.functions[fn]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
     const passed = unit.index.passedTo.get(at.id);
-    if (passed === undefined ? startsBehind(unit, at) : registers(unit, passed.call)) return true;
+    if (passed === undefined ? startsBehind(unit, at) : registers(unit, passed.call) || isPutAside(unit, passed.call, root)) return true;
   }
   return false;
 }
 
 const registering = /^(on|once|off|addListener|addEventListener|prependListener|subscribe|setTimeout|setInterval|setImmediate|nextTick|queueMicrotask|defer|waitUntil|after|(on|run)?[aA]fter[A-Z]\w*|(run)?[oO]n[A-Z]?\w*(Commit|Rollback|Complete)\w*|add(After|Commit|Rollback)\w*(Hook|Callback)?)$/;
 
+/** `interceptors.request.use(…)`, `socket.onMessage(…)`: what keeps a function gives nothing to wait for. */
+const keeping = /^(use|hook|register\w*|on[A-Z]\w*|(add|set)\w*(Hook|Handler|Listener|Callback|Interceptor|Middleware))$/;
+
 export function registers(unit: FileUnit, call: CallEvent): boolean {
-  return registering.test(calledName(unit, call.callee));
+  const name = calledName(unit, call.callee);
+  return registering.test(name) || (call.used === 'dropped' && keeping.test(name));
+}
+
+/** `later.push(() => send())`. A list that the function has made itself, or whose local helper it is, is one that it runs. */
+function isPutAside(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
+  const callee = unit.facts.values[call.callee];
+  if (callee?.kind !== 'member' || (callee.property !== 'push' && callee.property !== 'unshift')) return false;
+  const list = unit.facts.values[callee.object];
+  const [start, end] = unit.facts.functions[root]?.span ?? [0, 0];
+  return list?.kind === 'array' ? unit.index.passedTo.has(root) && (list.span[0] < start || list.span[1] > end) : list?.kind === 'member' || list?.kind === 'parameter';
 }
 
 /** `waitUntil((async () => { … })())`. */

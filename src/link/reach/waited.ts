@@ -1,4 +1,4 @@
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { Mentions } from '../passing/mentions.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';
@@ -9,6 +9,21 @@ type Waited = Pick<CallRef, 'unit' | 'call'>;
 /** Whether somebody waits for what the call does: `void send()`, `send().catch(log)` and `waitUntil(send())` go on at once. */
 export function isWaitedFor(ref: Waited): boolean {
   return !isInBackground(ref.unit, ref.call) && isTaken(ref);
+}
+
+/** `orders.forEach(async (order) => { await send(order); })`: the callback waits, and the function around it does not. */
+export function isLeftRunning({ unit, call }: Waited, root: FunctionId): boolean {
+  for (let at = unit.facts.functions[call.function]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
+    const host = at.async ? unit.index.passedTo.get(at.id)?.call : undefined;
+    if (host !== undefined && !isTaken({ unit, call: host }) && !isInPromise(unit, host, root)) return true;
+  }
+  return false;
+}
+
+/** Within `new Promise(…)` any callback may be the one that settles it. */
+function isInPromise(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
+  const host = call.function === root ? undefined : unit.index.passedTo.get(call.function)?.call;
+  return host !== undefined && (host.construct || isInPromise(unit, host, root));
 }
 
 /** Whether somebody takes what it gives, be it a host that only keeps the process alive for it. */

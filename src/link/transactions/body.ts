@@ -1,6 +1,6 @@
 /** The calls that are made while a transaction is open. */
 import type { TransactionOperation } from '../../catalog/schema.ts';
-import type { Block, CallEvent } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
@@ -9,6 +9,7 @@ import { calledName } from '../reach/background.ts';
 import { callsRunNow } from '../reach/run-now.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
+import type { Extent } from './awaited-inside.ts';
 import { callbackOf, controlsIn, isOutOfSight, transactionAt } from './controls.ts';
 
 /** What begins a transaction, `sequelize.transaction`. */
@@ -25,6 +26,8 @@ export interface Body {
   readonly at: CallEvent;
   /** Calls of this file made inside. */
   readonly calls: readonly CallEvent[];
+  /** Absent: it stands elsewhere. */
+  readonly extent?: Extent;
   /** What runs inside and is a function of another file, or a parameter. */
   readonly brought?: Ref;
 }
@@ -66,7 +69,7 @@ function isAsync({ facts }: FileUnit, id: number): boolean {
 /** `@Transactional()` over a method. */
 function underDecorator(unit: FileUnit, opening: Opening): readonly Body[] {
   const { call } = opening.ref;
-  return unit.facts.functions.flatMap((fn) => (fn.decorators.includes(call.result) ? [{ opening, at: call, calls: callsRunNow(unit, fn.id) }] : []));
+  return unit.facts.functions.flatMap((fn) => (fn.decorators.includes(call.result) ? [{ opening, at: call, ...codeOf(unit, fn.id) }] : []));
 }
 
 /** `db.transaction(async () => { await users.delete(id); })`, of a library whose statements do not find the transaction by themselves. */
@@ -79,7 +82,11 @@ function leavesHandle(program: Program, runs: Ref, { handle, joined }: Transacti
 export function bodyOf(program: Program, opening: Opening, { call, unit }: CallRef, runs: Ref): Body {
   const value = program.evaluate(runs);
   const isHere = value.is === 'function' && value.unit === unit && unit.facts.values[runs.id]?.kind === 'function';
-  return isHere ? { opening, at: call, calls: callsRunNow(unit, value.function) } : { opening, at: call, calls: [], brought: runs };
+  return isHere ? { opening, at: call, ...codeOf(unit, value.function) } : { opening, at: call, calls: [], brought: runs };
+}
+
+function codeOf(unit: FileUnit, id: FunctionId): Pick<Body, 'calls' | 'extent'> {
+  return { calls: callsRunNow(unit, id), extent: { function: id, span: unit.facts.functions[id]?.span ?? [0, 0] } };
 }
 
 // ------------------------------------------------------------------------------------------------ begin and commit
@@ -98,7 +105,14 @@ function between(unit: FileUnit, opening: Opening, ends: readonly CallEvent[]): 
   const last = Math.max(...own.map((end) => end.span[0]));
   if (own.length === 0) return [];
   const inside = callsRunNow(unit, call.function).filter((one) => one.span[0] >= call.span[1] && one.span[1] <= last && !own.includes(one) && !isAfter(unit, one, call, own));
-  return [{ opening, at: call, calls: inside }];
+  return [{ opening, at: call, calls: inside, extent: { function: call.function, span: [call.span[1], endOf(unit, call, own)] } }];
+}
+
+/** The last end that no handler holds: a rollback in a `catch` stands behind what is done after the commit. */
+function endOf(unit: FileUnit, opening: CallEvent, ends: readonly CallEvent[]): number {
+  const around = new Set(blocksAround(unit, opening));
+  const certain = ends.filter((end) => blocksAround(unit, end).every((block) => around.has(block)));
+  return Math.max(...(certain.length > 0 ? certain : ends).map(({ span }) => span[0]));
 }
 
 /** A commit or rollback comes before it in the same block, or in one around it; or in that of the opening, so that nothing behind its branch is inside. */

@@ -7,11 +7,13 @@ import { locate, type FileUnit } from '../program/unit.ts';
 import type { TransactionSite } from '../program-facts.ts';
 import { callersOf } from '../reach/callers.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../reach/outgoing.ts';
-import { openWay } from '../reach/ruled-out.ts';
+import { isForWantOfMemory } from '../reach/remembered.ts';
+import { firstOpen, stepsOf, type Closes } from '../reach/ruled-out.ts';
 import { isStream, leavingCall } from '../reach/statement.ts';
-import { isWaitedFor, settles } from '../reach/waited.ts';
+import { isLeftRunning, isWaitedFor, settles } from '../reach/waited.ts';
 import { optionsOf, type CallRef, type ParameterValue } from '../values/abstract.ts';
 import { needsNone } from './asked-for.ts';
+import { isAwaitedInside } from './awaited-inside.ts';
 import type { Body } from './body.ts';
 import { lockedAloneUntil } from './for-a-lock.ts';
 import { bodiesIn, doesMore, parametersCalled } from './runners.ts';
@@ -52,7 +54,7 @@ interface Found {
 /** Why a call is not told of here. */
 function excusing(program: Program, unit: FileUnit, { calls }: Body): (found: Found) => TransactionSite['excused'] {
   const until = lockedAloneUntil(program, unit, calls) ?? 0;
-  return ({ call, reached }) => (call.span[0] < until ? 'for-lock' : isToldInside(program, reached) ? 'told-inside' : undefined);
+  return ({ call, reached }) => (call.span[0] < until ? 'for-lock' : isToldInside(program, reached) ? 'told-inside' : isSeldom(program, reached) ? 'remembered' : undefined);
 }
 
 /** A function on the way makes the call in a transaction of its own, or joins one: it is that which has to be changed. */
@@ -63,21 +65,24 @@ function isToldInside(program: Program, { hops, ref }: Outgoing): boolean {
 
 /** The nearest call to another service that is waited for. */
 function leaving(program: Program, ref: CallRef, body: Body): Outgoing | undefined {
-  const { brought } = body;
+  const { brought, extent } = body;
   const given = brought && program.evaluate(brought);
   if (given !== undefined) return given.is === 'function' ? first(outgoingOf(program, given.unit, given.function, 'peers'), program) : undefined;
   if (!isWaitedFor(ref)) return undefined;
-  return first(outgoingOfCall(program, ref, 'peers'), program) ?? (doesMore(program, ref.unit, body) ? throughCallers(program, ref) : undefined);
+  const found = first(outgoingOfCall(program, ref, 'peers'), program) ?? (doesMore(program, ref.unit, body) ? throughCallers(program, ref) : undefined);
+  return found === undefined || extent === undefined || (!isLeftRunning(ref, extent.function) && isAwaitedInside(ref.unit, ref.call, extent)) ? found : undefined;
 }
 
 function first(found: readonly Outgoing[], program: Program): Outgoing | undefined {
   // A stream whose end settles a promise is waited for like any call.
   const keepsOpen = (one: Outgoing) => one.waited && (!isStream(one) || settles(one.ref.unit, one.ref.call)) && !isInTransaction(program, one.ref);
-  for (const one of found) {
-    const way = openWay(program, one, 'peers', keepsOpen, needsNone);
-    if (way !== undefined) return way;
-  }
-  return undefined;
+  const nearest = (closes: Closes) => firstOpen(program, found, 'peers', keepsOpen, closes);
+  const way = nearest(needsNone);
+  return way === undefined || !isSeldom(program, way) ? way : (nearest((_, step) => needsNone(program, step) || isForWantOfMemory(step)) ?? way);
+}
+
+function isSeldom(program: Program, way: Outgoing): boolean {
+  return stepsOf(program, way).some(isForWantOfMemory);
 }
 
 /** The handle goes with it: a queue in the same database takes the job with the commit. */
