@@ -1,7 +1,8 @@
 /** Whether a condition asks if this is production, and what it then is there. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { BranchRegion, CallEvent, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { enclosing } from '../tree/enclosing.ts';
+import { guardsUpTo } from '../tree/guards-of-call.ts';
+import { nodesIn } from '../tree/nodes.ts';
 
 const names = /^(?:(?:NODE|APP|DEPLOY|DEPLOYMENT|RUNTIME|SERVICE|VERCEL)_?ENV(?:IRONMENT)?|ENV|ENVIRONMENT|STAGE|MODE)$/i;
 
@@ -44,9 +45,15 @@ function stage(unit: FileUnit, constant: ValueId, variable: ValueId): string | u
 
 /** The call stands where a branch has ruled production out. */
 export function isOutsideProduction(unit: FileUnit, call: CallEvent): boolean {
-  return enclosing(unit, call).some(({ region, block }) => {
-    if (region.kind !== 'branch') return false;
-    const truth = inProduction(unit, region.test);
-    return truth !== undefined && (block === region.then) !== truth;
-  });
+  if (guardsUpTo(unit, call, call.function).some(({ test, wanted }) => inProduction(unit, test) === !wanted)) return true;
+  return branchesAround(unit, call).some(({ form, test, else: otherwise }) => form === 'if' && otherwise.length === 0 && inProduction(unit, test) === false);
+}
+
+/** Those of the functions around its own, in which that is written: it does not exist unless they are taken. */
+function branchesAround({ facts: { functions } }: FileUnit, call: CallEvent): readonly BranchRegion[] {
+  const found: BranchRegion[] = [];
+  for (let at = functions[functions[call.function]?.parent ?? -1]; at !== undefined; at = functions[at.parent ?? -1]) {
+    found.push(...nodesIn(at.body).filter((node) => node.kind === 'branch').filter(({ span }) => span[0] <= call.span[0] && call.span[1] <= span[1]));
+  }
+  return found;
 }
