@@ -7,6 +7,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { innerBlocks, isRegion } from '../tree/regions.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
+import { wordIn } from '../values/word.ts';
 import { isLog } from './log.ts';
 import { isNoop } from './noop.ts';
 import { usesError } from './uses-error.ts';
@@ -85,6 +86,18 @@ function caughtCalls(program: Program, unit: FileUnit): ReadonlySet<CallEvent> {
     const found = methodCalls(unit, 'catch').filter(({ call }) => endsFailure(program, { unit, call }));
     return new Set(found.flatMap(({ object }) => chainOf(unit, object)));
   });
+}
+
+/** The links of a chain, the last first, up to a `.catch(…)` that ends the failures of those before it. */
+export function uncaught(program: Program, unit: FileUnit, chain: readonly CallEvent[]): readonly CallEvent[] {
+  const end = chain.findIndex((call) => wordIn(unit.facts, call.callee) === 'catch' && endsFailure(program, { unit, call }) && !rejects(program, { unit, call }));
+  return end === -1 ? chain : chain.slice(0, end);
+}
+
+/** `.catch(() => askAnother())`, `.catch((error) => Promise.reject(error))`: what it gives may fail in its turn. */
+function rejects(program: Program, ref: CallRef): boolean {
+  const callback = argument(program, ref, 0);
+  return callback?.is === 'function' && (callback.unit.index.callsOf.get(callback.function) ?? []).some((call) => (call.used === 'returned' || call.used === 'awaited') && !isLog(program, callback.unit, call));
 }
 
 function endsFailure(program: Program, ref: CallRef): boolean {

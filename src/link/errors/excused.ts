@@ -1,14 +1,20 @@
 /** Failures that are dropped for a reason that the code shows: nothing was lost, or the rest is given without it. */
+import type { CallEvent } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
 import { effectOf } from '../calls/effect.ts';
 import type { ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isBesideTheWork } from './beside-the-work.ts';
 import { isBookkeeping, isTimeOfUse } from './bookkeeping.ts';
+import { callsAfter } from './calls-after.ts';
 import { isGivenAddress } from './given-address.ts';
 import { returnsOf } from '../tree/returns.ts';
 import { isAskedAgain } from './looped.ts';
 import { isRemovedOnTheWay } from './made-anew.ts';
+import { isNeverReached } from './not-reached.ts';
+import { isMiss } from './of-a-cache.ts';
 import type { HandlerBody } from './outcome.ts';
 import { isQuestion } from './questions.ts';
 import { staysAsIfNone } from './stays-as-if-none.ts';
@@ -16,11 +22,19 @@ import { mentions } from './uses-error.ts';
 
 export function isExcused(program: Program, body: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
   if (calls.every((one) => isThereAlready(one) || tellsOfFailure(body, one)) || calls.every(({ ref }) => isTimeOfUse(ref.unit, ref.call))) return true;
+  if (isHarmless(program, body, calls, gives) || isNeverReached(program, body, calls)) return true;
   const effects = new Set(calls.map((one) => effectOf(program, one.ref, one.callee)));
   if (gives === undefined) return goesOnWithout(program, body) || (effects.size === 1 && effects.has('read') && isShownWithout(program, body));
   // `false` says of an action that it was not done, and of a question that there is nothing.
   if (effects.has('write') || effects.has('idempotent')) return gives === 'false' && !isQuestion(body.within);
   return isOneOfSeveral(body, gives) || calls.every((one) => isGivenAddress(body, one));
+}
+
+/** The routes that draw the preview of a link. */
+const drawing = /\/(og|og-?images?|opengraph)\//;
+
+function isHarmless(program: Program, body: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
+  return (gives === undefined && isBesideTheWork(program, body, calls)) || isMiss(body, calls, gives) || isMadeWhereMissing(program, body, calls) || drawing.test(body.unit.path);
 }
 
 /** What was to be read is left out of something else. Not where it is all that the function does. */
@@ -41,6 +55,12 @@ const making = /^create(Collection|Table|Index|Indexes|Queue|Topics?|Bucket|Data
 /** What is made at every start is there from the second one on: `createCollection`, rows under `ordered: false`. */
 function isThereAlready({ ref: { unit, call }, callee }: ReachedCall): boolean {
   return making.test(callee.name) || (callee.name === 'insertMany' && call.arguments.some(({ value }) => isUnordered(unit, value)));
+}
+
+/** Asked whether it is there, ahead of making it: in an outage the making fails, too, and says so. */
+function isMadeWhereMissing(program: Program, { unit, within, block }: HandlerBody, calls: readonly ReachedCall[]): boolean {
+  const makes = (call: CallEvent) => callees(program, { unit, call }).some((one) => one.is === 'operation' && making.test(one.name) && calls.every(({ callee }) => callee.library === one.library));
+  return callsAfter(unit, within.body, block).some(makes) && calls.every(({ ref, callee }) => !['write', 'idempotent'].includes(effectOf(program, ref, callee)));
 }
 
 function isUnordered(unit: FileUnit, id: number): boolean {

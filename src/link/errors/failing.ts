@@ -43,9 +43,15 @@ type Names = 'followed' | 'left';
 export function failingInTry(program: Program, unit: FileUnit, within: FunctionFacts, block: Block): Failing {
   const { calls, ...others } = escaping(program, unit, block);
   const left = new Set(calls.filter(({ used }) => used === 'returned').flatMap(({ result }) => chainOf(unit, result)));
-  const caught = [...calls.filter((call) => !left.has(call)), ...begunBefore(unit, calls, others.awaited)];
+  const letGo = calls.filter(({ used, callee }) => used === 'dropped' && /^(then|catch|finally)$/.test(wordIn(unit.facts, callee) ?? ''));
+  const caught = [...calls.filter((call) => !left.has(call) && !isLetGo(call, letGo)), ...begunBefore(unit, calls, others.awaited)];
   const failing = failingOf(program, unit, block, { ...others, calls: caught });
   return failing.calls.length > 0 ? failing : together([failing, ...workHandedOver(program, unit, within, caught).map((work) => failingFunction(program, work.unit, work.function))]);
+}
+
+/** `send().then(count);`: nobody waits for the chain, so that no failure of it comes to the catch around it. */
+function isLetGo({ used, span }: CallEvent, chains: readonly CallEvent[]): boolean {
+  return used !== 'awaited' && chains.some((chain) => chain.span[0] <= span[0] && span[1] <= chain.span[1]);
 }
 
 /** `const answer = ask(); try { await answer; }`. */

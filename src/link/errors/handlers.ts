@@ -8,8 +8,10 @@ import { methodCalls } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import { errorFirstIn, type ErrorFirst } from './error-first.ts';
+import { uncaught } from './escaping.ts';
 import { isExcused } from './excused.ts';
 import { chainOf, failingCall, failingInTry, together, type Failing } from './failing.ts';
 import { isNoop } from './noop.ts';
@@ -36,7 +38,7 @@ export function handlersOf(program: Program, unit: FileUnit): readonly RemoteErr
 
 function calledBack(program: Program, unit: FileUnit, { call, callback, failed, otherwise, span }: ErrorFirst): readonly RemoteErrorHandler[] {
   const failing = failingCall(program, { unit, call });
-  const body: HandlerBody = { unit, block: failed, error: callback.parameters[0]?.value, remark: callback.remark, within: namedAround(unit, call) ?? callback, answers: otherwise, promise: true, gives: new Set(), failing: failing.calls };
+  const body: HandlerBody = { unit, block: failed, error: callback.parameters[0]?.value, remark: callback.remark, within: namedAround(unit, call) ?? callback, answers: otherwise, promise: true, gives: new Set(), tried: [call], failing: failing.calls };
   return handler(program, unit, span, failing, body);
 }
 
@@ -50,7 +52,7 @@ function clause(program: Program, unit: FileUnit, fn: FunctionFacts, region: Try
   if (region.catch === undefined) return [];
   const { body: block, parameter: error, remark } = region.catch;
   const failing = failingInTry(program, unit, fn, region.block);
-  const body: HandlerBody = { unit, block, error, remark, within: fn, answers: region.block, promise: false, gives: writtenIn(region.block), failing: failing.calls };
+  const body: HandlerBody = { unit, block, error, remark, within: fn, answers: region.block, promise: false, gives: writtenIn(region.block), tried: failing.calls.length === 0 ? [] : nodesIn(region.block).filter((node) => node.kind === 'call'), failing: failing.calls };
   return handler(program, unit, region.catch.span, failing, body);
 }
 
@@ -64,12 +66,12 @@ function writtenIn(block: Block): ReadonlySet<ValueId> {
 
 /** `work().catch(() => null)`, `work().then(use, () => null)`: the callback is the handler, the chain before it is what can fail. */
 function rejected(program: Program, unit: FileUnit, call: CallEvent, object: number, position: 0 | 1): readonly RemoteErrorHandler[] {
-  const chain = chainOf(unit, object);
-  const callback = chain.length === 0 || isHeld(unit, call, chain) ? undefined : callbackOf(program, unit, call, position);
+  const chain = uncaught(program, unit, chainOf(unit, object));
+  const callback = chain.length === 0 || isHeld(unit, call, chain) || isAwaitedBeside(unit, chain) ? undefined : callbackOf(program, unit, call, position);
   const within = unit.facts.functions[call.function];
   if (callback === undefined || within === undefined) return [];
   const failing = together(chain.map((one) => failingCall(program, { unit, call: one })));
-  const body: HandlerBody = { unit, block: callback.body, error: callback.parameters[0]?.value, remark: callback.remark, within, answers: answersOf(program, unit, [call, ...chain]), promise: true, gives: new Set([call.result]), failing: failing.calls };
+  const body: HandlerBody = { unit, block: callback.body, error: callback.parameters[0]?.value, remark: callback.remark, within, answers: answersOf(program, unit, [call, ...chain]), promise: true, gives: new Set([call.result]), tried: chain, failing: failing.calls };
   return handler(program, unit, callback.span, failing, body);
 }
 
@@ -91,6 +93,11 @@ function isHeld(unit: FileUnit, { used }: CallEvent, chain: readonly CallEvent[]
     return callee?.kind !== 'member' || !/^(then|catch|finally)$/.test(String(callee.property));
   });
   return used !== 'awaited' && used !== 'returned' && (used === 'dropped' || isHandedOn(unit, chain)) && chain.slice(0, made + 1).some((one) => one.used === 'kept');
+}
+
+/** `last = turn.catch(() => {}); await turn;`. */
+function isAwaitedBeside(unit: FileUnit, [last]: readonly CallEvent[]): boolean {
+  return last?.used === 'kept' && nodesIn(unit.facts.functions[last.function]?.body ?? []).some((node) => (node.kind === 'await' || node.kind === 'return') && node.value === last.result);
 }
 
 /** `withTimeout(p)` beside it. */

@@ -2,6 +2,7 @@
 import type { Block, CallEvent, FunctionFacts, Node, Span, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import type { ReachedCall } from '../calls/reach.ts';
+import { wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
@@ -21,7 +22,7 @@ import { resolvedWith, simple } from './plain-answers.ts';
 import { putInstead } from './put-instead.ts';
 import { isThrownAfter } from './thrown-after.ts';
 import { isTidying } from './tidying.ts';
-import { isUnread } from './unread.ts';
+import { isLetFall, isUnread } from './unread.ts';
 import { usesError } from './uses-error.ts';
 
 export interface HandlerBody {
@@ -39,6 +40,8 @@ export interface HandlerBody {
   readonly promise: boolean;
   /** The values that are there, or are missing, afterwards: the promise's own, or what the tried block writes. */
   readonly gives: ReadonlySet<ValueId>;
+  /** The calls that are written in the tried block, or in the chain before it. */
+  readonly tried: readonly CallEvent[];
   /** The calls whose failure it gets. */
   readonly failing: readonly ReachedCall[];
 }
@@ -74,16 +77,23 @@ function isEmptyMade(program: Program, unit: FileUnit, { construct, result, span
 
 /** Work that may fail by what its name says. */
 const bestEffort = /best_?effort|telemetry|analytics|prefetch|preload|warm_?up|heartbeat|clean_?up|tear_?down|shut_?down|dispose/i;
-const leaving = /^_?(track(Event|Usage|Activity|Page)|ping|probe|sample|try|stop|kill|terminate|cancel|abort|close|destroy|disconnect|release|unlock|leave|logout|revoke|rollback)(?![a-z])/;
+const leaving = /^_?(track(Event|Usage|Activity|Page)|ping|probe|sample|try|stop|kill|terminate|cancel|abort|close|destroy|disconnect|release|unlock|leave|logout|sign[oO]ut|revoke|rollback)(?![a-z])/;
 
 /** Handlers of what is over: `onSocketClose`. */
-const over = /^_?(on|handle)\w{0,40}(Close|Closed|Disconnect|Disconnected|Exit|Unload)$/;
+const over = /^_?(on|handle)\w{0,40}(Abort|Close|Closed|Disconnect|Disconnected|Exit|Unload)$/;
 /** To track somebody's steps gives nothing; where a parcel is, somebody wants to know. */
 const tracking = /^_?track(?![a-z])/;
 
-function isBestEffort({ within, answers }: HandlerBody): boolean {
-  const { name = '' } = within;
+function isBestEffort({ unit, within, answers }: HandlerBody): boolean {
+  const name = nameOfWork(unit, within);
   return bestEffort.test(name) || leaving.test(name) || over.test(name) || (tracking.test(name) && returnsOf(answers).length === 0 && returnsOf(within.body).every(({ value }) => value === undefined));
+}
+
+/** What a promise goes on with is a part of the function that it stands in. */
+function nameOfWork(unit: FileUnit, { id, name, parent }: FunctionFacts): string {
+  const host = unit.index.passedTo.get(id)?.call;
+  const around = host !== undefined && wordOf(unit, host.callee) === 'then' ? unit.facts.functions[parent ?? -1] : undefined;
+  return name ?? (around === undefined ? '' : nameOfWork(unit, around));
 }
 
 /** After a failure, or on the way out: what failed before is what the caller hears of. */
@@ -137,7 +147,11 @@ function returned(program: Program, body: HandlerBody, nodes: readonly Node[]): 
   if (others.length > 0 || nodes.some(({ kind }) => kind === 'branch')) return { outcome: 'distinguishable' };
   if (isUnread(program, body)) return { outcome: 'dropped' };
   const outcome = instead(program, body, first);
-  return body.promise && outcome.gives === 'undefined' ? { outcome: 'dropped' } : outcome;
+  return isNobodysAnswer(program, body, outcome) ? { outcome: 'dropped' } : outcome;
+}
+
+function isNobodysAnswer(program: Program, body: HandlerBody, { outcome, gives }: Outcome): boolean {
+  return body.promise && (gives === 'undefined' || (outcome === 'indistinguishable' && gives !== 'false' && isLetFall(program, body)));
 }
 
 /** `try { return await ask(); } catch {} return [];`: what stands after it is the answer then, be it another way to get one. */

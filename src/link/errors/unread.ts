@@ -1,6 +1,7 @@
 /** What a handler gives in place of an answer, where no caller looks at it: `await saveSession(session);`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { usesOf } from '../clocks/uses.ts';
+import { callOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';
@@ -13,6 +14,12 @@ export function isUnread(program: Program, body: HandlerBody): boolean {
   if (promise || isLookedAt(body) || within.name === undefined || unit.index.passedTo.has(within.id)) return false;
   const callers = callersOf(program, { is: 'function', unit, function: within.id });
   return callers.length > 0 && callers.every((caller) => isDropped(program, caller.unit, caller.call));
+}
+
+/** `await remove(key).catch(() => ({}));`. */
+export function isLetFall(program: Program, { unit, promise, gives }: HandlerBody): boolean {
+  const calls = promise ? [...gives].flatMap((id) => callOf(unit, id) ?? []) : [];
+  return calls.some((call) => isDropped(program, unit, call));
 }
 
 /** What is kept under a name may be read in ways that the facts leave out. */

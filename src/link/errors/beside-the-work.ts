@@ -1,0 +1,54 @@
+/** Calls that are made beside the work, and whose answer nobody takes: without them it goes on as it was meant to. */
+import type { CallEvent } from '../../extract/file-facts.ts';
+import { argument } from '../calls/arguments.ts';
+import { sqlText } from '../calls/effect.ts';
+import { calleeName, valueName } from '../calls/name.ts';
+import type { ReachedCall } from '../calls/reach.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { enclosing } from '../tree/enclosing.ts';
+import { failingCall } from './failing.ts';
+import { fillsCache } from './of-a-cache.ts';
+import type { HandlerBody } from './outcome.ts';
+
+/** Signs of life, figures of use and what is put away, in the name of a call or of the address that it goes to. */
+const aside = /heart_?beat|keep_?alive|telemetry|analytics|usage_?stats|clean_?up|prefetch|preload|warm_?up|last_?(used|seen|active|access)/i;
+/** Files that are there for such calls. A logger cannot log that it fails. */
+const asideFile = /(telemetry|usage[-_.]?stats|heartbeat|logger)[^/]*$|\/telemetry\//i;
+/** What is left of a record that is gone or replaced. */
+const removesFile = /(^|\.)#?_?(delete|remove|unlink)(Old|Temp|Tmp|Previous)?(File|Asset|Blob|Image|Avatar|Thumbnail)s?$/;
+
+export function isBesideTheWork(program: Program, body: HandlerBody, calls: readonly ReachedCall[]): boolean {
+  const { unit, tried } = body;
+  if (asideFile.test(unit.path) || isOnTheWayOut(body) || calls.every((one) => isProbe(program, one) || prolongs(body, one))) return true;
+  const remote = tried.filter((call) => calls.some(({ ref }) => ref.call === call) || failingCall(program, { unit, call }).calls.length > 0);
+  if (remote.length === 0) return false;
+  return remote.every((call) => isNamedAside(unit, call) || (body.error === undefined && removesFile.test(calleeName(unit, call)))) || fillsCache(body, remote, calls);
+}
+
+function isNamedAside(unit: FileUnit, call: CallEvent): boolean {
+  const [first] = call.arguments;
+  const given = first === undefined ? '' : valueName(unit, first.value);
+  return aside.test(calleeName(unit, call)) || (/ur[li]$|endpoint$/i.test(given) && aside.test(given));
+}
+
+/** `SELECT 1`: the next statement says the same. */
+function isProbe(program: Program, { ref }: ReachedCall): boolean {
+  const statement = argument(program, ref, 0);
+  return /^select 1;?$/i.test((statement && sqlText(statement))?.trim() ?? '');
+}
+
+/** `redis.expire(key, 60).catch(() => {})`: the next use asks for it again. */
+function prolongs({ promise }: HandlerBody, { callee }: ReachedCall): boolean {
+  return promise && callee.library.category === 'cache' && expiring.test(callee.name);
+}
+
+const expiring = /^(p?expire(at)?|touch)$/i;
+
+/** `await abort(upload).catch(() => {}); throw new TooLarge();`: the failure that counts is told next. */
+function isOnTheWayOut({ unit, promise, tried: [last] }: HandlerBody): boolean {
+  const block = promise && last !== undefined ? enclosing(unit, last).at(-1)?.block : undefined;
+  const after = block?.filter(({ span }) => span[0] >= (last?.span[1] ?? 0)) ?? [];
+  const end = after.at(-1);
+  return end?.kind === 'throw' && after.every(({ span }) => span[0] >= end.span[0]);
+}
