@@ -1,6 +1,6 @@
 /** Queries for the rows of a list: `{ where: { id: { in: ids } } }`, `{ _id: { $in: ids } }`, `inArray(users.id, ids)`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callOf, wordOf } from '../clocks/words.ts';
+import { callOf, textOf, wordOf } from '../clocks/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { linksBefore } from './links.ts';
 
@@ -42,9 +42,17 @@ function inFilter(unit: FileUnit, id: ValueId, depth: number): AskedFor | undefi
   if (value.kind !== 'object') return undefined;
   return firstOf(value.members, (member) => {
     if (member.kind !== 'property' || /^(\$?(or|not|nor)|select|include|data)$/i.test(member.key)) return undefined;
+    if (comparing.test(member.key) && member.key !== 'in') return inPair(unit, member.value);
     const list = listIn(unit, member.value);
     return list === undefined ? inFilter(unit, member.value, depth + 1) : { list, byId: key.test(member.key) };
   });
+}
+
+/** `{ whereIn: ['id', ids] }`. */
+function inPair(unit: FileUnit, id: ValueId): AskedFor | undefined {
+  const pair = unit.facts.values[id];
+  const [column, list] = pair?.kind === 'array' ? pair.elements : [];
+  return column && list && { list: list.value, byId: key.test(textOf(unit.facts.values[column.value]) ?? '') };
 }
 
 /** `{ in: ids }`, `{ $in: ids }`, `{ [Op.in]: ids }`, `In(ids)`. */

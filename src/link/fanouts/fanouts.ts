@@ -7,6 +7,7 @@ import { locate, type FileUnit } from '../program/unit.ts';
 import type { FanOut } from '../program-facts.ts';
 import { pathOf } from '../reach/path-words.ts';
 import type { Outgoing } from '../reach/outgoing.ts';
+import { firstOpen } from '../reach/ruled-out.ts';
 import { gatheringsIn, type Gathering } from './gathering.ts';
 import { isNamedAsGroups } from './grouped.ts';
 import { isLengthChecked } from './guarded.ts';
@@ -28,12 +29,20 @@ export function fanoutsOf(program: Program, unit: FileUnit): readonly FanOut[] {
 /** Jobs and messages go out over the one connection that their client keeps, however many are handed to it. */
 const overOne = new Set<Category>(['queue', 'broker']);
 
+function counts({ waited, callee: { operation, library } }: Outgoing): boolean {
+  return waited && operation.is === 'remote-call' && operation.stream !== true && !overOne.has(library.category);
+}
+
 function siteOf(program: Program, unit: FileUnit, gathering: Gathering, started: Started): FanOut | undefined {
-  const waited = started.calls.filter((one) => one.waited && one.callee.operation.is === 'remote-call' && one.callee.operation.stream !== true && !overOne.has(one.callee.library.category));
+  const waited = started.calls.filter(counts);
   const [first, ...others] = waited;
   if (first === undefined) return undefined;
-  const free = waited.find((one) => limiterOf(program, one) === undefined);
-  const shown = free ?? first;
+  const isFree = (one: Outgoing) => counts(one) && limiterOf(program, one) === undefined;
+  const free = waited.find(isFree);
+  const size = free === undefined ? bounded(limiterOf(program, first) ?? 'a limiter') : underWay(waited, sizeOf(program, unit, gathering, started));
+  // Ways are gone only where there is something to report.
+  const shown = size.kind === 'unbounded' ? firstOpen(program, waited, 'peers', isFree) : (free ?? first);
+  if (shown === undefined) return undefined;
   return {
     location: locate(unit, gathering.ref.call.span),
     what: gathering.what,
@@ -41,7 +50,7 @@ function siteOf(program: Program, unit: FileUnit, gathering: Gathering, started:
     call: { location: locate(shown.ref.unit, shown.ref.call.span), callee: calleeName(shown.ref.unit, shown.ref.call), library: libraryRef(program, shown.callee.library, shown.ref.unit.path) },
     ...(shown.callee.library.concurrency === undefined ? {} : { underWay: shown.callee.library.concurrency.most }),
     others: others.length,
-    size: free === undefined ? bounded(limiterOf(program, first) ?? 'a limiter') : underWay(waited, sizeOf(program, unit, gathering, started)),
+    size,
     related: stepsTo(shown),
   };
 }

@@ -4,6 +4,7 @@ import { sqlText } from '../calls/effect.ts';
 import { wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { returnsOf } from '../tree/returns.ts';
 import { linksBefore } from './links.ts';
 
 /** `{ group: ['currency'] }`, `.groupBy('state')`, `GROUP BY country`; by an id there are as many as there are things. */
@@ -13,6 +14,14 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
     ...[call, ...linksBefore(unit, call)].filter((link) => wordOf(unit, link.callee) === 'groupBy').flatMap((link) => link.arguments.map(({ value }) => value)),
   ].flatMap((id) => namesIn(unit, id));
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => inSql(program, unit, id));
+}
+
+/** `groupBy(orders, 'customerId')`, `groupBy(orders, (order) => order.customerId)`. */
+export function groupsById(unit: FileUnit, { arguments: given }: CallEvent): boolean {
+  const key = given.at(-1)?.value ?? -1;
+  const value = unit.facts.values[key];
+  const keys = value?.kind === 'function' ? returnsOf(unit.facts.functions[value.function]?.body ?? []).flatMap((one) => one.value ?? []) : [key];
+  return keys.flatMap((id) => namesIn(unit, id)).some(isId);
 }
 
 /** `amountsByCurrency`, where the query is put together elsewhere. */

@@ -32,12 +32,12 @@ function isOneOfFew(unit: FileUnit, key: string, id: ValueId): boolean {
   return /(^id|Id|_id|ID)$/.test(key) && list?.kind === 'array' && list.elements.length > 0 && list.elements.every(({ value, spread }) => !spread && isOne(unit.facts.values[value]));
 }
 
-/** `eq(notes.invoice, id)`, alone or among the conditions of `and(…)`. */
+/** `eq(notes.invoice, id)`, alone or among the conditions of `and(…)`; those that are spread into it may hold one. */
 function isEqual(unit: FileUnit, id: ValueId, depth: number): boolean {
   const value = unit.facts.values[id];
   const made = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
   const name = made === undefined ? undefined : wordOf(unit, made.callee);
-  if (name === 'and' && depth < 3) return made?.arguments.some((one) => isEqual(unit, one.value, depth + 1)) === true;
+  if (name === 'and' && depth < 3) return made?.arguments.some((one) => one.spread || isEqual(unit, one.value, depth + 1)) === true;
   return name === 'eq' && isOne(unit.facts.values[made?.arguments[1]?.value ?? -1]);
 }
 

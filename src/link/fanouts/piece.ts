@@ -21,7 +21,7 @@ export function hangsOnMessage(path: readonly string[]): boolean {
   return /^((inline|mail|email|message)?_?attachments|media|images|pictures|photos)$/i.test(last);
 }
 
-const audience = /(^|_)(subscribers|followers|contacts|customers|audience)$|[a-z](Subscribers|Followers|Contacts|Customers|Audience)$/;
+const audience = /(^|_)(subscribers|followers|contacts|customers|employees|audience)$|[a-z](Subscribers|Followers|Contacts|Customers|Employees|Audience)$/;
 const subscribed = /^(\w*[a-z_])?[sS]ubscriptions$/;
 
 /** Those who are told, or whom a business knows: as many as there come. The subscriptions of one customer are few, those that something is sent to are not. */

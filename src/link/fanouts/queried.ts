@@ -13,7 +13,9 @@ import { handedLimit } from './handed-limit.ts';
 import { linksBefore } from './links.ts';
 import { person } from './of-one-person.ts';
 import { isAllOfTenant } from './of-a-tenant.ts';
+import { isAllOfAudience, isRawRead } from './of-an-audience.ts';
 import { isOfOneThing } from './of-one-thing.ts';
+import { hasLimitInPiece } from './pieced-together.ts';
 import { bounded, ofOneAnswer, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { wholeOf } from './whole.ts';
 
@@ -41,7 +43,7 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
     if (isBuiltApart(unit, call)) return unknownSize('what else the query was told');
     return many.test(callee.name) || (call.tagged && effect === 'read') ? withoutLimit(program, unit, call, given, callee.name) : unknownSize(`how many ${callee.name} gives`);
   }
-  if (!isBuilt(program, unit, call)) return undefined;
+  if (!isBuilt(program, unit, call) && !isRawRead(unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
 }
 
@@ -78,8 +80,9 @@ function atATime(most: number | 'all', name: string): Size {
 /** One row for each group; rows of one thing, `where: { invoiceId }`, may be few; all that are due, or all that there are, grow with the table. */
 function withoutLimit(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[], name: string): Size {
   const why = `${name} has no limit`;
+  if (given.some((id) => hasLimitInPiece(unit, id))) return unknownSize('what else the query was told');
   if (isGrouped(program, unit, call, given)) return unknownSize('how many groups there are');
-  return isOfOneThing(program, unit, call, given) && !isAllOfTenant(unit, call, given) ? perhapsLong(why) : unbounded(why);
+  return isOfOneThing(program, unit, call, given) && !isAllOfTenant(unit, call, given) && !isAllOfAudience(unit, call, given) ? perhapsLong(why) : unbounded(why);
 }
 
 /** By its own arguments, or those of the methods that it was made by: `db.select().from(notes).where(eq(notes.userId, id))`. */

@@ -11,7 +11,7 @@ import { allPages } from './all-pages.ts';
 import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
-import { keepsOnePerson } from './of-one-person.ts';
+import { keepsAdministrators, keepsOnePerson } from './of-one-person.ts';
 import { isFilterGiven, narrowedBy, queriedSize } from './queried.ts';
 import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { passesOn, shapeOfCall } from './shape-of-call.ts';
@@ -209,7 +209,7 @@ export class Sizes {
     const call = place.unit.facts.calls[callId];
     if (call === undefined) return unknownSize('no such call');
     if (keepsOnePerson(place.unit, call)) return unknownSize('how many one person has');
-    if (boundTo(place.unit, call.result).some(isOfFew)) return unknownSize('how many administrate it');
+    if (boundTo(place.unit, call.result).some(isOfFew) || keepsAdministrators(place.unit, call)) return unknownSize('how many administrate it');
     if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
     const shape = shapeOfCall(place.unit, call);
     switch (shape.is) {
@@ -230,14 +230,14 @@ export class Sizes {
   private ofCalled(place: Place, call: CallEvent, path: readonly string[]): Size {
     const queried = queriedSize(this.program, place.unit, call, call.arguments.map(({ value }) => value));
     if (queried !== undefined && isSeenLong(queried) && isFilterGiven(place.unit, call)) return this.ofGivenFilter(place, queried);
-    if (queried !== undefined) return isSeenLong(queried) ? (this.ofAskedFor(place, call) ?? queried) : queried;
+    if (queried !== undefined) return this.narrowed(place, call, queried);
     if (isRegistration(wordOf(place.unit, call.callee) ?? '')) return unknownSize('how many were registered');
     for (const callee of callees(this.program, { unit: place.unit, call })) {
       const facts = callee.is === 'function' ? callee.fn.unit.facts.functions[callee.fn.function] : undefined;
       if (callee.is !== 'function' || facts === undefined || facts.generator) continue;
       const entered: Entered = { unit: callee.fn.unit, function: callee.fn.function, call, from: place };
       const values = returnsOf(this.program, facts).map(({ value }) => value).filter((value) => value !== undefined);
-      if (values.length > 0) return either(values.map((value) => this.of({ unit: callee.fn.unit, entered }, value, path)));
+      if (values.length > 0) return this.narrowed(place, call, either(values.map((value) => this.of({ unit: callee.fn.unit, entered }, value, path))));
     }
     return passesOn(place.unit, call) ?? unknownSize('what the call gives');
   }
@@ -250,10 +250,11 @@ export class Sizes {
   }
 
   /** Rows that a list asks for are as many as there are in it; of those that belong to its elements nobody knows. */
-  private ofAskedFor(place: Place, call: CallEvent): Size | undefined {
-    const asked = askedFor(place.unit, call);
-    const size = asked && this.of(place, asked.list);
-    return size?.kind === 'bounded' && asked?.byId === false ? unknownSize('how many belong to each') : size;
+  private narrowed(place: Place, call: CallEvent, all: Size): Size {
+    const asked = isSeenLong(all) ? askedFor(place.unit, call) : undefined;
+    if (asked === undefined) return all;
+    const size = this.of(place, asked.list);
+    return size.kind === 'bounded' && !asked.byId ? unknownSize('how many belong to each') : size;
   }
 
   private evaluated(place: Place, id: ValueId, path: readonly string[]): Size {

@@ -1,0 +1,26 @@
+/** Queries for those who follow something: it is one post or one channel, and they are as many as come. */
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { textOf, wordOf } from '../clocks/words.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { tableOf } from './links.ts';
+
+const following = /(subscriber|follower|watcher)s?_?(repository|repo|model|table)?$/i;
+const subscribing = /(subscription|follow)s?_?(repository|repo|model|table)?$/i;
+const telling = /^(send|notify|broadcast|deliver|publish|dispatch)/i;
+/** The devices of one person, and what a program has registered, are few. */
+const ofFew = /push|device|webhook/i;
+
+/** Subscriptions may be those that one customer pays for: they count where something is sent to them. */
+export function isAllOfAudience(unit: FileUnit, call: CallEvent, given: readonly ValueId[]): boolean {
+  const table = given.map((id) => tableInSql(unit, id)).find((name) => name !== undefined) ?? tableOf(unit, call);
+  return !ofFew.test(table) && (following.test(table) || (subscribing.test(table) && telling.test(unit.facts.functions[call.function]?.name ?? '')));
+}
+
+/** `` db.$queryRaw`SELECT …` `` on a client that is handed in without a type. */
+export function isRawRead(unit: FileUnit, call: CallEvent): boolean {
+  return call.tagged && wordOf(unit, call.callee) === '$queryRaw' && /^\s*select\b/i.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '');
+}
+
+function tableInSql(unit: FileUnit, id: ValueId): string | undefined {
+  return /\bfrom\s+["`]?(\w+)/i.exec(textOf(unit.facts.values[id]) ?? '')?.[1];
+}
