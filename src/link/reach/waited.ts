@@ -15,10 +15,13 @@ export function isWaitedFor(ref: Waited): boolean {
 export function isLeftRunning({ unit, call }: Waited, root: FunctionId): boolean {
   for (let at = unit.facts.functions[call.function]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
     const host = at.async ? unit.index.passedTo.get(at.id)?.call : undefined;
-    if (host !== undefined && !isTaken({ unit, call: host }) && !isInPromise(unit, host, root)) return true;
+    if (host !== undefined && !collecting.test(calledName(unit, host.callee)) && !isTaken({ unit, call: host }) && !isInPromise(unit, host, root)) return true;
   }
   return false;
 }
+
+/** `tasks.push(async () => …)`, `queue.add(async () => …)`: it is the list or the queue that is waited for. */
+const collecting = /^(push|unshift|add|set|enqueue)$/;
 
 /** Within `new Promise(…)` any callback may be the one that settles it. */
 function isInPromise(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
