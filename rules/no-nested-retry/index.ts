@@ -33,6 +33,8 @@ export default defineRule<object, MessageId>({
 function judgeNest({ location, role, layers, call, related }: RetryNest): SiteVerdict<MessageId> {
   const [outermost] = layers;
   if (role === 'inner' || outermost === undefined) return notApplicable(location, `it lies inside the retry at ${placeOf(outermost?.location ?? location)}`);
+  // One attempt may be all that is asked for there, or a time may be up by the second round.
+  if (layers.slice(1).every(({ attempts }) => attempts === undefined)) return unknown(location, { reason: 'whether what it runs makes more than one attempt cannot be told' });
   const total = totalOf(layers);
   const always = totalOf(layers.filter(({ answers }) => answers === undefined));
   const data = { what: outermost.what, callee: call.callee, product: productOf(layers), remedy: remedyOf(layers) };

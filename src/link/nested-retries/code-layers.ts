@@ -7,6 +7,7 @@ import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RetryConstruct, RetryLayer } from '../program-facts.ts';
 import { jobHandlers } from '../retries/effects/job-handlers.ts';
+import { isPoll } from '../retries/effects/repeated.ts';
 import { errorsPicked } from '../retries/helpers/errors-picked.ts';
 import { callbackAt, helpersAt, type Helper } from '../retries/helpers/helper.ts';
 import { attemptsOf } from '../retries/judge/attempts.ts';
@@ -20,6 +21,7 @@ import { askedOf, isUse, optionSites, type OptionSite } from '../retries/options
 import { recursiveRetries, timerOf, type RecursiveRetry } from '../retries/recursion/recognise.ts';
 import { optionsOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { factorOf, type CodeLayer } from './layer.ts';
+import { goesRoundFor } from './reaches.ts';
 
 export function codeLayersIn(program: Program, unit: FileUnit): readonly CodeLayer[] {
   return once<readonly CodeLayer[]>(program, 'nests: layers', unit, [], () => [
@@ -40,6 +42,7 @@ function loopLayer(program: Program, { loop, paths, tried }: RetryLoop): CodeLay
     tried,
     functions: [],
     region,
+    repeats: (callee) => goesRoundFor(program, unit, paths.failing, callee),
     delays: () => delayTimesOf(program, turn, loop, paths.failing),
     describe() {
       if (!multiplying.has(purposeOf(program, unit, tried, paths.failing)) || isRefreshed(program, unit, paths.failing)) return undefined;
@@ -55,7 +58,7 @@ function recursionLayers(program: Program, all: readonly RecursiveRetry[]): read
   for (const retry of all) {
     const layer = recursionLayer(program, retry);
     const known = byFunction.get(retry.circle.start);
-    byFunction.set(retry.circle.start, known === undefined ? layer : { ...known, tried: [...new Set([...known.tried, ...layer.tried])], describe: () => known.describe() ?? layer.describe() });
+    byFunction.set(retry.circle.start, known === undefined ? layer : { ...known, tried: [...new Set([...known.tried, ...layer.tried])], repeats: (callee) => [known, layer].some(({ repeats }) => repeats?.(callee) !== false), describe: () => known.describe() ?? layer.describe() });
   }
   return [...byFunction.values()];
 }
@@ -65,6 +68,7 @@ function recursionLayer(program: Program, { unit, circle, failing, turn, tried }
     unit,
     tried,
     functions: [],
+    repeats: (callee) => goesRoundFor(program, unit, failing, callee),
     delays: () => delayTimesOf(program, turn, { unit }, failing, timerOf(program, unit, circle)),
     describe() {
       const { call, how } = circle.closing;
@@ -96,9 +100,10 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
   if (functions.length === 0) return [];
   const describe = (): RetryLayer | undefined => {
     const { attempts, retries } = helper.judge(program.frame(fn, ref));
-    return retries === 'nothing-done' ? undefined : withFactor(attempts, { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'code' });
+    return retries === 'nothing-done' || functions.every((one) => isPoll(program, one)) ? undefined : withFactor(attempts, { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'code' });
   };
-  const repeats = (library: string): boolean => library === 'axios' || !errorsPicked(program, ref, fn).ofAxios;
+  const { ways } = helper;
+  const repeats: CodeLayer['repeats'] = (callee) => (callee.library.id === 'axios' || !errorsPicked(program, ref, fn).ofAxios) && (ways === undefined || goesRoundFor(program, ways.unit, ways.failing, callee));
   const picks = (): boolean => helper.judge(program.frame(fn, ref)).retries === 'some';
   return [{ unit: ref.unit, call: ref.call, tried: [], functions, describe, repeats, picks, delays: () => helper.delays(program.frame(fn, ref)) }];
 }
@@ -127,7 +132,7 @@ function asked(program: Program, site: OptionSite, used: CallRef | undefined, fu
   const { unit, call } = site.ref;
   const describe = (): RetryLayer | undefined => {
     const options = askedOf(program, site);
-    if (site.facts.form !== 'operation' || errorsByPredicate(options).conflict) return undefined;
+    if (site.facts.form !== 'operation' || errorsByPredicate(options).conflict || functions.every((one) => isPoll(program, one))) return undefined;
     return withFactor(attemptsAsked(options), { location: locate(unit, callSpan(site.ref)), what: calleeName(unit, call), by: 'code' });
   };
   return { unit: used?.unit ?? unit, ...(used === undefined ? {} : { call: used.call }), tried: [], functions, describe, delays: () => delayTimesAsked(askedOf(program, site)) };

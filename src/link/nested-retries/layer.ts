@@ -2,6 +2,7 @@
 import type { CallEvent, LoopRegion } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { RetryConstruct, RetryLayer } from '../program-facts.ts';
+import type { Outgoing } from '../reach/outgoing.ts';
 import type { DelayTimes } from '../retries/judge/delay.ts';
 import type { FunctionValue } from '../values/abstract.ts';
 
@@ -15,7 +16,7 @@ export interface CodeLayer {
   /** The call that is given those functions. */
   readonly call?: CallEvent;
   /** Whether what the library of a call reports is tried again by it; absent: it is. */
-  readonly repeats?: (library: string) => boolean;
+  readonly repeats?: (callee: Outgoing['callee']) => boolean;
   /** It tells errors apart, by what is written into them. */
   readonly picks?: () => boolean;
   /** The loop that it is. */

@@ -118,7 +118,7 @@ function isRepeated(program: Program, ref: CallRef, callee: OperationCallee, { f
   if (methods === undefined || methods.includes('POST')) return true;
   const effect = effectOf(program, ref, callee);
   const { named } = facts.methods ?? {};
-  return effect === 'read' || (effect === 'idempotent' && (named === undefined || named.includes(callee.name)));
+  return effect === 'read' || (effect === 'idempotent' && (named?.includes(callee.name) ?? methods.some((method) => method === 'PUT' || method === 'DELETE')));
 }
 
 // ------------------------------------------------------------------------------------------------ told from beside

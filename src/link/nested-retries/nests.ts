@@ -57,7 +57,7 @@ interface Nest {
 
 /** The ways from a retry to a remote call that lead through another, the one with the most attempts first. */
 function candidatesFor(program: Program, seed: CodeLayer): readonly Nest[] {
-  const found = startsOf(program, seed).filter(({ callee }) => seed.repeats?.(callee.library.id) !== false).map((outgoing) => ({ outgoing, inner: innerLayers(program, seed, outgoing) })).filter(({ outgoing, inner }) => inner.length > 0 && !isRenamed(program, seed, outgoing));
+  const found = startsOf(program, seed).filter(({ callee }) => seed.repeats?.(callee) !== false).map((outgoing) => ({ outgoing, inner: innerLayers(program, seed, outgoing) })).filter(({ outgoing, inner }) => inner.length > 0 && !isRenamed(program, seed, outgoing));
   const outermost = found.length === 0 || repeatsUnusable(program, seed) ? undefined : described(program, seed);
   if (outermost === undefined) return [];
   return found
@@ -81,7 +81,7 @@ function distinct(layers: readonly RetryLayer[]): readonly RetryLayer[] {
 
 function innerLayers(program: Program, seed: CodeLayer, outgoing: Outgoing): readonly RetryLayer[] {
   const { ref, callee } = outgoing;
-  const found = layersOnTheWay(program, seed, outgoing)?.filter(({ repeats }) => repeats?.(callee.library.id) !== false);
+  const found = layersOnTheWay(program, seed, outgoing)?.filter(({ repeats }) => repeats?.(callee) !== false);
   if (found === undefined || (found.length === 0 && !hasLibrary(callee))) return [];
   const library = libraryLayer(program, ref, callee);
   if (library === undefined && found.every((layer) => isComposed(seed, layer))) return [];

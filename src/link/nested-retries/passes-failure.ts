@@ -1,9 +1,11 @@
 /** Whether somebody further out learns that a call has failed: what is caught for good is not tried again. */
-import type { Block, CallEvent, TryRegion } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, Node, TryRegion } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { calledName } from '../retries/judge/names.ts';
 import { throwsIn } from '../retries/tried/throws.ts';
+import { callsIn } from '../retries/tried/tried-calls.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
@@ -17,14 +19,24 @@ export function passesFailure(program: Program, { unit, call }: Pick<CallRef, 'u
   return asked.every((region) => handsOn(program, unit, call, region)) && chainHandsOn(program, unit, call, 0);
 }
 
-function handsOn(program: Program, unit: FileUnit, call: CallEvent, { catch: handler, span }: TryRegion): boolean {
+function handsOn(program: Program, unit: FileUnit, call: CallEvent, { catch: handler, block, span }: TryRegion): boolean {
   if (handler === undefined || fails(program, unit, handler.body)) return true;
   if (handler.body.some(({ kind }) => kind === 'return')) return false;
+  // A throw further down is about this failure only where that is noted, or where a success does not come so far.
+  if (!hasAny(handler.body, ['write', 'continue', 'break']) && !hasAny(block, ['return', 'break']) && !callsIn(handler.body).some((one) => calledName(unit, one) === 'push')) return false;
   let later = false;
   walk(unit.facts.functions[call.function]?.body ?? [], (node) => {
     if (node.kind === 'throw' && node.span[0] > span[1]) later = true;
   });
   return later;
+}
+
+function hasAny(block: Block, kinds: readonly Node['kind'][]): boolean {
+  let found = false;
+  walk(block, ({ kind }) => {
+    if (kinds.includes(kind)) found = true;
+  });
+  return found;
 }
 
 /** Something in it throws, or rejects. */

@@ -13,6 +13,7 @@ import { readsMember } from '../options/facts-judged.ts';
 import type { OptionSite } from '../options/site.ts';
 import { writtenAt } from '../options/written.ts';
 import { asksForAmount } from '../tried/asks-amount.ts';
+import { asksWhether, saysNotYet } from '../tried/asks-whether.ts';
 import { staysOnMachine } from '../tried/on-machine.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { effectsOfCalls, effectsOfFunction, joinEffects, type Effects } from './effects.ts';
@@ -52,7 +53,11 @@ export function staysHere(program: Program, { callee: { operation }, ref }: Opti
 /** Whether a library is given a question to run again that fails until enough is there: nothing else has failed. */
 export function pollsBy(program: Program, { callee: { operation }, ref }: OptionSite): boolean {
   const run = operation.is === 'retry' && operation.runs !== undefined ? callbacksAt(program, ref, operation.runs) : [];
-  return run.length > 0 && run.every((fn) => asksForAmount(program, fn) && effectsOfFunction(program, fn).runs.every(({ effect }) => effect === 'read'));
+  return run.length > 0 && run.every((fn) => isPoll(program, fn));
+}
+
+export function isPoll(program: Program, fn: FunctionValue): boolean {
+  return asksWhether(fn) || ((saysNotYet(fn) || asksForAmount(program, fn)) && effectsOfFunction(program, fn).runs.every(({ effect }) => effect === 'read'));
 }
 
 const unseenUnless = (seen: boolean): Effects => (seen ? nothing : unseen);

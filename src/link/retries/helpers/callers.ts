@@ -13,6 +13,7 @@ import { lifetimeOf } from '../judge/lifetime.ts';
 import { isToldRefusals, tellsRefusals } from './told-statuses.ts';
 import { errorsPicked } from './errors-picked.ts';
 import { callbackAt, helpersAt, type Helper, type Judgement } from './helper.ts';
+import { asksWhether } from '../tried/asks-whether.ts';
 
 export function callersIn(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   return callsTo(program, unit, 'function').flatMap((call) => {
@@ -31,7 +32,7 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
   const given = callbackAt(program, ref, helper);
   const run = given.filter((one) => one.is === 'function');
   // A function that hands on its own parameter is a helper itself.
-  if (frame === undefined || given.some((one) => one.is === 'parameter')) return undefined;
+  if (frame === undefined || given.some((one) => one.is === 'parameter') || (run.length > 0 && run.every(asksWhether))) return undefined;
   const all = run.map((one) => effectsOfFunction(program, one)).reduce(joinEffects, { runs: [], runsKnown: run.length > 0 });
   const name = fn.unit.facts.functions[fn.function]?.name ?? 'the helper';
   // What an attempt that failed has written is rolled back.

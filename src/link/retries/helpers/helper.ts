@@ -16,6 +16,7 @@ import { delayAsked, delayTimesAsked } from '../options/facts-judged.ts';
 import { askedOf, optionSites } from '../options/site.ts';
 import { frameOver } from '../recursion/handed-over.ts';
 import { recursiveRetries, timerOf, type RecursiveRetry } from '../recursion/recognise.ts';
+import type { Path } from '../flow/path.ts';
 
 export type Judgement = Pick<RetryConstruct, 'attempts' | 'delay' | 'jitter' | 'retries'>;
 
@@ -27,9 +28,11 @@ export interface Helper {
   readonly judge: (frame: Frame | undefined) => Judgement;
   /** What is waited between the attempts. */
   readonly delays: (frame: Frame | undefined) => DelayTimes;
+  /** The ways round, where it is written by hand. */
+  readonly ways?: { readonly unit: FileUnit; readonly failing: readonly Path[] };
 }
 
-type Told = Pick<Helper, 'judge' | 'delays'>;
+type Told = Pick<Helper, 'judge' | 'delays' | 'ways'>;
 
 /** Parameters of a function that it runs again when they fail. */
 export function retriedParameters(program: Program, fn: FunctionValue): readonly number[] {
@@ -99,7 +102,7 @@ function parametersRun(program: Program, unit: FileUnit, calls: readonly CallEve
 function loopJudge(program: Program, { loop, paths }: RetryLoop): Told {
   const { unit, turn, region } = loop;
   const delays: Told['delays'] = (frame) => delayTimesOf(program, turn, { unit, frame }, paths.failing);
-  return { delays, judge: (frame) => ({
+  return { delays, ways: { unit, failing: paths.failing }, judge: (frame) => ({
     attempts: attemptsOf(program, turn, { unit, frame }, paths.failing, region).attempts,
     ...delayOf(program, turn, { unit, frame }, paths.failing),
     retries: errorsRetried(program, unit, paths.failing, frame),
@@ -109,7 +112,7 @@ function loopJudge(program: Program, { loop, paths }: RetryLoop): Told {
 function recursionJudge(program: Program, { unit, turn, failing, circle }: RecursiveRetry): Told {
   const place = (frame: Frame | undefined) => ({ unit, frame: frameOver(program, unit, circle, frame) });
   const delays: Told['delays'] = (frame) => delayTimesOf(program, turn, place(frame), failing, timerOf(program, unit, circle));
-  return { delays, judge: (frame) => ({
+  return { delays, ways: { unit, failing }, judge: (frame) => ({
     attempts: attemptsOf(program, turn, place(frame), failing).attempts,
     ...delayOf(program, turn, place(frame), failing, timerOf(program, unit, circle)),
     retries: errorsRetried(program, unit, failing, frame),
@@ -160,7 +163,7 @@ function handedToHelper(program: Program, ref: CallRef, known: (fn: FunctionValu
     return known(callee.fn).flatMap((helper): readonly HandedOn[] => {
       const given = callbackAt(program, ref, helper);
       const inner = (frame: Frame | undefined) => program.frame(callee.fn, { ...ref, frame });
-      const told: Told = { judge: (frame) => helper.judge(inner(frame)), delays: (frame) => helper.delays(inner(frame)) };
+      const told: Told = { judge: (frame) => helper.judge(inner(frame)), delays: (frame) => helper.delays(inner(frame)), ...(helper.ways === undefined ? {} : { ways: helper.ways }) };
       return given.flatMap((one) => parametersBehind(program, ref.unit, one)).map((parameter) => ({ parameter, told }));
     });
   });
