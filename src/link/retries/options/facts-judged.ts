@@ -193,13 +193,15 @@ export function readsMember(fn: FunctionValue, name: string): boolean {
 }
 
 function constantParts(asked: Asked): readonly Part[] | undefined {
-  const { constant, unit } = asked.facts.delay;
+  const { constant, computed, unit } = asked.facts.delay;
   const found = constant === undefined ? [] : at(asked, constant).written;
   const parts = found.flatMap(({ value, ref }): readonly Part[] => {
     if (value.is === 'constant' && (typeof value.value === 'number' || value.value === false)) return [{ delay: delayFrom(sumOf(constantShape(Number(value.value)), constantShape(unit === 's' ? 1000 : 1), (a, b) => a * b)) }];
     return ref !== undefined && (value.is === 'computed' || value.is === 'parameter' || value.is === 'environment') ? [{ delay: { kind: 'constant' } }] : [];
   });
-  return parts.length > 0 ? parts : undefined;
+  // A number in the place of the library's own function takes the randomness of that with it.
+  const isWhole = constant === computed && asked.facts.jitter.path === undefined;
+  return parts.length === 0 ? undefined : parts.map((part) => (isWhole ? { ...part, random: false } : part));
 }
 
 /** A growth factor that is written, and a cap that leaves no room. */

@@ -13,7 +13,7 @@ interface Shaped {
 
 const shapes: readonly Shaped[] = [
   { has: isJobShaped, packages: ['bullmq', 'bull'] },
-  { has: (unit, id) => isWritten(unit, id, 'retryStrategy') || isWritten(unit, id, 'clusterRetryStrategy'), packages: ['ioredis', 'iovalkey'] },
+  { has: (unit, id) => (isWritten(unit, id, 'retryStrategy') && !isOfTransport(unit, id)) || isWritten(unit, id, 'clusterRetryStrategy'), packages: ['ioredis', 'iovalkey'] },
   { has: (unit, id) => isWritten(unit, namesIn(unit, id).get('socket') ?? -1, 'reconnectStrategy'), packages: ['redis'] },
 ];
 
@@ -39,6 +39,11 @@ function libraryOf(program: Program, unit: FileUnit, packages: readonly string[]
 /** A function of the file's own: what is only handed on is judged where it was written. */
 function isWritten(unit: FileUnit, id: ValueId, key: string): boolean {
   return unit.facts.values[namesIn(unit, id).get(key) ?? -1]?.kind === 'function';
+}
+
+/** `{ transport, options }` is read by a framework, which makes the client: that of Nest puts a strategy of its own in the place of this one. */
+function isOfTransport(unit: FileUnit, id: ValueId): boolean {
+  return unit.index.objects.some((outer) => namesIn(unit, outer.id).get('options') === id && namesIn(unit, outer.id).has('transport'));
 }
 
 function isJobShaped(unit: FileUnit, id: ValueId): boolean {
