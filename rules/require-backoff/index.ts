@@ -2,7 +2,7 @@ import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteV
 import { whyUnhurried } from '../unhurried.ts';
 import type { Delay, RetryConstruct } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'none' | 'seconds' | 'constant' | 'random' | 'branch';
+export type MessageId = 'none' | 'partly' | 'seconds' | 'constant' | 'random' | 'branch';
 
 export default defineRule<object, MessageId>({
   id: 'require-backoff',
@@ -17,6 +17,11 @@ export default defineRule<object, MessageId>({
       what: 'What failed is tried again at once by {what}, {times}.',
       why: 'A peer that is down because of its load gets that load again, many times over, and stays down.',
       fix: '{remedy}.',
+    },
+    partly: {
+      what: 'After some failures {what} waits, and after others it tries again at once, {times}.',
+      why: 'A peer that is down because of its load gets that load again, many times over, and stays down.',
+      fix: '{remedy}, on every way round.',
     },
     seconds: {
       what: 'What failed is tried again by {what} after next to no time, {times}: the delay is given in seconds, and milliseconds are meant.',
@@ -65,15 +70,22 @@ function whyAtStart({ lifetime }: RetryConstruct): string | undefined {
 }
 
 function judgeDelay(retry: RetryConstruct): SiteVerdict<MessageId> {
-  const { location, purpose, delay, jitter } = retry;
+  const { location, delay, jitter } = retry;
   switch (delay.kind) {
     case 'growing': return holds(location, `the delay grows${delay.capMs === undefined ? '' : ` up to ${duration(delay.capMs)}`}`);
     case 'server-directed': return holds(location, 'the server says when to come again');
     case 'unknown': return unknown(location, delay);
-    default:
-      if (purpose === 'local-conflict' && delay.kind === 'constant' && jitter.kind === 'yes') return holds(location, 'a random delay is enough for a local conflict');
-      return judgeFlat(retry, delay);
+    default: {
+      const enough = delay.kind === 'constant' && jitter.kind === 'yes' ? whyRandomIsEnough(retry) : undefined;
+      return enough === undefined ? judgeFlat(retry, delay) : holds(location, enough);
+    }
   }
+}
+
+/** Of two delays that are drawn, that the second be longer makes no difference to the peer. */
+function whyRandomIsEnough({ purpose, attempts }: RetryConstruct): string | undefined {
+  if (purpose === 'local-conflict') return 'a random delay is enough for a local conflict';
+  return attempts.kind === 'finite' && (attempts.count ?? Infinity) <= 3 ? 'up to three attempts, after a random delay' : undefined;
 }
 
 /** One extra attempt adds little load, and a conflict inside one database is soon over. */
@@ -91,7 +103,7 @@ function judgeFlat(retry: RetryConstruct, delay: Flat): SiteVerdict<MessageId> {
   const { location, related, purpose, form } = retry;
   // Who waits before the next attempt waits for somebody else.
   if (purpose === 'unknown' && (delay.kind === 'none' || form === 'timer')) return unknown(location, { reason: 'whether anything remote is tried again cannot be told' });
-  if (delay.kind === 'none') return breaks(location, delay.seconds === true ? 'seconds' : 'none', wordsOf(retry), { related });
+  if (delay.kind === 'none') return breaks(location, withoutDelay(delay), wordsOf(retry), { related });
   const { branch } = delay;
   const more = { severity: purpose === 'connection' || purpose === 'local-conflict' ? 'medium' : 'high' } as const;
   if (branch) {
@@ -99,6 +111,10 @@ function judgeFlat(retry: RetryConstruct, delay: Flat): SiteVerdict<MessageId> {
     return breaks(location, 'branch', data, { ...more, related: [{ location: branch, message: 'this branch does not back off' }, ...related] });
   }
   return breaks(location, retry.jitter.kind === 'yes' ? 'random' : 'constant', wordsOf(retry, delay.ms), { ...more, related });
+}
+
+function withoutDelay({ seconds, partly }: Extract<Delay, { kind: 'none' }>): MessageId {
+  return seconds === true ? 'seconds' : partly === true ? 'partly' : 'none';
 }
 
 function wordsOf({ what, library, attempts, remedy }: RetryConstruct, ms?: number): Readonly<Record<string, string>> {

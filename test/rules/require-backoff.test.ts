@@ -15,6 +15,10 @@ describe('require-backoff: what breaks', () => {
     );
   });
 
+  it('does not say of all failures what holds for some', () => {
+    expect(judge({ delay: { kind: 'none', partly: true } }).message).toContain('After some failures this loop waits, and after others it tries again at once');
+  });
+
   it('says that seconds are no milliseconds', () => {
     expect(judge({ delay: { kind: 'none', seconds: true } }).message).toContain('after next to no time, up to 5 attempts in all: the delay is given in seconds, and milliseconds are meant.');
   });

@@ -65,8 +65,8 @@ export interface RetryLayer {
 }
 
 export type Delay =
-  /** `seconds`: one is written, in seconds where milliseconds are meant. */
-  | { readonly kind: 'none'; readonly seconds?: true }
+  /** `seconds`: one is written, in seconds where milliseconds are meant. `partly`: other ways round wait. */
+  | { readonly kind: 'none'; readonly seconds?: true; readonly partly?: true }
   /** `branch` when other branches do grow. */
   /** `stopped`: it would grow, and an option keeps it from growing. `mixed`: on another way it grows, without randomness. */
   | { readonly kind: 'constant'; readonly ms?: number; readonly branch?: Location; readonly stopped?: true; readonly mixed?: true }

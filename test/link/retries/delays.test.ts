@@ -9,6 +9,7 @@ describe('the delay between two attempts', () => {
     ['nothing', '', { kind: 'none' }],
     ['zero', 'await sleep(0);', { kind: 'none' }],
     ['a constant', 'await sleep(500);', { kind: 'constant', ms: 500 }],
+    ['nothing on one of two ways', 'if (error.busy) await sleep(500);', { kind: 'none', partly: true }],
     ['a setting', 'await sleep(options.delay);', { kind: 'constant' }],
     ['a factor', 'await sleep(100 * (n + 1));', { kind: 'growing', shape: 'linear' }],
     ['a power', 'await sleep(100 * 2 ** n);', { kind: 'growing', shape: 'exponential' }],
@@ -27,6 +28,10 @@ describe('the delay between two attempts', () => {
     ['what the server says, else a step', 'await sleep(error.retryAfter ?? 100 * 2 ** n);', { kind: 'growing', shape: 'exponential' }],
   ])('%s', (_name, wait, delay) => {
     expect(retryIn(waiting(wait)).delay).toEqual(delay);
+  });
+
+  it('takes a few for seconds where a function out of sight waits, behind one that hands them on', () => {
+    expect(retryIn(waiting('await rest(10);', 'const rest = (time) => options.delay(time);')).delay).toEqual({ kind: 'constant', ms: 10_000 });
   });
 
   it('asked for before the attempt, of a table that begins with none', () => {

@@ -49,7 +49,7 @@ describe('a number that is not that of the turn', () => {
 
 describe('a conflict', () => {
   it.each(['CasConflictError', 'VersionConflict', 'UniqueConstraintError'])('is told by %s', (name) => {
-    const text = loading(`for (let n = 0; n < 3; n++) { try { ${attempt} } catch (e) { if (!(e instanceof ${name})) throw e; } }`);
+    const text = loading(`for (let n = 0; n < 3; n++) { try { ${attempt} } catch (e) { if (!(e instanceof ${name})) throw e; await sleep(20); } }`);
     expect(retryIn(text).purpose).toBe('local-conflict');
   });
 });
@@ -81,7 +81,7 @@ describe('a transaction that is tried again', () => {
     export async function create(name: string) {
       for (let n = 1; n < 100; n++) {
         const candidate = ${name};
-        try { return await db.$transaction(async (tx) => tx.file.create({ data: { name: candidate } })); } catch (e) { if (e.code !== 'P2002') throw e; }
+        try { return await db.$transaction(async (tx) => tx.file.create({ data: { name: candidate } })); } catch (e) { if (e.code !== 'P2034') throw e; }
       }
     }`;
 

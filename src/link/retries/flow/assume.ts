@@ -64,7 +64,14 @@ function knownTruth(scope: Scope, path: Path, id: ValueId): boolean | undefined 
   const flag = binding === undefined ? undefined : path.flags.get(binding);
   if (flag !== undefined) return flag;
   if (path.failure === undefined && holdsError(scope, id)) return false;
-  return path.tests.includes(id * 2) ? false : path.tests.includes(id * 2 + 1) ? true : undefined;
+  return path.tests.includes(id * 2) ? false : path.tests.includes(id * 2 + 1) ? true : askedBefore(scope, path, id);
+}
+
+/** `if (response.ok) return; … if (!response.ok) throw`: an answer says the second time what it said the first. */
+function askedBefore({ unit }: Scope, path: Path, id: ValueId): boolean | undefined {
+  const value = unit.facts.values[id];
+  if (value?.kind !== 'member' || unit.facts.values[value.object]?.kind !== 'awaited' || unit.index.memberWrites.has(value.object)) return undefined;
+  return testsOf(path).find((test) => sameValue(unit, test.value, id))?.truth;
 }
 
 /** `let failed; try { … } catch (error) { failed = error; }`: declared anew in each turn, it is nothing unless something was caught. */

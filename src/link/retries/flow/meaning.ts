@@ -3,10 +3,12 @@ import type { BindingId, CallEvent, ValueId } from '../../../extract/file-facts.
 import { callees } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import type { FunctionValue } from '../../values/abstract.ts';
 import { statusCompared } from '../tried/failure-test.ts';
 import { contains } from '../turns/turn.ts';
 import { neverFails } from '../tried/bears-failures.ts';
 import { reachOfCall, reachOfFunction } from '../tried/reach.ts';
+import { alwaysThrows } from '../tried/throws.ts';
 import { waitsForEvent } from '../waits/event-wait.ts';
 import { awaitedIn, waitsOf } from '../waits/wait.ts';
 import { assume, flagsOf, written } from './assume.ts';
@@ -29,7 +31,7 @@ export function meaningOf(scope: Scope): Meaning {
     mayWait: (value) => waitsForEvent(program, unit, value) || mayWait(program, unit, value),
     waitsForEvent: (value) => waitsForEvent(program, unit, value),
     goesOut: (value) => goesOut(program, unit, value),
-    called: (call) => (blocks(scope, call) ? 'wait' : callFails(scope, call) ? 'attempt' : 'nothing'),
+    called: (call) => (blocks(scope, call) ? 'wait' : neverReturns(scope, call) ? 'throws' : callFails(scope, call) ? 'attempt' : 'nothing'),
     assume: (path, test, truth) => assume(scope, path, test, truth),
     inCase: (path, subject, test) => (test === undefined ? path : inCase(scope, path, subject, test)),
     written: (path, node) => written(scope, flags, path, node),
@@ -125,6 +127,18 @@ const silent: Omit<Meaning, 'assume'> = {
 /** `Atomics.wait(cell, 0, 0, ms)`: everything waits. */
 function blocks({ program, unit }: Scope, call: CallEvent): boolean {
   return callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'delay' && callee.operation.blocks === true);
+}
+
+/** `await refuse(response)`; of a promise that nobody waits for nothing is thrown here, and a method may be overridden. */
+function neverReturns({ program, unit }: Scope, call: CallEvent): boolean {
+  const found = callees(program, { unit, call });
+  return found.length > 0 && found.every((callee) => callee.is === 'function' && alwaysThrows(callee.fn) && isThrownAt(call, callee.fn));
+}
+
+function isThrownAt({ used, arguments: given }: CallEvent, { unit, function: id }: FunctionValue): boolean {
+  const facts = unit.facts.functions[id];
+  const isStub = facts?.kind === 'method' && facts.body.length <= 2 && (used !== 'dropped' || given.length === 0);
+  return !isStub && (facts?.async !== true || used === 'awaited');
 }
 
 /** In code that does not wait, the call itself fails: `return fn()` in a retry helper without promises. */

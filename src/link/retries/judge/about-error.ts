@@ -28,3 +28,11 @@ export function isAboutError(unit: FileUnit, id: ValueId, depth: number): boolea
       return false;
   }
 }
+
+/** `error.code === '23505'`, of `const { error } = await insert()`: which error it is that came as an answer. */
+export function isAboutAnsweredError({ facts: { values } }: FileUnit, id: ValueId): boolean {
+  const test = values[id];
+  const detail = test?.kind === 'binary' ? values[test.left] : undefined;
+  const error = detail?.kind === 'member' ? values[detail.object] : undefined;
+  return error?.kind === 'member' && error.property === 'error' && values[error.object]?.kind === 'awaited';
+}

@@ -12,6 +12,7 @@ import { testsOf, type Path } from '../flow/path.ts';
 import { boundOf, firstTurnBound, type Bound } from '../turns/bound.ts';
 import type { Turn } from '../turns/turn.ts';
 import { partsOf } from '../../values/heights.ts';
+import { countedElsewhere, skippedOnNews } from './perhaps-bound.ts';
 
 /** Where the code stands, seen from one call chain. */
 export type Place = Pick<Ref, 'unit' | 'frame'>;
@@ -25,10 +26,12 @@ export interface Attempts {
 
 export function attemptsOf(program: Program, turn: Turn, at: Place, failing: readonly Path[], region?: LoopRegion): Attempts {
   const head = region === undefined ? [] : headBounds(program, turn, at, region);
-  const perPath = failing.map((path) => {
-    const bounds = [...head, ...pathBounds(program, turn, at, path)];
-    const within = bounds.length > 0 ? undefined : decidedWithin(program, turn, at, path);
-    return within === undefined ? bounds : [within];
+  const seen = failing.map((path) => [...head, ...pathBounds(program, turn, at, path)]);
+  const hasLimit = seen.some((bounds) => bounds.length > 0);
+  const perPath = failing.map((path, index) => {
+    const bounds = seen[index] ?? [];
+    const open = bounds.length > 0 ? undefined : decidedWithin(program, turn, at, path) ?? countedElsewhere(program, turn, at, path, failing) ?? (hasLimit ? skippedOnNews(at.unit, path) : undefined);
+    return open === undefined ? bounds : [open];
   });
   const shutdown = perPath.some((bounds) => bounds.some(({ by }) => by === 'shutdown'));
   const effective = perPath.map((bounds) => bounds.filter(({ by }) => by !== 'shutdown'));

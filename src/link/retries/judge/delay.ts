@@ -4,8 +4,9 @@ import type { Program } from '../../program/program.ts';
 import { locate } from '../../program/unit.ts';
 import type { Delay, Location, RetryConstruct } from '../../program-facts.ts';
 import type { Ref } from '../../values/abstract.ts';
-import type { Path } from '../flow/path.ts';
+import { testsOf, type Path } from '../flow/path.ts';
 import type { Place } from './attempts.ts';
+import { changeOf } from '../turns/carried.ts';
 import type { Turn } from '../turns/turn.ts';
 import { shapeOf } from '../waits/shape-of.ts';
 import { constantShape, eitherShape, sumOf, topOf, unknownShape, type Shape } from '../waits/shape.ts';
@@ -37,10 +38,28 @@ export function delayOf(program: Program, turn: Turn, at: Place, failing: readon
 function wayOf(program: Program, turn: Turn, place: Place, path: Path): Way {
   const [first] = path.waits;
   const at = first === undefined ? undefined : locate(place.unit, place.unit.facts.values[first]?.span ?? [0, 0]);
-  if (first === undefined) return path.opaque.length > 0 ? { delay: { kind: 'unknown', reason: unseen }, random: false, opaque: unseen, at } : { delay: { kind: 'none' }, random: false, opaque: undefined, at };
+  if (first === undefined) return wayWithoutWait(path.opaque.length > 0 ? unseen : isBeforeDelay(program, turn, place, path) ? notYet : undefined);
   if (path.waits.every((id) => isTooShort(program, place, id))) return { delay: { kind: 'none', seconds: true }, random: false, opaque: undefined, at };
   const shape = path.waits.map((id) => shapeOfWait(program, turn, place, id)).reduce((a, b) => sumOf(a, b));
   return { delay: delayFrom(shape), random: shape.random, opaque: shape.opaque, at };
+}
+
+function wayWithoutWait(reason: string | undefined): Way {
+  return { delay: reason === undefined ? { kind: 'none' } : { kind: 'unknown', reason }, random: false, opaque: reason, at: undefined };
+}
+
+const notYet = 'it goes round at once only while a count that rises is still zero';
+
+/** `if (this.pause === 0) open(); else setTimeout(open, this.pause)`, where failures raise the pause. */
+function isBeforeDelay(program: Program, turn: Turn, place: Place, path: Path): boolean {
+  const { values } = place.unit.facts;
+  return testsOf(path).some(({ value, truth }) => {
+    const test = values[value];
+    const zero = test?.kind === 'binary' ? values[test.right] : undefined;
+    if (test?.kind !== 'binary' || zero?.kind !== 'constant' || zero.value !== 0 || !(truth ? /^===?$/ : /^(>|!==?)$/).test(test.operator)) return false;
+    const change = values[test.left]?.kind === 'member' ? changeOf(program, { ...place, id: test.left }, turn) : undefined;
+    return change !== undefined && change.falls !== true;
+  });
 }
 
 function isTooShort(program: Program, place: Place, id: ValueId): boolean {
@@ -102,6 +121,7 @@ function worstDelay(ways: readonly Way[]): Delay {
   const counted = grows ? ways.filter(({ delay, random }) => delay.kind !== 'constant' || !random) : ways;
   const [worst] = [...counted].sort((a, b) => rank[a.delay.kind] - rank[b.delay.kind]);
   if (worst === undefined) return { kind: 'unknown', reason: 'no way goes round' };
+  if (worst.delay.kind === 'none') return ways.some(({ delay, at }) => delay.kind !== 'none' && at !== undefined) ? { ...worst.delay, partly: true } : worst.delay;
   return worst.delay.kind === 'constant' && worst.at !== undefined && grows ? { ...worst.delay, branch: worst.at, ...(ways.some((way) => way !== worst && makesWaves(way)) ? { mixed: true } : {}) } : worst.delay;
 }
 

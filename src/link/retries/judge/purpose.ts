@@ -64,7 +64,12 @@ const transient = /^(429|503|ECONNREFUSED)$|rate_?limit|too_?many_?requests|thro
 export function isPutRight(program: Program, unit: FileUnit, path: Path): boolean {
   if (path.failure?.by !== 'catch') return false;
   const words = wordsOf(program, unit, path);
-  return (path.repaired && words.some((word) => word !== '') && !words.some((word) => transient.test(word) || perhapsDone.test(word) || credentials.test(word))) || isOnMachine(words);
+  return (path.repaired && words.some((word) => word !== '') && !words.some(mayLast)) || isOnMachine(words);
+}
+
+/** It is the peer's to put right. */
+export function mayLast(word: string): boolean {
+  return transient.test(word) || perhapsDone.test(word) || credentials.test(word);
 }
 
 /** `!response.ok`, `response.status !== 200`, `status >= 300` say that it failed, and not why. */

@@ -8,7 +8,7 @@ import { optionsOf, type Frame, type FunctionValue } from '../../values/abstract
 import { walk } from '../../tree/walk.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { testsOf, type Path } from '../flow/path.ts';
-import { isAboutError } from './about-error.ts';
+import { isAboutAnsweredError, isAboutError } from './about-error.ts';
 
 export const conflicts = /^(409|412)$|deadlock|conflict|lock_?wait|serializ|^40001$|^40P01$|unique|duplicate|^23505$|^11000$|^P2034$|^P2002$|VersionError|optimistic|WriteConflict|TransientTransaction|SQLITE_BUSY|ER_LOCK|StaleObject|StaleState|TransactionAlreadyStarted|ConditionalCheckFailed|ConcurrencyError|Concurrent\w*(Error|Exception)$|ConcurrentModification|out_?dated/i;
 
@@ -31,6 +31,7 @@ export function wordsOf(program: Program, unit: FileUnit, path: Path, frame?: Fr
   for (const { value, truth } of testsOf(path)) {
     // A test that came out against it only leaves kinds of errors out.
     if (isAboutError(unit, value, 0) && !asksNobody(program, unit, value, frame)) words.push(...(truth === isDenial(unit, value) || asksGiven(unit, value) ? [''] : wordsIn(program, unit, value, 0)));
+    else if (isAboutAnsweredError(unit, value)) words.push(...(truth === isDenial(unit, value) ? [] : wordsIn(program, unit, value, 0)));
     else words.push(...conflictsAmong(program, unit, value, truth));
   }
   return words;

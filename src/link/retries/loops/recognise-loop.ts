@@ -20,9 +20,10 @@ import { asksPerson } from '../tried/asks-person.ts';
 import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
 import { connects, isPollName } from '../judge/names.ts';
+import { movesOn } from './moves-on.ts';
 import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
-import { sameness } from './same-operation.ts';
+import { sameness, type Sameness } from './same-operation.ts';
 import { isHeldUp } from './until-settled.ts';
 
 export interface RetryLoop {
@@ -51,8 +52,12 @@ function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly
   const same = paced ? 'same' : sameness(program, loop, tried);
   if (same === 'differs' || isNamedAsPoll(loop, paths) || isNotThereYet(program, loop.unit, paths.failing, tried)) return false;
   if (drawsAnother(program, loop, paths.failing, tried) || asksPerson(program, loop.unit, callsIn([loop.region]))) return false;
-  if (isPerhapsReady(program, loop.unit, paths.failing, tried)) return false;
-  if (paths.clean.length === 0 || paced) return true;
+  if (isPerhapsReady(program, loop.unit, paths.failing, tried) || movesOn(loop, paths, tried, paced)) return false;
+  return paths.clean.length === 0 || paced || isRetryAmongOtherTurns(program, loop, paths, tried, same);
+}
+
+/** It goes round without a failure too. */
+function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths))) return false;
   if (paths.leaves && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
   if (isHeldUp(loop, paths)) return true;

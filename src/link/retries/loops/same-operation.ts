@@ -66,7 +66,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'parameter':
       return parameterSameness(program, loop, id, value);
     case 'member':
-      return isNextElement(program, loop, value) ? 'differs' : isHandedCounter(program, loop, id, value) ? 'counter' : memberSameness(value, into);
+      return isNextElement(program, loop, value) ? 'differs' : (handedSameness(program, loop, id, value) ?? memberSameness(value, into));
     case 'template':
       return derived(value.parts.map(into));
     case 'binary':
@@ -146,10 +146,12 @@ function isNextElement(program: Program, { unit, turn, region }: Again, { proper
   return [...unit.index.memberWrites.values()].flat().some((write) => write.property === index.property && isInTurn(write.event.span, write.function));
 }
 
-/** `args.index` of a function that calls itself with `{ ...args, index: index + 1 }`. */
-function isHandedCounter(program: Program, { unit, turn }: Again, id: ValueId, value: Extract<Value, { kind: 'member' }>): boolean {
+/** `args.index` of a function that calls itself with `{ ...args, index: index + 1 }`; `{ rows: rows.slice(1) }` asks for something else. */
+function handedSameness(program: Program, { unit, turn }: Again, id: ValueId, value: Extract<Value, { kind: 'member' }>): Sameness | undefined {
   const next = nextOfProperty({ unit, id }, value, turn);
-  return next !== undefined && (isCounted(next.unit.facts, next.id) || changeOf(program, { unit, id }, turn) !== undefined);
+  if (next === undefined) return undefined;
+  if (isCounted(next.unit.facts, next.id) || changeOf(program, { unit, id }, turn) !== undefined) return 'counter';
+  return next.unit.facts.values[next.id]?.kind === 'result' ? 'differs' : undefined;
 }
 
 function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: ValueId) => Sameness): Sameness {
@@ -202,7 +204,7 @@ function sameParameter({ facts: { values } }: FileUnit, a: ValueId, b: ValueId):
   return one?.kind === 'parameter' && other?.kind === 'parameter' && one.function === other.function && one.index === other.index;
 }
 
-const counters = /attempt|retr(y|ies)|tr(y|ies)|count|left|remain|round|turn|depth|times|delay|backoff|wait|interval|timeout|^(n|i|ms)$/i;
+const counters = /attempt|retr(y|ies)|tr(y|ies)|count|left|remain|round|turn|depth|times$|delay|backoff|wait|interval|timeout|^(n|i|ms)$/i;
 
 /** `listen(port + 1)` counts too, and what it counts are not the turns. An object may hold anything. */
 function countsTurns(unit: FileUnit, value: Extract<Value, { kind: 'parameter' }>): boolean {

@@ -27,6 +27,7 @@ import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind, callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 import { argumentAt, waitsOf } from '../waits/wait.ts';
+import { beginsAfresh } from './begins-afresh.ts';
 import { circlesIn, type Circle } from './circles.ts';
 import { isImpossible } from './impossible.ts';
 import { frameOver } from './handed-over.ts';
@@ -113,7 +114,8 @@ function retryOf(program: Program, unit: FileUnit, circle: Circle, failing: read
   const tried = triedRound(program, unit, circle, failing);
   if (tried.length === 0 || (sameness(program, { unit, turn }, tried) === 'differs' && !isPaced(program, { unit, circle, failing, turn, tried }))) return undefined;
   if (isNotThereYet(program, unit, failing, tried) || asksPerson(program, unit, callsWithin(unit, circle.start))) return undefined;
-  return { unit, circle, failing, turn: { ...turn, ...beforeTrying(unit, circle, tried) }, tried };
+  const retry = { unit, circle, failing, turn: { ...turn, ...beforeTrying(unit, circle, tried) }, tried };
+  return circle.closing.how === 'call' && beginsAfresh(program, unit, failing, tried) && !isCounted(program, retry) ? undefined : retry;
 }
 
 /** It counts its retries, and waits before each: whatever else it hands on anew, it waits for whoever has failed to recover. */
@@ -190,6 +192,7 @@ function turnOf(unit: FileUnit, { start: id, chain, closing }: Circle): Turn {
 function callOfItself(unit: FileUnit, id: FunctionId): CallEvent | undefined {
   return callsWithin(unit, id).find(({ callee: called }) => {
     const callee = unit.facts.values[called];
+    if (callee?.kind === 'member') return unit.facts.values[callee.object]?.kind === 'this' && callee.property === unit.facts.functions[id]?.name;
     return callee?.kind === 'function' && callee.function === id;
   });
 }

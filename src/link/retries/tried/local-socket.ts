@@ -25,3 +25,9 @@ function isPath(program: Program, { unit, call, frame }: CallRef): boolean {
   const made = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
   return known.is === 'template' || (made !== undefined && /^(join|resolve)$/.test(calledName(unit, made) ?? '')) || (typeof name === 'string' && /path$|sock$|socket$/i.test(name));
 }
+
+/** `server.listen(port)`: it waits for a port of its own machine. A channel of a database is listened to with a promise. */
+export function takesPort({ unit, function: id }: FunctionValue): boolean {
+  const calls = unit.index.callsOf.get(id) ?? [];
+  return calls.some((call) => calledName(unit, call) === 'listen') && !calls.some(({ used }) => used === 'awaited') && calls.every((call) => calledName(unit, call) !== 'listen' || call.used !== 'returned');
+}

@@ -7,7 +7,7 @@ import { callOf } from '../../clocks/words.ts';
 import { onceFor, type Program } from '../../program/program.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calledName } from '../judge/names.ts';
-import { opensLocalSocket } from './local-socket.ts';
+import { opensLocalSocket, takesPort } from './local-socket.ts';
 
 export type Reach = 'remote' | 'unknown' | 'local';
 
@@ -134,6 +134,6 @@ export function reachOfFunction(program: Program, fn: FunctionValue): Reach {
     const [first] = facts.body;
     if (first === undefined) return 'local';
     const reach = furthest(callsWithin(fn.unit, fn.function).map((call) => reachOfCall(program, { unit: fn.unit, call, frame: fn.frame })));
-    return reach === 'unknown' && opensLocalSocket(program, fn) ? 'local' : reach;
+    return reach === 'unknown' && (opensLocalSocket(program, fn) || takesPort(fn)) ? 'local' : reach;
   });
 }

@@ -9,3 +9,14 @@ export function throwsIn(fn: FunctionValue): boolean {
   });
   return found;
 }
+
+/** `function fail(response): never`: it ends in a throw, and returns nowhere. */
+export function alwaysThrows({ unit, function: id }: FunctionValue): boolean {
+  const facts = unit.facts.functions[id];
+  if (facts?.body.at(-1)?.kind !== 'throw' || facts.generator) return false;
+  let returns = false;
+  walk(facts.body, (node) => {
+    if (node.kind === 'return') returns = true;
+  });
+  return !returns;
+}

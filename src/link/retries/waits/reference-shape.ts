@@ -78,8 +78,20 @@ function held(reading: Reading, ref: Ref): Shape | undefined {
     const member = literal?.kind === 'object' ? literal.members.find((one) => one.kind === 'property' && one.key === value.property) : undefined;
     return object.is === 'object' && member?.kind === 'property' ? [reading.read({ ...object.ref, id: member.value })] : [];
   });
-  return shapes.length === 0 ? undefined : eitherShape(shapes);
+  if (shapes.length === 0) return undefined;
+  const shape = eitherShape(shapes);
+  // `policy ?? { attempts: 1, delay: 0, factor: 1 }`: that stands for no retry at all, and says nothing of those that are asked for.
+  return shapes.length < objects.length && isOff(reading, objects) ? unknownShape('a policy that is not in sight says how it waits') : shape;
 }
+
+function isOff({ program }: Reading, objects: ReturnType<typeof optionsOf>): boolean {
+  return objects.some((object) => object.is === 'object' && Object.entries(once).some(([name, most]) => {
+    const given = program.property(object, name);
+    return given.is === 'constant' && given.value === most;
+  }));
+}
+
+const once = { attempts: 1, maxAttempts: 1, retries: 0, maxRetries: 0 };
 
 /** The next turn gets another one: what the last attempt gave. */
 function isHandedAnew(reading: Reading, ref: Ref, value: Of<'parameter'>): boolean {

@@ -7,6 +7,7 @@ import { onceFor, type Program } from '../../program/program.ts';
 import { walk } from '../../tree/walk.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { elapsedBound } from './elapsed.ts';
+import { isInSeconds } from './in-seconds.ts';
 
 export interface Wait {
   /** The time, as an expression; undefined: it cannot be told. */
@@ -47,7 +48,7 @@ function waitsOfCall(program: Program, ref: CallRef, depth: number): readonly Wa
   }
   const found = callees(program, ref).flatMap((one) => waitsOfCallee(program, ref, one, depth));
   if (found.length > 0) return found;
-  const byName = named(ref, callees(program, ref));
+  const byName = named(program, ref, callees(program, ref));
   return byName.length > 0 ? byName : handedWaits(program, ref, depth);
 }
 
@@ -179,14 +180,17 @@ const sleepsFor = /^\$?(async|promise|p|do)?_?(sleep|delay|wait|timeout|timer)(P
 const mostSeconds = 30;
 
 /** A function that is not in sight and is called `sleep`: it waits, for what it is given. */
-function named(ref: CallRef, found: readonly Callee[]): readonly Wait[] {
+function named(program: Program, ref: CallRef, found: readonly Callee[]): readonly Wait[] {
   if (found.some(({ is }) => is === 'operation' || is === 'function')) return [];
   const name = lastName(ref.unit.facts.values, ref.call);
   if (name === undefined || !(sleeps.test(name) || (sleepsFor.test(name) && takesTimeAlone(ref)))) return [];
   const duration = argumentAt(ref, 0);
-  const given = duration && ref.unit.facts.values[duration.id];
-  const inSeconds = given?.kind === 'constant' && typeof given.value === 'number' && given.value > 0 && given.value <= mostSeconds;
-  return [{ duration, unit: inSeconds ? 's' : 'ms', byName: true }];
+  return [{ duration, unit: duration !== undefined && isSeconds(program, duration) ? 's' : 'ms', byName: true }];
+}
+
+function isSeconds(program: Program, duration: Ref): boolean {
+  const given = program.evaluate(duration);
+  return given.is === 'constant' && typeof given.value === 'number' ? given.value > 0 && given.value <= mostSeconds : isInSeconds(program, duration);
 }
 
 /** Not `request(url).timeout(500)`, which is a deadline. */

@@ -1,0 +1,53 @@
+/** Loops that go on to something else whatever comes of a turn: the next page, the next batch, another provider. */
+import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { FileUnit } from '../../program/unit.ts';
+import { enclosing } from '../../tree/enclosing.ts';
+import { innerBlocks, isRegion } from '../../tree/regions.ts';
+import { partsOf } from '../../values/heights.ts';
+import { callsBehind } from '../tried/tried-calls.ts';
+import { contains } from '../turns/turn.ts';
+import type { Loop, LoopPaths } from './loop.ts';
+
+/** `paced`: it counts attempts and waits after failures; that makes a retry of it, unless it is a loop within that waits. */
+export function movesOn(loop: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[], paced: boolean): boolean {
+  if (paced && failing.some(({ waits }) => waits.some((id) => isOwnWait(loop, id)))) return false;
+  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || choosesNext(loop, tried);
+}
+
+function isOwnWait({ unit, region }: Loop, id: ValueId): boolean {
+  const [call] = callsBehind(unit, id);
+  return call === undefined || enclosing(unit, call).findLast((around) => around.region.kind === 'loop')?.region === region;
+}
+
+/** `for (const row of await nextBatch())`, within the turn: what has failed is one item, and the next turn finds its own. */
+function isForFoundItem(loop: Loop, call: CallEvent): boolean {
+  return enclosing(loop.unit, call).some(({ region }) => region.kind === 'loop' && region !== loop.region && region.over !== undefined && isAnswerInTurn(loop, region.over));
+}
+
+function isAnswerInTurn({ unit, region }: Loop, id: ValueId): boolean {
+  return callsBehind(unit, id).some(({ used, span }) => used === 'awaited' && contains(region.span, span));
+}
+
+/** `provider = await another(failed)`, on every way round, of what the attempt is made with. */
+function choosesNext(loop: Loop, tried: readonly CallEvent[]): boolean {
+  const { unit, region } = loop;
+  const last = Math.max(...tried.map(({ span }) => span[1]));
+  const chosen = region.body.flatMap((node) => (node.kind === 'write' && node.target.kind === 'binding' && node.span[0] > last && node.value !== undefined && isAnswerInTurn(loop, node.value) ? [node.target.binding] : []))
+    .filter((binding) => !credential.test(unit.facts.bindings[binding]?.name ?? ''));
+  return chosen.length > 0 && !continues(region.body) && tried.some((call) => call.arguments.some(({ value }) => holds(unit, value, chosen, 0)));
+}
+
+/** Who asks, and over which connection, is no part of what is asked. */
+const credential = /(?<!page|next|continuation)token|auth|credential|session|headers|client|connection/i;
+
+/** Whether the rest of the turn may be left out; a `continue` in a loop within is that loop's. */
+function continues(block: Block, within = false): boolean {
+  return block.some((node) => (node.kind === 'continue' ? !within || node.label !== undefined : isRegion(node) && innerBlocks(node).some((inner) => continues(inner, within || node.kind === 'loop'))));
+}
+
+function holds(unit: FileUnit, id: ValueId, bindings: readonly number[], depth: number): boolean {
+  const value = unit.facts.values[id];
+  if (value === undefined || depth > 3) return false;
+  if (value.kind === 'merge' || value.kind === 'variable') return bindings.includes(value.binding);
+  return partsOf(value, unit.facts.calls).some((part) => holds(unit, part, bindings, depth + 1));
+}
