@@ -32,5 +32,5 @@ function isCount(program: Program, turn: Turn, ref: Ref, truth: boolean): boolea
 export function skippedOnNews(unit: FileUnit, path: Path): Bound | undefined {
   const isNews = (id: ValueId): boolean => unit.facts.values[id]?.kind === 'awaited' && !isAboutError(unit, id, 0) && !(path.failure?.by === 'test' && path.failure.value === id);
   const last = testsOf(path).at(-1);
-  return path.waits.length === 0 && last?.truth === true && isNews(last.value) ? { by: 'unknown', reason: 'the limit is passed by only where another answer says so' } : undefined;
+  return last?.truth === true && isNews(last.value) ? { by: 'unknown', reason: 'the limit is passed by only where another answer says so' } : undefined;
 }

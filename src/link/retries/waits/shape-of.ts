@@ -15,6 +15,7 @@ import { dependsOnTurn, type Reading } from './reading.ts';
 import { evaluated, memberShape, parameterShape } from './reference-shape.ts';
 import { shapeByOption } from './set-by-option.ts';
 import { absentShape, byTurn, constantShape, eitherShape, power, product, serverShape, steady, sumOf, unknownShape, type Shape } from './shape.ts';
+import { truthInService } from './in-service.ts';
 
 const deepest = 30;
 
@@ -115,7 +116,10 @@ function choiceShape(reading: Reading, ref: Ref, value: Extract<Value, { kind: '
   const [a, b] = value.options.map((option) => reading.read({ ...ref, id: option })) as [Shape, Shape];
   if (value.operator === '&&') return b;
   if (value.operator !== '?:') return fallbackShape(a, b);
-  return value.test === undefined ? eitherShape([a, b]) : conditional(reading, { ...ref, id: value.test }, a, b);
+  if (value.test === undefined) return eitherShape([a, b]);
+  const test = { ...ref, id: value.test };
+  const served = truthInService(reading.program, test);
+  return served === undefined ? conditional(reading, test, a, b) : served ? a : b;
 }
 
 /** A test on the turn changes the delay with it; one on the error is a branch; one on an option is the user's, and its default is judged. */
