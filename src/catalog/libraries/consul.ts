@@ -24,8 +24,8 @@ export default {
       members: {
         get: read, keys: read, del: idempotent, delete: idempotent,
         set: [
-          { is: 'lock', lock: 'session', options: [0], resource: 0, when: { option: 'acquire' } },
-          { is: 'unlock', lock: 'session', options: [0], when: { option: 'release' } },
+          { is: 'lock', lock: 'session', options: [0], resource: 0, when: { written: 'acquire' } },
+          { is: 'unlock', lock: 'session', options: [0], when: { written: 'release' } },
           idempotent,
         ],
       },

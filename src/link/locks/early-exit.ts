@@ -15,6 +15,7 @@ interface Holding {
   readonly back: readonly CallEvent[];
   /** The test asks whether the lock was obtained. */
   readonly asks: (test: ValueId) => boolean;
+  readonly isHeld: (span: Span) => boolean;
 }
 
 /** Where the code leaves with the lock; 'freed' where it has been given back; nothing where the code goes on with it. */
@@ -28,13 +29,13 @@ interface Around {
 }
 
 /** In the function that takes it, or in the callbacks in which it goes on. */
-export function earlyExit(unit: FileUnit, taken: CallEvent, back: readonly CallEvent[], asks: Holding['asks']): Span | undefined {
+export function earlyExit(unit: FileUnit, taken: CallEvent, back: readonly CallEvent[], { asks, isHeld }: Pick<Holding, 'asks' | 'isHeld'>): Span | undefined {
   const next = continuationOf(unit, taken);
   const first = next?.id ?? taken.function;
   if (back.some((one) => reachedIn(unit, one, first).function !== first)) return undefined;
   for (const id of next === undefined ? [first] : functionsWithin(unit, first)) {
     const ends = back.map((one) => reachedIn(unit, one, id)).filter((one) => one.function === id && !isInCatch(unit, one));
-    const found = through(unit.facts.functions[id]?.body ?? [], { taken, from: answeredAt(unit, taken), back: ends, asks }, { isCaught: false, isInLoop: false });
+    const found = through(unit.facts.functions[id]?.body ?? [], { taken, from: answeredAt(unit, taken), back: ends, asks, isHeld: next === undefined ? isHeld : () => true }, { isCaught: false, isInLoop: false });
     if (found !== undefined && found !== 'freed') return found;
   }
   return undefined;
@@ -55,7 +56,7 @@ function at(node: Node, holding: Holding, around: Around): Outcome {
   if (isRegion(node)) return node.span[1] < holding.from ? undefined : inRegion(node, holding, around);
   if (node.kind === 'call') return holding.back.includes(node) ? 'freed' : undefined;
   const isExit = node.kind === 'return' || (node.kind === 'throw' && !around.isCaught) || (node.kind === 'continue' && !around.isInLoop);
-  return isExit && holding.back.some(({ span }) => span[0] > node.span[1]) ? node.span : undefined;
+  return isExit && holding.back.some(({ span }) => span[0] > node.span[1]) && holding.isHeld(node.span) ? node.span : undefined;
 }
 
 function inRegion(region: Region, holding: Holding, around: Around): Outcome {

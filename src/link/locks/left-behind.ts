@@ -1,28 +1,31 @@
 /** Locks that stay taken although the function that asked for them has given up. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
-import type { Location } from '../program-facts.ts';
+import type { Location, LockAcquisition } from '../program-facts.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { releaseCalls } from './given-back.ts';
 import { acquisitionAt, type Acquisition } from './roles.ts';
 
+type Ttl = LockAcquisition['ttl'];
+
 /** Where it gives up: on a race that the taking lost, or on the first of several locks that is refused. */
-export function leftBehind(program: Program, ref: CallRef, acquisition: Acquisition): Location | undefined {
+export function leftBehind(program: Program, ref: CallRef, acquisition: Acquisition, ttl: Ttl): Location | undefined {
   if (acquisition.primitive.facts.scope === 'transaction') return undefined;
   const race = raceOf(ref);
-  if (race !== undefined && !isFollowedUp(program, ref, race, acquisition)) return locate(ref.unit, race.span);
+  if (race !== undefined && !(ttl.kind === 'finite' && isToldToStop(ref)) && !isFollowedUp(program, ref, race, acquisition)) return locate(ref.unit, race.span);
   return refusedAmongOthers(program, ref, acquisition);
 }
 
 /** The same of the functions that lead to the lock: of a lock that is judged where it is taken. */
-export function leftBehindWithin(program: Program, ref: CallRef, acquisition: Acquisition): Location | undefined {
+export function leftBehindWithin(program: Program, ref: CallRef, acquisition: Acquisition, ttl: Ttl): Location | undefined {
   const { through } = acquisition;
   const inner = through && { unit: through.role.unit, call: through.role.call };
   const next = inner && acquisitionAt(program, inner);
-  return leftBehind(program, ref, acquisition) ?? (inner && next && leftBehindWithin(program, inner, next));
+  return leftBehind(program, ref, acquisition, ttl) ?? (inner && next && leftBehindWithin(program, inner, next, ttl));
 }
 
 // ------------------------------------------------------------------------------------------------ races
@@ -33,6 +36,11 @@ function raceOf({ unit, call }: CallRef): CallEvent | undefined {
     const [list] = one.arguments;
     return one.function === call.function && isRace(unit, one) && list !== undefined && holds(unit, list.value, call);
   });
+}
+
+/** The taking is handed a signal: what is left is the one request that is under way, and the time to live is for that. */
+function isToldToStop({ unit, call }: CallRef): boolean {
+  return call.arguments.some(({ value }) => wordsOf(unit, value).some((word) => /signal|cancel|abort/i.test(word)));
 }
 
 function isRace(unit: FileUnit, one: CallEvent): boolean {

@@ -7,9 +7,9 @@ import { isLog } from '../errors/log.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 
-/** The first that may fail as far as is seen; another one, such as a line in a log or what catches its failures, only where there is nothing else. */
+/** The first that may fail as far as is seen; other work that is waited for only where there is nothing else, and never a pause or a line in a log. */
 export function likeliestToFail(program: Program, unit: FileUnit, calls: readonly CallEvent[]): CallEvent | undefined {
-  return calls.find((call) => !isLog(program, unit, call) && mayFail(program, unit, call)) ?? calls.find(({ used }) => used === 'awaited');
+  return calls.find((call) => !isLog(program, unit, call) && mayFail(program, unit, call)) ?? calls.find((call) => call.used === 'awaited' && !isLog(program, unit, call) && !/^(sleep|delay|setTimeout)$/.test(calledName(unit, call) ?? ''));
 }
 
 function mayFail(program: Program, unit: FileUnit, call: CallEvent): boolean {

@@ -5,7 +5,6 @@ import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockAcquisition, Location } from '../program-facts.ts';
 import { callsRunNow } from '../reach/run-now.ts';
-import { standsApart } from '../tree/apart.ts';
 import { enclosing, type Enclosure } from '../tree/enclosing.ts';
 import { leaves } from '../tree/guards-of-call.ts';
 import { walk } from '../tree/walk.ts';
@@ -17,6 +16,7 @@ import { releaseCalls } from './given-back.ts';
 import { callsAfter, resultsOf, returnsIt } from './leaves.ts';
 import { isInCatch, reachedIn } from './flow.ts';
 import { goneRelease } from './gone.ts';
+import { heldIn, isOnlyUndone, type IsHeld } from './leak.ts';
 import { leftBehind, leftBehindWithin } from './left-behind.ts';
 import { failsRemotely, likeliestToFail } from './likeliest.ts';
 import { isKeptToItself } from './own-object.ts';
@@ -36,7 +36,7 @@ export function releasePaths(program: Program, ref: CallRef, acquisition: Acquis
 
 function pathsOf(program: Program, ref: CallRef, acquisition: Acquisition, ttl: LockAcquisition['ttl'], isOwn: boolean): Release {
   const { primitive, runs } = acquisition;
-  const left = isOwn ? leftBehindWithin(program, ref, acquisition) : leftBehind(program, ref, acquisition);
+  const left = isOwn ? leftBehindWithin(program, ref, acquisition, ttl) : leftBehind(program, ref, acquisition, ttl);
   if (left !== undefined) return { kind: 'some-paths', leak: left };
   if (runs !== undefined) return { kind: 'callback' };
   if (primitive.facts.scope === 'transaction') return { kind: 'transaction' };
@@ -53,10 +53,15 @@ function withoutFinally(program: Program, ref: CallRef, back: readonly CallEvent
   const { unit, call } = ref;
   const caught = throughCatch(ref, back, acquisition, ttl);
   if (returnsIt(unit, call)) return caught ?? { kind: 'unknown', reason: 'whoever asked for the lock gives it back' };
-  const found = caught ?? leaking(program, ref, back, acquisition);
-  if (found.kind !== 'every-path') return found;
-  const exit = acquisition.through?.written === true ? undefined : earlyExit(unit, call, back, (test) => asksForLock(unit, test, call));
-  return exit === undefined ? found : { kind: 'some-paths', leak: locate(unit, exit) };
+  if (caught === undefined && ttl.kind === 'finite' && isOnlyUndone(program, ref, back, acquisition.primitive)) return { kind: 'unknown', reason: 'it is given back only where the work is called off, and may be meant to stay' };
+  const isHeld = heldIn(ref, back, acquisition.primitive);
+  const found = caught ?? leaking(program, ref, back, acquisition, isHeld);
+  return found.kind === 'every-path' ? leavingEarly(ref, back, acquisition, isHeld) : found;
+}
+
+function leavingEarly({ unit, call }: CallRef, back: readonly CallEvent[], acquisition: Acquisition, isHeld: IsHeld): Release {
+  const exit = acquisition.through?.written === true ? undefined : earlyExit(unit, call, back, { asks: (test) => asksForLock(unit, test, call), isHeld });
+  return exit === undefined ? { kind: 'every-path' } : { kind: 'some-paths', leak: locate(unit, exit) };
 }
 
 function withoutRelease(program: Program, ref: CallRef, acquisition: Acquisition): Release {
@@ -85,7 +90,8 @@ function throughFinally(program: Program, ref: CallRef, back: readonly CallEvent
   for (const one of back) {
     const from = finallyAround(unit, one, call.function) ?? (one.function !== call.function && isFinallyCallback(unit, one) ? reachedIn(unit, one, call.function).span[0] : undefined);
     if (from === undefined) continue;
-    const leak = from <= call.span[0] ? undefined : leavesBetween(unit, call, from) ?? failsBetween(program, ref, from, acquisition);
+    const isHeld = heldIn(ref, back, acquisition.primitive);
+    const leak = from <= call.span[0] ? undefined : leavesBetween(unit, call, from, isHeld) ?? failsBetween(program, ref, from, acquisition, isHeld);
     return leak === undefined ? { kind: 'finally' } : { kind: 'some-paths', leak };
   }
   return undefined;
@@ -114,17 +120,17 @@ function isFinallyCallback(unit: FileUnit, release: CallEvent): boolean {
 }
 
 /** Another system is waited for between the taking and the `try`. */
-function failsBetween(program: Program, ref: CallRef, until: number, { through }: Acquisition): Location | undefined {
+function failsBetween(program: Program, ref: CallRef, until: number, { through }: Acquisition, isHeld: IsHeld): Location | undefined {
   const { unit, call } = ref;
   // `if (lock) { await load(); try {`: the branch that leads to the `try` is no detour.
   const isOnTheWay = ({ region, block }: Enclosure) => region.kind === 'branch' && (region.span[0] <= call.span[0] || block.some(({ span }) => span[0] === until));
   const isBefore = (one: CallEvent) => one.function === call.function && one.span[1] <= until && one.used === 'awaited' && enclosing(unit, one).every(isOnTheWay);
-  const found = callsAfter(unit, call).find((one) => isBefore(one) && !standsApart(unit, call, one) && !isWithoutLock(ref, one, through !== undefined) && failsRemotely(program, unit, one));
+  const found = callsAfter(unit, call).find((one) => isBefore(one) && isHeld(one.span) && !isWithoutLock(ref, one, through !== undefined) && failsRemotely(program, unit, one));
   return found && locate(unit, found.span);
 }
 
 /** A return that depends on something else than whether the lock was taken; within a loop that asks for it again, it was not. */
-function leavesBetween(unit: FileUnit, call: CallEvent, until: number): Location | undefined {
+function leavesBetween(unit: FileUnit, call: CallEvent, until: number, isHeld: IsHeld): Location | undefined {
   const facts = unit.facts.functions[call.function];
   const from = Math.max(call.span[1], ...enclosing(unit, call).map(({ region }) => (region.kind === 'loop' ? region.span[1] : 0)));
   let leak: Location | undefined;
@@ -135,7 +141,7 @@ function leavesBetween(unit: FileUnit, call: CallEvent, until: number): Location
     if (node.kind !== 'branch' || node.span[0] < refused || node.span[1] > until) return;
     // What it does without the lock leaves nothing taken.
     if (asksForLock(unit, node.test, call)) refused = node.span[1];
-    else if (node.then.some((inner) => inner.kind === 'return' || inner.kind === 'throw')) leak ??= locate(unit, node.then[0]?.span ?? node.span);
+    else leak ??= node.then.flatMap(({ kind, span }) => ((kind === 'return' || kind === 'throw') && isHeld(span) ? [locate(unit, span)] : []))[0];
   });
   return leak;
 }
@@ -150,11 +156,11 @@ function throughCatch({ unit, call }: CallRef, back: readonly CallEvent[], { pri
   return ttl.kind === 'finite' && primitive.operation.is === 'remote-call' ? { kind: 'never' } : undefined;
 }
 
-function leaking(program: Program, ref: CallRef, back: readonly CallEvent[], { through }: Acquisition): Release {
+function leaking(program: Program, ref: CallRef, back: readonly CallEvent[], { through }: Acquisition, isHeld: IsHeld): Release {
   const { unit, call } = ref;
   const last = Math.max(...back.map((one) => reachedIn(unit, one, call.function).span[1]));
   const between = callsAfter(unit, call).filter((one) => one.span[1] <= last && !back.includes(one) && one.function === call.function && !goesOn(unit, one, back) && !isWithoutLock(ref, one, through !== undefined));
-  const leak = likeliestToFail(program, unit, between);
+  const leak = likeliestToFail(program, unit, between.filter(({ span }) => isHeld(span)));
   return leak === undefined ? { kind: 'every-path' } : { kind: 'some-paths', leak: locate(unit, leak.span) };
 }
 

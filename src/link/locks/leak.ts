@@ -1,0 +1,49 @@
+/** What has to be established before a lock is said to be left behind. */
+import type { CallEvent, Span } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
+import { callsWithin } from '../calls/search.ts';
+import { calledName } from '../clocks/words.ts';
+import type { Program } from '../program/program.ts';
+import { standsApart } from '../tree/apart.ts';
+import { enclosing } from '../tree/enclosing.ts';
+import { leaves } from '../tree/guards-of-call.ts';
+import type { CallRef } from '../values/abstract.ts';
+import { asksForLock } from './asks.ts';
+import { keyOfLock, mayDelete } from './deletions.ts';
+import { isInCatch, isInFinally, reachedIn } from './flow.ts';
+import { givesBack } from './given-back.ts';
+import { doneWhileHeld } from './held.ts';
+import { speaksOfLock } from './lock-words.ts';
+import type { Primitive } from './primitive.ts';
+
+/** Whether the event that stands there is reached with the lock. */
+export type IsHeld = (span: Span) => boolean;
+
+/** The function is gone through when it is first asked, which is only of what is about to be reported. */
+export function heldIn({ unit, call: taken }: CallRef, back: readonly CallEvent[], { facts }: Primitive): IsHeld {
+  let held: readonly Span[] | undefined;
+  const find = () => {
+    // `client.release()` gives a connection back, with the lock of its session on it.
+    const likely = facts.scope === 'session' ? [] : callsWithin(unit, taken.function).filter((one) => {
+      const name = calledName(unit, one) ?? '';
+      return givesBack(name) || (/^(del|unlink)$/.test(name) && isInFinally(unit, reachedIn(unit, one, taken.function)));
+    });
+    const freeing = new Set([...back, ...likely].map((one) => reachedIn(unit, one, taken.function).id));
+    return doneWhileHeld(unit, taken, ({ id }) => freeing.has(id)).map(({ span }) => span);
+  };
+  return ([from, to]) => (held ??= find()).some((span) => span[0] === from && span[1] === to);
+}
+
+/** `if (conflict) { await redis.del(key); return; }`: nothing calls the key a lock, and it is deleted only where the work is called off. */
+export function isOnlyUndone(program: Program, { unit, call: taken }: CallRef, back: readonly CallEvent[], primitive: Primitive): boolean {
+  if (primitive.library.category !== 'cache' || speaksOfLock(`${calledName(unit, taken) ?? ''} ${keyOfLock(program, primitive)?.words ?? ''}`)) return false;
+  const later = back.filter((one) => one.span[0] > taken.span[0] && !standsApart(unit, taken, reachedIn(unit, one, taken.function)));
+  return later.every((one) => isInCatch(unit, one) || isOtherWork(program, { unit, call: one }) || enclosing(unit, one).some(({ region, block }) =>
+    region.kind === 'branch' && region.span[0] > taken.span[1] && (leaves(block) || block.at(-1)?.kind === 'continue') && !asksForLock(unit, region.test, taken)));
+}
+
+/** An own function that is not there for deleting, and may do so among other things. */
+function isOtherWork(program: Program, ref: CallRef): boolean {
+  const name = calledName(ref.unit, ref.call) ?? '';
+  return !givesBack(name) && !mayDelete(name) && callees(program, ref).some(({ is }) => is === 'function');
+}
