@@ -106,12 +106,13 @@ export function clearsColumn(program: Program, ref: CallRef, callee: OperationCa
   return statement?.written.some((named) => plainName(named.name) === column && isCleared(program, named, statement)) === true;
 }
 
-const owners = /owner|holder|by$|token|worker|lockid|instance/;
+const owners = /owner|holder|by$|token|worker|(lock|lease|claim)id|instance/;
 
-/** The condition names the holder, or the very time at which it was taken. */
+/** The condition names the holder, or asks for the very value of what is cleared: the time at which it was taken, the id of the lease. */
 export function columnOwner(program: Program, ref: CallRef, callee: OperationCallee, { column }: ColumnLock): LockRelease['owner'] {
-  const condition = updateAt(program, ref, callee)?.condition ?? [];
-  return condition.some((named) => (plainName(named.name) === column && !isMereLook(named)) || owners.test(plainName(named.name))) ? { kind: 'checked' } : { kind: 'unchecked', why: 'plain-delete' };
+  const statement = updateAt(program, ref, callee);
+  const ofLock = new Set([column, ...(statement?.written.flatMap((named) => (/id$/i.test(named.name) && isCleared(program, named, statement) ? [plainName(named.name)] : [])) ?? [])]);
+  return (statement?.condition ?? []).some((named) => (ofLock.has(plainName(named.name)) && !isMereLook(named)) || owners.test(plainName(named.name))) ? { kind: 'checked' } : { kind: 'unchecked', why: 'plain-delete' };
 }
 
 /** `{ lockedAt: { $ne: null } }` holds for whoever has the lock. */

@@ -15,7 +15,7 @@ type OperationCallee = Extract<Callee, { is: 'operation' }>;
 const lockColumn = /^(is)?lock(ed)?(at|by|until|owner|token|expires(at)?|id)?$/;
 /** Columns of those names are asked for, whatever they turn out to mean. */
 const flagColumn = /^(is)?(processing|running|syncing|busy)$/;
-const ownerColumn = /owner|holder|lockedby|token|worker|lockid|lockedat|until/;
+const ownerColumn = /owner|holder|lockedby|token|worker|(lock|lease|claim)id|lockedat|until/;
 
 export interface Found {
   readonly ref: CallRef;

@@ -7,7 +7,7 @@ import { calledName } from '../clocks/words.ts';
 import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';
-import type { Abstract, CallRef } from '../values/abstract.ts';
+import { optionsOf, type Abstract, type CallRef } from '../values/abstract.ts';
 import { overtakenAt } from './expiry-in-value.ts';
 import { judgeTtl } from './judge-ttl.ts';
 import { callsAfter } from './leaves.ts';
@@ -95,7 +95,13 @@ function optionsOfLock(program: Program, { ref, on, operation }: Primitive): Abs
 function afterFlag(program: Program, { ref }: Primitive, flags: readonly string[]): Abstract | undefined {
   for (const [index] of ref.call.arguments.entries()) {
     const value = argument(program, ref, index);
-    if (value?.is === 'constant' && flags.includes(String(value.value).toUpperCase())) return argument(program, ref, index + 1);
+    if (value?.is === 'constant' && flags.includes(String(value.value).toUpperCase())) return withoutZero(argument(program, ref, index + 1));
   }
   return undefined;
+}
+
+/** Redis refuses `EX 0`: of a time that may be 0, `ttl = 0`, only the others take a lock here. */
+function withoutZero(value: Abstract | undefined): Abstract | undefined {
+  const others = value === undefined ? [] : optionsOf(value).filter((one) => one.is !== 'constant' || one.value !== 0);
+  return others.length === 1 ? others[0] : value;
 }
