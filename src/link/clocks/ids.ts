@@ -11,6 +11,7 @@ import { holdingOf } from './holding.ts';
 import { isIdentifier, isRepetitionKey } from './names.ts';
 import { namesObject } from './object-keys.ts';
 import { sinksOf, type Sink } from './sinks.ts';
+import { memberAt } from './states.ts';
 import { composed, type Text } from './texts.ts';
 import { usesOf, type Use } from './uses.ts';
 import { calledName } from './words.ts';
@@ -70,7 +71,17 @@ function keyOf(program: Program, text: Text, use: Use): string | undefined {
 }
 
 function isKept(program: Program, { unit, hashed }: Text, key: string, within: ValueId): boolean {
-  return isIdentifier(key) && !isOfOneCall(unit, within) && (hashed || sinksOf(program, unit, within).some(keeps));
+  return isIdentifier(key) && !isOfOneCall(unit, within) && !isBehindAlias(unit, key, within) && (hashed || sinksOf(program, unit, within).some((sink) => keeps(sink) && !isMereLabel(program, key, sink)));
+}
+
+/** A bare `id` of some part of the body of a request: that the other side keeps anything by it is not seen. */
+function isMereLabel(program: Program, key: string, { unit, call, keys }: Sink): boolean {
+  return key === 'id' && keys.some((under) => !/^(body|data|json)$/.test(under)) && callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.library.category === 'http');
+}
+
+/** `indices.create({ index, aliases })`: all know it by the alias, and a second of that name is refused. */
+function isBehindAlias(unit: FileUnit, key: string, within: ValueId): boolean {
+  return key === 'index' && memberAt(unit, within, 'aliases') !== undefined;
 }
 
 function isHandedOn(program: Program, text: Text, call: CallEvent, index: number): boolean {

@@ -26,7 +26,8 @@ export interface Text {
 }
 
 const textual = /^(toString|getTime|valueOf|toISOString|String|Number|floor|round|toJSON|replace|slice|substring|substr|toMillis|unix|padStart|toUpperCase|toLowerCase|replaceAll)$/;
-const hashing = /hash|md5|sha\d|digest/i;
+/** A digest is a mail, too. */
+const hashing = /hash|md5|sha\d|^(hex)?digest$/i;
 
 /** The texts that it goes into next. */
 export function composed(program: Program, text: Text): readonly Text[] {
