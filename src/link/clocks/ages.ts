@@ -18,6 +18,8 @@ export interface Age {
   readonly rows: readonly string[];
   /** The names in the limit, and those that the limit and the answer go by. */
   readonly limits: readonly string[];
+  /** The values in which the limit stands. */
+  readonly sides: readonly ValueId[];
   readonly work: FunctionFacts;
   /** Of a query: the call that asks with it, and the links of its chain. */
   readonly chain?: readonly CallEvent[];
@@ -38,7 +40,7 @@ export function ageCompared(program: Program, unit: FileUnit, { left, right, lim
   const work = stored && workAt(unit, span);
   if (now === undefined || stored === undefined || work === undefined) return undefined;
   const limits = [...boundTo(unit, value), ...sides.flatMap((id) => wordsWithin(unit, id))].filter((word) => word !== stored.column && !stored.rows.includes(word));
-  return { span, ...stored, limits, work, beside: [work.span[0], span[1] + restOfTest], reading: () => readingAt(program, unit, now) };
+  return { span, ...stored, limits, sides, work, beside: [work.span[0], span[1] + restOfTest], reading: () => readingAt(program, unit, now) };
 }
 
 /** Characters after a comparison in which the same test may go on. */
@@ -86,7 +88,7 @@ export function ageQueried(program: Program, unit: FileUnit, condition: Conditio
   const beside = chain.reduce((widest, call) => (isWithin(call.span, widest) ? call.span : widest), unit.facts.values[within]?.span ?? span);
   const tables = [...(text ?? '').matchAll(/\b(?:update|from|into)\s+["`]?([\w.]{1,64})/gi)].map(([, name = '']) => name);
   const rows = [...tables, ...chain.flatMap((call) => namesOfTable(unit, call)), ...wordsOf(unit, callOf(unit, within)?.arguments[0]?.value ?? -1)];
-  return { span, column: key, rows, limits: wordsWithin(unit, value), work, beside, chain, reading: () => readingAt(program, unit, value) };
+  return { span, column: key, rows, limits: wordsWithin(unit, value), sides: [value], work, beside, chain, reading: () => readingAt(program, unit, value) };
 }
 
 function isHandedIn(unit: FileUnit, id: ValueId): boolean {

@@ -5,6 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';
 import type { Age } from './ages.ts';
+import { hour, marginOf } from './margins.ts';
 import { isUnderWay, speaksOfDeath, speaksOfPeople, spelt } from './names.ts';
 import { membersAt, stateOf } from './states.ts';
 import { calledName, textOf, wordOf } from './words.ts';
@@ -17,6 +18,7 @@ const claiming = / ((re)?claim(s|ed|able)?|processing|heart ?beat|in flight|invi
 const beginning = / (requested|started|begun|began|attempted|processed|heart ?beat) /;
 const ofWork = / (updated?|modified|changed|created|expir\w+|attempt|dispatched|progress|activity|touched|start|run|processing|claimed|picked) /;
 const ending = / (until|expir\w*|exp|deadline|ttl|time ?out|stale|stuck|abandoned|orphan\w*|zombie|dead) /;
+const ofHolding = / (acquired|obtained|granted|taken|held|renewed|refreshed|extended|seen|ping|alive|ends?|valid|stored) |^ (last )?(at|on|time|timestamp|ts|date|since|when)( ms)? $/;
 /** Who is locked out has to wait while nobody works; money, prices and flats are locked and leased, too; and what is kept for days is cleaned up. */
 const otherLocks = / (lock ?out|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|cache|retention|days?|token expir\w+) /;
 /** When it is due, whoever will do it. */
@@ -32,7 +34,12 @@ export function isOfClaim(program: Program, unit: FileUnit, age: Age): boolean {
   const name = work.name ?? '';
   if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isHolders(age)) return false;
   if (say(locking, [column])) return !isLockout(unit, age);
-  return isOfLock(unit, age) || isClaimed(program, unit, age) || beginsAnew(program, unit, age) || isHandedOn(program, unit, age);
+  return isOfLock(unit, age) || isOfStuckWork(program, unit, age);
+}
+
+/** Work that has stood still for an hour is given to another whatever the clocks say. */
+function isOfStuckWork(program: Program, unit: FileUnit, age: Age): boolean {
+  return (isClaimed(program, unit, age) || beginsAnew(program, unit, age) || isHandedOn(program, unit, age)) && marginOf(program, unit, age.sides) < hour;
 }
 
 /** `user.lockedUntil`; where the row has no name, the file says whose it is. */
@@ -41,9 +48,10 @@ function isLockout({ path }: FileUnit, { column, rows }: Age): boolean {
   return rows.some(speaksOfPeople) || (spelt(column) === ' locked until ' && say(/ (users?|auth|accounts?|log ?in) /, path.split('/').slice(-2)));
 }
 
-/** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. */
+/** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. The time is one of holding: quotas are leased, too. */
 function isOfLock(unit: FileUnit, age: Age): boolean {
   const { column, rows, limits, work: { name = '' } } = age;
+  if (!rows.includes(column) && ![ending, beginning, ofWork, claiming, ofHolding].some((words) => say(words, [column]))) return false;
   return say(locking, [...rows, ...limits]) || (say(ending, [column, name, ...limits]) && say(forLocking, [name, ownerOf(unit, age)]));
 }
 
@@ -77,6 +85,7 @@ function ownerOf(unit: FileUnit, { work }: Age): string {
 }
 
 const waiting = /^(pending|queued|enqueued|ready|waiting|idle|scheduled|new|created|available|retry(ing)?|todo|open)$/i;
+export const isWaiting = (state: string): boolean => waiting.test(state);
 const isState = (key: string): boolean => /(status|state)$/i.test(key);
 
 /** The row says that somebody works on it, and afterwards it says so of another, or that it waits for one. What is only given up is not handed on. */
@@ -89,12 +98,12 @@ function isHandedOn(program: Program, unit: FileUnit, { work, beside, column, ch
   // It was given a time when it was taken.
   if (/expir/i.test(column)) return chain !== undefined && writesColumn(program, unit, column);
   const next = [...written.flatMap(({ key, value }) => (isState(key) ? [stateOf(program, unit, value)] : [])), ...statesSet(unit, mentions)];
-  if (next.some((state) => isUnderWay(state) || waiting.test(state))) return true;
+  if (next.some((state) => isUnderWay(state) || isWaiting(state))) return true;
   if (next.length === 0 && written.some(({ key }) => key === column)) return true;
   return callsWithin(unit, work.id).some((call) => /^re_?(en)?queue/i.test(calledName(unit, call) ?? ''));
 }
 
-function saysUnderWay(unit: FileUnit, id: ValueId): boolean {
+export function saysUnderWay(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'member') return isUnderWay((wordOf(unit, id) ?? '').replace(/^(is|currently)_?/, ''));
   const text = textOf(value) ?? '';

@@ -7,7 +7,7 @@ import { positionOf } from './columns.ts';
 import { lastOf, queryComparisonsIn, type QueryComparison } from './comparisons.ts';
 import { holdingOf } from './holding.ts';
 import { isTime } from './names.ts';
-import { membersAt, type Member } from './states.ts';
+import { memberAt, membersAt, type Member } from './states.ts';
 import { calledName, callOf, receiverOf, textOf, wordOf } from './words.ts';
 
 export interface Condition extends QueryComparison {
@@ -69,7 +69,8 @@ function writtenIn(program: Program, unit: FileUnit): readonly Condition[] {
       const key = column ?? wordOf(unit, partAt(value, index) ?? -1) ?? '';
       const at = index + match.length - place.length;
       const given = isTime(key) ? (partAt(value, at) ?? boundAt(program, unit, within, text, at, place)) : undefined;
-      return given === undefined ? [] : [{ span: value.span, within, key, value: given, later: sign === '>', text }];
+      // A parameter may be given with its type: `{ type, value }`.
+      return given === undefined ? [] : [{ span: value.span, within, key, value: memberAt(unit, given, 'value') ?? given, later: sign === '>', text }];
     });
   });
 }

@@ -1,5 +1,5 @@
 /** What no other machine sees: the process's own objects, and the files of its host. */
-import type { ValueId } from '../../extract/file-facts.ts';
+import type { BindingId, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { calledName, callOf, receiverOf, wordsWithin } from './words.ts';
 
@@ -10,11 +10,18 @@ export function isInMemory(unit: FileUnit, id: ValueId, depth = 0): boolean {
   const value = unit.facts.values[id];
   if (value === undefined || depth > deepest) return false;
   if (value.kind === 'awaited') return wordsWithin(unit, value.value).some((word) => /^(fs|l?stat)$|^read\w*(File|Json)/.test(word));
-  if (value.kind === 'this' || value.kind === 'object' || value.kind === 'variable') return true;
+  if (value.kind === 'variable') return !isFetched(unit, value.binding, depth);
+  if (value.kind === 'this' || value.kind === 'object') return true;
   const call = callOf(unit, id);
   if (call?.construct === true || (call !== undefined && (calledName(unit, call) ?? '').endsWith('Sync'))) return true;
   const from = sourceOf(unit, id);
   return from !== undefined && isInMemory(unit, from, depth + 1);
+}
+
+/** `row = await locks.findOne(…)` in one step of a function, looked at in the next. */
+function isFetched(unit: FileUnit, id: BindingId, depth: number): boolean {
+  const binding = unit.facts.bindings[id];
+  return binding !== undefined && binding.function !== 0 && binding.writes.some(({ value }) => unit.facts.values[value]?.kind === 'awaited' && !isInMemory(unit, value, depth + 1));
 }
 
 function sourceOf(unit: FileUnit, id: ValueId): ValueId | undefined {

@@ -8,7 +8,7 @@ import { cursorsIn } from './cursors.ts';
 import { writeGuarded } from './guarded-writes.ts';
 import { comparedHarmlessly, durationsIn, queriedHarmlessly } from './harmless.ts';
 import { idsIn } from './ids.ts';
-import { leaseCompared, leaseQueried, leasesFed } from './leases.ts';
+import { leaseCompared, leaseQueried, leasesFed, oncePerLease } from './leases.ts';
 import { newerCompared, newerQueried } from './newer.ts';
 import { orderCompared, orderQueried } from './orders.ts';
 import { sortsIn } from './sorting.ts';
@@ -33,8 +33,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
   const queried = conditionsIn(program, unit).flatMap((site) => first(queryJudges, program, unit, site));
   const taken = new Set(compared.map(({ location }) => location.start.offset));
   return [
-    ...compared,
-    ...queried,
+    ...oncePerLease(unit, [...compared, ...queried]),
     ...sortsIn(program, unit),
     ...leasesFed(program, unit),
     ...versionsIn(program, unit),

@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { madeOf } from './conversions.ts';
 import { parameterOf } from './handed.ts';
-import { isMovedFar } from './margins.ts';
+import { isMovedFar, stepsOf } from './margins.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { memberAt } from './states.ts';
 
@@ -35,7 +35,7 @@ export function latestHanded(program: Program, unit: FileUnit, id: ValueId, dept
   if (own !== undefined || depth > 1 || originOf(program, unit, id) !== undefined) return own;
   const parameter = parameterOf(unit, id);
   const name = parameter && unit.facts.functions[parameter.function]?.name;
-  if (parameter === undefined || name === undefined) return undefined;
+  if (parameter === undefined || name === undefined || stepsOf(unit, [id]).some((step) => isMovedFar(program, unit, step))) return undefined;
   const given = callsNamed(unit, [name]).flatMap((call) => call.arguments[parameter.index]?.value ?? []);
   return given.map((value) => latestHanded(program, unit, value, depth + 1)).findLast((reading) => reading !== undefined);
 }

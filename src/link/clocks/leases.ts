@@ -11,6 +11,7 @@ import { comparisonsIn, type Comparison } from './comparisons.ts';
 import { chainOf, conditionsIn, type Condition } from './conditions.ts';
 import { decision } from './decision.ts';
 import { parameterOf } from './handed.ts';
+import { handsNothingOver } from './hands-over.ts';
 import { isInMemory } from './in-memory.ts';
 import { isRowOfLocks } from './lease-rows.ts';
 import { isManaged } from './names.ts';
@@ -18,7 +19,7 @@ import { isOnlyTold } from './only-told.ts';
 import { placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
 import { calledName } from './words.ts';
-import { changesSomething, isWithin, writesColumn } from './work.ts';
+import { changesSomething, isWithin, workAt, writesColumn } from './work.ts';
 
 /** How far up the callers may be who act on the answer. */
 const callers = 2;
@@ -47,7 +48,7 @@ export function leaseQueried(program: Program, unit: FileUnit, condition: Condit
   const age = ageQueried(program, unit, condition);
   if (age === undefined || !isOfClaim(program, unit, age)) return [];
   if (age.chain.some((call) => /^(count|getCount)/i.test(calledName(unit, call) ?? ''))) return [];
-  if (takes(unit, condition, age.chain)) return condition.later ? [] : judged(unit, age);
+  if (takes(unit, condition, age.chain)) return condition.later || handsNothingOver(program, unit, age) ? [] : judged(unit, age);
   return isLookedFor(program, unit, age, condition.later) && changesSomething(program, unit, age.work.id, 1) && !isTakenLater(program, unit, age) ? judged(unit, age) : [];
 }
 
@@ -60,6 +61,16 @@ function isLookedFor(program: Program, unit: FileUnit, { column, work }: Age, is
 function judged(unit: FileUnit, { span, column, reading }: Age): readonly ClockDecision[] {
   const found = reading();
   return found?.origin.clock !== 'wall' || found.enters > 1 ? [] : [decision(unit, span, { decides: 'lease', subject: column }, [found.origin])];
+}
+
+/** One lease that a function asks about twice, or by two columns in one statement, against one reading, is one finding. */
+export function oncePerLease(unit: FileUnit, found: readonly ClockDecision[]): readonly ClockDecision[] {
+  const seen = new Set<string>();
+  return found.filter(({ decides, location: { start: { offset } }, readings: [reading] }) => {
+    if (decides !== 'lease' || reading === undefined) return true;
+    const name = `${String(workAt(unit, [offset, offset])?.id)} ${reading.location.path}:${String(reading.location.start.offset)}`;
+    return !seen.has(name) && seen.add(name);
+  });
 }
 
 function takes(unit: FileUnit, { text }: Condition, chain: readonly CallEvent[]): boolean {

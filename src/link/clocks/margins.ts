@@ -6,7 +6,7 @@ import { conversionOf, madeOf } from './conversions.ts';
 import { spelt } from './names.ts';
 import { calledName, callOf, wordsWithin } from './words.ts';
 
-const hour = 3_600_000;
+export const hour = 3_600_000;
 const long = / (hours?|days?|weeks?|months?|years?|start of|end of|h|d) /;
 
 /** This one step of its making moves it by an hour or more, or into the future. */
@@ -39,4 +39,20 @@ function factorOf(program: Program, unit: FileUnit, id: ValueId): number {
 /** The value is made of the time: converted, or set back by a little. */
 export function carriesOn(program: Program, unit: FileUnit, time: ValueId, by: ValueId): boolean {
   return madeOf(unit, by).includes(time) && !isMovedFar(program, unit, by);
+}
+
+/** The longest time, in milliseconds, that one of the values is or is moved by, as far as constants tell. */
+export function marginOf(program: Program, unit: FileUnit, ids: readonly ValueId[]): number {
+  const amounts = stepsOf(unit, ids).flatMap((id) => {
+    const value = unit.facts.values[id];
+    return value?.kind === 'binary' && /^[+-]$/.test(value.operator) ? [value.right] : [];
+  });
+  return Math.max(0, ...[...ids, ...amounts].map((id) => factorOf(program, unit, id)));
+}
+
+/** The values, and all that they are made of. */
+export function stepsOf(unit: FileUnit, ids: readonly ValueId[]): readonly ValueId[] {
+  const steps = new Set(ids);
+  for (const id of steps) for (const one of madeOf(unit, id)) steps.add(one);
+  return [...steps];
 }

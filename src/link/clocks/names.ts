@@ -29,6 +29,8 @@ export const isStamp = (name: string): boolean => stamp.test(name);
 export const isOfEvent = (name: string): boolean => isStamp(name) || (event.test(spelt(name)) && !expiry.test(name) && !schedule.test(name));
 /** When it was changed last: of two states of one thing the newer is told by it. */
 export const isOfChange = (name: string): boolean => /updat|modif|chang|edit|last_?event/i.test(name) && change.test(spelt(name));
+/** When the row was made. */
+export const isCreation = (name: string): boolean => /^(created|inserted)(_?(at|on|date))?$/i.test(name);
 /** It is moved to arrange a list for people. */
 export const arranges = (name: string): boolean => /pinned|featured|bumped|starred|sort/i.test(name);
 export const isVersion = (name: string): boolean => version.test(name) || compoundVersion.test(name);
@@ -66,6 +68,6 @@ export const isSchedule = (name: string): boolean => schedule.test(name);
 /** ` lock expires at ` of `lockExpiresAt` and `LOCK_EXPIRES_AT`: a word is looked for with a space on either side, and `block` is no `lock`. */
 export const spelt = (name: string): string => ` ${name.replace(/([a-z\d])([A-Z])/g, '$1 $2').replace(/[\W_]+/g, ' ').trim().toLowerCase()} `;
 
-const time = / (at|on|time|date|datetime|timestamp|ts|until|since|deadline|expires|expiry|expiration|expire|heart ?beat|created|updated?|modified|started|began|begun|locked|acquired|claimed|renewed|seen|expires after)( (ms|millis|utc|iso|unix|epoch))? $|^ date /;
+const time = / (at|on|time|date|datetime|timestamp|ts|until|since|deadline|expires|expiry|expiration|expire|heart ?beat|created|updated?|modified|started|began|begun|locked|acquired|claimed|renewed|seen|expires after)( (ms|millis|utc|iso|unix|epoch))? $|^ date |^ when $/;
 /** A point in time, of whatever. */
 export const isTime = (name: string): boolean => time.test(spelt(name));

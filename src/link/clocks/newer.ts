@@ -11,7 +11,7 @@ import { decision } from './decision.ts';
 import { handedFor, parameterOf, readingAt } from './handed.ts';
 import { isInMemory } from './in-memory.ts';
 import { isOfChange, isOfEvent, spelt } from './names.ts';
-import { keepsExtreme, placesOf } from './orders.ts';
+import { keepsExtreme, onlyPicks, placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
 import { isStampedByClock } from './stamps.ts';
 import { boundTo, wordOf, wordsOf } from './words.ts';
@@ -32,6 +32,7 @@ export function newerCompared(program: Program, unit: FileUnit, comparison: Comp
   const sides = sidesOf(program, unit, comparison);
   const changed = sides.find(({ name }) => isOfChange(name));
   if (changed === undefined || keepsExtreme(unit, comparison) || !decides(program, unit, comparison, sides)) return [];
+  if (onlyPicks(unit, comparison, sides.flatMap(({ of }) => of ?? []))) return [];
   return sides.some(({ name }) => isStampedByClock(program, unit, name)) ? [decision(unit, comparison.span, { decides: 'order', subject: changed.name })] : [];
 }
 

@@ -1,9 +1,11 @@
-/** Comparisons that choose what is written to the log, and nothing else. */
-import type { Block, BranchRegion, CallEvent, ValueId } from '../../extract/file-facts.ts';
+/** Comparisons that choose what is written to the log or how a request is refused, and nothing else. */
+import type { Block, BranchRegion, CallEvent, Node, ValueId } from '../../extract/file-facts.ts';
 import { isLog } from '../errors/log.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { leaves } from '../tree/guards-of-call.ts';
 import { nodesIn } from '../tree/nodes.ts';
+import { innerBlocks, isRegion } from '../tree/regions.ts';
 import type { Comparison } from './comparisons.ts';
 import { usesOf } from './uses.ts';
 import { isWithin } from './work.ts';
@@ -19,7 +21,14 @@ export function isOnlyTold(program: Program, unit: FileUnit, { value, function: 
   const nodes = nodesIn(unit.facts.functions[id]?.body ?? []);
   if (nodes.some((node) => node.kind === 'loop' && truths.has(node.test ?? -1))) return false;
   const branches = nodes.filter((node): node is BranchRegion => node.kind === 'branch' && truths.has(node.test));
-  return branches.some(({ form }) => form === 'if') && branches.every((branch) => onlyTells(program, unit, [...branch.then, ...branch.else]));
+  return branches.some(({ form }) => form === 'if') && branches.every((branch) => onlyTells(program, unit, [...branch.then, ...branch.else]) || refusesEitherWay(nodes, branch));
+}
+
+/** `if (stillHeld) throw conflict(); throw gone();`: no work follows, whatever the answer. */
+function refusesEitherWay(nodes: readonly Node[], branch: BranchRegion): boolean {
+  const around = nodes.filter(isRegion).flatMap(innerBlocks).find((block) => block.includes(branch)) ?? [];
+  const otherwise = [...branch.else, ...around.slice(around.indexOf(branch) + 1)];
+  return [branch.then, otherwise].every((way) => leaves(way) && nodesIn(way).every((node) => node.kind !== 'await' && (node.kind !== 'return' || node.value === undefined)));
 }
 
 /** What is worked out for a line of the log stands within its call. */

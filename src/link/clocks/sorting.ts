@@ -5,8 +5,10 @@ import { callsNamed } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { callersOf } from './callers.ts';
 import { decision } from './decision.ts';
+import { isCreation } from './names.ts';
 import { stampAt } from './stamps.ts';
 import { usesOf, type Use } from './uses.ts';
 import { calledName } from './words.ts';
@@ -16,6 +18,7 @@ export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecisio
     const sorted = sortedBy(program, unit, call);
     if (sorted === undefined) return [];
     const { stamp, oldest } = sorted;
+    // The latest row tells a state; the one that has been there longest is a choice among rows, and no clock is that far off.
     const decides = endDecides(program, { unit, id: call.result, ...(isCreation(stamp) && { oldest }) }, 0, new Set());
     return [decision(unit, call.span, decides ? { decides: 'order', subject: stamp } : { decides: 'none', harmless: 'display', subject: stamp })];
   });
@@ -47,12 +50,9 @@ function rootOf(unit: FileUnit, id: ValueId): ValueId {
   return call === undefined ? id : rootOf(unit, call.construct ? (call.arguments[0]?.value ?? call.callee) : call.callee);
 }
 
-/** The latest row tells a state; the one that has been there longest is a choice among rows, and no clock is that far off. */
-const isCreation = (stamp: string): boolean => /^(created|inserted)(_?(at|on|date))?$/i.test(stamp);
-
-/** What a function of a single return gives. */
+/** What a function of a single return gives: behind other returns the stamp only breaks a tie. */
 function givenBy(unit: FileUnit, id: FunctionId): Value | undefined {
-  const [only, ...more] = (unit.facts.functions[id]?.body ?? []).flatMap((node) => (node.kind === 'return' ? [node.value] : []));
+  const [only, ...more] = nodesIn(unit.facts.functions[id]?.body ?? []).flatMap((node) => (node.kind === 'return' ? [node.value] : []));
   return only === undefined || more.length > 0 ? undefined : unit.facts.values[only];
 }
 

@@ -10,7 +10,7 @@ import { decision } from './decision.ts';
 import { isOwnVersion, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
-import { boundTo, calledName, wordOf } from './words.ts';
+import { boundTo, calledName, wordOf, wordsWithin } from './words.ts';
 import { membersWritten } from './writes.ts';
 
 export function versionsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
@@ -41,7 +41,7 @@ function handedOver(program: Program, unit: FileUnit): readonly Handed[] {
   return unit.facts.calls.flatMap((call) => call.arguments.slice(1).flatMap(({ value }): readonly Handed[] => {
     const key = [wordOf(unit, value), ...boundTo(unit, value)].find((name) => name !== undefined && isVersion(name));
     const origin = key === undefined ? undefined : originOf(program, unit, value);
-    return key !== undefined && origin?.is === 'clock' && !origin.shifted && isStore(program, unit, call) ? [{ call: origin.call, key, origin }] : [];
+    return key !== undefined && origin?.is === 'clock' && !origin.shifted && isStore(program, unit, call) && !isMereToken(unit, call, value) ? [{ call: origin.call, key, origin }] : [];
   }));
 }
 
@@ -51,6 +51,12 @@ function assigned(program: Program, unit: FileUnit): readonly Handed[] {
     const origin = value !== undefined && isVersion(key) && !isOwnVersion(key) ? originOf(program, unit, value) : undefined;
     return origin?.is === 'clock' && !origin.shifted ? [{ call: origin.call, key, origin }] : [];
   });
+}
+
+/** `cache.set('catalog:version', version)`: all that the key holds, and the file asks of no version whether it is greater. Any other value would do. */
+function isMereToken(unit: FileUnit, call: CallEvent, value: ValueId): boolean {
+  if (calledName(unit, call) !== 'set' || call.arguments[1]?.value !== value) return false;
+  return !unit.index.comparisons.some(({ event: { operator, left, right } }) => /^[<>]/.test(operator) && [left, right].some((side) => wordsWithin(unit, side).some(isVersion)));
 }
 
 function isStore(program: Program, unit: FileUnit, call: CallEvent): boolean {

@@ -9,6 +9,7 @@ import { asksForLater } from './asked-later.ts';
 import { callersOf } from './callers.ts';
 import { columnsWritten } from './columns.ts';
 import { lastOf, type QueryComparison } from './comparisons.ts';
+import { conditionsIn } from './conditions.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
 import { latestHanded, latestReading } from './latest.ts';
@@ -28,14 +29,38 @@ interface Kept {
 
 /** `{ since: new Date() }` is stored, and `state.since` is what the rows of another are asked for by. */
 export function watermarksIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  const asked = [...inObjects(program, unit), ...inStatements(program, unit), ...inMembers(program, unit)].flatMap((kept) => {
-    const work = workAt(unit, kept.reading.call.span);
-    const where = work && askedBy(program, unit, kept, work);
-    return where === undefined ? [] : [{ ...kept, where }];
-  });
+  const asked = askedIn(program, unit).filter((one) => !isMovedOnElsewhere(program, unit, one));
   // One watermark is one finding: where the rows are asked for, else where it is moved on last; elsewhere it is begun or reset.
   const found = asked.filter((one) => one.where === 'here' || one === asked.findLast(({ name }) => name === one.name && !asked.some((other) => other.name === name && other.where === 'here')));
   return [...new Map(found.map(({ name, reading }) => [reading.call, decision(unit, reading.call.span, { decides: 'watermark', subject: name }, [reading])])).values()];
+}
+
+interface Asked extends Kept {
+  /** By the work that keeps it, or in which file. */
+  readonly where: 'here' | FileUnit;
+}
+
+function askedIn(program: Program, unit: FileUnit): readonly Asked[] {
+  return [...inObjects(program, unit), ...inStatements(program, unit), ...inMembers(program, unit)].flatMap((kept) => {
+    const work = workAt(unit, kept.reading.call.span);
+    const where = work && askedBy(program, unit, kept, work);
+    return where === undefined || isStampOfRows(program, unit, kept) ? [] : [{ ...kept, where }];
+  });
+}
+
+/** `indexed_at > cursor`: it is the column that is asked for, and not how far somebody has come. */
+function isStampOfRows(program: Program, unit: FileUnit, { name }: Kept): boolean {
+  return conditionsIn(program, unit).some(({ key, later }) => later && spelt(key) === spelt(name));
+}
+
+/** Several files write what a further one asks by: the last of them speaks. */
+function isMovedOnElsewhere(program: Program, unit: FileUnit, { name, where }: Asked): boolean {
+  if (where === 'here' || where === unit) return false;
+  const writes = ({ index }: FileUnit) => index.objects.some(({ members }) => members.some((member) => member.kind === 'property' && member.key === name));
+  return (program.files ?? []).some((path) => {
+    const other = path > unit.path ? program.unit(path) : undefined;
+    return other !== undefined && writes(other) && askedIn(program, other).some((one) => one.name === name && one.where === where);
+  });
 }
 
 /** `checkpoint.timestamp`, `syncState.update({ value })`: the row says what it is. */
@@ -79,13 +104,13 @@ function inMembers(program: Program, unit: FileUnit): readonly Kept[] {
 }
 
 /** Another job of the file may keep its progress under the same name: what the work itself reads says it, if it reads any. */
-function askedBy(program: Program, unit: FileUnit, { name, inMemory }: Kept, work: FunctionFacts): 'here' | 'elsewhere' | undefined {
+function askedBy(program: Program, unit: FileUnit, { name, inMemory }: Kept, work: FunctionFacts): Asked['where'] | undefined {
   const asks = (home: FileUnit, reads: readonly ValueId[]) => reads.some((read) => asksForLater(program, home, read, inMemory));
   const reads = readsOf(unit, name);
   const own = reads.filter((id) => isWithin(work.span, unit.facts.values[id]?.span ?? [-1, -1]));
   if (asks(unit, own)) return 'here';
   const others = inMemory === true ? [unit] : own.length > 0 ? calledBy(program, unit, work).filter((one) => one !== unit) : [unit, ...neighboursOf(program, unit, work)];
-  return [...new Set(others)].some((home) => asks(home, readsOf(home, name))) ? 'elsewhere' : undefined;
+  return [...new Set(others)].find((home) => asks(home, readsOf(home, name)));
 }
 
 /** The files of those who call it, and of those whom it calls: one of them has asked for the rows. */

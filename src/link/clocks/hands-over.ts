@@ -1,0 +1,30 @@
+/** Statements that ask for the age of a lease, and hand nothing to anybody by the answer. */
+import type { CallEvent } from '../../extract/file-facts.ts';
+import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { Age } from './ages.ts';
+import { isWaiting, saysUnderWay } from './claims.ts';
+import { originOf } from './origin.ts';
+import { membersAt, stateOf } from './states.ts';
+import { usesOf } from './uses.ts';
+import { isWithin, writtenWithin } from './work.ts';
+
+export function handsNothingOver(program: Program, unit: FileUnit, age: Age): boolean {
+  return age.chain?.some((call) => onlyInserts(unit, call) || isWholeStep(program, unit, call, age)) === true;
+}
+
+/** `{ $setOnInsert: … }` leaves a row that is there as it is, however old. */
+function onlyInserts(unit: FileUnit, call: CallEvent): boolean {
+  const update = membersAt(unit, call.arguments[1]?.value ?? -1);
+  return update.length > 0 && update.every(({ key }) => key === '$setOnInsert');
+}
+
+/** Rows that nobody is said to work on are moved to their next phase, in one statement that takes no lease and whose answer nobody reads. */
+function isWholeStep(program: Program, unit: FileUnit, call: CallEvent, { column }: Age): boolean {
+  const uses = usesOf(program, unit);
+  if (call.used !== 'awaited' || (uses.get(call.result) ?? []).some((use) => use.as !== 'same' || uses.has(use.by))) return false;
+  const written = writtenWithin(program, unit, call.span);
+  const next = written.flatMap(({ key, value }) => (/^(phase|state|status)$/.test(key) ? [stateOf(program, unit, value)] : []));
+  if (next.length === 0 || next.some(isWaiting) || written.some(({ key, value }) => key === column && originOf(program, unit, value)?.is === 'clock')) return false;
+  return !unit.facts.values.some((value, id) => isWithin(call.span, value.span) && saysUnderWay(unit, id));
+}
