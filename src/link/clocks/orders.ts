@@ -12,12 +12,12 @@ import { callersOf } from './callers.ts';
 import type { Comparison, QueryComparison } from './comparisons.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
-import { isAsked, isCreation, isNeighbour, speaksOfReading } from './names.ts';
+import { isAsked, isNeighbour, speaksOfReading } from './names.ts';
 import type { StampOrigin } from './origin.ts';
 import { isSaved, sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { calledName, callOf, receiverOf, wordsOf } from './words.ts';
-import { holdsTime, stampAt, stampsOf } from './stamps.ts';
+import { holdsTime, isStampedByDatabase, stampAt, stampsOf } from './stamps.ts';
 
 export function orderCompared(program: Program, unit: FileUnit, comparison: Comparison): readonly ClockDecision[] {
   const { left, right, span, difference, equality } = comparison;
@@ -25,10 +25,11 @@ export function orderCompared(program: Program, unit: FileUnit, comparison: Comp
   const one = stampAt(program, unit, left);
   const other = stampAt(program, unit, right);
   if (one === undefined || other === undefined || writtenAlike(unit, one.of, other.of)) return [];
-  if (isOneService(unit, one, other) || isOfOneDatabase(program, unit, one, other)) return [];
+  if (isOneService(unit, one, other)) return [];
   if ([one, other].some((stamp) => stamp.shifted || !isOthers(unit, stamp)) || keepsExtreme(unit, comparison)) return [];
   const consequence = consequenceOf(program, unit, comparison, [one.of, other.of]);
   if (consequence === undefined || onlyPicks(unit, comparison, [one.of, other.of])) return [];
+  if ([one, other].every(({ name }) => isStampedByDatabase(program, unit, name))) return [];
   const clock = stampsOf(program, unit).get(one.name) ?? 'wall';
   return [{ ...decision(unit, span, { decides: consequence, subject: one.name }), clock }];
 }
@@ -49,11 +50,6 @@ export function onlyPicks(unit: FileUnit, { function: id, value }: Comparison, t
   const row = things.find((thing) => unit.facts.values[thing]?.kind === 'element');
   const keepsRow = (node: Node) => (node.kind === 'write' ? node.value === row : node.kind === 'call' && node.used === 'dropped' && node.arguments[1]?.value === row && callOf(unit, receiverOf(unit, node) ?? -1)?.construct === true);
   return row !== undefined && nodesIn(unit.facts.functions[id]?.body ?? []).some((node) => node.kind === 'branch' && node.test === value && node.else.length === 0 && node.then.length === 1 && node.then.every(keepsRow));
-}
-
-/** When two rows were made is mostly the default of a column, and so one clock: unless the file is seen to stamp it. */
-function isOfOneDatabase(program: Program, unit: FileUnit, one: StampOrigin, other: StampOrigin): boolean {
-  return isCreation(one.name) && isCreation(other.name) && !stampsOf(program, unit).has(one.name);
 }
 
 /** `ours.providerData.modifiedAt`, `theirs.providerData.modifiedAt`: one service outside has stamped both. */

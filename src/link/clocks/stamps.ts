@@ -1,8 +1,9 @@
 /** Which members hold the time of something: by their name, or because this file fills them from the clock. */
 import type { ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { arranges, isManaged, isStamp, spelt } from './names.ts';
+import { arranges, isCreation, isManaged, isStamp, spelt } from './names.ts';
 import { originOf, type StampOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 
@@ -45,6 +46,14 @@ export function isStampedByClock(program: Program, unit: FileUnit, name: string)
     const other = program.unit(path);
     return other !== undefined && fills(program, other, name);
   }));
+}
+
+/** An entity declares the column as the time of creation, whose default is the database's `now()`, and the file does not fill it: one clock. */
+export function isStampedByDatabase(program: Program, unit: FileUnit, name: string): boolean {
+  const declares = (one: FileUnit | undefined) => one !== undefined && callsNamed(one, ['CreateDateColumn']).some(({ result }) =>
+    one.facts.classes.some(({ fields }) => fields.some((field) => field.name === name && field.decorators.includes(result))));
+  if (!isCreation(name) || fills(program, unit, name)) return false;
+  return declares(unit) || once(program, 'clocks: stamped by the database', name, false, () => (program.files ?? []).some((path) => declares(program.unit(path))));
 }
 
 function fills(program: Program, unit: FileUnit, name: string): boolean {

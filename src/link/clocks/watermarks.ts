@@ -50,7 +50,7 @@ function askedIn(program: Program, unit: FileUnit): readonly Asked[] {
 
 /** `indexed_at > cursor`: it is the column that is asked for, and not how far somebody has come. */
 function isStampOfRows(program: Program, unit: FileUnit, { name }: Kept): boolean {
-  return conditionsIn(program, unit).some(({ key, later }) => later && spelt(key) === spelt(name));
+  return !anyTime.test(name) && conditionsIn(program, unit).some(({ key, later }) => later && spelt(key) === spelt(name));
 }
 
 /** Several files write what a further one asks by: the last of them speaks. */

@@ -111,9 +111,9 @@ describe('order', () => {
   });
 
   it('is none where the earliest of many is kept', () => {
-    const kept = (then: string) => `${redis} export async function f(row: any, known: any) { if (row.updatedAt < known.updatedAt) ${then}; await redis.publish('changed', known.id); }`;
-    expect(decided(kept('known.updatedAt = row.updatedAt'))).toEqual([]);
-    expect(decided(kept('known.winner = row.id'))).toEqual(['order updatedAt']);
+    const kept = (then: string) => `${redis} export async function f(row: any, known: any) { if (row.createdAt < known.createdAt) ${then}; await redis.publish('changed', known.id); }`;
+    expect(decided(kept('known.createdAt = row.createdAt'))).toEqual([]);
+    expect(decided(kept('known.winner = row.id'))).toEqual(['order createdAt']);
   });
 
   it('is last write wins when one is written over the other', () => {
