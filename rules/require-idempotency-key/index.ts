@@ -51,14 +51,14 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   if (attempts.kind === 'finite' && attempts.count !== undefined && attempts.count <= 1) return notApplicable(location, 'it is done once');
   if (purpose === 'contention') return notApplicable(location, 'it waits for a lock: nothing has been done');
   if (retries === 'nothing-done' || purpose === 'credentials') return holds(location, 'only failures that prove that nothing was done are tried again');
-  const harmful = runs.filter(({ effect, key }) => effect === 'write' && (key === 'none' || key === 'per-attempt'));
+  const harmful = runs.filter(({ effect, key, presumed }) => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt'));
   const [first] = harmful;
   if (first) return retries === 'listed' ? unknown(location, { reason: 'a list that is out of sight says which failures are tried again' }) : breaksAt(retry, first, harmful);
   return judgeHarmless(retry);
 }
 
 function judgeHarmless({ location, runs, runsKnown }: RetryConstruct): SiteVerdict<MessageId> {
-  const open = runs.find(({ effect, key }) => effect === 'unknown' || (effect === 'write' && key === 'unknown'));
+  const open = runs.find(({ effect, key }) => effect === 'unknown' || (effect === 'write' && key !== 'stable' && key !== 'automatic'));
   if (open) return unknown(location, { reason: `what a second ${open.callee} does is not known` });
   if (!runsKnown) return unknown(location, { reason: 'what it runs again is not known' });
   return holds(location, runs.some(({ effect }) => effect === 'write') ? 'the same key goes with each attempt' : 'doing it twice does no harm');
@@ -73,9 +73,9 @@ function breaksAt({ location, form, what, library, related }: RetryConstruct, fi
 
 /** No option speaks of it, and the library's own default is to try again. */
 function judgeUnasked({ location, library, attempts, runs, related, remedy }: RetryConstruct): SiteVerdict<MessageId> {
-  const harmful = runs.filter(({ effect, key }) => effect === 'write' && key === 'none');
+  const harmful = runs.filter(({ effect, key, presumed }) => effect === 'write' && presumed !== true && key === 'none');
   const [first] = harmful;
-  if (first === undefined) return holds(location, 'the same key goes with each attempt');
+  if (first === undefined) return runs.some(({ key }) => key === 'none') ? unknown(location, { reason: 'what a second request does is not known' }) : holds(location, 'the same key goes with each attempt');
   const data = {
     callee: first.callee,
     library: library?.title ?? first.library.title,

@@ -104,12 +104,16 @@ export function sqlText(value: Abstract): string | undefined {
 }
 
 function byCommand(program: Program, ref: CallRef, position: number): PlainEffect {
+  const name = commandName(program, ref, position);
+  return name === undefined ? (kindOf(argument(program, ref, position))?.sent?.effect ?? 'unknown') : byName(name);
+}
+
+/** The class of the command that is sent, where the catalog does not tell its effect and the name has to. */
+export function commandName(program: Program, ref: CallRef, position: number): string | undefined {
   const command = argument(program, ref, position);
-  const known = kindOf(command)?.sent?.effect;
-  if (known !== undefined) return known;
+  if (kindOf(command)?.sent?.effect !== undefined) return undefined;
   const callee = command?.is === 'library' && command.creation ? command.creation.unit.facts.values[command.creation.call.callee] : undefined;
-  const name = callee?.kind === 'import' ? callee.name : callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : undefined;
-  return name === undefined ? 'unknown' : byName(name);
+  return callee?.kind === 'import' ? callee.name : callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : undefined;
 }
 
 function kindOf(value: Abstract | undefined): Kind | undefined {

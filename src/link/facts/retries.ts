@@ -82,4 +82,6 @@ export interface RepeatedEffect {
   readonly effect: PlainEffect;
   /** 'per-attempt' when the key is made anew in each attempt. */
   readonly key: 'none' | 'stable' | 'per-attempt' | 'automatic' | 'unknown';
+  /** A write by its method alone: nothing says that it creates, charges, sends or adds. */
+  readonly presumed?: boolean;
 }

@@ -1,45 +1,45 @@
-/** Requests whose method comes from outside: `request('POST', '/orders', order)`. What the callers make of them is what is sent again. */
+/** Requests whose method or purpose comes from outside: `request('POST', '/orders', order)`. What the callers make of them is what is sent again. */
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
-import type { RepeatedEffect, RetryConstruct } from '../../program-facts.ts';
+import type { Location, RepeatedEffect, RetryConstruct } from '../../program-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
 import { callersOf } from '../../reach/callers.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import { isDeed, isPassing } from './deed.ts';
+import { namesDeed } from './deed-words.ts';
 import { keyOf } from './idempotency.ts';
-import { addressText, asksOnly, nameAround } from './question.ts';
+import { nameAround } from './question.ts';
 
 /** Callers that are asked. */
 const most = 60;
 
-/** Of a request that is told everything, the name of who asks for it must say that something is made or sent. */
-const making = /^[_#]*(create|add|send|submit|charge|pay|book|order|register|invite|publish|notify|issue|transfer|place|insert|deliver|capture|refund|start|trigger)(?![a-z])/;
-
-/** `transferFee`, `orderBy`, `POST /orders/history`: what begins like a deed ends in something that is looked up or worked out. */
-const lookedUp = /(Fees?|Estimates?|History|Status(es)?|Quotes?|Previews?|Costs?|Rates?|Summary|Totals?|Count|Details|Info|By)$/;
-const lookedUpAt = /\/(fees?|estimates?|history|status(es)?|quotes?|previews?|costs?|rates?|summary|totals?|count|sort)\/?(\?|$)/i;
-
-/** `post(path, body)`: it has no purpose of its own. */
-const passing = /^[_#]*(post|send|request|call|api|do|make)(Json|JSON|Request|Api|Data|Call)?$/;
-
 export function asCallersAsk(program: Program, one: RetryConstruct): RetryConstruct {
   // A job takes one way to the request: what other callers make of it is not sent again.
-  const open = one.form !== 'queue' && one.runs.some(({ effect }) => effect === 'unknown') && !one.runs.some(({ effect }) => effect === 'write');
-  return open ? { ...one, runs: one.runs.map((run) => (run.effect === 'unknown' ? (asked(program, run) ?? run) : run)) } : one;
+  const open = one.form !== 'queue' && one.runs.some(isOpen) && !one.runs.some((run) => run.effect === 'write' && !isOpen(run));
+  return open ? { ...one, runs: one.runs.map((run) => (isOpen(run) ? (asked(program, run, one.location) ?? run) : run)) } : one;
 }
 
-function asked(program: Program, run: RepeatedEffect): RepeatedEffect | undefined {
+const isOpen = ({ effect, presumed }: RepeatedEffect): boolean => effect === 'unknown' || presumed === true;
+
+function asked(program: Program, run: RepeatedEffect, retry: Location): RepeatedEffect | undefined {
   const unit = program.unit(run.location.path);
   const call = unit?.facts.calls.find(({ span }) => span[0] === run.location.start.offset);
   if (unit === undefined || call === undefined) return undefined;
   const callee = callees(program, { unit, call }).find((one) => one.is === 'operation');
   // What is known to be a write and is left open has a reason of its own.
-  if (callee?.library.category !== 'http' || effectOf(program, { unit, call }, callee) !== 'unknown') return undefined;
-  for (const fn of functionsAround(unit, call.function)) {
+  if (callee?.library.category !== 'http' || (run.presumed !== true && effectOf(program, { unit, call }, callee) !== 'unknown')) return undefined;
+  // A retry further out has taken its own way to the request: what others make of that is not sent again.
+  for (const fn of functionsAround(unit, call.function).filter((one) => run.presumed !== true || holds(one, retry))) {
     const ref = callersOf(program, fn).slice(0, most).map((from) => madeBy(program, { unit, call }, callee, fn, from)).find((one) => one !== undefined);
-    if (ref !== undefined) return { ...run, effect: 'write', key: keyOf(program, ref, callee, { unit, span: call.span, functions: new Set(), by: 'caller' }) };
+    if (ref !== undefined) return { ...run, effect: 'write', presumed: false, key: keyOf(program, ref, callee, { unit, span: call.span, functions: new Set(), by: 'caller' }) };
   }
   return undefined;
+}
+
+function holds({ unit, function: id }: FunctionValue, { path, start }: Location): boolean {
+  const [from = 0, to = 0] = unit.facts.functions[id]?.span ?? [];
+  return unit.path === path && from <= start.offset && start.offset < to;
 }
 
 function functionsAround(unit: FileUnit, inner: number): readonly FunctionValue[] {
@@ -54,14 +54,13 @@ function functionsAround(unit: FileUnit, inner: number): readonly FunctionValue[
 function madeBy(program: Program, to: CallRef, callee: Extract<Callee, { is: 'operation' }>, fn: FunctionValue, from: CallRef): CallRef | undefined {
   const frame = program.frame(fn, from);
   const ref = { ...to, frame };
-  const isWrite = frame !== undefined && effectOf(program, ref, callee) === 'write' && !asksOnly(program, ref) && !lookedUpAt.test(addressText(program, ref));
-  return isWrite && isForMaking(program, from) ? ref : undefined;
+  if (frame === undefined || effectOf(program, ref, callee) !== 'write') return undefined;
+  // Of a request that is told everything, the name of who asks for it must say that something is made or sent.
+  return askers(program, from).some((name) => namesDeed(name) && isDeed(program, ref, callee, [name])) ? ref : undefined;
 }
 
-function isForMaking(program: Program, { unit, call }: CallRef): boolean {
+function askers(program: Program, { unit, call }: CallRef): readonly string[] {
   const name = nameAround(unit, call.function) ?? '';
-  if (!passing.test(name)) return isDeed(name);
-  return callersOf(program, { is: 'function', unit, function: call.function }).slice(0, most).some((from) => isDeed(nameAround(from.unit, from.call.function) ?? ''));
+  if (!isPassing(name)) return [name];
+  return callersOf(program, { is: 'function', unit, function: call.function }).slice(0, most).map((from) => nameAround(from.unit, from.call.function) ?? '').filter((one) => !isPassing(one));
 }
-
-const isDeed = (name: string): boolean => making.test(name) && !lookedUp.test(name);

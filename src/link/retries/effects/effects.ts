@@ -1,7 +1,7 @@
 /** Remote effects that are run again with every attempt, through project functions. */
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import type { Callee } from '../../calls/callee.ts';
-import { effectOf, isPatch, libraryRef } from '../../calls/effect.ts';
+import { libraryRef } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
@@ -10,11 +10,9 @@ import { presumedCallees } from '../../reach/presumed.ts';
 import { functionsInTable } from '../../reach/table.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
 import { keyOf } from './idempotency.ts';
-import { isMerged } from './merged-insert.ts';
-import { patchAdds } from './patched.ts';
-import { procedureEffect } from './procedure.ts';
-import { asksOnly, isHarmlessByName, nameAround } from './question.ts';
-import { isLeftBehind, mayFailAfter } from './unawaited.ts';
+import { nameAround } from './question.ts';
+import { secondTime } from './second-time.ts';
+import { isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
 import { isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -43,6 +41,8 @@ interface Search {
   more: boolean;
   /** Inside a transaction: what the database does there is undone when it fails. */
   transaction: boolean;
+  /** In a handler of a failure, in a function that is called: whether an attempt comes there, and the next as well, is not known. */
+  afterFailure: boolean;
 }
 
 /** `again` is the text that each attempt runs anew. */
@@ -78,12 +78,13 @@ const nothing: Effects = { runs: [], runsKnown: true };
 
 function findEffects(program: Program, fn: FunctionValue): Effects {
   const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), by: 'caller' });
+  search.names.push(nameAround(fn.unit, fn.function));
   enter(search, fn, undefined);
   return { runs: [...search.runs.values()], runsKnown: search.known };
 }
 
 function newSearch(program: Program, attempt: Attempt): Search {
-  return { program, attempt, runs: new Map(), entered: new Set(), within: [], names: [], requesting: new Set(), calls: 0, known: true, more: false, transaction: false };
+  return { program, attempt, runs: new Map(), entered: new Set(), within: [], names: [], requesting: new Set(), calls: 0, known: true, more: false, transaction: false, afterFailure: false };
 }
 
 const functionKey = (fn: FunctionValue) => `${fn.unit.path}#${fn.function}`;
@@ -171,53 +172,30 @@ function visitOperation(search: Search, ref: CallRef, callee: Extract<Callee, { 
 
 function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): void {
   if (isNoEffect(search, callee.library.category)) return;
-  const alone = worksOutOnly(ref, callee.library.category) ? 'read' : effectOf(search.program, ref, callee);
-  const plain = alone === 'write' && callee.library.category === 'database' && isMerged(ref) ? 'idempotent' : alone;
-  const http = callee.library.category === 'http';
-  const effect = plain === 'write' && isPatch(search.program, ref, callee) ? effectOfPatch(search, ref) : plain === 'write' && http ? effectOfPost(search, ref) : search.attempt.by === 'caller' && isCounter(ref) ? 'unknown' : plain;
-  if (http) for (const fn of search.within) search.requesting.add(fn);
+  const names = [nameAround(ref.unit, ref.call.function), ...[...search.names].reverse()];
+  const found = secondTime(search.program, ref, callee, names, search.attempt.by);
+  const effect = found.effect === 'write' && search.afterFailure ? 'unknown' : found.effect;
+  const presumed = effect === 'write' && found.presumed;
+  if (callee.library.category === 'http') for (const fn of search.within) search.requesting.add(fn);
   const location = locate(ref.unit, ref.call.span);
   const key = `${location.path}:${location.start.offset}`;
   const known = search.runs.get(key);
-  if (known !== undefined && (known.effect === 'write' || effect !== 'write')) return;
+  if (known !== undefined && ((known.effect === 'write' && known.presumed !== true) || effect !== 'write')) return;
   search.runs.set(key, {
     location,
     callee: calleeName(ref.unit, ref.call),
     library: libraryRef(search.program, callee.library, ref.unit.path),
     effect,
     key: effect === 'write' ? keyOf(search.program, ref, callee, search.attempt) : 'none',
+    ...(presumed && { presumed }),
   });
 }
 
-const logging = /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End))$/;
+const logging = /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End)|\w*([Aa]udit|[Aa]ctivity)Logs?)$/;
 
 /** Undone with its transaction, or a line of a log that is kept in the database: each attempt is meant to write its own. */
 function isNoEffect({ transaction, names }: Search, category: string): boolean {
   return category === 'database' && (transaction || names.some((name) => logging.test(name ?? '')));
-}
-
-const workedOut = /^(preview|estimate|simulate|calculate|compute|quote|validate|verify)(?![a-z])|Preview$|^createPreview/;
-
-/** `invoices.createPreview(order)`: nothing of it is kept. */
-function worksOutOnly({ unit, call }: CallRef, category: string): boolean {
-  const callee = unit.facts.values[call.callee];
-  return category === 'vendor' && callee?.kind === 'member' && typeof callee.property === 'string' && workedOut.test(callee.property);
-}
-
-const counting = /^[hz]?(incr|decr)(by(float)?)?$/i;
-
-/** `redis.hincrby(usage, day, tokens)`: what is counted in passing may be a little off. */
-function isCounter({ unit, call }: CallRef): boolean {
-  const callee = unit.facts.values[call.callee];
-  return callee?.kind === 'member' && typeof callee.property === 'string' && counting.test(callee.property);
-}
-
-function effectOfPatch({ program, names }: Search, ref: CallRef): RepeatedEffect['effect'] {
-  return patchAdds(program, ref, [nameAround(ref.unit, ref.call.function), ...names]) ? 'write' : 'unknown';
-}
-
-function effectOfPost({ program, names }: Search, ref: CallRef): RepeatedEffect['effect'] {
-  return asksOnly(program, ref) || isHarmlessByName([nameAround(ref.unit, ref.call.function), ...[...names].reverse()]) ? 'unknown' : (procedureEffect(program, ref) ?? 'write');
 }
 
 function enterCallback(search: Search, ref: Ref): void {
@@ -246,8 +224,12 @@ function enter(search: Search, fn: FunctionValue, from: CallRef | undefined): vo
 
 /** A call among those of its function, in which more may come after it. */
 function followInto(search: Search, ref: CallRef, calls: readonly CallEvent[]): void {
-  const outer = search.more;
+  const { more, afterFailure } = search;
+  const isCalled = search.within.length > 0;
+  search.afterFailure ||= isCalled && isInHandler(ref);
   search.more ||= mayFailAfter(search.program, ref, ref.call, calls);
-  if ((search.more || !isLeftBehind(ref.unit, ref.call)) && !isMadeWhereMissing(search.program, ref)) visit(search, ref);
-  search.more = outer;
+  const mayFail = search.more || !(isLeftBehind(ref.unit, ref.call) || (isCalled && isKeptQuiet(ref)));
+  if (mayFail && !isMadeWhereMissing(search.program, ref)) visit(search, ref);
+  search.more = more;
+  search.afterFailure = afterFailure;
 }

@@ -1,10 +1,11 @@
 /** Whether a write that is made again carries a key by which the receiver knows it. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { optionsArgument } from '../../calls/arguments.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { isKeyed } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
 import { optionAt } from '../../library/option-path.ts';
+import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
 import { optionsOf, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
@@ -18,7 +19,7 @@ export function keyOf(program: Program, ref: CallRef, callee: Extract<Callee, { 
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
   const found = (facts?.options ?? []).map((path) => optionKey(program, options, path, attempt)).find((key) => key !== 'none');
   if (found !== undefined) return found;
-  if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'per-attempt';
+  if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'none';
   const header = headerKey(program, ref, facts?.headers ?? [], attempt);
   if (header !== 'none') return header;
   const body = bodyKey(program, ref, attempt);
@@ -109,13 +110,18 @@ const proving = /^nonce$/i;
 
 /** An id in what is sent: made by the caller it tells the receiver that it is the same. */
 function bodyKey(program: Program, ref: CallRef, attempt: Attempt): Key {
-  const bodies = ref.call.arguments.flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }, 0));
+  const bodies = [...ref.call.arguments, ...valuesBefore(program, ref)].flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }, 0));
   const memberOf = (wanted: (key: string) => boolean) => bodies.map((body) => memberRef(program, body, wanted)).find((one) => one !== undefined);
   const found = memberOf((key) => keyMember.test(key) && !proving.test(key));
   if (found !== undefined) return isMadeAnew(program, found, attempt) ? 'per-attempt' : 'stable';
   const proof = memberOf((key) => proving.test(key));
   if (proof !== undefined && !isMadeAnew(program, proof, attempt)) return 'stable';
   return ref.call.arguments.some(({ value }) => sendsOpaque(program, { ...ref, id: value })) ? 'unknown' : 'none';
+}
+
+/** `insertInto('files').values({ id }).execute()`: the row is told further up. */
+function valuesBefore(program: Program, { unit, call }: CallRef): CallEvent['arguments'] {
+  return chainOf(program, unit, call).flatMap((one) => (one !== call && methodOf(unit, one) === 'values' ? one.arguments : []));
 }
 
 /** `{ body: bytes }`: what was put into them is not in sight, an id perhaps. */

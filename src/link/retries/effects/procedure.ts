@@ -12,16 +12,19 @@ const settling = /^(update|set|put|delete|remove|replace|upsert|ensure|assign|un
 
 /** What doing it twice does, by the procedure's name in the body; undefined: none is named, or the name says that something is made. */
 export function procedureEffect(program: Program, ref: CallRef): PlainEffect | undefined {
-  const names = ref.call.arguments.flatMap(({ value }) => namesIn(program, { ...ref, id: value }, 0));
-  const effects = new Set(names.map(effectOfName));
+  const effects = new Set(proceduresOf(program, ref).map(effectOfName));
   if (effects.size === 0 || effects.has(undefined)) return undefined;
   return effects.has('idempotent') ? 'idempotent' : 'read';
 }
 
+/** Without what leads them: `getBalance` of `eth_getBalance`. */
+export function proceduresOf(program: Program, ref: CallRef): readonly string[] {
+  return ref.call.arguments.flatMap(({ value }) => namesIn(program, { ...ref, id: value }, 0)).map((name) => name.split(/[./:_]/).at(-1) ?? name);
+}
+
 function effectOfName(name: string): PlainEffect | undefined {
-  const last = name.split(/[./:_]/).at(-1) ?? name;
-  if (asking.test(last)) return 'read';
-  return settling.test(last) ? 'idempotent' : undefined;
+  if (asking.test(name)) return 'read';
+  return settling.test(name) ? 'idempotent' : undefined;
 }
 
 /** In the argument, in what it holds, and in what a call that spells it out is given: `body: JSON.stringify({ method: 'getUser' })`. */

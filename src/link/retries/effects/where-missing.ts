@@ -1,5 +1,6 @@
 /** What is made only where it was looked for in vain: the second attempt finds what the first has made. */
-import type { Block, ValueId } from '../../../extract/file-facts.ts';
+import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { callOf, receiverOf } from '../../clocks/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
@@ -14,8 +15,26 @@ const making = /^#?_?(create|insert|add|register|make|save|provision)/i;
 export function isMadeWhereMissing(program: Program, { unit, call }: CallRef): boolean {
   if (!making.test(calledName(unit, call) ?? '')) return false;
   const around = enclosing(unit, call);
-  const blocks = [unit.facts.functions[call.function]?.body ?? [], ...around.map(({ block }) => block)];
-  return around.some(({ region, block }) => region.kind === 'branch' && saysMissing(program, unit, region.test, block === region.then)) || blocks.some((block) => isPassed(program, unit, block, call.span[0]));
+  return around.some(({ region, block }) => region.kind === 'branch' && saysMissing(program, unit, region.test, block === region.then)) || blocksAround(unit, call).some((block) => isPassed(program, unit, block, call.span[0]));
+}
+
+function blocksAround(unit: FileUnit, call: CallEvent): readonly Block[] {
+  return [unit.facts.functions[call.function]?.body ?? [], ...enclosing(unit, call).map(({ block }) => block)];
+}
+
+/** `if (applied.includes(name)) continue;` before it, of a list that the same function has fetched. */
+export function isSkippedWhereListed(program: Program, { unit, call }: CallRef): boolean {
+  const skips = blocksAround(unit, call).flatMap((block) => block.flatMap((node) => (node.kind === 'branch' && node.span[1] <= call.span[0] && node.then.at(-1)?.kind === 'continue' ? [node.test] : [])));
+  return skips.some((test) => {
+    const asked = callOf(unit, test);
+    return asked !== undefined && /^(includes|has|some)$/.test(calledName(unit, asked) ?? '') && isFetched(program, unit, asked, 0);
+  });
+}
+
+/** Through what makes a list of an answer: `new Set(rows.map(nameOf))`. */
+function isFetched(program: Program, unit: FileUnit, call: CallEvent, depth: number): boolean {
+  const from = call.construct ? call.arguments[0]?.value : receiverOf(unit, call);
+  return from !== undefined && depth < 4 && callsBehind(unit, from).some((one) => (one.used === 'awaited' ? reachOfCall(program, { unit, call: one }) !== 'local' : isFetched(program, unit, one, depth + 1)));
 }
 
 /** `if (found) return found;` before it. */

@@ -1,0 +1,61 @@
+/**
+ * Whether anything says that a write creates, charges, sends or adds. That it is a POST does not: questions, logins and
+ * computations are sent so, too. Nor does a method of an SDK whose name is merely none of a reader.
+ */
+import type { Callee } from '../../calls/callee.ts';
+import { commandName } from '../../calls/effect.ts';
+import { calleeName } from '../../calls/name.ts';
+import { wordsWithin } from '../../clocks/words.ts';
+import type { Program } from '../../program/program.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { isKeptNowhere, isPlaceOfDeed, isTransport, namesDeed, namesDelivery } from './deed-words.ts';
+import { proceduresOf } from './procedure.ts';
+import { addressText, asksOnly, isGeneral, isHarmlessByName } from './question.ts';
+
+type OperationCallee = Extract<Callee, { is: 'operation' }>;
+type Names = readonly (string | undefined)[];
+
+/** `names` are those of the functions that lead to the write, the innermost first. */
+export function isDeed(program: Program, ref: CallRef, callee: OperationCallee, names: Names): boolean {
+  const effect = callee.operation.is === 'remote-call' ? callee.operation.effect : undefined;
+  if (callee.library.category === 'http') return isRequestForDeed(program, ref, names);
+  if (effect === 'by-name') return isMethodForDeed(ref, callee.name, names);
+  const command = typeof effect === 'object' && 'command' in effect ? commandName(program, ref, effect.command) : undefined;
+  return command === undefined || isSdkDeed(command.replace(/Command$/, ''));
+}
+
+/** `AdminCreateUser`; a function that is invoked does what it does once more. */
+const isSdkDeed = (name: string): boolean => namesDeed(name.replace(/^admin/i, '')) || /^(invoke|runTask|runInstances)$/i.test(name);
+
+function isMethodForDeed({ unit, call }: CallRef, method: string, names: Names): boolean {
+  // A request of the SDK's own, which is told what it is for.
+  if (/^(post|request)$/.test(method)) return namesDeed(purposeIn(names) ?? '');
+  // `embeddings.create`: what is made stands before the verb.
+  const made = /^create$/.test(method) ? (calleeName(unit, call).split('.').at(-2) ?? '') : '';
+  return isSdkDeed(method) && !isKeptNowhere(made);
+}
+
+function isRequestForDeed(program: Program, ref: CallRef, names: Names): boolean {
+  const address = addressText(program, ref);
+  const place = /([^/]*)\/?$/.exec(address.replace(/^\w+:\/\/[^/]*|\?.*$/g, ''))?.[1] ?? '';
+  if (asksOnly(program, ref) || isKeptNowhere(place) || isHarmlessByName(names)) return false;
+  const procedures = proceduresOf(program, ref);
+  if (procedures.length > 0) return procedures.some(namesDeed);
+  const purpose = purposeIn(names) ?? '';
+  return namesDeed(purpose) || isPlaceOfDeed(place) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery);
+}
+
+/** The first name that says more than that something is sent. */
+function purposeIn(names: Names): string | undefined {
+  return names.find((name) => name !== undefined && !isPassing(name));
+}
+
+/** `request`, `postJson`: its callers say what it is for. */
+export function isPassing(name: string): boolean {
+  if (isTransport(name)) return true;
+  return isGeneral(name) && !namesDelivery(name) && (!namesDeed(name) || /^[_#]*(send|post|dispatch|submit)/.test(name));
+}
+
+function wordsOfAddress({ unit, call: { arguments: [first] } }: CallRef): readonly string[] {
+  return first === undefined ? [] : wordsWithin(unit, first.value);
+}
