@@ -31,12 +31,13 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, scope, purpose, ttl, section, extends: extended } = lock;
   if (scope !== 'lease' || purpose !== 'mutual-exclusion') return notApplicable(location, 'it does not run out while it protects work');
   if (ttl.kind === 'none' || ttl.kind === 'bound') return notApplicable(location, 'its lease does not run out');
-  const why = extended || section.lasts?.extended === true ? 'the lease is extended while the work goes on' : endsInTime(section);
+  const why = extended || section.lasts?.extended === true ? 'the lease is extended while the work goes on' : endsInTime(lock);
   if (why !== undefined) return holds(location, why);
   return ttl.kind === 'unknown' ? unknown(location, ttl) : judgeWork(lock, ttl.ms);
 }
 
-function endsInTime({ effects }: LockAcquisition['section']): string | undefined {
+function endsInTime({ section: { effects }, endedInTime }: LockAcquisition): string | undefined {
+  if (endedInTime === true) return 'the platform ends the work before the lease runs out';
   return effects.some(({ fence }) => fence === 'signal-checked') ? 'the loss of the lease stops the work' : undefined;
 }
 
@@ -44,8 +45,18 @@ function judgeWork(lock: LockAcquisition, ttl: number | undefined): SiteVerdict<
   const { location, section } = lock;
   if (lock.unseen === true) return unknown(location, { reason: 'whether the lock extends itself is not seen' });
   if (section.lasts === undefined) return unknown(location, { reason: 'the work under the lock is not in sight' });
+  if (section.open === true) return unknown(location, { reason: 'nobody is seen to give it back: it may be a throttle' });
+  if (onlyTidies(section)) return unknown(location, { reason: 'two holders at once are not seen to do any harm' });
   return ttl === undefined ? judgeAnyLease(lock, section.lasts) : judgeTime(lock, ttl, section.lasts);
 }
+
+/** It deletes, or changes what is still in the state that it expects: the lock only saves work. */
+function onlyTidies({ effects }: LockAcquisition['section']): boolean {
+  return effects.length > 0 && effects.every(({ deletes, effect, fence }) => deletes === true || (effect === 'idempotent' && fence === 'version'));
+}
+
+/** No peer keeps a call waiting that long: the lock of a daily job. */
+const HALF_A_DAY = 12 * 3_600_000;
 
 /** What may never end is longer than any lease. */
 function judgeAnyLease({ location, what, related }: LockAcquisition, { end, endless, because = '' }: SectionTime): SiteVerdict<MessageId> {
@@ -57,6 +68,6 @@ function judgeTime({ location, what, related }: LockAcquisition, ttl: number, { 
   const data = { lock: what, ttl: duration(ttl), work: duration(ms), formula: formula === duration(ms) ? '' : `: ${formula}`, because };
   if (ms > ttl) return breaks(location, 'longer', data, { related: [...(endless ?? []), ...related] });
   if (end === 'known') return holds(location, `at most ${duration(ms)} of ${duration(ttl)}`);
-  if (end === 'unbounded' && endless !== undefined) return breaks(location, 'endless', data, { related: [...endless, ...related] });
+  if (end === 'unbounded' && endless !== undefined && ttl < HALF_A_DAY) return breaks(location, 'endless', data, { related: [...endless, ...related] });
   return unknown(location, { reason: because === '' ? 'how long the work takes is not known' : because });
 }

@@ -44,13 +44,15 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, section } = lock;
   const exempt = exemptionOf(lock);
   if (exempt !== undefined) return notApplicable(location, exempt);
+  if (section.open === true) return unknown(location, { reason: 'nobody is seen to give it back: it may be a throttle' });
   const unfenced = section.effects.filter((effect) => doesHarmLate(effect) && effect.fence === 'none');
   const [first, ...others] = unfenced;
   if (first !== undefined && (outlastsAll(lock) || seldom.test(location.path))) return unknown(location, { reason: 'whether the work outlasts so long a lease is not known' });
   return first ? breaksAt(lock, first, others) : judgeFenced(lock);
 }
 
-function exemptionOf({ purpose, ttl, scope }: LockAcquisition): string | undefined {
+function exemptionOf({ purpose, ttl, scope, endedInTime }: LockAcquisition): string | undefined {
+  if (endedInTime === true) return 'the platform ends its holder before the lease runs out';
   if (purpose === 'cooldown' || purpose === 'claim') return 'it guards no section';
   if (purpose === 'for-callers') return 'its callers bring the section';
   return ttl.kind === 'none' && (scope === 'lease' || scope === 'row') ? 'it has no lease that could run out' : undefined;

@@ -19,6 +19,8 @@ export interface LockAcquisition {
   readonly unseen?: true;
   /** A service that decides by quorum keeps it. */
   readonly quorum?: true;
+  /** The platform ends its holder no later than the lease: `maxDuration` of a route. */
+  readonly endedInTime?: true;
   readonly section: CriticalSection;
   readonly related: readonly Related[];
 }
@@ -37,6 +39,8 @@ export interface CriticalSection {
   readonly lasts?: SectionTime;
   /** Files that are not in sight may bring the section, and what it fences with. */
   readonly callersUnseen?: boolean;
+  /** Nobody is seen to give the key back: it may be a throttle, which has no section. */
+  readonly open?: true;
 }
 
 export interface SectionTime {
@@ -65,6 +69,7 @@ export interface SectionEffect {
    * or that sets a state after such a read: done late, it undoes a newer one. A mark that is set once and a deletion are none.
    */
   readonly undoesNewer?: boolean;
+  readonly deletes?: true;
 }
 
 /** A lock whose taking does not fail for the second: it is looked at in an earlier step. */

@@ -5,6 +5,7 @@ import { calleeName } from '../calls/name.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
+import { longestRun } from '../serving/longest-run.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { isCalled, mayBeCalledElsewhere } from './called.ts';
 import { resultsOf } from './leaves.ts';
@@ -138,10 +139,13 @@ function lockAt(program: Program, ref: CallRef, at: CallRef, acquisition: Acquis
     release,
     extends: primitive.facts.extends || isRenewed(acquisition),
     ...(primitive.unseen === true && { unseen: true }),
+    ...(ttl.kind === 'finite' && endsInTime(program, ref.unit, ttl.ms) && { endedInTime: true }),
     section: sectionAt(program, ref, acquisition, owner),
     related: primitive.ref.call === at.call ? [] : [{ location: locate(primitive.ref.unit, primitive.ref.call.span), message: 'the lock is taken here' }],
   };
 }
+
+const endsInTime = (program: Program, unit: FileUnit, ttl: number | undefined) => ttl !== undefined && (longestRun(program, unit) ?? Infinity) <= ttl;
 
 function sectionAt(program: Program, ref: CallRef, acquisition: Acquisition, owner: Owner | undefined): LockAcquisition['section'] {
   if (owner?.role.section === undefined) return criticalSection(program, ref, acquisition);

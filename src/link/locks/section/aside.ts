@@ -1,6 +1,8 @@
 /** Calls in a section that are not its work, or not at the place where they stand. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import { isInBackground } from '../../reach/background.ts';
+import { callsInPlace } from '../../tree/called-in-place.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { continuationOf } from '../continuation.ts';
 import { methodOf } from './chain.ts';
@@ -11,7 +13,15 @@ const registering = new Set(['on', 'once', 'addListener', 'addEventListener', 's
 /** In a handler that is only registered here, or in a closure that writes a log. */
 export function runsLater(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
   if (call.function !== root && isRecord(unit.facts.functions[call.function]?.name)) return true;
-  return handedUp(unit, call, root).some((passed) => registers(unit, passed));
+  return handedUp(unit, call, root).some((passed) => registers(unit, passed)) || isInBackgroundTask(unit, call, root);
+}
+
+/** `waitUntil((async () => { … })())`. */
+function isInBackgroundTask(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
+  for (let at: FunctionId | undefined = call.function; at !== undefined && at !== root; at = unit.facts.functions[at]?.parent) {
+    if (callsInPlace(unit, at).some((one) => isInBackground(unit, one))) return true;
+  }
+  return false;
 }
 
 function registers(unit: FileUnit, call: CallEvent): boolean {

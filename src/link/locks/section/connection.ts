@@ -21,6 +21,19 @@ export function connectionOf(program: Program, ref: CallRef, callee: OperationCa
   return startedOn(ref, holder, primitive) ? 'other' : 'unknown';
 }
 
+/** The handle went with a call on the way, and the write is sent on what its function is given: a connection of its own is for who brings none. */
+export function mayBeHandedDown(program: Program, way: readonly CallRef[], { unit, call }: CallRef, { on }: Primitive): boolean {
+  const holder = on?.creation?.call;
+  return holder !== undefined && isHandedIn(unit, rootOf(unit, call.callee)) && way.some((one) => isGiven(program, one, holder));
+}
+
+/** `tx`, `options.tx ?? db`. */
+function isHandedIn(unit: FileUnit, id: ValueId | undefined): boolean {
+  const value = id === undefined ? undefined : unit.facts.values[id];
+  if (value?.kind === 'choice') return value.options.some((one) => isHandedIn(unit, rootOf(unit, one)));
+  return value?.kind === 'default' ? isHandedIn(unit, rootOf(unit, value.value)) : value?.kind === 'parameter';
+}
+
 /** It is seen where the connection was opened that the value leads to. */
 function opens(program: Program, value: LibraryValue | undefined): boolean {
   for (let at = value; at !== undefined; at = at.from) {

@@ -15,6 +15,7 @@ import { callsAfter } from '../leaves.ts';
 import { sectionOf, type Primitive } from '../primitive.ts';
 import type { Acquisition, Role } from '../roles.ts';
 import { lastsBetween, lastsOfFunction } from './lasts.ts';
+import { isLeftOpen } from './left-open.ts';
 import { isWithoutLock } from './not-taken.ts';
 import { newVisit, visitCalls, visitFunction, type Visit } from './visit.ts';
 
@@ -43,7 +44,7 @@ function sectionAfter(program: Program, ref: CallRef, acquisition: Acquisition, 
   const running = new Set(callsRun(ref.unit, ref.call.function));
   visitCalls(visit, { unit: ref.unit, root: ref.call.function, from: answeredAt(ref.unit, ref.call), frame: ref.frame }, calls.filter((call) => running.has(call)));
   const to = back.size === 0 ? (ref.unit.facts.functions[ref.call.function]?.span[1] ?? last) : last;
-  return { ...sectionIn(visit), lasts: renewed(visit, lastsBetween(program, ref, to, calls.filter((call) => running.has(call)), acquisition.primitive)) };
+  return { ...sectionIn(visit), ...(back.size === 0 && isLeftOpen(program, ref, acquisition) && { open: true }), lasts: renewed(visit, lastsBetween(program, ref, to, calls.filter((call) => running.has(call)), acquisition.primitive)) };
 }
 
 /** `await sync(id, key)`, which gives the lock back when it is done. */
@@ -73,8 +74,9 @@ function given(program: Program, runs: Ref, primitive: Primitive): Given {
   if (primitive.facts.fencingToken) return { given: 'token' };
   const value = program.evaluate(runs);
   if (value.is === 'unknown') return {};
-  const takesSignal = primitive.facts.signal !== undefined && (value.is === 'parameter' || takesParameter(value));
-  return { given: takesSignal ? 'signal' : 'nothing' };
+  if (primitive.facts.signal !== undefined && (value.is === 'parameter' || takesParameter(value))) return { given: 'signal' };
+  // An adapter that is given something may hand it on: a way to extend the lease, say.
+  return takesParameter(value) ? {} : { given: 'nothing' };
 }
 
 function takesParameter(value: ReturnType<Program['evaluate']>): boolean {

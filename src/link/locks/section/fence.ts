@@ -8,12 +8,14 @@ import { isOnPool } from '../pooled.ts';
 import type { Primitive } from '../primitive.ts';
 import { methodOf } from './chain.ts';
 import { carriesToken, countsChanges, isConditional, isLookedAt } from './condition.ts';
-import { connectionOf } from './connection.ts';
+import { connectionOf, mayBeHandedDown } from './connection.ts';
 import { isIsolated } from './isolation.ts';
 import { isOwnKey } from './own-key.ts';
+import { meetsPrismaKey } from './prisma-keys.ts';
 import { isInsertion, type Statement } from './statement.ts';
 import type { Store } from './store.ts';
 import { isUnique } from './unique.ts';
+import type { Way } from './way.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
 type Fence = SectionEffect['fence'];
@@ -26,14 +28,14 @@ export interface Write {
   readonly store: Store;
 }
 
-export function fenceOf(program: Program, write: Write, primitive: Primitive): Fence {
+export function fenceOf(program: Program, write: Write, primitive: Primitive, way: Way): Fence {
   const { ref, callee, statement, effect } = write;
   if (carriesToken(program, ref)) return 'token';
   if (isConditional(statement) || (effect !== 'write' && countsChanges(program, ref))) return 'version';
-  if (inserts(write) && isUnique(program, ref, callee.on, statement)) return 'unique';
+  if (inserts(write) && meetsKey(program, write)) return 'unique';
   if (isIsolated(program, callee.on)) return 'same-transaction';
   if (callee.library === primitive.library && isOwnKey(ref, primitive)) return 'unique';
-  if (primitive.facts.scope !== 'lease') return onConnection(program, write, primitive);
+  if (primitive.facts.scope !== 'lease') return onConnection(program, write, primitive, way);
   return callee.library.category === 'database' ? 'none' : keyed(program, write);
 }
 
@@ -42,13 +44,17 @@ function inserts({ ref, callee, statement }: Write): boolean {
   return isInsertion(callee.name, statement) || statement.chain.some((one) => /^insert(Into)?$/.test(methodOf(ref.unit, one) ?? ''));
 }
 
+function meetsKey(program: Program, { ref, callee, statement, store: { table } }: Write): boolean {
+  return isUnique(program, ref, callee.on, statement) || (callee.library.id === 'prisma' && table !== undefined && meetsPrismaKey(program, ref, table));
+}
+
 /** A lock that ends with its session or transaction: the writes that it ends with it are safe. */
-function onConnection(program: Program, { ref, callee }: Write, primitive: Primitive): Fence {
+function onConnection(program: Program, { ref, callee }: Write, primitive: Primitive, way: Way): Fence {
   if (callee.library.category !== 'database') return 'unknown';
   // A pool sends each on whichever connection is free.
   if (isOnPool(program, primitive)) return 'none';
   const sharing = connectionOf(program, ref, callee, primitive);
-  return sharing === 'same' ? 'same-transaction' : sharing === 'other' ? 'none' : 'unknown';
+  return sharing === 'same' ? 'same-transaction' : sharing === 'other' && !mayBeHandedDown(program, way, ref, primitive) ? 'none' : 'unknown';
 }
 
 /** A key by which the receiver knows that it has done this already. */

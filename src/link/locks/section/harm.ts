@@ -29,7 +29,7 @@ function adds(program: Program, ref: Ref): boolean {
   return text?.kind === 'constant' && /\w\s*[+-]\s*[\w?:]/.test(String(text.value));
 }
 
-const definesSchema = /^(create|ensure)(Index(es)?|Collection)$/;
+const definesSchema = /^(create|ensure)(Index(es)?|Collection)$|^put(Mapping|Settings|\w*Template)$/;
 
 /** Read, changed and written back, or a state that follows from what was read: late, it undoes a newer one. */
 export function undoes(visit: Visit, { ref, callee, statement, effect, store }: Write): boolean {

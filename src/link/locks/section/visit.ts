@@ -1,16 +1,15 @@
 /** What the calls of a critical section do, in the order in which they are made. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
-import { effectOf } from '../../calls/effect.ts';
-import { calleeName } from '../../calls/name.ts';
 import { isOtherCase } from '../../calls/reached.ts';
 import { callsRun } from '../../calls/search.ts';
 import { calledName } from '../../clocks/words.ts';
 import type { Program } from '../../program/program.ts';
-import { locate, type FileUnit } from '../../program/unit.ts';
-import type { PlainEffect, SectionEffect } from '../../program-facts.ts';
+import type { FileUnit } from '../../program/unit.ts';
+import type { SectionEffect } from '../../program-facts.ts';
 import { runIndirectly } from '../../reach/indirect.ts';
-import { asksOnly } from '../../retries/effects/question.ts';
+import { isPassing } from '../../retries/effects/deed.ts';
+import { nameAround } from '../../retries/effects/question.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
 import { answeredAt } from '../continuation.ts';
 import { keyOfLock } from '../deletions.ts';
@@ -22,22 +21,19 @@ import { scriptAt, scriptEffect, type Script } from '../script.ts';
 import { sqlOf } from '../sql-text.ts';
 import { answersEarly, isRecord, runsLater } from './aside.ts';
 import { handsOutToken } from './condition.ts';
-import { fenceOf, stopsLate, type Write } from './fence.ts';
-import { changes, undoes } from './harm.ts';
+import { isDetached } from './detached.ts';
 import { leadsThrough, pathTo, type Path } from './path.ts';
 import { looksIn } from './signal.ts';
-import { effectOfSaving, savesChanged } from './saved.ts';
 import { statementOf } from './statement.ts';
-import { mayBeSame, storeOf, type Store } from './store.ts';
-import { isVersioned } from './unique.ts';
+import { storeOf, type Store } from './store.ts';
+import { effectAt } from './way.ts';
+import { mostFarCalls, visitWrite } from './write.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
 /** Enough to judge and to show, and as far as a section is followed. */
 const mostEffects = 12;
 const mostCalls = 4000;
-/** One look-up with its caches and query builders can have that many: from then on only what is near the holder is entered. */
-const mostFarCalls = 500;
 const near = 5;
 
 export interface Visit {
@@ -49,6 +45,8 @@ export interface Visit {
   readonly readers: Set<CallEvent>;
   /** Functions that were entered, and whether one gets past them only in time. */
   readonly entered: Map<string, boolean>;
+  /** The calls that have led to the function at hand. */
+  readonly way: CallRef[];
   /** The signal was asked: what was waited for since then. */
   look?: { readonly read: Store[]; unknown: boolean };
   /** A write has been through that a late holder would not have got through. */
@@ -65,10 +63,12 @@ export interface Visit {
   /** Functions between the holder and the call at hand, and how many were too far to be entered. */
   depth: number;
   passedOver: number;
+  /** Requests of which nothing has said that they make anything. */
+  openRequests: number;
 }
 
 export function newVisit(program: Program, primitive: Primitive): Visit {
-  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0, depth: 0, passedOver: 0 };
+  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), way: [], inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0, depth: 0, passedOver: 0, openRequests: 0 };
 }
 
 export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | undefined): boolean {
@@ -76,18 +76,20 @@ export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | un
   const known = visit.entered.get(key);
   if (known !== undefined) return known;
   if (visit.calls > mostFarCalls && visit.depth >= near) return passOver(visit);
-  const { passedOver } = visit;
+  const { passedOver, openRequests } = visit;
   visit.entered.set(key, false);
   const facts = fn.unit.facts.functions[fn.function];
   if (facts === undefined || (facts.kind === 'method' && facts.body.length === 0)) visit.complete = false;
   visit.depth += 1;
   const passed = visitCalls(visit, { unit: fn.unit, root: fn.function, from: facts?.span[0] ?? 0, frame }, callsRun(fn.unit, fn.function));
   visit.depth -= 1;
-  // What was seen in part may be met again nearer by.
-  if (visit.passedOver > passedOver && !passed) visit.entered.delete(key);
+  // What was seen in part may be met again nearer by, and what sends any request may be told another.
+  if (!passed && (visit.passedOver > passedOver || (visit.openRequests > openRequests && sendsAnything(fn)))) visit.entered.delete(key);
   else visit.entered.set(key, passed);
   return passed;
 }
+
+const sendsAnything = ({ unit, function: id }: FunctionValue) => isPassing(nameAround(unit, id) ?? 'module');
 
 function passOver(visit: Visit): false {
   visit.passedOver += 1;
@@ -168,7 +170,7 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
     case 'operation':
       return visitOperation(visit, ref, callee);
     case 'function':
-      return isRecord(callee.fn.unit.facts.functions[callee.fn.function]?.name) || answersEarly(ref, callee.fn) ? false : visitFunction(visit, callee.fn, visit.program.frame(callee.fn, ref));
+      return visitCalled(visit, ref, callee.fn);
     case 'class':
       return false;
     default:
@@ -176,6 +178,18 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
       if (callee.is !== 'builtin' || !isOfLanguage(callee.name, ref)) lose(visit, ref);
       return false;
   }
+}
+
+function visitCalled(visit: Visit, ref: CallRef, fn: FunctionValue): boolean {
+  if (isRecord(fn.unit.facts.functions[fn.function]?.name) || answersEarly(ref, fn)) return false;
+  if (isDetached(visit.program, ref)) {
+    visit.complete = false;
+    return false;
+  }
+  visit.way.push(ref);
+  const passed = visitFunction(visit, fn, visit.program.frame(fn, ref));
+  visit.way.pop();
+  return passed;
 }
 
 /** Where it leads is not seen. What nobody waits for is done with at once. */
@@ -202,7 +216,7 @@ function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): bo
   }
   if (operation.is !== 'remote-call' || operation.lock !== undefined || (doing ?? 'writes') !== 'writes' || isControl(program, ref)) return false;
   const statement = statementOf(program, ref, callee.name, updateAt(callee));
-  const effect = effectIn(visit, ref, callee, statement);
+  const effect = effectAt(program, visit.way, ref, callee, statement);
   const store = storeOf(program, ref, callee, statement);
   if (effect === 'read') {
     visit.read.push(store);
@@ -216,30 +230,6 @@ function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): bo
 /** A further lock that is taken or given back on the way. */
 function isOfLocks({ primitive: { row } }: Visit, { table }: Store): boolean {
   return row !== undefined && row.table === table;
-}
-
-function visitWrite(visit: Visit, given: Write): boolean {
-  const { program } = visit;
-  const { ref, callee } = given;
-  const saves = given.effect === 'unknown' && savesOlder(visit, ref, callee);
-  const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(given) };
-  const { effect } = write;
-  const fence = fenceIn(visit, write);
-  const location = locate(ref.unit, ref.call.span);
-  const undoesNewer = saves || undoes(visit, write);
-  const key = `${location.path}:${String(location.start.offset)}`;
-  if (!visit.effects.has(key)) visit.effects.set(key, { location, callee: calleeName(ref.unit, ref.call), effect, fence, ...(undoesNewer ? { undoesNewer } : {}) });
-  return stopsLate(program, fence, ref);
-}
-
-/** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer is judged. */
-function fenceIn(visit: Visit, write: Write): SectionEffect['fence'] {
-  const fence = visit.inTime ? 'earlier-check' : signalFence(visit, write.store) ?? fenceOf(visit.program, write, visit.primitive);
-  return fence === 'none' && visit.calls > mostFarCalls && /^(database|cache)$/.test(write.callee.library.category) ? 'unknown' : fence;
-}
-
-function savesOlder({ program, readers }: Visit, ref: CallRef, { library, name, on }: OperationCallee): boolean {
-  return library.category === 'database' && !isVersioned(program, on) && savesChanged(program, ref, name, (one) => readers.has(one.call));
 }
 
 /** A script that only reads says something of the lock where it reads its key. */
@@ -256,19 +246,6 @@ function extendsLock({ primitive }: Visit, { library, name }: OperationCallee): 
 function updateAt({ operation, name }: OperationCallee): number | undefined {
   if (/^(replaceOne|findOneAndReplace)$/.test(name)) return 1;
   return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
-}
-
-function effectIn({ program }: Visit, ref: CallRef, callee: OperationCallee, statement: ReturnType<typeof statementOf>): PlainEffect {
-  const effect = effectOf(program, ref, callee);
-  if (effect === 'unknown' && statement.written.length > 0) return changes(program, statement);
-  return effect === 'write' && callee.library.category === 'http' && asksOnly(program, ref) ? 'unknown' : effect;
-}
-
-/** The signal was asked right before: nothing but look-ups was waited for since. */
-function signalFence({ look }: Visit, store: Store): SectionEffect['fence'] | undefined {
-  if (look === undefined) return undefined;
-  if (!look.unknown) return 'signal-checked';
-  return look.read.some((one) => mayBeSame(one, store)) ? undefined : 'unknown';
 }
 
 /** BEGIN, COMMIT and the like change nothing by themselves. */

@@ -1,0 +1,34 @@
+/** Keys that a helper takes and nobody is seen to give back: one helper serves locks and throttles alike. */
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { returnsOf } from '../../calls/result.ts';
+import { calledName } from '../../clocks/words.ts';
+import type { Program } from '../../program/program.ts';
+import type { FileUnit } from '../../program/unit.ts';
+import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import { returnsIt } from '../leaves.ts';
+import { releaseSites } from '../release-sites.ts';
+import type { Acquisition } from '../roles.ts';
+
+/** Of a lock whose function does not give it back. A token or a handle is meant to be given back; a mere yes is not. */
+export function isLeftOpen(program: Program, ref: CallRef, acquisition: Acquisition): boolean {
+  const { through, primitive: { facts, row, column } } = acquisition;
+  if (through === undefined || facts.scope !== 'lease' || row !== undefined || column !== undefined || !answersYesOrNo(program, through.fn)) return false;
+  return !returnsIt(ref.unit, ref.call) && !mayReleaseLater(ref) && releaseSites(program, ref, acquisition).length === 0;
+}
+
+function answersYesOrNo(program: Program, { unit, function: id }: Pick<FunctionValue, 'unit' | 'function'>): boolean {
+  const facts = unit.facts.functions[id];
+  const answers = facts === undefined ? [] : returnsOf(program, facts);
+  return answers.length > 0 && answers.every(({ value }) => value !== undefined && isTruth(unit, value));
+}
+
+function isTruth(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  if (call !== undefined) return calledName(unit, call) === 'Boolean';
+  return value?.kind === 'binary' || value?.kind === 'unary' || (value?.kind === 'constant' && typeof value.value === 'boolean');
+}
+
+function mayReleaseLater({ unit, call }: CallRef): boolean {
+  return unit.facts.calls.some((one) => one.span[0] > call.span[1] && /release|unlock/i.test(calledName(unit, one) ?? ''));
+}

@@ -1,0 +1,39 @@
+/** The calls of own functions that lead from the holder of a lock to a write. */
+import type { Callee } from '../../calls/callee.ts';
+import { effectOf } from '../../calls/effect.ts';
+import type { Program } from '../../program/program.ts';
+import type { PlainEffect } from '../../program-facts.ts';
+import { isDeed, isPassing } from '../../retries/effects/deed.ts';
+import { countsByOne, isTaking } from '../../retries/effects/in-passing.ts';
+import { asksOnly, nameAround } from '../../retries/effects/question.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { changes } from './harm.ts';
+import type { Statement } from './statement.ts';
+
+type OperationCallee = Extract<Callee, { is: 'operation' }>;
+
+/** Outermost first. */
+export type Way = readonly CallRef[];
+
+/** Of the functions that the calls stand in, the innermost first. */
+export function namesOn(way: Way, ref: CallRef): readonly (string | undefined)[] {
+  return [...way, ref].reverse().map(({ unit, call }) => nameAround(unit, call.function));
+}
+
+/** What a second holder would do by the same call; unknown where nothing says that it creates, charges, sends or adds. */
+export function effectAt(program: Program, way: Way, ref: CallRef, callee: OperationCallee, statement: Statement): PlainEffect {
+  const effect = effectOf(program, ref, callee);
+  if (effect === 'unknown' && statement.written.length > 0) return changes(program, statement);
+  if (effect !== 'write' || callee.library.category === 'database') return effect;
+  if (countsByOne(program, ref) || isTaking(ref)) return 'unknown';
+  const names = namesOn(way, ref);
+  return isDeed(program, ref, callee, names) || spendsToken(program, ref, callee, names) ? 'write' : 'unknown';
+}
+
+const refreshing = /refresh\w*(token|credential)/i;
+
+/** A refresh token may be good for one use, and that is why a lock is taken around it. */
+function spendsToken(program: Program, ref: CallRef, { name, library }: OperationCallee, names: ReturnType<typeof namesOn>): boolean {
+  if (library.category !== 'http') return refreshing.test(name);
+  return refreshing.test(names.find((one) => one !== undefined && !isPassing(one)) ?? '') && !asksOnly(program, ref);
+}
