@@ -46,8 +46,8 @@ function judgeWork(lock: LockAcquisition, ttl: number | undefined): SiteVerdict<
   if (lock.unseen === true) return unknown(location, { reason: 'whether the lock extends itself is not seen' });
   if (section.lasts === undefined) return unknown(location, { reason: 'the work under the lock is not in sight' });
   if (section.open === true) return unknown(location, { reason: 'nobody is seen to give it back: it may be a throttle' });
-  if (onlyTidies(section)) return unknown(location, { reason: 'two holders at once are not seen to do any harm' });
-  return ttl === undefined ? judgeAnyLease(lock, section.lasts) : judgeTime(lock, ttl, section.lasts);
+  const judged = ttl === undefined ? judgeAnyLease(lock, section.lasts) : judgeTime(lock, ttl, section.lasts);
+  return judged.verdict === 'breaks' && onlyTidies(section) ? unknown(location, { reason: 'two holders at once are not seen to do any harm' }) : judged;
 }
 
 /** It deletes, or changes what is still in the state that it expects: the lock only saves work. */

@@ -14,7 +14,7 @@ describe('a write that its own condition guards', () => {
     ['changes that are counted', `const { modifiedCount } = await jobs.updateMany({ hash: id }, { $set: { pending: false } }); if (modifiedCount === 0) throw new Error('late');`, 'version'],
     ['a header in a variable', `const headers = { 'If-Match': id }; await api.put('/x', { amount }, { headers });`, 'token'],
     ['a fencing token', `await api.post('/x', { amount, fencingToken: id });`, 'token'],
-    ['an idempotency key', `await api.post('/x', { amount }, { headers: { 'Idempotency-Key': id } });`, 'unique'],
+    ['an idempotency key', `await api.post('/charges', { amount }, { headers: { 'Idempotency-Key': id } });`, 'unique'],
   ])('%s', (_name, body, fence) => {
     expect(fences(body)).toEqual([fence]);
   });

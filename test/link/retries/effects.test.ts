@@ -27,9 +27,9 @@ describe('the key of what is done again', () => {
     expect(retryIn(posting(before, inside, request)).runs).toMatchObject([{ effect: 'write', key }]);
   });
 
-  it('is new in each call where the library makes it', () => {
+  it('is none where the library makes one for each call: the code has no key', () => {
     const text = `import pRetry from 'p-retry';\nimport Stripe from 'stripe';\nconst stripe = new Stripe('k');\nexport const pay = () => pRetry(() => stripe.charges.create({ amount: 1 }));`;
-    expect(retryIn(text).runs).toMatchObject([{ effect: 'write', key: 'per-attempt' }]);
+    expect(retryIn(text).runs).toMatchObject([{ effect: 'write', key: 'none' }]);
   });
 });
 

@@ -13,7 +13,7 @@ import type { Acquisition } from '../roles.ts';
 export function isLeftOpen(program: Program, ref: CallRef, acquisition: Acquisition): boolean {
   const { through, primitive: { facts, row, column } } = acquisition;
   if (through === undefined || facts.scope !== 'lease' || row !== undefined || column !== undefined || !answersYesOrNo(program, through.fn)) return false;
-  return !returnsIt(ref.unit, ref.call) && !mayReleaseLater(ref) && releaseSites(program, ref, acquisition).length === 0;
+  return !returnsIt(ref.unit, ref.call) && !speaksOfRelease(ref.unit) && releaseSites(program, ref, acquisition).length === 0;
 }
 
 function answersYesOrNo(program: Program, { unit, function: id }: Pick<FunctionValue, 'unit' | 'function'>): boolean {
@@ -29,6 +29,6 @@ function isTruth(unit: FileUnit, id: ValueId): boolean {
   return value?.kind === 'binary' || value?.kind === 'unary' || (value?.kind === 'constant' && typeof value.value === 'boolean');
 }
 
-function mayReleaseLater({ unit, call }: CallRef): boolean {
-  return unit.facts.calls.some((one) => one.span[0] > call.span[1] && /release|unlock/i.test(calledName(unit, one) ?? ''));
+function speaksOfRelease(unit: FileUnit): boolean {
+  return unit.facts.calls.some((one) => /release|unlock/i.test(calledName(unit, one) ?? ''));
 }
