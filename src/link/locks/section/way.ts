@@ -3,10 +3,12 @@ import type { Callee } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
+import { calledName } from '../../reach/background.ts';
 import { isDeed, isPassing } from '../../retries/effects/deed.ts';
 import { countsByOne, isTaking } from '../../retries/effects/in-passing.ts';
 import { asksOnly, nameAround } from '../../retries/effects/question.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { writtenAlike } from '../same.ts';
 import { changes } from './harm.ts';
 import type { Statement } from './statement.ts';
 
@@ -25,9 +27,17 @@ export function effectAt(program: Program, way: Way, ref: CallRef, callee: Opera
   const effect = effectOf(program, ref, callee);
   if (effect === 'unknown' && statement.written.length > 0) return changes(program, statement);
   if (effect !== 'write' || callee.library.category === 'database') return effect;
-  if (countsByOne(program, ref) || isTaking(ref)) return 'unknown';
+  if ((countsByOne(program, ref) && !isReadBefore(ref)) || isTaking(ref)) return 'unknown';
   const names = namesOn(way, ref);
   return isDeed(program, ref, callee, names) || spendsToken(program, ref, callee, names) ? 'write' : 'unknown';
+}
+
+/** `if ((await redis.get(used)) < limit) await redis.incr(used)`: a count that decides is no mere tally. */
+function isReadBefore({ unit, call }: CallRef): boolean {
+  const key = call.arguments[0]?.value;
+  return (unit.index.callsOf.get(call.function) ?? []).some(({ span, arguments: [first], callee }) => {
+    return span[1] <= call.span[0] && key !== undefined && first !== undefined && /^h?get$/i.test(calledName(unit, callee)) && writtenAlike(unit, first.value, key);
+  });
 }
 
 const refreshing = /refresh\w*(token|credential)/i;
