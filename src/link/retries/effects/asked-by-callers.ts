@@ -16,11 +16,12 @@ const most = 60;
 
 export function asCallersAsk(program: Program, one: RetryConstruct): RetryConstruct {
   // A job takes one way to the request: what other callers make of it is not sent again.
-  const open = one.form !== 'queue' && one.runs.some(isOpen) && !one.runs.some((run) => run.effect === 'write' && !isOpen(run));
+  const open = one.form !== 'queue' && one.runs.some(isOpen) && !one.runs.some((run) => run.effect === 'write' && run.presumed !== true);
   return open ? { ...one, runs: one.runs.map((run) => (isOpen(run) ? (asked(program, run, one.location) ?? run) : run)) } : one;
 }
 
-const isOpen = ({ effect, presumed }: RepeatedEffect): boolean => effect === 'unknown' || presumed === true;
+/** Where callers bring the options too, they may also say that it is sent once. */
+const isOpen = ({ effect, presumed, key }: RepeatedEffect): boolean => effect === 'unknown' || (presumed === true && key !== 'unknown');
 
 function asked(program: Program, run: RepeatedEffect, retry: Location): RepeatedEffect | undefined {
   const unit = program.unit(run.location.path);

@@ -42,8 +42,12 @@ function isRequestForDeed(program: Program, ref: CallRef, names: Names): boolean
   const procedures = proceduresOf(program, ref);
   if (procedures.length > 0) return procedures.some(namesDeed);
   const purpose = purposeIn(names) ?? '';
-  return namesDeed(purpose) || isPlaceOfDeed(place) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery);
+  if (namesDeed(purpose) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery)) return true;
+  return isPlaceOfDeed(place) && ![place, ...names].some((name) => question.test(name ?? ''));
 }
+
+/** On the way to an answer a collection is searched, not added to. */
+const question = /^[_#]*(get|is|has|find|list|search)(?![a-z])(?!.*(Or|And)[A-Z])/;
 
 /** The first name that says more than that something is sent. */
 function purposeIn(names: Names): string | undefined {
