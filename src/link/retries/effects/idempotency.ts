@@ -4,6 +4,7 @@ import { optionsArgument } from '../../calls/arguments.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { isKeyed } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
+import { callOf } from '../../clocks/words.ts';
 import { optionAt } from '../../library/option-path.ts';
 import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';
@@ -22,6 +23,7 @@ export function keyOf(program: Program, ref: CallRef, callee: Extract<Callee, { 
   if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'none';
   const header = headerKey(program, ref, facts?.headers ?? [], attempt);
   if (header !== 'none') return header;
+  if (hasKeyInQuery(program, ref, attempt)) return 'stable';
   const body = bodyKey(program, ref, attempt);
   return body === 'none' && isOpen(program, options) ? 'unknown' : body;
 }
@@ -82,6 +84,18 @@ function headerKey(program: Program, ref: CallRef, known: readonly string[], att
     }
   }
   return open ? 'unknown' : 'none';
+}
+
+/** `${url}?${new URLSearchParams({ requestId }).toString()}`. */
+function hasKeyInQuery(program: Program, ref: CallRef, attempt: Attempt): boolean {
+  const { unit, call: { arguments: [first] } } = ref;
+  const address = first && unit.facts.values[first.value];
+  return address?.kind === 'template' && address.parts.some((part) => {
+    const made = callOf(unit, part);
+    const [query] = made === undefined ? [] : (chainOf(program, unit, made)[0]?.arguments ?? []);
+    const found = query && memberRef(program, program.evaluate({ ...ref, id: query.value }), (key) => keyHeader.test(key));
+    return found !== undefined && !isMadeAnew(program, found, attempt);
+  });
 }
 
 /** Whether an object may hold members that are not in sight. */
