@@ -1,10 +1,12 @@
 /** Whether a write that is made again carries a key by which the receiver knows it. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { optionsArgument } from '../../calls/arguments.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { isKeyed } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
+import { callOf } from '../../clocks/words.ts';
 import { optionAt } from '../../library/option-path.ts';
+import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
 import { optionsOf, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
@@ -18,9 +20,10 @@ export function keyOf(program: Program, ref: CallRef, callee: Extract<Callee, { 
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
   const found = (facts?.options ?? []).map((path) => optionKey(program, options, path, attempt)).find((key) => key !== 'none');
   if (found !== undefined) return found;
-  if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'per-attempt';
+  if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'none';
   const header = headerKey(program, ref, facts?.headers ?? [], attempt);
   if (header !== 'none') return header;
+  if (hasKeyInQuery(program, ref, attempt)) return 'stable';
   const body = bodyKey(program, ref, attempt);
   return body === 'none' && isOpen(program, options) ? 'unknown' : body;
 }
@@ -83,6 +86,18 @@ function headerKey(program: Program, ref: CallRef, known: readonly string[], att
   return open ? 'unknown' : 'none';
 }
 
+/** `${url}?${new URLSearchParams({ requestId }).toString()}`. */
+function hasKeyInQuery(program: Program, ref: CallRef, attempt: Attempt): boolean {
+  const { unit, call: { arguments: [first] } } = ref;
+  const address = first && unit.facts.values[first.value];
+  return address?.kind === 'template' && address.parts.some((part) => {
+    const made = callOf(unit, part);
+    const [query] = made === undefined ? [] : (chainOf(program, unit, made)[0]?.arguments ?? []);
+    const found = query && memberRef(program, program.evaluate({ ...ref, id: query.value }), (key) => keyHeader.test(key));
+    return found !== undefined && !isMadeAnew(program, found, attempt);
+  });
+}
+
 /** Whether an object may hold members that are not in sight. */
 function isOpen(program: Program, value: Abstract, depth = 0): boolean {
   return optionsOf(value).some((one) => {
@@ -109,13 +124,18 @@ const proving = /^nonce$/i;
 
 /** An id in what is sent: made by the caller it tells the receiver that it is the same. */
 function bodyKey(program: Program, ref: CallRef, attempt: Attempt): Key {
-  const bodies = ref.call.arguments.flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }, 0));
+  const bodies = [...ref.call.arguments, ...valuesBefore(program, ref)].flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }, 0));
   const memberOf = (wanted: (key: string) => boolean) => bodies.map((body) => memberRef(program, body, wanted)).find((one) => one !== undefined);
   const found = memberOf((key) => keyMember.test(key) && !proving.test(key));
   if (found !== undefined) return isMadeAnew(program, found, attempt) ? 'per-attempt' : 'stable';
   const proof = memberOf((key) => proving.test(key));
   if (proof !== undefined && !isMadeAnew(program, proof, attempt)) return 'stable';
   return ref.call.arguments.some(({ value }) => sendsOpaque(program, { ...ref, id: value })) ? 'unknown' : 'none';
+}
+
+/** `insertInto('files').values({ id }).execute()`: the row is told further up. */
+function valuesBefore(program: Program, { unit, call }: CallRef): CallEvent['arguments'] {
+  return chainOf(program, unit, call).flatMap((one) => (one !== call && methodOf(unit, one) === 'values' ? one.arguments : []));
 }
 
 /** `{ body: bytes }`: what was put into them is not in sight, an id perhaps. */
