@@ -17,11 +17,11 @@ const counting = new Set(['modifiedCount', 'nModified']);
 /** `modifiedCount` counts what was changed and not what was found: setting what is set already gives 0. */
 export function countsChanges(program: Program, { unit, call }: CallRef): boolean {
   const uses = usesOf(program, unit);
-  const results = [call.result];
+  const results = new Set([call.result]);
   for (const id of results) {
     for (const use of uses.get(id) ?? []) {
       if (use.as === 'object' && typeof use.property === 'string' && counting.has(use.property)) return true;
-      if (use.as === 'same') results.push(use.by);
+      if (use.as === 'same') results.add(use.by);
     }
   }
   return false;
@@ -43,12 +43,12 @@ const growing = /token|fence|epoch|generation|sequence/i;
 /** An increment that hands out the number which later writes carry: lost, it leaves a gap and no harm. */
 export function handsOutToken(program: Program, { unit, call }: CallRef): boolean {
   const uses = usesOf(program, unit);
-  const results = [call.result];
+  const results = new Set([call.result]);
   for (const id of results) {
     if (unit.facts.bindings.some((binding) => growing.test(binding.name) && binding.writes.some((write) => write.value === id))) return true;
     for (const use of uses.get(id) ?? []) {
       if (use.as === 'property' && growing.test(use.key)) return true;
-      if (use.as === 'same') results.push(use.by);
+      if (use.as === 'same') results.add(use.by);
     }
   }
   return false;
@@ -58,11 +58,11 @@ export function handsOutToken(program: Program, { unit, call }: CallRef): boolea
 export function isLookedAt(program: Program, { unit, call }: CallRef): boolean {
   if (call.used === 'returned') return true;
   const uses = usesOf(program, unit);
-  const results = [call.result];
+  const results = new Set([call.result]);
   for (const id of results) {
     for (const use of uses.get(id) ?? []) {
       if (use.as !== 'same') return true;
-      results.push(use.by);
+      results.add(use.by);
     }
     if (unit.facts.bindings.some((binding) => binding.writes.some((write) => write.value === id))) return true;
   }

@@ -11,6 +11,11 @@ import { opensLocalSocket, takesPort } from './local-socket.ts';
 
 export type Reach = 'remote' | 'unknown' | 'local';
 
+/** A link of a chain reaches what the call before it does, where there is one. */
+interface AsReceiver {
+  readonly otherwise: Reach;
+}
+
 const order = { local: 0, unknown: 1, remote: 2 } as const;
 
 export function furthest(reaches: readonly Reach[]): Reach {
@@ -19,7 +24,10 @@ export function furthest(reaches: readonly Reach[]): Reach {
 
 export function reachOfCall(program: Program, ref: CallRef): Reach {
   if (loadsModule(ref) || nodeFiles.test(calledName(ref.unit, ref.call) ?? '')) return 'local';
-  return furthest(callees(program, ref).map((callee) => reachOfCallee(program, ref, callee)));
+  const reaches = callees(program, ref).map((callee) => reachOfCallee(program, ref, callee));
+  // Once for all that may be called: asked for each of them, the time would multiply with every link of a chain.
+  const before = reaches.some((reach) => typeof reach !== 'string') ? receiverReach(program, ref) : undefined;
+  return furthest(reaches.map((reach) => (typeof reach === 'string' ? reach : (before ?? reach.otherwise))));
 }
 
 /** What Node calls so blocks until the machine is done, in whose hands ever it is: `options.rmdirSync(path)`. */
@@ -31,10 +39,10 @@ function loadsModule({ unit, call }: CallRef): boolean {
   return callee?.kind === 'unknown' && callee.what === 'import';
 }
 
-function reachOfCallee(program: Program, ref: CallRef, callee: Callee): Reach {
+function reachOfCallee(program: Program, ref: CallRef, callee: Callee): Reach | AsReceiver {
   switch (callee.is) {
     case 'operation':
-      return callee.operation.is === 'value' && waitedFor(ref.call) ? receiverReach(program, ref, 'local') : operationReach(callee);
+      return callee.operation.is === 'value' && waitedFor(ref.call) ? { otherwise: 'local' } : operationReach(callee);
     case 'function':
       return callee.fn.unit.facts.functions[callee.fn.function]?.body.length === 0 && answersCallback(ref) ? 'unknown' : reachOfFunction(program, callee.fn);
     case 'builtin':
@@ -84,8 +92,8 @@ function isOfLanguage(name: string, call: CallEvent): boolean {
   return languageMethods.has(name) && (!waitedFor(call) || ofTexts.test(name));
 }
 
-function builtinReach(program: Program, ref: CallRef, name: string): Reach {
-  if (name.startsWith('.')) return !languageMethods.has(name.slice(1)) && waitedFor(ref.call) ? 'unknown' : chainReach(program, ref, name);
+function builtinReach(program: Program, ref: CallRef, name: string): Reach | AsReceiver {
+  if (name.startsWith('.')) return !languageMethods.has(name.slice(1)) && waitedFor(ref.call) ? 'unknown' : chainReach(name);
   if (/^Promise\.(race|all|any|allSettled)$/.test(name)) return 'unknown';
   const resolved = name === 'Promise.resolve' ? callOf(ref.unit, ref.call.arguments[0]?.value ?? -1) : undefined;
   if (resolved !== undefined) return reachOfCall(program, { ...ref, call: resolved });
@@ -94,16 +102,16 @@ function builtinReach(program: Program, ref: CallRef, name: string): Reach {
 }
 
 /** `op().then(…)` reaches what `op()` does. */
-function chainReach(program: Program, ref: CallRef, name: string): Reach {
-  return name === '.then' || name === '.catch' || name === '.finally' ? receiverReach(program, ref, 'unknown') : 'local';
+function chainReach(name: string): Reach | AsReceiver {
+  return name === '.then' || name === '.catch' || name === '.finally' ? { otherwise: 'unknown' } : 'local';
 }
 
 /** What the object is made by: `orders.find().limit(20).toArray()` asks the database. */
-function receiverReach(program: Program, ref: CallRef, otherwise: Reach): Reach {
+function receiverReach(program: Program, ref: CallRef): Reach | undefined {
   const callee = ref.unit.facts.values[ref.call.callee];
   const object = callee?.kind === 'member' ? ref.unit.facts.values[callee.object] : undefined;
   const call = object?.kind === 'result' ? ref.unit.facts.calls[object.call] : undefined;
-  return call === undefined ? otherwise : reachOfCall(program, { ...ref, call });
+  return call && reachOfCall(program, { ...ref, call });
 }
 
 function executorReach(program: Program, ref: CallRef): Reach {
