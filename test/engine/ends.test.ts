@@ -79,6 +79,33 @@ ${times(6, (m) => `  await m${String((n + m * m + 1) % count)}(id, m${String((n 
     expect((await found([['src/layers.js', first + layers + last]])).filter((one) => one.endsWith('no-timeout-inversion'))).not.toEqual([]);
   });
 
+  it('with an answer that is carried round a loop under a lock', async () => {
+    const text = `import Redis from 'ioredis';
+const redis = new Redis({ commandTimeout: 500 });
+export async function run(ids) {
+  if (!(await redis.set('lock:run', 'me', 'PX', 5000, 'NX'))) return;
+  try {
+    let last;
+    for (const id of ids) { if (id > 0) last = await redis.rpush('orders', id); }
+    return last;
+  } finally { await redis.del('lock:run'); }
+}
+`;
+    expect(await found([['src/run.js', text]])).toContain('src/run.js:9 require-lock-owner-check');
+  });
+
+  it('with a chain of forty links on one of two query builders', async () => {
+    const text = `import { DataSource } from 'typeorm';
+const db = new DataSource({ type: 'postgres' });
+const rows = (all) => (all ? db.createQueryBuilder() : db.manager.createQueryBuilder());
+const load = (all) => rows(all)${".andWhere('open')".repeat(40)}.getMany();
+export async function run(all) {
+  for (let turn = 0; turn < 9; turn++) { try { return await load(all); } catch {} }
+}
+`;
+    expect(await found([['src/run.js', text]])).toContain('src/run.js:6 require-backoff');
+  });
+
   it('with classes a hundred deep that override each other, and a service behind an interface with fifty implementations', async () => {
     const deep = times(100, (n) => `export class C${String(n + 1)} extends C${String(n)} { async send(id) { await this.hook${String(n)}(id); return super.send(id); } async hook${String(n)}(id) { return this.send(id); } }\n`).join('');
     const heirs = times(50, (n) => `export class H${String(n)} extends C${String(n)} implements Port { async go(id) { await this.send(id); await this.other?.go(id); } constructor(private readonly other?: Port) { super(); } }\n`).join('');
