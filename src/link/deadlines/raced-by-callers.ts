@@ -23,7 +23,8 @@ export function isRacedByCallers(program: Program, ref: CallRef, depth = 0): boo
   if (mayBeBounded(program, ref)) return true;
   if (fn === undefined || depth >= farthest || !isWaitedFor(ref)) return false;
   const passed = unit.index.passedTo.get(fn.id)?.call;
-  if (passed !== undefined) return !registers(unit, passed) && isRacedByCallers(program, { unit, call: passed }, depth);
+  // A function may hand itself on: outwards alone the search ends.
+  if (passed !== undefined) return passed.function === fn.parent && !registers(unit, passed) && isRacedByCallers(program, { unit, call: passed }, depth);
   const callers = callersOf(program, program.files ?? [unit.path]).get(fn) ?? [];
   const isRaced = (from: CallRef) => boundAround(program, from.unit, from.call) !== undefined || isRacedByCallers(program, from, depth + 1);
   return callers.length > 0 && callers.every(({ from }) => isRaced(from)) && !isHandedOn(program, unit, fn);
