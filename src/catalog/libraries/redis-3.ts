@@ -6,6 +6,9 @@ const client = {
   is: 'client', returns: 'redis', keeps: 'connections', options: 'any', deadline: 'command', retry: 'reconnect', url: { argument: 0, option: 'url', carriesOptions: false },
 } as const;
 
+/** `getAsync`: this version knows only callbacks, and Bluebird's `promisifyAll` adds each command once more under such a name. */
+const promised = Object.fromEntries(Object.entries(lowerCase).map(([name, operation]) => [`${name}Async`, operation]));
+
 export default {
   id: 'redis-3',
   title: 'node-redis 3',
@@ -21,6 +24,7 @@ export default {
     redis: {
       members: {
         ...lowerCase,
+        ...promised,
         set: [{ ...idempotent, when: { argument: 'NX' }, lock: 'set-nx' }, idempotent],
         setnx: { ...idempotent, lock: 'setnx' },
         multi: { is: 'value', returns: 'multi' },

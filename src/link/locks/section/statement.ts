@@ -43,7 +43,7 @@ export function statementOf(program: Program, ref: CallRef, name: string, update
   };
 }
 
-const deleting = /^(del|delete|remove|destroy|unlink|truncate|drop|findOneAndDelete|findByIdAndDelete|[hx]del$|[slz]rem|[lx]trim$)/i;
+const deleting = /^(del|delete|remove|destroy|unlink|truncate|drop|findOneAndDelete|findByIdAndDelete|([hx]del|[lx]trim)(Async)?$|[slz]rem)/i;
 
 export function isDeletion(name: string, { sql }: Pick<Statement, 'sql'>): boolean {
   return sql === undefined ? deleting.test(name) : /^\s*(delete|truncate)\b/i.test(sql);
