@@ -32,9 +32,14 @@ export const isEndOfClaim = (column: string): boolean => say(locking, [column]);
 export function isOfClaim(program: Program, unit: FileUnit, age: Age): boolean {
   const { column, rows, limits, work } = age;
   const name = work.name ?? '';
-  if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isHolders(age)) return false;
+  if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isHolders(age) || isPromisedToken(age)) return false;
   if (say(locking, [column])) return !isLockout(unit, age);
   return isOfLock(unit, age) || isOfStuckWork(program, unit, age);
+}
+
+/** `token.reservedUntil`: so long it is kept valid for all who use it, and none of them has it alone. */
+function isPromisedToken({ column, rows }: Age): boolean {
+  return say(/ reserved /, [column]) && say(/ (tokens?|credentials?) /, rows);
 }
 
 /** Work that has stood still for an hour is given to another whatever the clocks say. */
