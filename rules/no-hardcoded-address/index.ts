@@ -16,6 +16,7 @@ const HARMLESS: Partial<Record<AddressLiteral['verdict'], string>> = {
   listen: 'an address to listen on',
   loopback: 'the machine itself',
   documentation: 'a range that is kept for examples',
+  platform: 'the metadata service of a cloud, which is the same on every machine',
   'public-api': 'a public service, whose name is its address',
 };
 

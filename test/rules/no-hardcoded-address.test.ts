@@ -16,7 +16,7 @@ describe('no-hardcoded-address', () => {
     expect(judgement.message?.startsWith(what)).toBe(true);
   });
 
-  it.each(['listen', 'loopback', 'documentation', 'public-api', 'cluster-name', 'env-fallback'] as const)('accepts %s', (verdict) => {
+  it.each(['listen', 'loopback', 'documentation', 'platform', 'public-api', 'cluster-name', 'env-fallback'] as const)('accepts %s', (verdict) => {
     expect(judge({ verdict })).toMatchObject({ verdict: 'holds', reason: expect.any(String) as string });
   });
 

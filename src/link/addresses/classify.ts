@@ -32,6 +32,7 @@ function ofHost(host: string, hasPort: boolean): AddressLiteral['verdict'] | und
   if (isLoopback(host)) return 'loopback';
   if (host === '0.0.0.0' || host === '[::]') return 'listen';
   if (isDocumentation(host)) return 'documentation';
+  if (isMetadata(host)) return 'platform';
   if (isIp(host)) return undefined;
   if (!host.includes('.')) return hasPort ? undefined : 'cluster-name';
   if (/\.svc(\.|$)|\.cluster\.local$/i.test(host)) return 'cluster-name';
@@ -45,6 +46,11 @@ function isIp(host: string): boolean {
 
 function isLoopback(host: string): boolean {
   return /^(localhost|.*\.localhost|127(\.\d{1,3}){3}|\[::1\]|host\.docker\.internal)$/i.test(host);
+}
+
+/** Where a cloud answers each of its machines about itself: AWS, Azure, Google and their like, ECS and EKS, Alibaba. */
+function isMetadata(host: string): boolean {
+  return /^(169\.254\.(169\.254|170\.2|170\.23)|100\.100\.100\.200|\[fd00:ec2::(254|23)\]|metadata\.google\.internal)$/i.test(host);
 }
 
 function isDocumentation(host: string): boolean {

@@ -6,7 +6,7 @@ export interface AddressLiteral {
   readonly location: Location;
   readonly text: string;
   readonly form: 'ip' | 'host-port' | 'url';
-  readonly verdict: 'hardcoded' | 'listen' | 'loopback' | 'documentation' | 'env-fallback' | 'public-api' | 'cluster-name' | 'not-an-address' | 'unknown';
+  readonly verdict: 'hardcoded' | 'listen' | 'loopback' | 'documentation' | 'platform' | 'env-fallback' | 'public-api' | 'cluster-name' | 'not-an-address' | 'unknown';
   /** For 'env-fallback': it is reached only where NODE_ENV, or a like setting, says that this is no production. */
   readonly developmentOnly?: boolean;
 }
