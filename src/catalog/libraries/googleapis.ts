@@ -44,7 +44,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/googleapis.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of the service, google.drive({ version, auth, timeout })',
+      fix: 'timeout: 10000 in the options of the service, beside version and auth',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

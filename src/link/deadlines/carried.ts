@@ -30,7 +30,16 @@ function writesDeadline(program: Program, ref: CallRef, { library, operation }: 
 /** `{ commandTimeout: settings.timeout }`: whoever wrote it has such a setting, be it out of sight. */
 export function writesTime(program: Program, { creation, facts }: Client): boolean {
   const times = facts?.options.filter(({ form, coverage, path }) => form === 'duration' && coverage !== 'connect' && !path.includes('.'));
-  return namesDeadline(creationOptions(program, creation), times ?? []);
+  const options = creationOptions(program, creation);
+  return [options, ...spreadInto(program, options)].some((one) => namesDeadline(one, times ?? []));
+}
+
+/** `this.config` of `{ ...this.config, min: 0 }`. */
+function spreadInto(program: Program, options: Abstract): readonly Abstract[] {
+  if (options.is !== 'object') return [];
+  const { unit, id } = options.ref;
+  const literal = unit.facts.values[id];
+  return literal?.kind === 'object' ? literal.members.flatMap((member) => (member.kind === 'spread' ? [program.evaluate({ unit, id: member.value })] : [])) : [];
 }
 
 /** The options, each that they may be, name the time in the code. */

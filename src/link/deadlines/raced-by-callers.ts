@@ -10,6 +10,7 @@ import type { CallRef } from '../values/abstract.ts';
 import { boundAround } from './bounded.ts';
 import { callersOf } from './forwarding.ts';
 import { mayBeBounded } from './named-bounds.ts';
+import { queuesWithTime } from './timed-queues.ts';
 
 /** Callers that are not in sight may wait for ever: that is why it does not hold. */
 export const racedByCallers: Deadline = { kind: 'unknown', reason: 'what waits for it further out seems to give up after a time', seen: 'importer-exempts' };
@@ -23,10 +24,14 @@ export function isRacedByCallers(program: Program, ref: CallRef, depth = 0): boo
   if (mayBeBounded(program, ref)) return true;
   if (fn === undefined || depth >= farthest || !isWaitedFor(ref)) return false;
   const passed = unit.index.passedTo.get(fn.id)?.call;
-  if (passed !== undefined) return !registers(unit, passed) && isRacedByCallers(program, { unit, call: passed }, depth);
+  if (passed !== undefined) return isBoundWhereHanded(program, { unit, call: passed }, depth);
   const callers = callersOf(program, program.files ?? [unit.path]).get(fn) ?? [];
   const isRaced = (from: CallRef) => boundAround(program, from.unit, from.call) !== undefined || isRacedByCallers(program, from, depth + 1);
   return callers.length > 0 && callers.every(({ from }) => isRaced(from)) && !isHandedOn(program, unit, fn);
+}
+
+function isBoundWhereHanded(program: Program, to: CallRef, depth: number): boolean {
+  return queuesWithTime(program, to) || (!registers(to.unit, to.call) && isRacedByCallers(program, to, depth));
 }
 
 /** `texts.map(spell)`: a way to it that is no call. */

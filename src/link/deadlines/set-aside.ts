@@ -37,6 +37,15 @@ function writesInto({ unit, function: id }: FunctionValue, position: number, nam
   return (unit.index.memberWrites.get(parameter ?? -1) ?? []).some(({ property }) => typeof property === 'string' && names.includes(property));
 }
 
+/** `client.GET = limited(client.GET, 5000)`: what its users call is no longer the library's method. */
+export function areMethodsReplaced({ unit, call }: CallRef, uses: readonly { readonly ref: CallRef }[]): boolean {
+  const written = new Set((unit.index.memberWrites.get(call.result) ?? []).map(({ property }) => property));
+  return written.size > 0 && uses.length > 0 && uses.every(({ ref }) => {
+    const callee = ref.unit.facts.values[ref.call.callee];
+    return callee?.kind === 'member' && typeof callee.property === 'string' && written.has(callee.property);
+  });
+}
+
 const FOR_THE_SESSION = /\bset\s{1,9}(?:session\s{1,9})?(?:statement_timeout|max_execution_time)\b(?!\s{0,9}(?:=|to)\s{0,9}'?0\b)/i;
 
 /** `pool.on('connect', (client) => client.query('SET statement_timeout = 5000'))`, beside the client. */

@@ -28,7 +28,7 @@ function mockedIn(program: Program, unit: FileUnit, units: readonly FileUnit[]):
   });
 }
 
-const HEARS_OR_ENDS = /^(?:on|once|off|addListener|removeListener|removeAllListeners|disconnect|quit|end|close|destroy)$/;
+const HEARS_OR_ENDS = /^(?:connect|on|once|off|addListener|removeListener|removeAllListeners|disconnect|quit|end|close|destroy)$/;
 
 /** `client.once('ready', () => { log('ready'); client.disconnect(); })`: it tells whether the server is there, and nothing else ever gets hold of it. */
 function isOnlyHeard(program: Program, { unit, call }: CallRef): boolean {

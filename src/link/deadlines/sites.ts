@@ -27,12 +27,13 @@ import { readsOwnFile } from './own-file.ts';
 import { isNeverNeeded, isNeverTaken } from './never-taken.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { remedyFor } from './remedy.ts';
-import { areOptionsFilled, isSetForSessions, setAside } from './set-aside.ts';
+import { areMethodsReplaced, areOptionsFilled, isSetForSessions, setAside } from './set-aside.ts';
 import { asksNobody } from './silent-clients.ts';
 import { asRunHere } from './runtime.ts';
 import { adoptsClient, usesOf, type ClientUse } from './uses.ts';
 import { standsIn } from './stand-in.ts';
 import { areTested } from './tested-options.ts';
+import { isTimedBySettings } from './timed-by-settings.ts';
 import { isUnderWatchdog } from './watchdog.ts';
 import { constructedSites, ownCauseSites, unlessLeftOut, wrapperSites } from './wrapper-sites.ts';
 
@@ -216,6 +217,7 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
 function doubtOf(program: Program, client: Client, facts: DeadlineFacts, uses: readonly ClientUse[]): Deadline | undefined {
   if (isNeverNeeded(program, client.creation)) return neverTaken;
   if (areOptionsFilled(program, client.creation, facts) || (client.value.library.category === 'database' && isSetForSessions(client.creation.unit))) return setAside;
+  if (areMethodsReplaced(client.creation, uses) || isTimedBySettings(program, client)) return setAside;
   if (standsIn(program, client, uses)) return { kind: 'unknown', reason: "it stands in for another on a developer's machine" };
   if (asksNobody(program, client)) return { kind: 'unknown', reason: 'as far as is seen it asks nobody', seen: 'importer-exempts' };
   return byUses(program, uses.flatMap((use) => throughAdopter(program, use)));
