@@ -1,5 +1,6 @@
 /** Follows every way through a function's region tree: a branch forks, a join drops what says the same. */
 import type { Block, BranchRegion, CallEvent, CallId, LoopRegion, Node, SwitchRegion, TryRegion, ValueId } from '../../../extract/file-facts.ts';
+import { walk } from '../../tree/walk.ts';
 import { distinct, type Path } from './path.ts';
 
 /** What events and tests mean for failing and waiting. */
@@ -103,7 +104,7 @@ export class PathWalk {
       case 'switch':
         return this.apart(() => this.switch(node, paths));
       case 'loop':
-        return this.apart(() => this.loop(node, paths));
+        return this.inSlices(node, this.apart(() => this.loop(node, paths)));
       case 'try':
         return this.try(node, paths);
       case 'label':
@@ -199,6 +200,17 @@ export class PathWalk {
     const left = this.take('break', labels);
     const ends = region.test !== undefined || region.over !== undefined;
     return ends ? [...(region.form === 'do' ? [] : entered), ...around, ...left] : left;
+  }
+
+  /** `for (let i = 0; i < seconds; i++) await sleep(1000)`: how long that takes in all is not known. */
+  private inSlices(region: LoopRegion, paths: Paths): Paths {
+    if (region.test === undefined || paths.every(({ waits }) => waits.length === 0)) return paths;
+    const slices: ValueId[] = [];
+    walk([region], (node) => {
+      if (node.kind === 'await') slices.push(node.value);
+    });
+    if (slices.length === 0 || slices.some((id) => this.meaning.awaited(id) !== 'wait')) return paths;
+    return paths.map((path) => ({ ...path, waits: path.waits.filter((id) => !slices.includes(id)), opaque: [...new Set([...path.opaque, ...slices])] }));
   }
 
   private try(region: TryRegion, paths: Paths): Paths {

@@ -5,9 +5,12 @@ import type { FileUnit } from '../../program/unit.ts';
 const polls = /^(wait|await)(?=[A-Z_]|$)|^poll|Poll|^until(?=[A-Z]|$)|(Ready|Readiness|Healthy)$/;
 /** `waitAndRetry`, `waitForLock`. */
 const retrying = /AndRetry|(For|Acquire)\w*Lock$/;
+/** `wait-for-db.ts`: all that it does is to probe until something is up. */
+const waitingScript = /(^|\/)wait-for-(?![^/]*lock)[^/]+$/;
 
 /** `waitForSchema`, `pollStatus`: asks until something is there. */
 export function isPollName(unit: FileUnit, id: FunctionId): boolean {
+  if (waitingScript.test(unit.path)) return true;
   for (let at = unit.facts.functions[id]; at !== undefined; at = at.parent === undefined ? undefined : unit.facts.functions[at.parent]) {
     if (at.name !== undefined) return polls.test(at.name) && !retrying.test(at.name);
   }

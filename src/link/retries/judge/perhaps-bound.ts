@@ -3,6 +3,7 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Ref } from '../../values/abstract.ts';
+import { sameValue } from '../flow/same-value.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { boundOf, type Bound } from '../turns/bound.ts';
 import { endlessNumber } from '../turns/endless.ts';
@@ -26,6 +27,48 @@ function isCount(program: Program, turn: Turn, ref: Ref, truth: boolean): boolea
   if (value?.kind !== 'binary' || !/^[<>]=?$/.test(value.operator) || value.operator.startsWith('<') !== truth || isAboutError(unit, id, 0)) return false;
   if (boundOf(program, ref, !truth, turn) !== undefined || endlessNumber(program.evaluate({ ...ref, id: value.right }))) return false;
   return wordsIn(program, unit, value.left, 0).some((word) => counting.test(word));
+}
+
+/** Ends that depend on what callers give, or on what a timer does. */
+export function endedElsewhere(program: Program, turn: Turn, at: Place, path: Path, failing: readonly Path[]): Bound | undefined {
+  const passed = testsOf(path).filter(({ truth }) => !truth);
+  // Where the comparison calls something the way forks before it, and has passed the first half alone.
+  const isPassed = (id: ValueId): boolean => passed.some(({ value }) => value === id);
+  const optional = at.unit.facts.values.some((value, id) => value.kind === 'choice' && (isPassed(id) || isPassed(value.options[0])) && isOptionalLimit(program, turn, { ...at, id }));
+  if (optional) return { by: 'unknown', reason: 'it has a limit where one is given' };
+  const flagged = failing.flatMap(testsOf).some(({ value, truth }) => !truth && isDeadlineFlag(at.unit, value));
+  return flagged ? { by: 'unknown', reason: 'it looks at a flag that is set when its time is up' } : undefined;
+}
+
+/** `options.most && elapsed > options.most`. */
+function isOptionalLimit(program: Program, turn: Turn, ref: Ref): boolean {
+  const { values } = ref.unit.facts;
+  const value = values[ref.id];
+  if (value?.kind !== 'choice' || value.operator !== '&&') return false;
+  const [guard, test] = value.options;
+  const [asked, compared] = [values[guard], values[test]];
+  const limit = asked?.kind === 'binary' ? asked.left : guard;
+  if (compared?.kind !== 'binary' || !sameValue(ref.unit, limit, compared.right) || isSwitchedOff(program, { ...ref, id: limit })) return false;
+  return boundOf(program, { ...ref, id: test }, false, turn) !== undefined;
+}
+
+function isSwitchedOff(program: Program, limit: Ref): boolean {
+  const given = program.evaluate(limit);
+  return given.is === 'undefined' || (given.is === 'constant' && !(Number(given.value) > 0));
+}
+
+const late = /deadline|timed?_?out|too_?late/i;
+
+/** `setTimeout(() => { timedOut = true; }, most)`, and nothing takes it back. */
+function isDeadlineFlag({ facts: { values, bindings } }: FileUnit, id: ValueId): boolean {
+  const value = values[id];
+  const binding = value?.kind === 'variable' ? bindings[value.binding] : undefined;
+  if (binding === undefined || !late.test(binding.name)) return false;
+  const later = binding.writes.slice(1);
+  return later.length > 0 && later.every((write) => {
+    const written = values[write.value];
+    return write.function !== binding.function && written?.kind === 'constant' && written.value === true;
+  });
 }
 
 /** `if (await hasBeenFreed()) continue`, in front of the limit that the other ways meet: it takes news to go round so, and a failure that lasts brings none. */

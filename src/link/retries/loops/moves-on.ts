@@ -4,6 +4,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import { partsOf } from '../../values/heights.ts';
+import { calledName } from '../judge/names.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';
@@ -11,7 +12,27 @@ import type { Loop, LoopPaths } from './loop.ts';
 /** `paced`: it counts attempts and waits after failures; that makes a retry of it, unless it is a loop within that waits. */
 export function movesOn(loop: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[], paced: boolean): boolean {
   if (paced && failing.some(({ waits }) => waits.some((id) => isOwnWait(loop, id)))) return false;
-  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || choosesNext(loop, tried);
+  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || choosesNext(loop, tried) || strikesOff(loop, tried);
+}
+
+const striking = /^(remove|evict|exclude|deregister|unregister)(Worker|Node|Host|Server|Peer|Replica|Instance|Endpoint|Backend)?$|^mark(As)?(Down|Dead|Unhealthy)$/;
+
+/** `const node = await pick(); … await pool.evict(node.id)`, on every way round: the next turn is given another address. */
+function strikesOff(loop: Loop, tried: readonly CallEvent[]): boolean {
+  const { unit, region } = loop;
+  const last = region.body.filter((node): node is CallEvent => node.kind === 'call' && striking.test(calledName(unit, node) ?? ''));
+  if (last.length === 0 || continues(region.body)) return false;
+  const addresses = tried.flatMap((call) => answersIn(loop, call.arguments[0]?.value ?? -1, 0));
+  return last.some((call) => call.arguments.some(({ value }) => answersIn(loop, value, 0).some((id) => addresses.includes(id))));
+}
+
+/** What was awaited in this turn, and the value is made of. */
+function answersIn(loop: Loop, id: ValueId, depth: number): readonly ValueId[] {
+  const { values, calls } = loop.unit.facts;
+  const value = values[id];
+  if (value === undefined || depth > 6) return [];
+  if (value.kind === 'awaited') return contains(loop.region.span, value.span) ? [id] : [];
+  return partsOf(value, calls).flatMap((part) => answersIn(loop, part, depth + 1));
 }
 
 function isOwnWait({ unit, region }: Loop, id: ValueId): boolean {

@@ -12,6 +12,7 @@ import { lifetimeOf } from '../judge/lifetime.ts';
 import { forgets } from '../judge/left-out.ts';
 import { isNotThereYet, tellsNotThere } from '../judge/not-yet.ts';
 import { isPerhapsReady } from '../judge/perhaps-ready.ts';
+import { isProbe } from '../judge/probe.ts';
 import { errorsRetried, isPutRight, purposeOf } from '../judge/purpose.ts';
 import type { Path } from '../flow/path.ts';
 import { effectsOf } from '../effects/effects.ts';
@@ -50,10 +51,14 @@ function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPat
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
   const paced = isPacedByFailure(program, loop, paths);
   const same = paced ? 'same' : sameness(program, loop, tried);
-  if (same === 'differs' || isNamedAsPoll(loop, paths) || isNotThereYet(program, loop.unit, paths.failing, tried)) return false;
+  if (same === 'differs' || isPoll(program, loop, paths, tried)) return false;
   if (drawsAnother(program, loop, paths.failing, tried) || asksPerson(program, loop.unit, callsIn([loop.region]))) return false;
-  if (isPerhapsReady(program, loop.unit, paths.failing, tried) || movesOn(loop, paths, tried, paced)) return false;
+  if (movesOn(loop, paths, tried, paced)) return false;
   return paths.clean.length === 0 || paced || isRetryAmongOtherTurns(program, loop, paths, tried, same);
+}
+
+function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
+  return isNamedAsPoll(loop, paths) || [isNotThereYet, isPerhapsReady, isProbe].some((is) => is(program, loop.unit, paths.failing, tried));
 }
 
 /** It goes round without a failure too. */

@@ -83,19 +83,19 @@ function isParameter(unit: FileUnit, id: ValueId, fn: number, index: number): bo
 
 /** `call({ …, attempt: attempt + 1 })` of a function that takes `{ attempt }`. */
 function handedChange(program: Program, ref: Ref, value: Extract<Value, { kind: 'member' }>, property: string, turn: Turn): Change | undefined {
-  const object = handedObject(ref.unit, value.object);
+  const object = handedObject(ref.unit, value.object, property);
   const next = nextOfProperty(ref, value, turn);
   if (object === undefined || next === undefined) return undefined;
   return updateBy(program, next, (id, unit) => {
     const other = unit.facts.values[id];
     const inner = other?.kind === 'default' ? unit.facts.values[other.value] : other;
-    return inner?.kind === 'member' && inner.property === property && isParameter(unit, inner.object, object.function, object.index);
+    return inner?.kind === 'member' && inner.property === property && isParameter(unit, overDefaults(unit, inner.object, property), object.function, object.index);
   });
 }
 
 /** What is written for the property in the object that the next call is given. */
 export function nextOfProperty(ref: Ref, { object: id, property }: Extract<Value, { kind: 'member' }>, turn: Turn): Ref | undefined {
-  const object = handedObject(ref.unit, id);
+  const object = handedObject(ref.unit, id, property);
   const next = object && turn.parameters.get(parameterKey(ref.unit, object.function, object.index));
   if (next === undefined || next === 'counter') return undefined;
   const literal = next.unit.facts.values[next.id];
@@ -104,10 +104,18 @@ export function nextOfProperty(ref: Ref, { object: id, property }: Extract<Value
 }
 
 /** `{ attempt = 0 }` of `{ attempt = 0 } = {}`, too. */
-function handedObject({ facts: { values } }: FileUnit, id: ValueId): Extract<Value, { kind: 'parameter' }> | undefined {
-  const value = values[id];
+function handedObject(unit: FileUnit, id: ValueId, property: string | ValueId): Extract<Value, { kind: 'parameter' }> | undefined {
+  const { values } = unit.facts;
+  const value = values[overDefaults(unit, id, property)];
   const object = value?.kind === 'default' ? values[value.value] : value;
   return object?.kind === 'parameter' ? object : undefined;
+}
+
+/** `{ pause: 500, ...given }`: what the next call is given has the last word. */
+function overDefaults({ facts: { values } }: FileUnit, id: ValueId, property: string | ValueId): ValueId {
+  const value = values[id];
+  const last = value?.kind === 'object' ? value.members.findLast((one) => one.kind === 'spread' || (one.kind === 'property' && one.key === property)) : undefined;
+  return last?.kind === 'spread' ? last.value : id;
 }
 
 function bindingChange(program: Program, ref: Ref, binding: number, turn: Turn): Change | undefined {

@@ -1,0 +1,33 @@
+/** `await get(`${url}/health`)`, with a pause, until it no longer throws: nobody wants the answer, only to know that the peer is up. That is a poll. */
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { callees } from '../../calls/callee.ts';
+import { effectOf } from '../../calls/effect.ts';
+import type { Program } from '../../program/program.ts';
+import type { FileUnit } from '../../program/unit.ts';
+import { walk } from '../../tree/walk.ts';
+import { partsOf } from '../../values/heights.ts';
+import type { Path } from '../flow/path.ts';
+
+const probed = /\/_?(status|health|healthz|healthcheck|ready|readyz|livez|ping)\/?$/;
+
+export function isProbe(program: Program, unit: FileUnit, failing: readonly Path[], tried: readonly CallEvent[]): boolean {
+  return failing.every(({ waits }) => waits.length > 0) && tried.every((call) => probed.test(endOf(unit, call.arguments[0]?.value ?? -1))
+    && isAnswerDropped(unit, call)
+    && callees(program, { unit, call }).some((callee) => callee.is === 'operation' && effectOf(program, { unit, call }, callee) === 'read'));
+}
+
+function endOf(unit: FileUnit, id: ValueId): string {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'template') return value.quasis.at(-1) ?? '';
+  if (value?.kind === 'binary') return endOf(unit, value.right);
+  return value?.kind === 'constant' ? String(value.value) : '';
+}
+
+function isAnswerDropped({ facts: { values, calls, functions } }: FileUnit, call: CallEvent): boolean {
+  const answer = values.findIndex((value) => value.kind === 'awaited' && value.value === call.result);
+  let used = answer < 0 || values.some((value) => partsOf(value, calls).includes(answer));
+  walk(functions[call.function]?.body ?? [], (node) => {
+    if ((node.kind === 'return' || node.kind === 'write') && node.value === answer) used = true;
+  });
+  return !used;
+}
