@@ -8,7 +8,7 @@ const UI: Names = [
   'react-hot-toast', 'react-icons', 'react-query', '@tanstack/react-query', '@tanstack/react-router', '@tanstack/react-table', '@tanstack/vue-', '@reduxjs/toolkit', 'zustand', 'jotai', 'recoil', 'mobx-react', 'mobx-react-lite', 'swr',
   '@mui/', '@material-ui/', '@chakra-ui/', '@mantine/', '@radix-ui/', '@headlessui/', '@emotion/', 'styled-components', 'antd', '@ant-design/', 'framer-motion', 'motion', 'lucide-react', '@heroicons/', '@fortawesome/',
   'vue', 'vue-', '@vue/', 'pinia', 'vuex', 'vuetify', 'quasar', '@vueuse/', '@angular/', '@ngrx/', '@ionic/', '@capacitor/', '@tauri-apps/', 'ng-', 'svelte', 'svelte-', 'solid-js', 'solid-', 'preact', 'lit', 'lit-', '@stencil/', 'alpinejs', 'jquery', 'backbone', 'ember-', '@ember/', '@glimmer/',
-  'd3', 'chart.js', 'three', '@react-three/', 'leaflet', 'mapbox-gl', 'maplibre-gl', 'monaco-editor', 'codemirror', '@codemirror/', 'prosemirror-view', '@tiptap/', 'slate-react', 'video.js', 'hls.js', '@apollo/client/react', 'urql', 'react-apollo',
+  'd3', 'chart.js', 'three', '@react-three/', 'leaflet', 'mapbox-gl', 'maplibre-gl', 'monaco-editor', 'codemirror', '@codemirror/', 'prosemirror-view', '@tiptap/react', '@tiptap/vue-', 'slate-react', 'video.js', 'hls.js', '@apollo/client/react', 'urql', 'react-apollo',
   'client-only', 'webextension-polyfill', 'react-helmet', 'react-helmet-async', 'react-i18next', 'next/router', 'next/dynamic', 'next/link', 'next/image', '@sentry/browser', '@sentry/react', '@trpc/react-query', '@trpc/next', 'posthog-js', '@clerk/clerk-react', '@testing-library/',
 ];
 

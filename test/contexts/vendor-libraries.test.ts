@@ -17,3 +17,18 @@ describe('a package that draws with one thing and calls a vendor with another', 
     expect(contextBeside(library)).toBe('browser');
   });
 });
+
+describe('a file of a service that imports an editor', () => {
+  const contextWith = (library: string): string => {
+    const host = memoryHost({ 'package.json': JSON.stringify({ name: 'notes', private: true, dependencies: { express: '5', 'react-dom': '19' } }), 'src/text.ts': '' });
+    return createClassifier(host)('src/text.ts', `import { generateText } from '${library}';`).context;
+  };
+
+  it('is of the server for its core, which turns documents into text anywhere', () => {
+    expect(contextWith('@tiptap/core')).toBe('server');
+  });
+
+  it('is of the browser for its components', () => {
+    expect(contextWith('@tiptap/react')).toBe('browser');
+  });
+});
