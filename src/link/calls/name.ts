@@ -4,7 +4,10 @@ import type { FileUnit } from '../program/unit.ts';
 
 /** The callee as written, near enough for a message: `axios.post`, `new Redis`, `this.http.get`. */
 export function calleeName(unit: FileUnit, call: CallEvent): string {
-  const name = nameOf(unit, call.callee, 0);
+  const callee = unit.facts.values[call.callee];
+  const written = nameOf(unit, call.callee, 0);
+  // `(own ?? fetch)(url)`.
+  const name = written === '…' && callee?.kind === 'choice' ? nameOf(unit, callee.options[1], 0) : written;
   return call.construct ? `new ${name}` : name;
 }
 

@@ -1,7 +1,7 @@
 /** Queries that give a row for each value of a column: currencies, states, countries. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { sqlText } from '../calls/effect.ts';
-import { wordOf } from '../clocks/words.ts';
+import { boundTo, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { returnsOf } from '../tree/returns.ts';
@@ -16,8 +16,13 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => inSql(program, unit, id));
 }
 
+/** `groupBy(orders, 'currency')`, `const byCurrency = orders.reduce(…)`. */
+export function makesGroups(unit: FileUnit, call: CallEvent, name: string): boolean {
+  return name === 'groupBy' ? !groupsById(unit, call) : name === 'reduce' && boundTo(unit, call.result).some(isNamedAsGroups);
+}
+
 /** `groupBy(orders, 'customerId')`, `groupBy(orders, (order) => order.customerId)`. */
-export function groupsById(unit: FileUnit, { arguments: given }: CallEvent): boolean {
+function groupsById(unit: FileUnit, { arguments: given }: CallEvent): boolean {
   const key = given.at(-1)?.value ?? -1;
   const value = unit.facts.values[key];
   const keys = value?.kind === 'function' ? returnsOf(unit.facts.functions[value.function]?.body ?? []).flatMap((one) => one.value ?? []) : [key];
@@ -26,7 +31,7 @@ export function groupsById(unit: FileUnit, { arguments: given }: CallEvent): boo
 
 /** `amountsByCurrency`, where the query is put together elsewhere. */
 export function isNamedAsGroups(name: string): boolean {
-  return /[a-z]By[A-Z][a-z]+$/.test(name) && !isId(name);
+  return /(^b|[a-z]B)y[A-Z][a-z]+$/.test(name) && !isId(name);
 }
 
 const isId = (name: string) => /(^|[._"`])id["`]?$|(Id|ID)["`]?$|_id\b/.test(name);

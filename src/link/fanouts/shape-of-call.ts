@@ -3,7 +3,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { wordOf } from '../clocks/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { countsPages, lengthIn } from './every-page.ts';
-import { groupsById } from './grouped.ts';
+import { makesGroups } from './grouped.ts';
 import { isPieceName } from './piece.ts';
 import type { Size } from './sizes.ts';
 
@@ -39,7 +39,7 @@ export function shapeOfCall(unit: FileUnit, call: CallEvent): CallShape {
   if (name === 'slice' || name === 'splice') return sliced(call, object);
   if (bounding.has(name) && call.arguments.length > 0) return { is: 'bounded', by: name };
   if (counted.has(name) && call.arguments.some(({ value }) => countsPages(unit, lengthIn(unit, value) ?? value))) return { is: 'pages' };
-  if (name === 'groupBy' && !groupsById(unit, call)) return { is: 'unknown', reason: 'how many groups there are' };
+  if (makesGroups(unit, call, name)) return { is: 'unknown', reason: 'how many groups there are' };
   if (name === 'Array') return { is: 'bounded', by: 'a length' };
   if (isPieceName(name)) return { is: 'pieces', of: first === undefined ? [] : [first.value] };
   return combined(unit, call, name, object);

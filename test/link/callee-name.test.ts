@@ -1,0 +1,18 @@
+import { describe, expect, it } from 'vitest';
+import { calleeName } from '../../src/link/calls/name.ts';
+import { programOf } from '../support/program.ts';
+
+function namesIn(text: string): readonly string[] {
+  const unit = programOf({ 'service.ts': text }).unit('service.ts');
+  return unit?.facts.calls.map((call) => calleeName(unit, call)) ?? [];
+}
+
+describe('the name of what is called', () => {
+  it('is that of the fallback where callers may bring their own', () => {
+    expect(namesIn("export const load = (own) => (own ?? fetch)('https://peer.example/');")).toEqual(['fetch']);
+  });
+
+  it('is that of the variable where the choice has one', () => {
+    expect(namesIn("export function load(own) { const ask = own ?? fetch; return ask('https://peer.example/'); }")).toEqual(['ask']);
+  });
+});
