@@ -18,7 +18,7 @@ export const overtaken = /unique|duplicate|^23505$|^11000$|E11000|^P2002$|Versio
 const codes = /^(?:[A-Z][A-Z0-9_]{3,}|\d{3})$/;
 const ofMachine = /^SQLITE_|^(?:EEXIST|ENOENT|ENOTEMPTY|EBUSY|EPERM|EMFILE|EACCES|EADDRINUSE)$/;
 /** The code at the head of a message, or of a pattern that has no alternatives. */
-const inMessage = /^\/?\^?(SQLITE_[A-Z]+)[^|]*$/;
+const inMessage = /^\/?\^?(SQLITE_[A-Z]+)(?![A-Z])[^|]*$/;
 
 /** Files, a port that is taken, and a database that is a file: nothing but this machine has failed. */
 export function isOnMachine(words: readonly string[]): boolean {
