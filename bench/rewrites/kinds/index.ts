@@ -1,0 +1,9 @@
+import type { Rewrite } from '../rewrite.ts';
+import { branches } from './branches.ts';
+import { expressions } from './expressions.ts';
+import { functions } from './functions.ts';
+import { loops } from './loops.ts';
+import { names } from './names.ts';
+import { promises } from './promises.ts';
+
+export const rewrites: readonly Rewrite[] = [...expressions, ...branches, ...loops, ...names, ...functions, ...promises];

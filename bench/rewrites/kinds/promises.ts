@@ -1,0 +1,47 @@
+import { ts } from 'ts-morph';
+import { after, between, type Edit, type Rewrite } from '../rewrite.ts';
+import { awaitedCall, expressionOf, functionAround, holds, isAsyncBody, isJump, leaves, onlyDeclaration } from '../shapes.ts';
+
+export const promises: readonly Rewrite[] = [
+  {
+    id: 'chained-catch',
+    example: 'try { await f(); } catch (e) { A } → await f().catch(async (e) => { A });',
+    edits(node) {
+      if (!ts.isTryStatement(node) || node.catchClause === undefined || node.finallyBlock !== undefined) return undefined;
+      const { block, variableDeclaration } = node.catchClause;
+      const returns = node.tryBlock.statements.some(ts.isReturnStatement);
+      const staysSame = returns ? !holds(block, ts.isBreakOrContinueStatement) && (leaves(block) || isLast(node)) : !holds(block, isJump);
+      return staysSame ? chained(node, block, `.catch(async (${variableDeclaration?.name.getText() ?? ''}) => `) : undefined;
+    },
+  },
+  {
+    id: 'chained-finally',
+    example: 'try { await f(); } finally { A } → await f().finally(async () => { A });',
+    edits: (node) => (ts.isTryStatement(node) && node.catchClause === undefined && node.finallyBlock !== undefined && !holds(node.finallyBlock, isJump) ? chained(node, node.finallyBlock, '.finally(async () => ') : undefined),
+  },
+  {
+    id: 'chained-then',
+    example: 'const a = await f(); return g(a); → return f().then(async (a) => { return g(a); });',
+    edits(node) {
+      if (!isAsyncBody(node) || node.statements.length !== 2) return undefined;
+      const [first] = node.statements;
+      const call = first !== undefined && !ts.isReturnStatement(first) ? awaitedCall(expressionOf(first)) : undefined;
+      if (first === undefined || call === undefined) return undefined;
+      const name = onlyDeclaration(first)?.name.getText() ?? '';
+      if (name.includes('\n')) return undefined;
+      return [between(node, first.getStart(), call.getStart(), 'return '), between(node, call.end, first.end, `.then(async (${name}) => {`), between(node, node.end - 1, node.end - 1, '}); ')];
+    },
+  },
+];
+
+function isLast(node: ts.Statement): boolean {
+  return ts.isBlock(node.parent) && node.parent.parent === functionAround(node) && node.parent.statements.at(-1) === node;
+}
+
+/** Of a `try` around nothing but one awaited call. */
+function chained(node: ts.TryStatement, handler: ts.Block, head: string): readonly Edit[] | undefined {
+  const [only, ...more] = node.tryBlock.statements;
+  const call = only === undefined || more.length > 0 || ts.isVariableStatement(only) ? undefined : awaitedCall(expressionOf(only));
+  if (only === undefined || call === undefined) return undefined;
+  return [between(node, node.getStart(), only.getStart(), ''), between(node, call.end, handler.getStart(), head), after(handler, ');')];
+}
