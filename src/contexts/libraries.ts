@@ -60,7 +60,15 @@ export const isUi = matcher(UI);
 export const isRenderedOnServer = matcher(RENDERED_ON_SERVER);
 export const isServerJsx = matcher(SERVER_JSX);
 export const isTestLibrary = matcher(TEST);
-export const isServerLibrary = matcher(SERVER);
+const isServerLibrary = matcher(SERVER);
+
+/** Server packages that a browser's package may well depend on. */
+const SERVES_LITTLE = /^(dotenv|sharp|stripe|undici|node-fetch|ws|jsonwebtoken|helmet|hono|pino|winston|puppeteer|cron|@aws-sdk\/.*|aws-sdk|@upstash\/.*|@google-cloud\/.*|@react-pdf\/.*|satori)$/;
+
+/** Whoever depends on it has a server's work to do. */
+export function isServing(name: string): boolean {
+  return (isServerLibrary(name) || isServerJsx(name)) && !SERVES_LITTLE.test(name);
+}
 
 /** Browsers import these for their enums and types. */
 const SHARES_TYPES = new Set(['@prisma/client', 'stripe', '@nestjs/swagger', 'mongoose', 'drizzle-orm']);

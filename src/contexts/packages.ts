@@ -1,7 +1,9 @@
 import type { ContextHost } from './host.ts';
-import { isForInfrastructure, isForTerminal, isServerJsx, isServerLibrary } from './libraries.ts';
-import { readNpmScripts, startsService, type NpmScripts } from './npm-scripts.ts';
+import { isServing } from './libraries.ts';
+import { ANSWERS, fields, names, readManifest, type Manifest } from './manifest.ts';
+import { readNpmScripts, type NpmScripts } from './npm-scripts.ts';
 import { readPipelines } from './pipelines.ts';
+import { toolingOf } from './tool-packages.ts';
 import { readPublished, type Published } from './unpublished.ts';
 
 /** What a package's manifest says about where its code runs. */
@@ -53,18 +55,7 @@ const DRAWS = /^(react-dom|react-native|expo|vue|@angular\/core|svelte|solid-js|
 /** Runs or packs an application for desktops, which has a computer's files at hand and serves nobody. */
 const DESKTOP = /^(electron|electron-builder|electron-packager|@electron\/packager|@electron-forge\/cli)$/;
 const DRAWS_PERHAPS = /^(react|@types\/react|@reduxjs\/toolkit)$/;
-/** A documentation site is made with one of these, and is called like one: a service may well have both in one package. */
-const DOCUMENTATION = /^(@docusaurus\/core|docusaurus|nextra|vitepress|vuepress|typedoc|fumadocs-core|fumadocs-ui|@mintlify\/.*|@astrojs\/starlight|gatsby-plugin-mdx|contentlayer|@next\/mdx)$/;
-const DOCUMENTATION_PLACE = /(^|[/-])(docs?|documentation|website|www|site|book|guides?)([/-]|$)/;
-/** Any site may have articles in Markdown: this tells only where the place leaves no doubt. */
-const MARKDOWN = /^next-mdx-remote$/;
-const CERTAIN_PLACE = /(^|[/-])(docs?|documentation|book|guides?)([/-]|$)/;
-const COMMAND_LINE = /^(commander|argparse|sade|citty|arg|@oclif\/command|@commander-js\/extra-typings|yargs|cac|meow|clipanion|@oclif\/core|@optique\/core|inquirer|@inquirer\/prompts|prompts)$/;
-const TOOL_NAME = /(^|[/-])(eslint-(plugin|config)|prettier-config|tsconfig|babel-(preset|plugin)|jest-(config|preset)|stylelint-config|commitlint-config|tailwind-config|typedoc|remark|rehype|docs?-gen(erator)?|((data|db|database)-)?seed(er|s)?|(vite|webpack|rollup|esbuild|postcss)-plugin)(-|$)|^@[^/]+\/(eslint-|prettier-|tsconfig|ts-config|jest-|tailwind)/;
-/** Server packages that a browser's package may well depend on. */
-const SERVES_LITTLE = /^(dotenv|sharp|stripe|undici|node-fetch|ws|jsonwebtoken|helmet|hono|pino|winston|puppeteer|cron|@aws-sdk\/.*|aws-sdk|@upstash\/.*|@google-cloud\/.*|@react-pdf\/.*|satori)$/;
 
-const ENTRIES = ['exports', 'main', 'module', 'types', 'files'];
 const FOR_OTHERS = ['exports', 'module', 'files', 'publishConfig'];
 const TYPES = ['types', 'typings'];
 
@@ -83,35 +74,6 @@ export function readPackages(host: ContextHost): (directory: string) => Package 
 }
 
 const NO_PACKAGE: Package = { directory: '', needs: [], kind: 'unknown', frameworks: new Set(), serverComponents: false, published: false, library: false, scripts: readNpmScripts({}) };
-
-/** A manifest, as far as it tells where its package's code runs. */
-interface Manifest {
-  readonly fields: Readonly<Record<string, unknown>>;
-  readonly private: boolean;
-  /** Others install it: what it asks for in development may be there for its own tests. */
-  readonly published: boolean;
-  readonly production: readonly string[];
-  readonly all: readonly string[];
-}
-
-function readManifest(host: ContextHost, path: string): Manifest | undefined {
-  const data = host.isFile(path) ? host.readData(path) : undefined;
-  if (data === undefined || !('value' in data)) return undefined;
-  const manifest = fields(data.value);
-  const production = names(manifest.dependencies);
-  const all = [...production, ...names(manifest.peerDependencies), ...names(manifest.devDependencies)];
-  const isPrivate = manifest.private === true;
-  const published = !isPrivate && typeof manifest.name === 'string' && ENTRIES.some((entry) => manifest[entry] !== undefined) && !isForNeighbours(manifest);
-  return all.length === 0 ? undefined : { fields: manifest, private: isPrivate, published, production, all };
-}
-
-/** Whoever installs a package cannot run its sources: the packages beside it import them. */
-function isForNeighbours({ main, exports: given, publishConfig, files }: Readonly<Record<string, unknown>>): boolean {
-  if (publishConfig !== undefined || (Array.isArray(files) && files.includes('dist'))) return false;
-  const isSource = (path: string): boolean => /(?<!\.d)\.tsx?$/.test(path);
-  const code = [main, given].flatMap((entry) => JSON.stringify(entry ?? '').match(/[\w./*-]+\.[cm]?[jt]sx?(?=")/g) ?? []);
-  return isSource(String(main)) || (code.length > 0 && code.every(isSource));
-}
 
 function readPackage(host: ContextHost, directory: string): Package | undefined {
   const inside = (name: string): string => (directory === '' ? name : `${directory}/${name}`);
@@ -181,97 +143,8 @@ function kindOf(manifest: Manifest, rendersOnBoth: boolean): Package['kind'] {
   // A library tests itself with every framework that it works with; an application often has all it needs as development dependencies.
   const meant = manifest.published ? [...manifest.production, ...names(manifest.fields.peerDependencies)] : manifest.all;
   // Where JSX becomes text nothing is drawn.
-  const serves = manifest.production.some((name) => (isServerLibrary(name) || isServerJsx(name)) && !SERVES_LITTLE.test(name));
+  const serves = manifest.production.some(isServing);
   if (meant.some((name) => DRAWS.test(name))) return serves || rendersOnBoth ? 'mixed' : 'browser';
   const isForPages = typeof manifest.fields.browser === 'string' && !serves;
   return rendersOnBoth || isForPages || meant.some((name) => DRAWS_PERHAPS.test(name)) ? 'mixed' : 'server';
-}
-
-/** `npm create acme-app` runs the command of create-acme-app. */
-function toolByName(name: string, hasCommand: boolean): string | undefined {
-  if (TOOL_NAME.test(name)) return `the package ${name} is a tool`;
-  return hasCommand && /(^|\/)create-/.test(name) ? `${name} makes projects` : undefined;
-}
-
-function toolOf(manifest: Manifest, directory: string): string | undefined {
-  const { name, bin } = manifest.fields;
-  const called = typeof name === 'string' ? toolByName(name, bin !== undefined) : undefined;
-  if (called !== undefined) return called;
-  if (isDeployment(manifest)) return 'it deploys, or belongs to a command line';
-  if (!manifest.private) return isProgram(manifest) ? 'a program of the command line' : undefined;
-  if (isOwnTool(manifest)) return 'a command-line tool of its own developers';
-  if (holdsScripts(manifest)) return 'a collection of scripts';
-  const isCalled = (place: RegExp): boolean => place.test(directory) || place.test(String(name));
-  const documentation = isCalled(DOCUMENTATION_PLACE) ? manifest.all.find((one) => DOCUMENTATION.test(one) || (MARKDOWN.test(one) && isCalled(CERTAIN_PLACE))) : undefined;
-  return documentation === undefined ? undefined : `a documentation site (${documentation})`;
-}
-
-/** By its name, and by what it asks for: a service may lie beside its own stack in one package. */
-function isDeployment({ fields: { name }, production }: Manifest): boolean {
-  const words = String(name).split(/[^a-z]+/i);
-  if (words.some((word) => /^(pulumi|cdk|cdktf|infra|infrastructure)$/.test(word)) && production.some(isForInfrastructure)) return true;
-  return words.includes('cli') && production.some((one) => isForTerminal(one) || COMMAND_LINE.test(one));
-}
-
-function isOwnTool({ fields: { bin }, all }: Manifest): boolean {
-  return bin !== undefined && all.some((name) => COMMAND_LINE.test(name)) && !all.some((name) => ANSWERS.test(name) || STORES.test(name));
-}
-
-/** So many scripts that each run a file of their own, and none that starts anything, make a package that serves nobody. */
-const MANY_SCRIPTS = 8;
-
-function holdsScripts({ fields: { scripts } }: Manifest): boolean {
-  const given = fields(scripts);
-  if (Object.keys(given).some((name) => /^(start|dev|serve)\b/.test(name))) return false;
-  return readNpmScripts(given).others.size >= MANY_SCRIPTS;
-}
-
-const RUNS_FILE = /^(?:\w{1,60}=\S{0,200}\s{1,5})*(?:npx\s{1,5})?(?:node|tsx|ts-node)\s/;
-
-function toolingOf(host: ContextHost, manifest: Manifest, directory: string): string | undefined {
-  // An image of it may be started by a schedule.
-  const isDeployed = directory === '' || host.isFile(`${directory}/Dockerfile`);
-  return toolOf(manifest, directory) ?? (!isDeployed && isRunByHand(manifest) ? 'npm scripts run it to its end' : undefined);
-}
-
-/** Whatever its scripts do is to run a file; none starts a service, and there is nothing in it to import, to answer with or to work on. */
-function isRunByHand({ fields: manifest, all }: Manifest): boolean {
-  const scripts = Object.entries(fields(manifest.scripts)).filter(([, command]) => !String(command).startsWith('echo '));
-  const isOfService = scripts.some(([name, command]) => startsService(name) || !RUNS_FILE.test(String(command)));
-  return scripts.length > 0 && !isOfService && !ENTRIES.some((entry) => manifest[entry] !== undefined) && !all.some((name) => ANSWERS.test(name) || STORES.test(name));
-}
-
-/** With these it may well be a worker that is started by its name. */
-const STORES = /^(pg|postgres|mysql2?|mongodb|mongoose|redis|ioredis|typeorm|sequelize|knex|drizzle-orm|@prisma\/client|@mikro-orm\/core)$/;
-
-/** Where nothing of these is asked for, nobody is served. */
-const ANSWERS = /^(express|koa|fastify|restify|polka|h3|hono|next|@nestjs\/core|@hapi\/hapi|@hono\/node-server|@apollo\/server|graphql-yoga|@trpc\/server|(@types\/)?aws-lambda|@middy\/core|firebase-functions|@azure\/functions|@google-cloud\/functions-framework|bull|bullmq|kafkajs|amqplib|ws|socket\.io)$/;
-
-/** It asks who runs it, or is started by an editor that speaks to it over its standard input. */
-function isAttended(production: readonly string[]): boolean {
-  if (production.some((one) => ANSWERS.test(one))) return false;
-  return production.includes('@modelcontextprotocol/sdk') || (production.some(isForTerminal) && production.some((one) => COMMAND_LINE.test(one)));
-}
-
-/** Others install it to run it; what they import as well may run in a service of theirs, unless its name says what it is. */
-function isProgram({ fields: { name, bin, keywords, main, exports: given }, production }: Manifest): boolean {
-  if (bin === undefined) return false;
-  if (isAttended(production)) return true;
-  if (production.some((one) => isServerLibrary(one) && !SERVES_LITTLE.test(one))) return false;
-  if (/(^|[/-])cli$/.test(String(name)) || (Array.isArray(keywords) && keywords.includes('cli'))) return true;
-  const run = (typeof bin === 'string' ? [bin] : Object.values(fields(bin))).map(relative);
-  const imported = [main, given].filter((entry) => entry !== undefined).map(relative);
-  return production.some((one) => COMMAND_LINE.test(one)) && imported.every((entry) => run.includes(entry));
-}
-
-function relative(path: unknown): string {
-  return typeof path === 'string' ? path.replace(/^\.\//, '') : '';
-}
-
-function fields(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>) : {};
-}
-
-function names(value: unknown): string[] {
-  return Object.keys(fields(value));
 }
