@@ -10,6 +10,10 @@ describe('what an expression is', () => {
     ]);
   });
 
+  it('writes a constant on the right of a comparison', () => {
+    expect(seen('see(0 < a, null === a, undefined !== a, 1 - a, "b" in a)')).toEqual(['(a > 0), (a === null), (a !== undefined), (1 - a), ("b" in a)']);
+  });
+
   it('keeps arithmetic symbolic', () => {
     expect(seen('const SECOND = 1000; see(30 * SECOND, !ready, typeof x)')).toEqual(['(30 * 1000), ! ready, typeof x']);
   });

@@ -58,7 +58,7 @@ export type WriteTarget =
   | { readonly kind: 'binding'; readonly binding: BindingId }
   | { readonly kind: 'member'; readonly object: ValueId; readonly property: string | ValueId };
 
-/** `<`, `<=`, `>`, `>=`, `==`, `===`, `!=`, `!==`, `instanceof`, `in`. */
+/** `<`, `<=`, `>`, `>=`, `==`, `===`, `!=`, `!==`, `instanceof`, `in`. A constant stands on the right, wherever it is written. */
 export interface CompareEvent {
   readonly kind: 'compare';
   readonly operator: string;

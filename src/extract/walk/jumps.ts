@@ -1,6 +1,7 @@
 import { ts } from '../parse.ts';
 import { nameText } from '../syntax.ts';
 import type { JumpTarget } from './builders.ts';
+import { useAtOnce } from './calls.ts';
 import type { Walk } from './walk.ts';
 
 const { BreakStatement } = ts.SyntaxKind;
@@ -8,7 +9,11 @@ const { BreakStatement } = ts.SyntaxKind;
 export function visitReturn(walk: Walk, node: ts.ReturnStatement): void {
   const span = walk.span(node);
   if (node.expression === undefined) walk.events.push({ kind: 'return', span });
-  else walk.events.push({ kind: 'return', value: walk.evaluate(node.expression, 'returned'), span });
+  else {
+    const value = walk.evaluate(node.expression, 'returned');
+    useAtOnce(walk, value, 'returned');
+    walk.events.push({ kind: 'return', value, span });
+  }
   walk.environment.alive = false;
 }
 

@@ -1,8 +1,9 @@
-import type { ValueId } from '../file-facts.ts';
+import type { Span, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { isAssignmentOperator } from '../syntax.ts';
 import { visitAssignment, visitIncrement } from './assignments.ts';
 import { operandValue } from './branches.ts';
+import { useAtOnce } from './calls.ts';
 import { negativeNumber } from './literals.ts';
 import { operatorText } from './operator-text.ts';
 import type { Used, Walk } from './walk.ts';
@@ -72,8 +73,22 @@ function compute(walk: Walk, node: ts.BinaryExpression, left: ValueId): ValueId 
   const { kind } = node.operatorToken;
   const operator = operatorText(kind);
   const span = walk.range(node.pos, node.end);
+  if (!comparisons.includes(kind)) return walk.add({ kind: 'binary', span, operator, left, right });
+  const turned = isLiteral(walk, left) && !isLiteral(walk, right) ? mirrored.get(operator) : undefined;
+  return turned === undefined ? compare(walk, span, operator, left, right) : compare(walk, span, turned, right, left);
+}
+
+/** `0 < left` is `left > 0`: who reads a comparison finds a constant on its right. */
+const mirrored: ReadonlyMap<string, string> = new Map([['<', '>'], ['<=', '>='], ['>', '<'], ['>=', '<='], ['==', '=='], ['===', '==='], ['!=', '!='], ['!==', '!==']]);
+
+function isLiteral(walk: Walk, id: ValueId): boolean {
+  const kind = walk.values[id]?.kind;
+  return kind === 'constant' || kind === 'undefined';
+}
+
+function compare(walk: Walk, span: Span, operator: string, left: ValueId, right: ValueId): ValueId {
   const value = walk.add({ kind: 'binary', span, operator, left, right });
-  if (comparisons.includes(kind)) walk.events.push({ kind: 'compare', operator, left, right, value, span });
+  walk.events.push({ kind: 'compare', operator, left, right, value, span });
   return value;
 }
 
@@ -100,6 +115,7 @@ export function visitVoid(walk: Walk, node: ts.VoidExpression): ValueId {
 export function visitAwait(walk: Walk, node: ts.AwaitExpression): ValueId {
   const value = walk.evaluate(node.expression, 'awaited');
   const span = walk.range(node.pos, node.end);
+  useAtOnce(walk, value, 'awaited');
   walk.events.push({ kind: 'await', value, span });
   if (walk.values[value]?.kind === 'module') return value;
   return walk.add({ kind: 'awaited', span, value });
