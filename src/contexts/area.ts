@@ -28,6 +28,8 @@ export function readAreas(host: ContextHost): (packageDirectory: string, place: 
     const area = areaOf(inPackage);
     if (area === undefined || area.some((segment) => SHARED.test(segment)) || inPackage.some((segment) => SHARED_BY_NAME.test(segment))) return undefined;
     const directory = [...(packageDirectory === '' ? [] : [packageDirectory]), ...area].join('/');
+    // What lies beside the server's directory may start it.
+    if (area.length === inPackage.length && CONTAINERS.test(area.join('/')) && host.listDirectory(`${directory}/server`) !== undefined) return undefined;
     const found = known.get(directory) ?? { directory: `${area.join('/')}/`, draws: draws(host, directory) };
     known.set(directory, found);
     return found;

@@ -54,7 +54,7 @@ function leftOut(place: Place, home: Package, signals: TextSignals): Classificat
 function ownSide(host: ContextHost, place: Place, home: Package, signals: TextSignals): Classification | undefined {
   const told = bySyntax(place, signals) ?? byServedFolder(host, place, signals);
   if (told !== undefined) return told;
-  if (home.desktop === true) return certainly('browser', 'part of an application for desktops');
+  if (home.device !== undefined) return certainly('browser', `part of an application for ${home.device}`);
   if (home.kind === 'server') return runsInPage(signals) ?? partOfPage(host, place, home, signals);
   return byConvention(place, home, signals) ?? servesByImports(signals) ?? byDirectory(host, place, home) ?? drawsByText(place, home, signals);
 }

@@ -75,7 +75,7 @@ const SHARES_TYPES = new Set(['@prisma/client', 'stripe', '@nestjs/swagger', 'mo
 
 export function isServerOnly(specifier: string): boolean {
   const builtin = specifier.startsWith('node:') ? specifier.slice('node:'.length) : specifier;
-  return NODE_ONLY.has(packageOf(builtin)) || (isServerLibrary(specifier) && !SHARES_TYPES.has(packageOf(specifier)));
+  return NODE_ONLY.has(packageOf(builtin)) || (isServerLibrary(specifier) && !SHARES_TYPES.has(packageOf(specifier)) && specifier !== '@trpc/server/observable');
 }
 
 /** Packages that show spinners and bars, or ask questions, where somebody sits before a screen. */

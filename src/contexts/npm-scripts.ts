@@ -1,6 +1,6 @@
 /** Files that a manifest's scripts run: what developers and pipelines start by hand is no part of the service. */
 import { keepsRunning } from './keeps-running.ts';
-import { SOURCE_ROOT, type Place } from './path-parts.ts';
+import type { Place } from './path-parts.ts';
 import { isPipelines } from './pipelines.ts';
 
 /** What the scripts of a package run, by paths from its directory, without their endings. */
@@ -59,6 +59,8 @@ function filesIn(command: string): readonly string[] {
 
 /** What lies here and has a script of its own is run by hand, whatever the name. */
 const SCRIPTS = /^scripts?$/i;
+/** Elsewhere what scripts run lies among the code that it is about, such as the generator beside a client. */
+const TOOLS = /^(?:s?bin|cli|tasks|[\w-]{0,30}(?:tools?|scripts?))$/i;
 const GIVES = /^[ \t]*export\b|\bexports\b/m;
 
 /** Why a file is run by hand, if it is: a script runs it and nobody can import it, or scripts run what lies around it. */
@@ -69,7 +71,7 @@ export function runByHand(place: Place, scripts: NpmScripts, text: string): stri
   if (tools.size + others.size === 0 || services.has(path)) return undefined;
   const script = scriptOf(path, scripts);
   if (script !== undefined && runsToItsEnd(script, text)) return isPipelines(script) ? 'a pipeline runs it' : `npm run ${script} runs it`;
-  const directory = SOURCE_ROOT.test(inPackage[0] ?? '') ? undefined : toolDirectory(inPackage, [...tools.keys()], [...services]);
+  const directory = TOOLS.test(inPackage[0] ?? '') ? toolDirectory(inPackage, [...tools.keys()], [...services]) : undefined;
   return directory === undefined ? undefined : `npm scripts run what is in ${directory}/`;
 }
 

@@ -34,11 +34,15 @@ export interface Package {
   readonly cucumber?: true;
   /** Set when the whole package is a tool: why. */
   readonly tooling?: string;
-  /** An application for desktops. */
-  readonly desktop?: true;
+  /** It is an application for one of these. */
+  readonly device?: Device;
+  /** A script, a command or an image starts it by itself. */
+  readonly starts?: true;
   /** It asks for what answers requests or takes jobs. */
   readonly answers?: true;
 }
+
+type Device = 'desktops' | 'phones';
 
 export type Framework = 'next' | 'nuxt' | 'remix' | 'sveltekit' | 'astro' | 'start';
 
@@ -54,6 +58,9 @@ const FRAMEWORKS: readonly (readonly [Framework, RegExp])[] = [
 const DRAWS = /^(react-dom|react-native|expo|vue|@angular\/core|svelte|solid-js|preact|lit|lit-element|ember-source|jquery|backbone|@stencil\/core|@ionic\/core|@capacitor\/core|@tauri-apps\/api|@builder\.io\/qwik|@hotwired\/stimulus|alpinejs|angular|choo|mithril|hyperapp|riot|marko|leaflet|formiojs|@?rrweb(\/record)?)$/;
 /** Runs or packs an application for desktops, which has a computer's files at hand and serves nobody. */
 const DESKTOP = /^(electron|electron-builder|electron-packager|@electron\/packager|@electron-forge\/cli)$/;
+const PHONE = /^(react-native|expo)$/;
+/** Its name says which side it is, and what draws in it makes mails and documents. */
+const BACKEND = /(^|[/-])(backend|api)$/;
 const DRAWS_PERHAPS = /^(react|@types\/react|@reduxjs\/toolkit)$/;
 
 const FOR_OTHERS = ['exports', 'module', 'files', 'publishConfig'];
@@ -88,7 +95,7 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
     directory,
     ...(typeof manifest.fields.name === 'string' && { name: manifest.fields.name }),
     needs: manifest.all,
-    kind: isPageOfVite(manifest) ? 'browser' : kindOf(manifest, frameworks.size > 0),
+    kind: kindAt(directory, manifest, frameworks.size > 0),
     frameworks,
     serverComponents: frameworks.has('next') && hasApp,
     published,
@@ -96,7 +103,7 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
     scripts: readNpmScripts({ ...fields(manifest.fields.scripts), ...buildSteps(host.readText(inside('Dockerfile'))), ...(directory === '' && readPipelines(host)) }),
     ...(publishes && { publishes }),
     ...(tooling !== undefined && { tooling }),
-    ...marksOf(manifest, host.isFile(inside('pnpm-workspace.yaml'))),
+    ...marksOf(manifest, (name) => host.isFile(inside(name))),
   };
 }
 
@@ -112,13 +119,24 @@ function isForOthers(manifest: Readonly<Record<string, unknown>>): boolean {
   return FOR_OTHERS.some(has) || (TYPES.some(has) && !String(manifest.name).startsWith('@'));
 }
 
-function marksOf({ fields: { workspaces, scripts }, all }: Manifest, hasWorkspaceFile: boolean): Pick<Package, 'answers' | 'cucumber' | 'desktop' | 'holdsPackages'> {
+function marksOf(manifest: Manifest, has: (file: string) => boolean): Pick<Package, 'answers' | 'cucumber' | 'holdsPackages' | 'device' | 'starts'> {
+  const { fields: { workspaces, scripts, bin }, all } = manifest;
+  const device = deviceOf(manifest);
+  const starts = bin !== undefined || has('Dockerfile') || Object.keys(fields(scripts)).some((name) => /^(start|serve)/.test(name));
   return {
     ...(all.some((name) => ANSWERS.test(name)) && { answers: true }),
     ...(all.some((name) => /^(@cucumber\/)?cucumber$/.test(name)) && { cucumber: true }),
-    ...((workspaces !== undefined || hasWorkspaceFile) && { holdsPackages: true }),
-    ...(all.some((name) => DESKTOP.test(name)) && (!all.some((name) => ANSWERS.test(name)) || startsOnDesktops(scripts)) && { desktop: true }),
+    ...((workspaces !== undefined || has('pnpm-workspace.yaml')) && { holdsPackages: true }),
+    ...(device && { device }),
+    ...(starts && { starts }),
   };
+}
+
+function deviceOf({ fields: { scripts }, all, production, published }: Manifest): Device | undefined {
+  const answers = all.some((name) => ANSWERS.test(name));
+  if (all.some((name) => DESKTOP.test(name))) return !answers || startsOnDesktops(scripts) ? 'desktops' : undefined;
+  // Expo's router may bring routes that a server answers.
+  return !answers && !published && production.some((name) => PHONE.test(name)) && !production.includes('expo-router') ? 'phones' : undefined;
 }
 
 /** `RUN node fetch-places.js` in a Dockerfile is done once, when the image is made. */
@@ -137,6 +155,12 @@ function frameworksOf(manifest: Manifest): ReadonlySet<Framework> {
 /** Vite by itself serves a page while that is written; what draws it may well be a package beside this one. */
 function isPageOfVite({ fields: { scripts }, all }: Manifest): boolean {
   return Object.values(fields(scripts)).some((command) => /^vite(?:\s+(?:--|dev|serve|preview)|$)/.test(String(command))) && !all.some((name) => ANSWERS.test(name));
+}
+
+function kindAt(directory: string, manifest: Manifest, rendersOnBoth: boolean): Package['kind'] {
+  if (isPageOfVite(manifest)) return 'browser';
+  const kind = kindOf(manifest, rendersOnBoth);
+  return kind === 'mixed' && !rendersOnBoth && BACKEND.test(directory) && manifest.all.some((name) => ANSWERS.test(name)) ? 'server' : kind;
 }
 
 function kindOf(manifest: Manifest, rendersOnBoth: boolean): Package['kind'] {

@@ -29,7 +29,10 @@ const BESIDE_CODE = /^(robots\.txt|favicon\.ico|index\.html|manifest\.webmanifes
 /** The directory whose files are handed to browsers as they are: at the top, or with what a page needs beside its code. */
 export function servedFolder(host: ContextHost, place: Place): string | undefined {
   const needsPage = (depth: number): boolean => (host.listDirectory(directoryAt(place, depth)) ?? []).some((name) => BESIDE_CODE.test(name));
-  return place.inPackage.find((segment, depth) => (SERVED.test(segment) && (depth === 0 || needsPage(depth))) || (ASSETS.test(segment) && needsPage(depth)));
+  const above = place.segments.length - place.inPackage.length;
+  // A package that was copied there; one that is itself called so may be a service.
+  const around = place.segments.slice(0, Math.max(above - 1, 0)).find((segment, depth) => /^(public|static)$/.test(segment) && needsPage(depth - above));
+  return around ?? place.inPackage.find((segment, depth) => (SERVED.test(segment) && (depth === 0 || needsPage(depth))) || (ASSETS.test(segment) && needsPage(depth)));
 }
 
 function tellsSide(host: ContextHost, place: Place, depth: number, segment: string, home: Package): boolean {

@@ -1,14 +1,18 @@
 import { isTestLibrary } from './libraries.ts';
 import type { Package } from './packages.ts';
-import type { Place } from './path-parts.ts';
+import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
 const DIRECTORY =
-  /^(__(tests?|mocks?|fixtures?|snapshots|testfixtures|specs?|stories|e2e)__|_?(tests?|specs?|evals|e2e|fixtures?|mocks?|stubs|stub[-_]api|fakes|testdata|testing|testers?|stories)|(unit|integration|functional|acceptance|smoke|load|perf|performance|api|system|contract|browser|regression)[-_]?(tests?|testing|specs?)|tests?[-_](unit|integration|e2e|data|utils?|utilities|helpers?|support|fixtures|setup|lib|plugins?|packages?|apps?|cases|files|env|harness|server)|e2e[-_].*|.*[-_]e2e(-tests?)?|(?!a-?b[-_])[\w-]+[-_](tests|test-?suite|(int|integration|e2e)[-_]tests?([-_][a-z]{1,12})?)|mock[-_]?(data|server|api)s?|bats|step[-_]?definitions|storybook|\.storybook)$/i;
+  /^(__(tests?|mocks?|fixtures?|snapshots|testfixtures|specs?|stories|e2e)__|_?(tests?|specs?|e2e|fixtures?|mocks?|stubs|stub[-_]api|fakes|testdata|testing|testers?)|(unit|integration|functional|acceptance|smoke|load|perf|performance|api|system|contract|browser|regression)[-_]?(tests?|testing|specs?)|tests?[-_](unit|integration|e2e|data|utils?|utilities|helpers?|support|fixtures|setup|lib|plugins?|packages?|apps?|cases|files|env|harness|server)|e2e[-_].*|.*[-_]e2e(-tests?)?|(?!a-?b[-_])[\w-]+[-_](test-?suite|(int|integration|e2e)[-_]tests?([-_][a-z]{1,12})?)|mock[-_]?(data|server|service|api)s?|bats|step[-_]?definitions|storybook|\.storybook)$/i;
+/** A service may be about these: they hold tests at the top of its sources at the deepest. */
+const SUBJECT = /^_?(evals|stories)$/i;
+/** `browser-tests` beside the sources; `penetration-tests` among them is what the service sells. */
+const KIND_OF_TESTS = /^(?!a-?b[-_])[\w-]+[-_]tests$/i;
 /** At the top of a package these hold tests; deeper they may hold code that drives a browser. */
 const TOP_DIRECTORY = /^(cypress|playwright|acceptance)$/i;
 
 const NAME =
-  /([._-](tests?|specs?|evals?|e2e[\w-]*|cy|pw|mocks?|stories|story|fixtures?|stub|test-d)|^(tests?|specs?|e2e|mocks?|set-?up[-.]?tests?|global-?(set-?up|teardown)([-.]?tests?)?|tests?[-_.]?(set-?up|utils?|helpers?|data|env|environment|fixtures?|server|db|database|app|globals?)(\.[\w-]+)?|(jest|vitest|mocha|karma|cypress|playwright|ava)[-_.](config|conf|setup|workspace|preset|global|env|base|resolver|transform|projects?|e2e|unit|int).*))\.[cm]?[jt]sx?$/i;
+  /([._-](tests?|specs?|evals?|e2e[\w-]*|cy|pw|mocks?|mock\.(module|service|controller)|stories|story|fixtures?|stub|test-d)|^(tests?|specs?|e2e|mocks?|set-?up[-.]?tests?|global-?(set-?up|teardown)([-.]?tests?)?|tests?[-_.]?(set-?up|utils?|helpers?|data|env|environment|fixtures?|server|db|database|app|globals?)(\.[\w-]+)?|(jest|vitest|mocha|karma|cypress|playwright|ava)[-_.](config|conf|setup|workspace|preset|global|env|base|resolver|transform|projects?|e2e|unit|int).*))\.[cm]?[jt]sx?$/i;
 
 /** Scenarios, their steps and what supports them, at the top of a package. */
 const FEATURES = /^features?([-_]\w{1,30})?$/;
@@ -21,9 +25,16 @@ export function testByPath({ name, segments, inPackage }: Place, home: Package):
   if (NAME.test(name)) return `named ${name}`;
   if (TOP_DIRECTORY.test(inPackage[0] ?? '')) return `in ${inPackage[0] ?? ''}/`;
   const addressed = ROUTE.test(name) ? segments.lastIndexOf('app') : -1;
-  const directory = segments.slice(0, addressed === -1 ? undefined : addressed).find((segment) => DIRECTORY.test(segment));
+  const root = inPackage.findIndex((segment) => SOURCE_ROOT.test(segment));
+  const sources = root === -1 ? Infinity : segments.length - inPackage.length + root;
+  const directory = segments.slice(0, addressed === -1 ? undefined : addressed).find((segment, depth) => holdsTests(segment, depth - sources));
   if (directory !== undefined) return `in ${directory}/`;
   return isForCucumber(inPackage, home) ? 'loaded by Cucumber' : undefined;
+}
+
+/** `below`: how deep it lies in the sources of its package. */
+function holdsTests(segment: string, below: number): boolean {
+  return DIRECTORY.test(segment) || (below <= 1 && SUBJECT.test(segment)) || (below < 0 && KIND_OF_TESTS.test(segment));
 }
 
 function isForCucumber([top = '']: readonly string[], { cucumber }: Package): boolean {
@@ -45,6 +56,14 @@ export function testByText(text: string, imports: () => readonly string[]): stri
   if (text.includes('describe') && GROUP.test(text) && CASE.test(text)) return 'describes cases';
   if ((text.includes('All(') || text.includes('Each(') || text.includes('expect.extend(')) && PREPARES.test(text)) return 'prepares cases';
   if (!QUICK.test(text)) return undefined;
-  const library = imports().find(isTestLibrary);
+  const library = imports().find((one) => isTestLibrary(one) && !standsBeside(one, imports()));
   return library === undefined ? undefined : `imports ${library}`;
+}
+
+/** A service that imports both chooses by its settings. */
+const STANDS_FOR: ReadonlyMap<string, RegExp> = new Map([['ioredis-mock', /^ioredis$/], ['mongodb-memory-server', /^mongo(?:db|ose)$/]]);
+
+function standsBeside(library: string, imports: readonly string[]): boolean {
+  const real = STANDS_FOR.get(library);
+  return real !== undefined && imports.some((one) => real.test(one));
 }

@@ -78,21 +78,29 @@ export function actsOnPage(signals: TextSignals): boolean {
 /** `window.user`, where nothing in the file is called `window`: a limiter has windows, too. */
 const OF_WINDOW = /(?<![.\w$'"`/-])window\.[a-z_$][\w$]{0,60}/g;
 const OWN_WINDOW = /(?<![.\w$])window\s{0,3}(?:[,:)}]|=(?!=)|of\b|\?:)|\btypeof\s(?:window|document)\b(?!\.)/;
+/** The same where it leaves no doubt: a variable, or a parameter with a type or before an arrow. */
+const DECLARED_WINDOW = /\b(?:const|let|var)\s{1,3}window\b|(?<![.\w$])window\)?\s{0,3}=>|[(,]\s{0,20}window\??:/;
 /** `$('#list').html(…)`. */
 const JQUERY = /(?<![\w$.])\$\([^\n]{1,200}\)\.(?:on|click|show|hide|addClass|removeClass|fadeIn|fadeOut)\(|(?<![\w$.])\$\.ajax\(/;
 
 /** Of comments and strings, nothing runs here but what a template computes. */
-const NO_CODE = /^[ \t]*(?:\*|\/\/|\/\*)[^\n]*|`[^`]{0,5000}`|'[^'\n]{0,500}'|"[^"\n]{0,500}"/gm;
+const NO_CODE = /^[ \t]*(?:\*|\/\/|\/\*)[^\n]*| \/\/ [^\n]*|`[^`]{0,5000}`|'[^'\n]{0,500}'|"[^"\n]{0,500}"/gm;
+
+function codeOf(text: string): string {
+  return text.replace(NO_CODE, (part) => (part.startsWith('`') ? (part.match(/\$\{[^{}]{0,200}\}/g) ?? []).join() : ''));
+}
 
 /** True when it lives on the globals of a page, and neither makes one nor drives one. */
 export function livesOnWindow({ text }: TextSignals): boolean {
   if (!text.includes('window.') || /evaluate|jsdom|cheerio|puppeteer|playwright|<script|<html/i.test(text)) return false;
-  const code = text.replace(NO_CODE, (part) => (part.startsWith('`') ? (part.match(/\$\{[^{}]{0,200}\}/g) ?? []).join() : ''));
+  const code = codeOf(text);
   const read = new Set(code.match(OF_WINDOW)).size;
   return (read >= 2 || (read === 1 && JQUERY.test(text))) && !OWN_WINDOW.test(code);
 }
 
 /** True when it touches what only browsers have, without asking first whether it is there, or writing a page that does. */
 export function usesBrowser({ text }: TextSignals): boolean {
-  return BROWSER_GLOBAL.test(text) && !/<script|<html/i.test(text) && !/typeof (window|document|navigator|localStorage|globalThis)\b/.test(text);
+  if (!BROWSER_GLOBAL.test(text) || /<script|<html/i.test(text) || /typeof (window|document|navigator|localStorage|globalThis)\b/.test(text)) return false;
+  const code = codeOf(text);
+  return BROWSER_GLOBAL.test(DECLARED_WINDOW.test(code) ? code.replaceAll('window', '') : code);
 }

@@ -34,9 +34,8 @@ const COMMANDS = /^(s?bin|commands?|cmd|cli|one-?off)$/i;
 const SCRIPTS = /^(scripts?|tools?)$/i;
 const GIVES = /^[ \t]*export\b|\bexports\b/m;
 
+const MIGRATIONS = /^(data-?)?(migrations?|seeders?|seeds?)([-_]?scripts?)?$/i;
 const MIGRATION_NAME = /^(\d{8,}|V\d+|Migration\d+)|[-_.]migration\.[cm]?[jt]s$/i;
-/** `void connect(run)`, at the top of the file. */
-const STARTS_AT_ONCE = /^(?:void |await )?\w{1,60}\(/m;
 const MIGRATION_TEXT = /\b(MigrationInterface|QueryRunner|queryInterface|extends Migration\b|addSql|knex|pgm\.|exports\.up\b|export (const|async function|function) up\b|up\s*[:(=])/;
 
 /** Why a file is tooling by where it is, if it is. */
@@ -141,8 +140,9 @@ function explainsItself(text: string): boolean {
 
 /** A migration among a service's sources is run once, by a deployment. */
 function isMigration({ name, segments }: Place, text: string): boolean {
-  if (!/^(data-?)?(migrations?|seeders?|seeds?)([-_]?scripts?)?$/i.test(segments.at(-1) ?? '') || name.startsWith('index.')) return false;
-  return MIGRATION_NAME.test(name) || MIGRATION_TEXT.test(text) || (!GIVES.test(text) && STARTS_AT_ONCE.test(text));
+  const [folder = '', above = ''] = segments.slice(-2).reverse();
+  if (MIGRATIONS.test(above) && /^\d/.test(folder)) return true;
+  return MIGRATIONS.test(folder) && !name.startsWith('index.') && (MIGRATION_NAME.test(name) || MIGRATION_TEXT.test(text) || !GIVES.test(text));
 }
 
 /** What is run by hand and ends its process; where a service starts it does not. */

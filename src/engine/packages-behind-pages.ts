@@ -29,8 +29,13 @@ export function behindPages(host: ContextHost, files: readonly Placed[]): readon
     for (const home of open) {
       const by = [...homes.keys()].filter((one) => one !== home && home.name !== undefined && one.needs.includes(home.name));
       const isShown = by.some((one) => behind.has(one) || has(one, 'browser'));
-      if (isShown && !home.published && home.answers !== true && !by.some(serves)) behind.add(home);
+      if (isShown && !home.published && !answersByItself(home, by) && !by.some(serves)) behind.add(home);
     }
   }
   return [...behind].flatMap((home) => homes.get(home)?.filter(({ context }) => context === 'server').map(({ path }) => path) ?? []);
+}
+
+/** An application for desktops may listen, too: for the end of a login. */
+function answersByItself({ answers, starts }: Package, askedBy: readonly Package[]): boolean {
+  return answers === true && (starts === true || !askedBy.some(({ device }) => device === 'desktops'));
 }

@@ -18,6 +18,16 @@ describe('a package of the repository', () => {
   };
   const server = { 'api/package.json': manifest({ name: '@acme/api', dependencies: { '@acme/client': '*', fastify: '5' } }), 'api/src/main.ts': "import { orders } from '@acme/client';\norders();\n" };
 
+  it('is part of an application for desktops though it can answer, unless it can be started', async () => {
+    const core = (more: object): Readonly<Record<string, string>> => ({
+      'package.json': manifest({ workspaces: ['*'] }),
+      'core/package.json': manifest({ name: '@acme/core', main: 'dist/orders.js', dependencies: { express: '5' }, ...more }), 'core/src/orders.ts': asks,
+      'app/package.json': manifest({ name: '@acme/app', dependencies: { '@acme/core': '*', electron: '39' } }), 'app/src/main.ts': "import { orders } from '@acme/core';\norders();\n",
+    });
+    expect(await found(core({}))).toEqual([]);
+    expect(await found(core({ scripts: { start: 'nest start' } }))).toEqual(['core/src/orders.ts']);
+  });
+
   it('runs where those run that ask for it', async () => {
     expect(await found(shared)).toEqual([]);
     expect(await found({ ...shared, ...server })).toEqual(['client/src/orders.ts']);

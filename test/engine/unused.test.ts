@@ -21,6 +21,31 @@ describe('what nobody uses', () => {
     expect(await places({ ...service, 'src/clients/tracking.ts': ask('track') + ask('trackAll'), 'src/jobs.ts': "import { trackAll } from './clients/tracking';\nawait trackAll('all');\n" })).toEqual([...used, 'src/clients/tracking.ts:5']);
   });
 
+  it('is no function that has a name and is given on where it stands', async () => {
+    const by = (text: string): Promise<readonly string[]> => places({ ...service, 'src/guard.ts': `${ask('verify').replace('export ', '')}export default function guard() {\n  ${text}\n}\n`, 'src/jobs.ts': "import guard from './guard';\nguard();\n" });
+    expect(await by('return function guarding(id) { return verify(id); };')).toEqual([...used, 'src/guard.ts:2']);
+    expect(await by('function guarding(id) { return verify(id); }')).toEqual(used);
+  });
+
+  it('is a private method that its own file does not call, whatever the class extends', async () => {
+    const by = (body: string): Promise<readonly string[]> => places({
+      ...service, 'src/jobs.ts': "import { Feed } from './feed';\nnew Feed().open();\nthis.reopen();\n",
+      'src/feed.ts': `import { Source } from 'feeds';\nexport class Feed extends Source {\n  open() { ${body} }\n  private reopen() { return fetch('https://feed.acme.dev'); }\n}\n`,
+    });
+    expect(await by('')).toEqual(used);
+    expect(await by('this.reopen();')).toEqual([...used, 'src/feed.ts:4']);
+  });
+
+  it('is a method of a contract that an index gives on', async () => {
+    const by = (call: string): Promise<readonly string[]> => places({
+      ...service, 'src/jobs.ts': `import { Shelf } from './shelf';\nnew Shelf().${call}();\n`,
+      'src/types/store.ts': 'export interface Store {\n  count(): number;\n  keep(): unknown;\n}\n', 'src/types/index.ts': "export * from './store';\n",
+      'src/shelf.ts': "import type { Store } from './types';\nexport class Shelf implements Store {\n  count() { return 1; }\n  keep() { return fetch('https://shelf.acme.dev'); }\n}\n",
+    });
+    expect(await by('count')).toEqual(used);
+    expect(await by('keep')).toEqual([...used, 'src/shelf.ts:4']);
+  });
+
   it('is no function that others import under another name', async () => {
     const by = (text: string): Promise<readonly string[]> => places({ ...service, 'src/clients/tracking.ts': ask('track') + ask('send'), 'src/clients/other.ts': 'export const send = () => 1;\n', 'src/jobs.ts': text });
     expect(await by("import { send as sendParcel } from './clients/tracking';\nawait sendParcel('1');\n")).toEqual([...used, 'src/clients/tracking.ts:5']);

@@ -29,11 +29,21 @@ function isOwn(world: World, path: string, facts: FileFacts, id: ValueId, type: 
   return name !== undefined && declaresOwn(world, path, name, depth);
 }
 
-/** By its name; what comes from a further file, or is a type made of others, is taken for a stranger's. */
+/** By its name, here or behind an index; a type that is made of others is taken for a stranger's. */
 function declaresOwn(world: World, path: string, name: string, depth: number): boolean {
   const facts = world.sources.file(path)?.facts;
   const contract = facts?.interfaces.find((one) => one.name === name);
   if (facts && contract) return depth < DEEPEST && areOwn(world, path, facts, contract.extends, depth + 1);
   const base = facts?.classes.find((one) => one.name === name);
-  return base?.decorators.length === 0 && keepsOwnContracts(world, path, base, depth + 1);
+  if (base !== undefined) return base.decorators.length === 0 && keepsOwnContracts(world, path, base, depth + 1);
+  return depth < DEEPEST && givenOn(world, path, name).some((next) => declaresOwn(world, next.path, next.name, depth + 1));
+}
+
+/** Where an index may have the name from. */
+function givenOn(world: World, path: string, name: string): readonly { readonly path: string; readonly name: string }[] {
+  return (world.sources.file(path)?.facts.exports ?? []).flatMap((one) => {
+    if (one.kind !== 'star' && (one.kind !== 're-export' || one.name !== name)) return [];
+    const resolution = world.binder.resolve(path, one.specifier);
+    return resolution.kind === 'file' ? [{ path: resolution.path, name: one.kind === 'star' ? name : one.from }] : [];
+  });
 }

@@ -34,9 +34,11 @@ export function thingsAround(world: World, modules: Modules, path: string, offse
   return around.flatMap((fn) => {
     const owner = fn.class === undefined ? undefined : facts.classes[fn.class];
     const isGiven = given.has(`function ${fn.id}`);
+    const modifiers = modifiersOf(text, facts, fn);
+    const isPrivate = /\bprivate\b/.test(modifiers);
     const names = [
       { name: given.get(`function ${fn.id}`), span: fn.span, given: true },
-      { name: isGiven ? undefined : methodName(world, modules, path, fn), span: fn.span, given: true, method: true as const, hidden: HIDDEN.test(text.slice(fn.span[0], fn.nameSpan[0])) },
+      { name: isGiven ? undefined : methodName(world, modules, path, fn, isPrivate), span: fn.span, given: !isPrivate, method: true as const, hidden: HIDDEN.test(modifiers) },
       { name: isGiven ? undefined : declaredName(facts, fn), span: fn.span, given: false },
       { name: owner && isPlain(owner) ? given.get(`class ${owner.id}`) : undefined, span: owner?.span ?? fn.span, given: true },
     ];
@@ -44,21 +46,28 @@ export function thingsAround(world: World, modules: Modules, path: string, offse
   });
 }
 
+/** What stands before the name of a method, or of the field that a function is given to. */
+function modifiersOf(text: string, { classes }: FileFacts, { kind, value, span, nameSpan }: FunctionFacts): string {
+  const field = kind === 'method' ? undefined : classes.flatMap(({ fields }) => fields).find(({ initialiser }) => initialiser === value);
+  return field === undefined ? text.slice(span[0], nameSpan[0]) : text.slice(field.span[0], span[0]);
+}
+
 function spanOf({ values }: FileFacts, id: ValueId): Span {
   return values[id]?.span ?? [0, 0];
 }
 
 /** `function save() {}`, `const save = () => {}`: whoever calls it stands in the same file. */
-function declaredName({ bindings }: FileFacts, { value, kind }: FunctionFacts): string | undefined {
+function declaredName({ bindings }: FileFacts, { id, value, kind }: FunctionFacts): string | undefined {
   if (kind !== 'function' && kind !== 'arrow') return undefined;
-  const declares = ({ writes }: BindingFacts): boolean => writes.length === 1 && writes[0]?.value === value;
+  // The name of `return function guard() {}` is known inside it alone.
+  const declares = ({ writes, function: scope }: BindingFacts): boolean => scope !== id && writes.length === 1 && writes[0]?.value === value;
   return bindings.find(declares)?.name;
 }
 
-function methodName(world: World, modules: Modules, path: string, fn: FunctionFacts): string | undefined {
+function methodName(world: World, modules: Modules, path: string, fn: FunctionFacts, isPrivate: boolean): string | undefined {
   const { name, decorators, class: id } = fn.kind === 'method' ? fn : fieldOf(world, path, fn);
   const isNamed = decorators?.length === 0 && name !== undefined && !HOOK.test(name);
-  return isNamed && id !== undefined && isCalledHere(world, modules, path, id, name) ? name : undefined;
+  return isNamed && id !== undefined && (isPrivate || isCalledHere(world, modules, path, id, name)) ? name : undefined;
 }
 
 /** `save = async () => {}`: a method in all but form. */
