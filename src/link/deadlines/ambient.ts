@@ -128,7 +128,9 @@ function interceptorOutcome(program: Program, given: Abstract, facts: DeadlineFa
   const options: Abstract[] = [program.returns(given, undefined)];
   if (parameter !== undefined && given.unit.index.memberWrites.has(parameter)) options.push({ is: 'object', ref: { unit: given.unit, id: parameter } });
   const outcomes = options.flatMap((one) => ['call', 'client'].map((place) => optionsOutcome(program, facts, { place: place as 'call' | 'client', options: one, call, packageName: value.library.packages[0] })));
-  return outcomes.find((one) => one.kind === 'set') ?? absentOutcome;
+  const writes = given.unit.index.memberWrites.get(parameter ?? -1) ?? [];
+  const writesTime = writes.some(({ property }) => facts.options.some(({ path, form }) => path === property && form === 'duration'));
+  return outcomes.find((one) => one.kind === 'set') ?? (writesTime ? outcomes.findLast((one) => one.kind === 'unknown') : undefined) ?? absentOutcome;
 }
 
 // ------------------------------------------------------------------------------------------------ one option

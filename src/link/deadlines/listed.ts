@@ -13,6 +13,7 @@ import type { Abstract, CallRef, LibraryValue, Ref } from '../values/abstract.ts
 import { defaultDeadline, type RemoteCallee } from './call.ts';
 import { carried, carriedByUses } from './carried.ts';
 import { deadlineFacts } from './client.ts';
+import { withCallers } from './given-by-callers.ts';
 
 interface Listed {
   readonly library: LibraryFacts;
@@ -64,7 +65,7 @@ function listedSite(program: Program, unit: FileUnit, listed: Listed): readonly 
   if (facts === undefined) return [];
   const uses = usesInModule(program, unit, listed);
   if (uses === 'nobody') return [];
-  const own = uses === 'unclear' ? unclear : carriedByUses(uses.map(({ ref, callee }) => ({ ...carried(program, ref, callee, undefined), blocking: false })));
+  const own = uses === 'unclear' ? unclear : carriedByUses(uses.map(({ ref, callee }) => withCallers(program, { ref, ...carried(program, ref, callee, undefined), blocking: false })));
   const seen = uses === 'unclear' ? [] : uses;
   return [
     {

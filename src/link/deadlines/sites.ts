@@ -17,6 +17,7 @@ import { callOutcome, defaultDeadline, ownOutcome, type RemoteCallee } from './c
 import { carriedByUses, writesTime } from './carried.ts';
 import { carrierOf, clientOf, clientOutcome, deadlineFacts, type Client } from './client.ts';
 import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
+import { withCallers } from './given-by-callers.ts';
 import { isHandedIn } from './handed-in.ts';
 import { ineffectiveAt } from './ineffective.ts';
 import { absentOutcome, toDeadline, type Outcome } from './outcome.ts';
@@ -226,7 +227,7 @@ function doubtOf(program: Program, client: Client, facts: DeadlineFacts, uses: r
 /** Each use has a deadline of its own, or its callers have one for it. */
 function byUses(program: Program, uses: readonly ClientUse[]): Deadline | undefined {
   const isRaced = uses.length > 0 && uses.every(({ bounded, blocking, ref }) => bounded || blocking || (!ref.call.construct && isRacedByCallers(program, ref)));
-  return carriedByUses(uses) ?? (isRaced ? racedByCallers : undefined);
+  return carriedByUses(uses.map((use) => withCallers(program, use))) ?? (isRaced ? racedByCallers : undefined);
 }
 
 /** All that is seen of it is whether the server is there; its options say what it is for. */

@@ -3,7 +3,7 @@ import type { InterfaceFacts, TypeFacts, Value, ValueId } from '../../extract/fi
 import { instanceKind } from '../library/catalog-index.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { choose, optionsOf, type Abstract } from './abstract.ts';
+import { choose, optionsOf, type Abstract, type LibraryValue } from './abstract.ts';
 import { localName } from './local-name.ts';
 import { instanceOf } from './instances.ts';
 import { externalItself } from './modules.ts';
@@ -77,10 +77,10 @@ function instanceBy(program: Program, value: Abstract, type: TypeFacts): Abstrac
     case 'class':
       return instanceOf(program, value.unit, value.class);
     case 'library':
-      return { ...value, kind: instanceKind(value.library, value.kind), injected: true };
+      return injected(value);
     case 'external': {
       const itself = externalItself(program, value);
-      return itself.is === 'library' ? { ...itself, kind: instanceKind(itself.library, itself.kind), injected: true } : undefined;
+      return itself.is === 'library' ? injected(itself) : undefined;
     }
     case 'interface':
       return named(program, value);
@@ -90,6 +90,10 @@ function instanceBy(program: Program, value: Abstract, type: TypeFacts): Abstrac
     default:
       return undefined;
   }
+}
+
+function injected(value: LibraryValue): Abstract | undefined {
+  return value.library.kinds[value.kind]?.data === true ? undefined : { ...value, kind: instanceKind(value.library, value.kind), injected: true };
 }
 
 /** Another name for one type, `type Db = NodePgDatabase<typeof schema>`, is that type. */
