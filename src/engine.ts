@@ -36,7 +36,10 @@ export async function analyse(options: AnalysisOptions): Promise<Analysis> {
     judgements: judged.flatMap(({ judgements }) => judgements),
     findings,
     sites: judged.map(({ sites }) => sites),
-    warnings: [...survey.warnings, ...warnings].sort(byPathAndLine),
+    // Sites are found when they are read, which a review does later.
+    get warnings() {
+      return [...survey.warnings, ...warnings, ...world.warnings].sort(byPathAndLine);
+    },
     notes: world.binder.notes().map(({ path, line, message }) => `${path}${line === undefined ? '' : `:${line}`}: ${message}`),
     imports: countImports(paths, world),
     ...(inputs && { linkedFacts: writeLinked(gatherFacts({ host: disk, inputs, sources: files, judged, world })) }),

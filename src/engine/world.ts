@@ -1,5 +1,6 @@
 import { callsAnother, createBinder, createProgram, unservedByFile, sitesOf, type CatalogIndex, type FileSites, type ModuleBinder, type Program } from '../link/index.ts';
 import type { LibraryFacts } from '../catalog/index.ts';
+import type { InputWarning } from '../engine-result.ts';
 import type { Span } from '../extract/index.ts';
 import type { FactsCache } from './facts-cache.ts';
 import { ownLibraries } from './own-libraries.ts';
@@ -19,6 +20,8 @@ export interface WorldOptions {
   readonly own?: (path: string) => readonly LibraryFacts[];
   /** Every file that may decide about another, sorted: a closed world. Absent: an open one. */
   readonly files?: readonly string[];
+  /** Steps that one list of one file may take; absent: the linker's own limit. */
+  readonly steps?: number;
 }
 
 /** The repository at one moment: all answers are about the same texts and remembered. Files are read when an answer needs them. */
@@ -27,12 +30,13 @@ export class World {
   readonly binder: ModuleBinder;
   readonly #program: Program;
   readonly #sites = new Map<string, FileSites>();
+  readonly #givenUp = new Map<string, readonly string[]>();
   readonly #unserved = new Map<string, ReturnType<typeof unservedByFile>>();
 
-  constructor({ host, catalog, buffers = new Map(), cache, binder, own, files }: WorldOptions) {
+  constructor({ host, catalog, buffers = new Map(), cache, binder, own, files, steps }: WorldOptions) {
     this.sources = new Sources(host, buffers, cache);
     this.binder = binder ?? createBinder(layBuffers(host, buffers));
-    this.#program = createProgram({ facts: (path) => this.sources.file(path)?.facts, binder: this.binder, catalog, files, manifests: host, ...(own && { own }) });
+    this.#program = createProgram({ facts: (path) => this.sources.file(path)?.facts, binder: this.binder, catalog, files, steps, manifests: host, ...(own && { own }) });
   }
 
   /** Whether the place stands where only a page gets, or nothing. */
@@ -55,8 +59,16 @@ export class World {
 
   sites(path: string): FileSites {
     let sites = this.#sites.get(path);
-    if (sites === undefined) this.#sites.set(path, (sites = sitesOf(this.#program, path)));
+    if (sites === undefined) this.#sites.set(path, (sites = sitesOf(this.#program, path, (list) => this.#givenUp.set(list, [...(this.#givenUp.get(list) ?? []), path]))));
     return sites;
+  }
+
+  /** One for each list that was given up so far, at the first file that lacks it. */
+  get warnings(): readonly InputWarning[] {
+    return [...this.#givenUp].map(([list, [path = '', ...more]]) => {
+      const others = more.length === 0 ? '' : `, nor in ${String(more.length)} more`;
+      return { path, message: `not judged in full: the search for ${list} did not end in this file${others}; this is a fault in fallacies` };
+    });
   }
 }
 

@@ -54,10 +54,14 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   shortLived: shortLivedIn,
 };
 
-/** All sites of one file, each list found when it is first asked for; other files are read when a question needs them. */
-export function sitesOf(program: Program, path: string): FileSites {
+/** All sites of one file, each list found when it is first asked for; other files are read when a question needs them. A list that takes too much work is empty, and `givenUp` is told. */
+export function sitesOf(program: Program, path: string, givenUp?: (list: ListName) => void): FileSites {
   const unit = program.unit(path);
   if (unit === undefined) return noSites(path);
   const shared: Shared = {};
-  return lazySites(path, (list) => recognisers[list](program, unit, shared));
+  return lazySites(path, (list) => {
+    const found = program.effort.within(list, () => recognisers[list](program, unit, shared) ?? []);
+    if (found === undefined) givenUp?.(list);
+    return found;
+  });
 }

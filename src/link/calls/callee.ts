@@ -19,6 +19,7 @@ export type Callee =
 
 /** Everything that the call may call; one answer unless the callee is a choice. */
 export function callees(program: Program, ref: CallRef): readonly Callee[] {
+  program.effort.step();
   // Within another question the answer may come short.
   if (ref.frame !== undefined || program.evaluation.depth > 0) return find(program, ref);
   const { callees: known } = ref.unit;

@@ -5,6 +5,7 @@ import { evaluate } from '../values/evaluate.ts';
 import { globalValue } from '../values/modules.ts';
 import { property } from '../values/property.ts';
 import { beginEvaluation } from './answers.ts';
+import { Effort } from './effort.ts';
 import { Questions } from './once.ts';
 import type { Program, ProgramSource } from './program.ts';
 import { createUnit, type FileUnit } from './unit.ts';
@@ -20,6 +21,7 @@ export function createProgram(source: ProgramSource): Program {
     returns: (fn, from) => returnedBy(program, fn, from),
     frame: frameOfCall,
     evaluation: beginEvaluation(),
+    effort: new Effort(source.steps),
     members: new Map(),
     questions: new Questions(),
     unit(path) {

@@ -54,7 +54,8 @@ class PutOff extends Error {
 }
 
 /** Answers a question once for each key; `meanwhile` is the answer from which those of a circle grow. */
-export function once<V>({ questions }: Program, question: string, key: object | string, meanwhile: V, answer: () => V): V {
+export function once<V>({ questions, effort }: Program, question: string, key: object | string, meanwhile: V, answer: () => V): V {
+  effort.step();
   let table = questions.tables.get(question);
   if (table === undefined) questions.tables.set(question, (table = new Map<object | string, Entry>()));
   const known = table.get(key);

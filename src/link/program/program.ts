@@ -4,6 +4,7 @@ import type { ModuleBinder } from '../bind/index.ts';
 import type { CatalogIndex } from '../library/catalog-index.ts';
 import type { Abstract, CallRef, Frame, FunctionValue, Ref } from '../values/abstract.ts';
 import type { Answers, Evaluation } from './answers.ts';
+import type { Effort } from './effort.ts';
 import type { Questions } from './once.ts';
 import type { FileUnit } from './unit.ts';
 
@@ -19,6 +20,8 @@ export interface ProgramSource {
   readonly manifests?: ManifestHost;
   /** Every source file of the repository, sorted, in a closed world; undefined in an open one. */
   readonly files: readonly string[] | undefined;
+  /** Steps that one list of one file may take; absent: far more than any known repository needs. */
+  readonly steps?: number | undefined;
 }
 
 /** What a manifest that is no code is read with. */
@@ -40,6 +43,7 @@ export interface Program extends ProgramSource {
   readonly returns: (fn: FunctionValue, from: CallRef | undefined) => Abstract;
   readonly frame: (fn: FunctionValue, from: CallRef) => Frame | undefined;
   readonly evaluation: Evaluation;
+  readonly effort: Effort;
   /** Members of values that were looked up. */
   readonly members: Map<Abstract, Answers<string>>;
   /** Those that are answered once, {@link once}. */

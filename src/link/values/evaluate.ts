@@ -23,7 +23,8 @@ const highest = 300;
 const turn = 8;
 
 export function evaluate(program: Program, ref: Ref): Abstract {
-  const { evaluation } = program;
+  const { evaluation, effort } = program;
+  effort.step();
   const answers = ref.frame?.answers ?? ref.unit.answers;
   const jumps = jumpsTo(evaluation.at, ref);
   return recall(evaluation, answers, ref.id, jumps) ?? ask(evaluation, answers, { key: ref.id, jumps, at: ref }, () => answer(program, ref));
