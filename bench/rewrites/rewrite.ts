@@ -1,5 +1,5 @@
 /** Another way to write the same: a program does after it what it did before, and has as many lines. */
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 
 export interface Edit {
   readonly start: number;

@@ -1,5 +1,5 @@
 /** What has to be true of code before it may be written in another way. */
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 
 const K = ts.SyntaxKind;
 

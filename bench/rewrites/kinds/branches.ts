@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 import { after, atEnd, between, exchange, replace, type Rewrite } from '../rewrite.ts';
 import { isInList, leaves, negated } from '../shapes.ts';
 

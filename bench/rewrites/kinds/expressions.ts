@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 import { after, before, replace, type Rewrite } from '../rewrite.ts';
 import { isQuiet } from '../shapes.ts';
 

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 import { after, atEnd, atStart, before, between, replace, type Rewrite } from '../rewrite.ts';
 import { functionAround, holds, isAsync, isAsyncBody, isJump, isNamed, mentions } from '../shapes.ts';
 

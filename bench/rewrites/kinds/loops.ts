@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 import { after, atEnd, atStart, between, replace, type Rewrite } from '../rewrite.ts';
 import { holds, negated } from '../shapes.ts';
 

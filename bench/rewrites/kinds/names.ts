@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 import { after, before, between, exchange, replace, type Edit, type Rewrite } from '../rewrite.ts';
 import { awaitedCall, expressionOf, functionAround, isInList, isNamed, isQuiet, mentions, onlyDeclaration } from '../shapes.ts';
 

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import ts from 'typescript';
 import { after, between, type Edit, type Rewrite } from '../rewrite.ts';
 import { awaitedCall, expressionOf, functionAround, holds, isAsyncBody, isJump, leaves, onlyDeclaration } from '../shapes.ts';
 
