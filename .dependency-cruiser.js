@@ -26,7 +26,7 @@ const stageBorders = [
     'link-reads-facts-and-catalog',
     'Link recognises concepts in facts with the help of the catalog. What is a finding is not its business, and files reach it as facts.',
     { path: '^src/link/' },
-    allBut('^src/link/', '^src/extract/', '^src/catalog/'),
+    allBut('^src/link/', '^src/extract/', '^src/catalog/', '^src/directory-of\\.ts$'),
   ),
   forbid(
     'rules-see-sites-alone',
@@ -74,13 +74,13 @@ const stageBorders = [
     'contexts-see-one-file',
     'Every host must tell the same context: it follows from a path, a text and a door to what lies around, and from no other stage.',
     { path: '^src/contexts/' },
-    allBut('^src/contexts/', '^rules/finding\\.ts$'),
+    allBut('^src/contexts/', '^src/directory-of\\.ts$', '^rules/finding\\.ts$'),
   ),
   forbid(
     'settings-are-data',
     'A settings file is checked against schemas that are handed in. Which rules there are, and what a setting changes, is for the engine.',
     { path: '^src/settings/' },
-    allBut('^src/settings/', '^src/nearest\\.ts$', '^rules/finding\\.ts$'),
+    allBut('^src/settings/', '^src/(nearest|directory-of)\\.ts$', '^rules/finding\\.ts$'),
   ),
   forbid(
     'suppress-reads-comments',

@@ -1,4 +1,5 @@
 import type { FileContext } from '../../rules/finding.ts';
+import { directoryOf } from '../directory-of.ts';
 import { readAreas } from './area.ts';
 import type { Area } from './area.ts';
 import { readCompiled } from './compiled.ts';
@@ -30,7 +31,7 @@ export function createClassifier(host: ContextHost, chosen: (path: string) => Fi
   return (path, text, signals = readText(text)) => {
     const setting = chosen(path);
     if (setting !== undefined) return certainly(setting, 'the settings say so');
-    const home = packageOf(path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '');
+    const home = packageOf(directoryOf(path));
     const place = placeOf(path, home.directory);
     const compiled = compiledFrom(place, home);
     if (compiled !== undefined) return certainly('generated', compiled);

@@ -1,3 +1,4 @@
+import { directoryOf } from '../directory-of.ts';
 import type { ContextHost } from './host.ts';
 import { isServing } from './libraries.ts';
 import { ANSWERS, fields, names, readManifest, type Manifest } from './manifest.ts';
@@ -72,7 +73,7 @@ export function readPackages(host: ContextHost): (directory: string) => Package 
   function find(directory: string): Package {
     let home = known.get(directory);
     if (home === undefined) {
-      home = readPackage(host, directory) ?? (directory === '' ? NO_PACKAGE : find(directory.includes('/') ? directory.slice(0, directory.lastIndexOf('/')) : ''));
+      home = readPackage(host, directory) ?? (directory === '' ? NO_PACKAGE : find(directoryOf(directory)));
       known.set(directory, home);
     }
     return home;

@@ -1,6 +1,6 @@
 import type { FileContext } from '../../rules/finding.ts';
-import { readPackages, type Package } from '../contexts/index.ts';
-import type { ContextHost } from '../contexts/index.ts';
+import { readPackages, type ContextHost, type Package } from '../contexts/index.ts';
+import { directoryOf } from '../directory-of.ts';
 
 interface Placed {
   readonly path: string;
@@ -15,7 +15,7 @@ export function behindPages(host: ContextHost, files: readonly Placed[]): readon
   const packageOf = readPackages(host);
   const homes = new Map<Package, Placed[]>();
   for (const file of files) {
-    const home = packageOf(file.path.slice(0, Math.max(file.path.lastIndexOf('/'), 0)));
+    const home = packageOf(directoryOf(file.path));
     const own = homes.get(home);
     if (own === undefined) homes.set(home, [file]);
     else own.push(file);

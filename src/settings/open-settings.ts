@@ -1,3 +1,4 @@
+import { directoryOf } from '../directory-of.ts';
 import { misplacedFields } from './client-schema.ts';
 import type { Schema } from './json-schema.ts';
 import { settingsSchema } from './schema.ts';
@@ -103,9 +104,4 @@ function read(host: SettingsHost, schema: Schema, { path, data, keys }: Settings
 
 function wrongIn(schema: Schema, value: unknown): readonly Violation[] {
   return [...violations(schema, value), ...misplacedFields(value)];
-}
-
-function directoryOf(path: string): string {
-  const slash = path.lastIndexOf('/');
-  return slash === -1 ? '' : path.slice(0, slash);
 }

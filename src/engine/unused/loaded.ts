@@ -1,7 +1,8 @@
 /** The ways in which a module is loaded though no import of the service leads to it. Whoever calls it dead rules them all out. */
+import { directoryOf } from '../../directory-of.ts';
 import { nameOf } from '../importers.ts';
 import { deployedBeside } from './deployed.ts';
-import { directoryOf, type Modules, type UserFile } from './modules.ts';
+import type { Modules, UserFile } from './modules.ts';
 import { escaped, namesPath } from './texts.ts';
 
 /** Packages that load a directory, often one that nobody has to name. */

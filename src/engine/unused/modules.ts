@@ -1,4 +1,5 @@
 import { readPackages, type Package, type TextSignals } from '../../contexts/index.ts';
+import { directoryOf } from '../../directory-of.ts';
 import type { ModuleBinder } from '../../link/index.ts';
 import { importersOf, importsOf, nameOf } from '../importers.ts';
 import type { SourceHost } from '../source-host.ts';
@@ -146,7 +147,3 @@ const COMPILED = /(?:^|\/)(?:dist|build|out)\//;
 
 /** Lock files name packages, and no modules. */
 const MANIFEST = /^(?!package-lock|pnpm-lock|npm-shrinkwrap)(?:.*\.(?:json|ya?ml|toml)|(?:Docker|Make|Proc)file.*)$/;
-
-export function directoryOf(path: string): string {
-  return path.slice(0, Math.max(path.lastIndexOf('/'), 0));
-}

@@ -23,7 +23,7 @@ export class Forecast {
   constructor(first: Question) {
     this.#last = first;
     this.#at = first.file.path;
-    this.#scope = directoryOf(this.#at);
+    this.#scope = prefixOf(this.#at);
     this.#done.add(this.#at);
   }
 
@@ -39,7 +39,7 @@ export class Forecast {
     this.#at = path;
     this.#done.add(path);
     this.#lead = Math.min(LEAD, this.#lead + GROWTH);
-    while (!path.startsWith(this.#scope)) this.#scope = directoryOf(this.#scope.slice(0, -1));
+    while (!path.startsWith(this.#scope)) this.#scope = prefixOf(this.#scope.slice(0, -1));
   }
 
   /** Undefined: far enough ahead. */
@@ -56,7 +56,7 @@ export class Forecast {
   }
 }
 
-function directoryOf(path: string): string {
+function prefixOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/') + 1);
 }
 

@@ -1,9 +1,7 @@
 /** Arithmetic on root-relative paths. */
+import { directoryOf } from '../../directory-of.ts';
 
-export function directoryOf(path: string): string {
-  const slash = path.lastIndexOf('/');
-  return slash === -1 ? '' : path.slice(0, slash);
-}
+export { directoryOf };
 
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);

@@ -1,4 +1,5 @@
 /** Functions that a manifest hands to AWS Lambda, of the Serverless Framework or of CloudFormation and SAM, and how long each may run. */
+import { directoryOf } from '../../directory-of.ts';
 import type { HandlerOperation } from '../../catalog/schema.ts';
 import { memberOf } from '../program/plain-data.ts';
 import { once, type ManifestHost, type Program } from '../program/program.ts';
@@ -44,14 +45,10 @@ function isOf({ module, home }: DeployedFunction, path: string): boolean {
 function functionsAbove(program: Program, path: string): readonly DeployedFunction[] {
   const { manifests } = program;
   if (manifests === undefined) return [];
-  for (let directory = above(path); ; directory = above(directory)) {
+  for (let directory = directoryOf(path); ; directory = directoryOf(directory)) {
     const found = once<readonly DeployedFunction[]>(program, 'deployed functions', `${directory}/`, [], () => functionsIn(manifests, directory));
     if (found.length > 0 || directory === '') return found;
   }
-}
-
-function above(path: string): string {
-  return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '';
 }
 
 function functionsIn(host: ManifestHost, directory: string): readonly DeployedFunction[] {
