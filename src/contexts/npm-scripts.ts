@@ -18,8 +18,8 @@ const TOOL = /^(build|bundle|compile|codegen|typegen|gen|generate|docs?|changelo
 const SERVICE = /^(start|serve|server|dev|watch|worker|workers|prod|production|run|cron|jobs?)$/;
 
 const RUNNER = /^(node|nodemon|tsx|ts-node|ts-node-dev|tsnd|bun|babel-node|vite-node|esno|jiti)$/;
-/** With its ending, or as a path without one: `tsx ./src/scripts/seed`. */
-const FILE = /^[\w.-][\w./-]*(?:\.[cm]?[jt]s|\/[\w-]+)$/;
+/** With its ending, or as a path without one: `tsx ./src/scripts/seed`, `node app`. */
+const FILE = /^(?:[\w.-][\w./-]*(?:\.[cm]?[jt]s|\/[\w-]+)|app|server)$/;
 const ENDING = /\.[cm]?[jt]sx?$/;
 /** Options of a runner whose value is a file as well. */
 const TAKES_FILE = /^(--?(loader|experimental-loader|require|r|import|config|c|project|p|env-file|tsconfig))$/i;
@@ -73,6 +73,13 @@ export function runByHand(place: Place, scripts: NpmScripts, text: string): stri
   if (script !== undefined && runsToItsEnd(script, text)) return isPipelines(script) ? 'a pipeline runs it' : `npm run ${script} runs it`;
   const directory = TOOLS.test(inPackage[0] ?? '') ? toolDirectory(inPackage, [...tools.keys()], [...services]) : undefined;
   return directory === undefined ? undefined : `npm scripts run what is in ${directory}/`;
+}
+
+/** Whether a script starts the service with this file, or with what is compiled from it. */
+export function isStarted({ inPackage, name }: Place, { services }: NpmScripts): boolean {
+  const bare = (path: string): string => path.replace(/^(?:(?:dist|build|lib|src)\/)+/, '').replace(/\/index$/, '');
+  const own = bare([...inPackage, name].join('/').replace(ENDING, ''));
+  return [...services].some((path) => bare(path) === own);
 }
 
 /** Nobody can import it. A pipeline starts the service, too, to test it. */

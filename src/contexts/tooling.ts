@@ -1,5 +1,6 @@
 import { describesInfrastructure, talksAtTerminal } from './libraries.ts';
 import { keepsRunning } from './keeps-running.ts';
+import { isStarted } from './npm-scripts.ts';
 import type { Package } from './packages.ts';
 import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
@@ -95,7 +96,7 @@ const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: s
 /** Why a file is tooling by what it says, if it is. */
 export function toolingByText(place: Place, text: string, home: Package): string | undefined {
   const reason = REASONS.find(([, holds]) => holds(place, text))?.[0];
-  if (reason !== undefined) return reason;
+  if (reason !== undefined) return home.answers === true && isStarted(place, home.scripts) ? undefined : reason;
   const isBeside = home.holdsPackages === true && place.inPackage.length === 0;
   return isBeside && !GIVES.test(text) && !keepsRunning(text) ? 'a script beside the packages' : undefined;
 }

@@ -35,6 +35,14 @@ describe('code of a service that looks like something else', () => {
     expect(contextOf({ 'package.json': manifest({ express: '5' }, { scripts }) }, 'vendors/a/client.ts', 'export const a = 1;')).toBe('server');
   });
 
+  it('may be started as a program with commands', () => {
+    const commands = "import { program } from 'commander';\nprogram.command('serve').action(serve);\nprogram.parse(process.argv);\n";
+    const started = (start: string): Files => ({ 'package.json': manifest({ express: '5' }, { scripts: { start } }) });
+    expect(contextOf(started('node dist/main.js serve'), 'src/main.ts', commands)).toBe('server');
+    expect(contextOf(started('node --import tsx app'), 'app/index.js', commands)).toBe('server');
+    expect(contextOf(started('node dist/server.js'), 'src/main.ts', commands)).toBe('tooling');
+  });
+
   it('may lie beside the mails that its backend renders', () => {
     const mails = (name: string): Files => ({ [`apps/${name}/package.json`]: manifest({ express: '5', 'react-dom': '19' }), ...components(`apps/${name}/src/notices`) });
     expect(contextOf(mails('backend'), 'apps/backend/src/notices/job.ts')).toBe('server');

@@ -27,6 +27,16 @@ describe('what nobody uses', () => {
     expect(await by('function guarding(id) { return verify(id); }')).toEqual(used);
   });
 
+  it('is no action of the server that a page calls', async () => {
+    const by = (name: string): Promise<readonly string[]> => places({
+      ...service, 'src/clients/tracking.ts': ask('track') + ask('cancel'), 'src/jobs.ts': "import { count } from './actions';\ncount();\n",
+      'src/actions.ts': "'use server';\nimport { cancel } from './clients/tracking';\nexport const count = async () => 1;\nexport async function stop() { await cancel('1'); }\n",
+      'src/button.tsx': `'use client';\nimport { ${name} } from './actions';\nexport const Button = () => <button onClick={${name}} />;\n`,
+    });
+    expect(await by('stop')).toEqual([...used, 'src/clients/tracking.ts:5']);
+    expect(await by('count')).toEqual(used);
+  });
+
   it('is a private method that its own file does not call, whatever the class extends', async () => {
     const by = (body: string): Promise<readonly string[]> => places({
       ...service, 'src/jobs.ts': "import { Feed } from './feed';\nnew Feed().open();\nthis.reopen();\n",

@@ -62,7 +62,7 @@ export class Reached {
   #leadsOut(seen: Map<string, Thing>, among: (thing: Thing) => readonly UserFile[]): boolean {
     const open = [...seen.values()];
     for (let thing = open.shift(); thing !== undefined; thing = open.shift()) {
-      if (seen.size > MANY || this.#things.get(keyOf(thing)) === true || this.#runsByItself(thing)) return true;
+      if (seen.size > MANY || this.#things.get(keyOf(thing)) === true || this.#runsByItself(thing) || this.#isAction(thing)) return true;
       for (const user of this.#usersOf(thing, among)) {
         if (user === undefined) return true;
         if (seen.has(keyOf(user))) continue;
@@ -78,6 +78,11 @@ export class Reached {
     // What programs alone ask for is there for them, its entry included.
     if (!given || this.#modules.isForPrograms(this.#modules.packageOf(path))) return false;
     return (this.#isForOthers(thing) && (method === true || this.#isGivenOut(path, name))) || CALLED.test(name) || (this.#modules.importersOf(path).length === 0 && !this.isLeft(path)) || this.#handedOn(path);
+  }
+
+  /** What a file under "use server" gives runs there, though a page calls it. */
+  #isAction({ path, name }: Thing): boolean {
+    return this.#modules.user(path)?.signals?.directive() === 'server' && this.#modules.programs.some((file) => usesOf(file, name).length > 0);
   }
 
   /** What a package gives to others may run anywhere; where a program beside it uses it, it is there for that. */

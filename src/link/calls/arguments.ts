@@ -73,7 +73,9 @@ function besideAddress(given: readonly (Abstract | undefined)[]): readonly (Abst
 export function openOptions(program: Program, ref: CallRef, positions: OptionPositions): Abstract {
   if (positions !== 'any') return optionsAmong(positions.map((position) => (isAddress(program, ref, position) ? undefined : (leftToCaller(ref, position) ?? argument(program, ref, position)))), program);
   const given = ref.call.arguments.map(({ value: id }) => ({ id, value: program.evaluate({ unit: ref.unit, id, frame: ref.frame }) }));
-  return laidOver(given.filter(({ id, value }) => isObject(value) || mayBeOptions(program, ref, id, value)).map(({ value }) => value));
+  // `new Redis(port, host, { db })`: two arguments before the options say where it is.
+  const isPlaced = given.slice(2).some(({ value }) => isObject(value));
+  return laidOver(given.filter(({ id, value }) => isObject(value) || (!isPlaced && mayBeOptions(program, ref, id, value))).map(({ value }) => value));
 }
 
 function laidOver(parts: readonly Abstract[]): Abstract {

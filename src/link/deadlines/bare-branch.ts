@@ -4,11 +4,12 @@ import { isRuledOut } from '../calls/reached.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { defaultDeadline } from './call.ts';
+import { hasCommonCause } from './common-cause.ts';
 import { callersOf, forwardedBy } from './forwarding.ts';
 import { toDeadline } from './outcome.ts';
 import { wrappedAt } from './wrapped.ts';
 
-/** Every caller that may take this way is told of the other. */
+/** Every caller that may take this way is told of the other; callers that share a cause are told nothing. */
 export function isToldToCallers(program: Program, { unit, call }: CallRef): boolean {
   const facts = unit.facts.functions[call.function];
   if (facts === undefined || forwardedBy(program, unit, call.function).length === 0) return false;
@@ -16,6 +17,6 @@ export function isToldToCallers(program: Program, { unit, call }: CallRef): bool
   return callers.length > 0 && callers.every(({ from, fn }) => {
     const frame = frameOfCall(fn, from);
     if (frame !== undefined && isRuledOut(program, { unit, call }, frame, call.function)) return true;
-    return wrappedAt(program, from, fn).slice(0, 1).some((found) => toDeadline(found.outcome, () => defaultDeadline(found.facts)).kind === 'none');
+    return wrappedAt(program, from, fn).slice(0, 1).some((found) => !hasCommonCause(program, unit, found) && toDeadline(found.outcome, () => defaultDeadline(found.facts)).kind === 'none');
   });
 }
