@@ -4,11 +4,12 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Comparison } from './comparisons.ts';
 import { chainOf, type Condition } from './conditions.ts';
-import { basesOf } from './conversions.ts';
+import { basesOf, madeOf } from './conversions.ts';
 import { handedFor, readingAt, type Reading } from './handed.ts';
-import { isTime } from './names.ts';
+import { isTime, isTimeColumn } from './names.ts';
 import { originOf, type StampOrigin } from './origin.ts';
-import { boundTo, callOf, wordOf, wordsOf, wordsWithin } from './words.ts';
+import { memberAt } from './states.ts';
+import { boundTo, calledName, callOf, textOf, wordOf, wordsOf, wordsWithin } from './words.ts';
 import { isWithin, workAt } from './work.ts';
 
 export interface Age {
@@ -30,18 +31,20 @@ export interface Age {
 }
 
 /** `now - row.at > limit`, `row.at < now - limit` and `row.at + limit < now` are one question. */
-export function ageCompared(program: Program, unit: FileUnit, { left, right, limit, span, value, equality }: Comparison): (Age & { readonly row?: ValueId }) | undefined {
+export function ageCompared(program: Program, unit: FileUnit, { left, right, limit, span, value, equality, readsClock }: Comparison): (Age & { readonly row?: ValueId }) | undefined {
   if (equality) return undefined;
   const sides = limit === undefined ? [left, right] : [left, right, limit];
   const isClock = (id: ValueId) => originOf(program, unit, id)?.is === 'clock';
-  const now = sides.find(isClock) ?? sides.find((id) => isCalledNow(unit, id));
+  const now = readsClock?.result ?? sides.find(isClock) ?? sides.find((id) => isCalledNow(unit, id));
   const others = sides.filter((id) => id !== now);
   const [stored] = now === undefined ? [] : others.flatMap((id) => (isClock(id) ? [] : (storedAt(program, unit, id) ?? [])));
   const work = stored && workAt(unit, span);
   if (now === undefined || stored === undefined || work === undefined) return undefined;
   const limits = [...boundTo(unit, value), ...sides.flatMap((id) => wordsWithin(unit, id))].filter((word) => word !== stored.column && !stored.rows.includes(word));
-  return { span, ...stored, limits, sides, work, beside: [work.span[0], span[1] + restOfTest], reading: () => readingAt(program, unit, now) };
+  return { span, ...stored, limits, sides, work, beside: [work.span[0], span[1] + restOfTest], reading: () => (readsClock === undefined ? readingAt(program, unit, now) : readingOf(unit, readsClock)) };
 }
+
+const readingOf = (unit: FileUnit, call: CallEvent): Reading => ({ origin: { is: 'clock', clock: 'wall', call, unit, shifted: false, kept: false }, enters: 1 });
 
 /** Characters after a comparison in which the same test may go on. */
 const restOfTest = 80;
@@ -65,29 +68,40 @@ function storedAt(program: Program, unit: FileUnit, id: ValueId): Stored | undef
   for (const base of basesOf(unit, id)) {
     const kind = unit.facts.values[base]?.kind;
     const names = [wordOf(unit, base) ?? '', ...boundTo(unit, base), ...boundTo(unit, id)];
-    if (kind === 'awaited') return { column: names.findLast((name) => name !== '') ?? 'the stored time', rows: [...names, ...wordsWithin(unit, base)] };
+    if (kind === 'awaited') return { column: names.findLast((name) => name !== '') ?? 'the stored time', rows: [...names, ...wordsWithin(unit, base), ...keyRead(unit, base)] };
     const column = kind === 'parameter' ? names.find(isTime) : undefined;
     if (column !== undefined && !handedFor(program, unit, base).some(({ unit: from, value }) => originOf(program, from, value)?.is === 'clock')) return { column, rows: [] };
   }
   return undefined;
 }
 
+/** What the key says by which it was read: `JSON.parse(await redis.get('lock:' + id))`. */
+function keyRead(unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
+  const value = unit.facts.values[id];
+  if (value === undefined || depth > 5) return [];
+  const text = textOf(value);
+  if (text !== undefined) return /^\S{1,60}$/.test(text) ? [text] : [];
+  const call = callOf(unit, id);
+  if (call === undefined) return (value.kind === 'awaited' ? [value.value] : madeOf(unit, id)).flatMap((inner) => keyRead(unit, inner, depth + 1));
+  return /^(h?get\w*|parse)$/.test(calledName(unit, call) ?? '') ? keyRead(unit, call.arguments[0]?.value ?? -1, depth + 1) : [];
+}
+
 /** `[holder, expiresAt]` of `Object.entries(holders)` has no name but the one that it is given. */
 function ofRow(unit: FileUnit, { name, of }: StampOrigin, id: ValueId): Stored | undefined {
   const column = /^\d+$/.test(name) ? [id, ...basesOf(unit, id)].flatMap((one) => boundTo(unit, one)).find(isTime) : name;
-  const rows = wordsOf(unit, of);
+  const rows = [...keyRead(unit, of), ...wordsOf(unit, of)];
   return column !== undefined && isTime(column) && !rows.some(isOfSettings) ? { column, rows, row: of } : undefined;
 }
 
 export function ageQueried(program: Program, unit: FileUnit, condition: Condition): (Age & { readonly chain: readonly CallEvent[] }) | undefined {
-  const { span, key, value, within, text } = condition;
-  if (!isTime(key) || (originOf(program, unit, value)?.is !== 'clock' && !basesOf(unit, value).some((base) => isHandedIn(unit, base)))) return undefined;
+  const { span, key, value, within, text, under = '' } = condition;
+  if (!isTimeColumn(key) || (originOf(program, unit, value)?.is !== 'clock' && !basesOf(unit, value).some((base) => isHandedIn(unit, base)))) return undefined;
   const work = workAt(unit, span);
   if (work === undefined) return undefined;
   const chain = chainOf(program, unit, condition);
   const beside = chain.reduce((widest, call) => (isWithin(call.span, widest) ? call.span : widest), unit.facts.values[within]?.span ?? span);
   const tables = [...(text ?? '').matchAll(/\b(?:update|from|into)\s+["`]?([\w.]{1,64})/gi)].map(([, name = '']) => name);
-  const rows = [...tables, ...chain.flatMap((call) => namesOfTable(unit, call)), ...wordsOf(unit, callOf(unit, within)?.arguments[0]?.value ?? -1)];
+  const rows = [under, ...tables, ...chain.flatMap((call) => namesOfTable(unit, call)), ...wordsOf(unit, callOf(unit, within)?.arguments[0]?.value ?? -1)];
   return { span, column: key, rows, limits: wordsWithin(unit, value), sides: [value], work, beside, chain, reading: () => readingAt(program, unit, value) };
 }
 
@@ -100,7 +114,7 @@ function isHandedIn(unit: FileUnit, id: ValueId): boolean {
 function namesOfTable(unit: FileUnit, call: CallEvent): readonly string[] {
   const words = wordsOf(unit, call.callee);
   const given = call.arguments[0]?.value ?? -1;
-  const first = unit.facts.values[given];
+  const first = unit.facts.values[memberAt(unit, given, 'TableName') ?? given];
   if (/where|select|order|^[gl]te?$|^eq$/i.test(words.at(-1) ?? '')) return words;
   return [...words, first?.kind === 'constant' && /^[\w.-]+$/.test(String(first.value)) ? String(first.value) : (wordOf(unit, given) ?? '')];
 }

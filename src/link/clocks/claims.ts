@@ -1,5 +1,5 @@
 /** Whether an age says who may work: that of a lock, or of work that is handed to another when it is too old. */
-import type { ValueId } from '../../extract/file-facts.ts';
+import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
 import { callsWithin } from '../calls/search.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -7,6 +7,7 @@ import { classAround } from '../tree/class-around.ts';
 import type { Age } from './ages.ts';
 import { hour, marginOf } from './margins.ts';
 import { isUnderWay, speaksOfDeath, speaksOfPeople, spelt } from './names.ts';
+import { originOf } from './origin.ts';
 import { membersAt, stateOf } from './states.ts';
 import { calledName, textOf, wordOf } from './words.ts';
 import { isWithin, writesColumn, writtenWithin } from './work.ts';
@@ -14,13 +15,16 @@ import { isWithin, writesColumn, writtenWithin } from './work.ts';
 const locking = / (locks?|locked|leases?|leased|leader(ship)?|mutex) /;
 /** What merely runs while a lock is held is not there for it. */
 const forLocking = /(?<! with| under| in| without) (locks?|leases?|leader(ship)?|mutex|semaphore) /;
+const taking = /^ ((try|acquire|take|obtain|grab) )+(\w+ )?(lock|lease|leadership|mutex) $/;
+/** Whoever has the row for the time being. */
+const holder = / (leader|holder|worker|runner|pod|claim|lease|lock) (id|name|token|owner) $|^ (leader|holder|owner|worker|(locked|claimed|leased|held) by) $/;
 const claiming = / ((re)?claim(s|ed|able)?|processing|heart ?beat|in flight|invisible|visibility|picked|reserved) /;
 const beginning = / (requested|started|begun|began|attempted|processed|heart ?beat) /;
 const ofWork = / (updated?|modified|changed|created|expir\w+|attempt|dispatched|progress|activity|touched|start|run|processing|claimed|picked) /;
 const ending = / (until|expir\w*|exp|deadline|ttl|time ?out|stale|stuck|abandoned|orphan\w*|zombie|dead) /;
-const ofHolding = / (acquired|obtained|granted|taken|held|renewed|refreshed|extended|seen|ping|alive|ends?|valid|stored) |^ (last )?(at|on|time|timestamp|ts|date|since|when)( ms)? $/;
+const ofHolding = / (acquired|obtained|granted|taken|held|acquire|renew(ed)?|refreshed|extended|seen|ping|alive|ends?|valid|stored|timestamp) |^ (last )?(at|on|time|ts|date|since|when)( ms)? $/;
 /** Who is locked out has to wait while nobody works; money, prices and flats are locked and leased, too; and what is kept for days is cleaned up. */
-const otherLocks = / (lock ?out|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|cache|retention|days?|token expir\w+) /;
+const otherLocks = / (lock ?out|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|(account|user) locked|(start|end) date|retention|days?|token expir\w+) /;
 /** When it is due, whoever will do it. */
 const due = / (due|schedul\w+|run at|run after|next|publish\w*|send at|remind\w*|available|retry|wait|not before|process (at|after)|execute at|start at) /;
 
@@ -32,9 +36,30 @@ export const isEndOfClaim = (column: string): boolean => say(locking, [column]);
 export function isOfClaim(program: Program, unit: FileUnit, age: Age): boolean {
   const { column, rows, limits, work } = age;
   const name = work.name ?? '';
-  if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isHolders(age) || isPromisedToken(age)) return false;
-  if (say(locking, [column])) return !isLockout(unit, age);
-  return isOfLock(unit, age) || isOfStuckWork(program, unit, age);
+  if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isCached(age) || isHolders(age) || isPromisedToken(age)) return false;
+  if (isMereDeadline(program, unit, age)) return false;
+  if (say(locking, [column])) return !isLockout(program, unit, age);
+  return isOfLock(unit, age) || changesHands(program, unit, age) || isOfStuckWork(program, unit, age);
+}
+
+/** `game.lockTime`, `coupon.claimExpiresAt`: only the column says so, and nobody here takes it or asks who has it. */
+function isMereDeadline(program: Program, unit: FileUnit, { column, rows, limits, work, chain }: Age): boolean {
+  if (chain !== undefined || rows.length === 0 || say(/ (jobs?|tasks?) /, rows) || say(locking, [...rows, ...limits, work.name ?? '']) || say(ending, limits) || isForLocking(unit, work)) return false;
+  const asksWho = unit.facts.values.some((value) => value.kind === 'member' && isWithin(work.span, value.span) && say(holder, [String(value.property)]));
+  return / (lock|locked|claim) /.test(spelt(column)) && !asksWho && !writesColumn(program, unit, column);
+}
+
+/** An entry of a cache; a lock is kept in one, too, and is called so then. */
+function isCached({ column, rows, limits, work: { name = '' } }: Age): boolean {
+  return say(/ cache /, [column, name, ...limits]) || (say(/ cache /, rows) && !say(locking, rows));
+}
+
+/** Whatever the row is called: because its time is over, it is given a new one, together with a holder. */
+function changesHands(program: Program, unit: FileUnit, age: Age): boolean {
+  if ((!say(ending, [age.column]) && !say(claiming, [age.column])) || !isTakenAgain(program, unit, age) || /beat|register/i.test(age.work.name ?? '')) return false;
+  const keys = writtenWithin(program, unit, age.work.span).map(({ key }) => key);
+  // An `ownerId` is mostly a person's; not where one statement asks for the time and replaces both.
+  return (say(holder, keys) || (age.chain?.some((call) => /update/i.test(calledName(unit, call) ?? '')) === true && say(/^ owner id $/, keys))) && isStampedAnew(program, unit, age);
 }
 
 /** `token.reservedUntil`: so long it is kept valid for all who use it, and none of them has it alone. */
@@ -42,29 +67,45 @@ function isPromisedToken({ column, rows }: Age): boolean {
   return say(/ reserved /, [column]) && say(/ (tokens?|credentials?) /, rows);
 }
 
-/** Work that has stood still for an hour is given to another whatever the clocks say. */
+/** Work that has stood still for long is given to another whatever the clocks say: after an hour, or after ten minutes where a sweep merely puts it back. */
 function isOfStuckWork(program: Program, unit: FileUnit, age: Age): boolean {
-  return (isClaimed(program, unit, age) || beginsAnew(program, unit, age) || isHandedOn(program, unit, age)) && marginOf(program, unit, age.sides) < hour;
+  if (!isClaimed(program, unit, age) && !beginsAnew(program, unit, age) && !isHandedOn(program, unit, age)) return false;
+  const margin = marginOf(program, unit, age.sides);
+  return margin < hour / 6 || (margin < hour && (isStampedAnew(program, unit, age) || isBegun(program, unit, age)));
 }
 
-/** `user.lockedUntil`; where the row has no name, the file says whose it is. */
-function isLockout({ path }: FileUnit, { column, rows }: Age): boolean {
+function isBegun(program: Program, unit: FileUnit, { work }: Age): boolean {
+  return writtenWithin(program, unit, work.span).some(({ key, value }) => isState(key) && isUnderWay(stateOf(program, unit, value)));
+}
+
+function isStampedAnew(program: Program, unit: FileUnit, { column, work }: Age): boolean {
+  return writtenWithin(program, unit, work.span).some(({ key, value }) => key === column && originOf(program, unit, value)?.is === 'clock');
+}
+
+/** `user.lockedUntil`; where the row has no name, the file says whose it is. A statement that notes anew when the row was locked takes it. */
+function isLockout(program: Program, unit: FileUnit, age: Age): boolean {
+  const { column, rows, chain = [] } = age;
+  if (chain.some((call) => /^(update|findOneAndUpdate)/.test(calledName(unit, call) ?? '') && writesColumn(program, unit, column, call.span)) && spelt(column) !== ' locked until ') return false;
   if (say(/ (sync|job|task|processing|refresh|lease) /, [column])) return false;
-  return rows.some(speaksOfPeople) || (spelt(column) === ' locked until ' && say(/ (users?|auth|accounts?|log ?in) /, path.split('/').slice(-2)));
+  if (rows.some(speaksOfPeople)) return true;
+  const countsFailures = () => say(/ (failed|login) (\w+ )?attempts /, writtenWithin(program, unit, age.work.span).map(({ key }) => key));
+  return spelt(column) === ' locked until ' && (say(/ (users?|auth|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures());
 }
 
 /** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. The time is one of holding: quotas are leased, too. */
 function isOfLock(unit: FileUnit, age: Age): boolean {
   const { column, rows, limits, work: { name = '' } } = age;
   if (!rows.includes(column) && ![ending, beginning, ofWork, claiming, ofHolding].some((words) => say(words, [column]))) return false;
-  return say(locking, [...rows, ...limits]) || (say(ending, [column, name, ...limits]) && say(forLocking, [name, ownerOf(unit, age)]));
+  return say(locking, [...rows, ...limits]) || say(taking, [name]) || (say(ending, [column, name, ...limits]) && isForLocking(unit, age.work));
 }
 
 /** `processingUntil`, `claimedAt` against a time-out, `STALE_CLAIM_MS`, `claimStaleJobs`. Of a heartbeat it has to be asked what follows. */
 function isClaimed(program: Program, unit: FileUnit, age: Age): boolean {
   const { column, limits, work: { name = '' } } = age;
-  if (say(claiming, [column])) return !/beat|complet|finish|ended|queued/i.test(column) && (say(ending, [column]) || (say(ending, limits) && isTakenAgain(program, unit, age)));
-  return limits.some((limit) => say(/ claim /, [limit]) && say(ending, [limit])) || (say(/ (claim|reclaim|acquire) /, [name]) && [name, ...limits].some(speaksOfDeath));
+  // A token of OAuth is claimed, too, and `expires_in` so long.
+  if (say(/ expires in /, limits) || /complet|finish|ended|queued/i.test(column)) return false;
+  if (say(claiming, [column]) && !/beat/i.test(column)) return say(ending, [column]) || (say(ending, limits) && isTakenAgain(program, unit, age));
+  return limits.some((limit) => say(/ take ?over /, [limit]) || (say(/ claim /, [limit]) && say(ending, [limit]))) || (say(/ (claim|reclaim|acquire|in progress) /, [name]) && [name, ...limits].some(speaksOfDeath));
 }
 
 /** A query that removes the row, or in whose file nobody writes the time, gives the work up. */
@@ -85,7 +126,10 @@ function isHolders({ work: { name = '' }, limits, chain }: Age): boolean {
   return (chain === undefined && say(/^ (renew|extend|keep|touch|release|unlock) /, [name]) && !say(ending, [name])) || say(/ (renew\w*|warn\w*|log) /, limits);
 }
 
-function ownerOf(unit: FileUnit, { work }: Age): string {
+/** The function, or its class, is there to lock. */
+export const isForLocking = (unit: FileUnit, work: FunctionFacts): boolean => say(forLocking, [work.name ?? '', ownerOf(unit, work)]);
+
+function ownerOf(unit: FileUnit, work: FunctionFacts): string {
   return unit.facts.classes[classAround(unit, work.id) ?? -1]?.name ?? '';
 }
 

@@ -16,6 +16,8 @@ export interface Comparison {
   readonly difference: boolean;
   readonly limit?: ValueId;
   readonly equality: boolean;
+  /** `isPast(at)`, `at.isAfter()`: the call reads the clock itself, and is the right side. */
+  readonly readsClock?: CallEvent;
 }
 
 /** `{ updatedAt: { $gt: value } }`, `gt(orders.updatedAt, value)`: the store compares. */
@@ -26,6 +28,8 @@ export interface QueryComparison {
   readonly key: string;
   readonly value: ValueId;
   readonly later: boolean;
+  /** `lock` of `'lock.expiresAt'`. */
+  readonly under?: string;
 }
 
 const relations = new Set(['<', '>', '<=', '>=']);
@@ -37,7 +41,7 @@ export function comparisonsIn(unit: FileUnit): readonly Comparison[] {
     const equality = equalities.has(event.operator);
     if (equality || relations.has(event.operator)) found.push({ span: event.span, function: id, value: event.value, equality, ...sides(unit, event.left, event.right) });
   }
-  for (const call of callsNamed(unit, ['isBefore', 'isAfter', 'isSameOrBefore', 'isSameOrAfter'])) found.push(...comparingCall(unit, call));
+  for (const call of callsNamed(unit, ['isBefore', 'isAfter', 'isSameOrBefore', 'isSameOrAfter', 'isPast', 'isFuture'])) found.push(...comparingCall(unit, call));
   return found;
 }
 
@@ -51,7 +55,7 @@ function sides(unit: FileUnit, left: ValueId, right: ValueId): Pick<Comparison, 
 
 /** `a - b`, also in other units: `Math.floor((a - b) / 1000)`, `differenceInMinutes(a, b)`, `a.diff(b, 'minute')`. */
 function differenceAt(unit: FileUnit, id: ValueId, depth: number): readonly [ValueId, ValueId] | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.facts.values[withoutDefault(unit, id)];
   if (value?.kind === 'binary') {
     if (value.operator === '-') return [value.left, value.right];
     return value.operator === '/' && depth < 6 ? differenceAt(unit, value.left, depth + 1) : undefined;
@@ -66,12 +70,19 @@ function differenceAt(unit: FileUnit, id: ValueId, depth: number): readonly [Val
   return object === undefined ? undefined : [object, first.value];
 }
 
+/** `at ? now - at : Infinity`. */
+function withoutDefault(unit: FileUnit, id: ValueId): ValueId {
+  const value = unit.facts.values[id];
+  return value?.kind === 'choice' && value.operator === '?:' ? (value.options.find((option) => unit.facts.values[option]?.kind === 'binary') ?? id) : id;
+}
+
 /** `isBefore(a, b)`, `a.isAfter(b)`. */
 function comparingCall(unit: FileUnit, call: CallEvent): readonly Comparison[] {
   const given = call.arguments.map(({ value }) => value);
-  const [left, right] = given.length === 1 ? [receiverOf(unit, call), ...given] : given;
-  if (left === undefined || right === undefined) return [];
-  return [{ span: call.span, function: call.function, left, right, value: call.result, difference: false, equality: false }];
+  const isAlone = /^is(Past|Future)$/.test(calledName(unit, call) ?? '');
+  const [left, right] = given.length < (isAlone ? 1 : 2) ? [receiverOf(unit, call), ...given] : given;
+  if (left === undefined) return [];
+  return [{ span: call.span, function: call.function, left, right: right ?? call.result, value: call.result, difference: false, equality: false, ...(right === undefined && { readsClock: call }) }];
 }
 
 // ------------------------------------------------------------------------------------------------ queries
@@ -81,13 +92,19 @@ export function queryComparisonsIn(unit: FileUnit): readonly QueryComparison[] {
   for (const { id: within, members } of unit.index.objects) {
     for (const member of members) {
       if (member.kind !== 'property') continue;
-      for (const side of relationsOf(unit, member.value)) found.push({ span: member.span, within, key: pathOf(unit, member.value) ?? lastOf(member.key), ...side });
+      for (const side of relationsOf(unit, member.value)) found.push({ span: member.span, within, key: pathOf(unit, member.value) ?? lastOf(member.key), under: member.key.slice(0, member.key.lastIndexOf('.') + 1), ...side });
       const [, key, relation] = (member.key.includes('_') ? suffixed.exec(member.key) : null) ?? [];
       if (key !== undefined) found.push({ span: member.span, within, key, value: member.value, later: relation === 'g' });
     }
   }
   for (const call of callsNamed(unit, ['gt', 'gte', 'lt', 'lte'])) found.push(...conditionBuilt(unit, call));
-  return found;
+  return [...found, ...assignedIn(unit)];
+}
+
+/** `filter.updatedAt = { $gt: value }`. */
+function assignedIn(unit: FileUnit): readonly QueryComparison[] {
+  return [...unit.index.memberWrites].flatMap(([within, writes]) => writes.flatMap(({ property, event: { span, value } }) =>
+    (typeof property === 'string' && value !== undefined ? relationsOf(unit, value).map((side) => ({ span, within, key: lastOf(property), ...side })) : [])));
 }
 
 /** `createdAt_gt`. */
@@ -118,12 +135,27 @@ function relationsOf(unit: FileUnit, id: ValueId): readonly { readonly value: Va
   const value = unit.facts.values[id];
   if (value?.kind === 'object') {
     return value.members.flatMap((member) => {
+      if (member.kind === 'accessor') return [];
       const relation = relationName(unit, member);
-      return relation === undefined || member.kind === 'accessor' ? [] : [{ value: member.value, later: relation.startsWith('g') }];
+      return relation === undefined ? combinedIn(unit, keyOf(unit, member) ?? '', [member.value]) : [{ value: member.value, later: relation.startsWith('g') }];
     });
   }
   const call = callOf(unit, id);
-  return call === undefined ? [] : relationCall(unit, call);
+  if (call === undefined) return [];
+  const name = calledName(unit, call);
+  return name === 'Or' || name === 'Not' ? combinedIn(unit, name, call.arguments.map((given) => given.value)) : relationCall(unit, call);
+}
+
+const combining = new Set(['or', '$or', 'Or', 'not', '$not', 'Not']);
+
+/** `{ [Op.or]: [null, { [Op.lt]: value }] }`, `Or(IsNull(), LessThan(value))`, `{ $not: { $gt: value } }`. */
+function combinedIn(unit: FileUnit, word: string, ids: readonly ValueId[]): ReturnType<typeof relationsOf> {
+  if (!combining.has(word)) return [];
+  const all = ids.flatMap((id) => {
+    const value = unit.facts.values[id];
+    return value?.kind === 'array' ? value.elements.map((element) => element.value) : [id];
+  });
+  return all.flatMap((id) => relationsOf(unit, id)).map(({ value, later }) => ({ value, later: later !== /not/i.test(word) }));
 }
 
 /** `MoreThan(value)`. */
@@ -134,8 +166,11 @@ function relationCall(unit: FileUnit, call: CallEvent): ReturnType<typeof relati
 }
 
 function relationName(unit: FileUnit, member: ObjectMember): string | undefined {
-  const key = member.kind === 'property' ? member.key : member.kind === 'computed' ? computedName(unit, member.key) : undefined;
-  return /^[$_]?([gl]te?|(?:less|greater)_?than(?:_?(?:or)?_?equal)?)$/i.exec(key ?? '')?.[1];
+  return /^[$_]?([gl]te?|(?:less|greater)_?than(?:_?(?:or)?_?equal)?)$/i.exec(keyOf(unit, member) ?? '')?.[1];
+}
+
+function keyOf(unit: FileUnit, member: ObjectMember): string | undefined {
+  return member.kind === 'property' ? member.key : member.kind === 'computed' ? computedName(unit, member.key) : undefined;
 }
 
 /** `[Op.gt]`. */

@@ -6,7 +6,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { positionOf } from './columns.ts';
 import { lastOf, queryComparisonsIn, type QueryComparison } from './comparisons.ts';
 import { holdingOf } from './holding.ts';
-import { isTime } from './names.ts';
+import { isTimeColumn } from './names.ts';
 import { memberAt, membersAt, type Member } from './states.ts';
 import { calledName, callOf, receiverOf, textOf, wordOf } from './words.ts';
 
@@ -23,7 +23,14 @@ export function conditionsIn(program: Program, unit: FileUnit): readonly Conditi
 export function chainOf(program: Program, unit: FileUnit, { within }: Condition): readonly CallEvent[] {
   const own = callOf(unit, within);
   const call = own !== undefined && linking.includes(calledName(unit, own) ?? '') && receiverOf(unit, own) !== undefined ? own : holdingOf(program, unit, within, true)?.call;
-  return call === undefined ? [] : (unit.index.callsOf.get(call.function) ?? []).filter(({ span }) => span[0] === call.span[0]);
+  return call === undefined ? [] : linksAround(unit, call);
+}
+
+/** Also those of the query to which it is given as a group: `where((group) => group.where(…).orWhere(…))`. */
+function linksAround(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
+  const links = (unit.index.callsOf.get(call.function) ?? []).filter(({ span }) => span[0] === call.span[0]);
+  const outer = unit.index.passedTo.get(call.function)?.call;
+  return outer !== undefined && /where$/i.test(calledName(unit, outer) ?? '') ? [...links, ...linksAround(unit, outer)] : links;
 }
 
 // ------------------------------------------------------------------------------------------------ chains
@@ -57,20 +64,21 @@ function columnAt(unit: FileUnit, { arguments: [first] }: CallEvent): string | u
 
 /** Characters; longer than any statement that somebody wrote. */
 const longest = 20_000;
-const relation = /(?:^|[\w"`]) ?[<>]=? ?[$?:@{]|(?:^|[\w"`]) [<>]=? $/;
-const compared = /(?:\b(\w{1,64})["`]?|\?)\s*([<>])=?\s*(\$\d+|\?|[:@{]\w+)/g;
+const relation = /(?:^|[\w"`)]) ?[<>]=? ?[$?:@{]|(?:^|[\w"`)]) [<>]=? $|\.[gl]te?\.$/;
+/** `at < $1`, `COALESCE(at, 0) < $1`, `at::timestamptz < $1`; and `at.lt.?` of PostgREST. */
+const compared = /(?:\b(\w{1,64})["`]?|\?)(?:, ?[\w']{1,20}\)|::\w{1,20})?(?:\s*([<>])=?\s*|\.([gl])te?\.)(\$\d+|\?|[:@{]\w+)/g;
 
 function writtenIn(program: Program, unit: FileUnit): readonly Condition[] {
-  if (!unit.index.texts.some((text) => (text.includes('<') || text.includes('>')) && relation.test(text))) return [];
+  if (!unit.index.texts.some((text) => (text.includes('<') || text.includes('>') || text.endsWith('.')) && relation.test(text))) return [];
   return unit.facts.values.flatMap((value, within) => {
     const text = textOf(value);
     if (text === undefined || text.length > longest) return [];
-    return [...text.matchAll(compared)].flatMap(({ 0: match, 1: column, 2: sign, 3: place = '', index }): readonly Condition[] => {
+    return [...text.matchAll(compared)].flatMap(({ 0: match, 1: column, 2: sign, 3: letter, 4: place = '', index }): readonly Condition[] => {
       const key = column ?? wordOf(unit, partAt(value, index) ?? -1) ?? '';
       const at = index + match.length - place.length;
-      const given = isTime(key) ? (partAt(value, at) ?? boundAt(program, unit, within, text, at, place)) : undefined;
+      const given = isTimeColumn(key) ? (partAt(value, at) ?? boundAt(program, unit, within, text, at, place)) : undefined;
       // A parameter may be given with its type: `{ type, value }`.
-      return given === undefined ? [] : [{ span: value.span, within, key, value: memberAt(unit, given, 'value') ?? given, later: sign === '>', text }];
+      return given === undefined ? [] : [{ span: value.span, within, key, value: memberAt(unit, given, 'value') ?? given, later: sign === '>' || letter === 'g', text }];
     });
   });
 }

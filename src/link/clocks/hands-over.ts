@@ -1,5 +1,5 @@
 /** Statements that ask for the age of a lease, and hand nothing to anybody by the answer. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Age } from './ages.ts';
@@ -23,8 +23,11 @@ function onlyInserts(unit: FileUnit, call: CallEvent): boolean {
 function isWholeStep(program: Program, unit: FileUnit, call: CallEvent, { column }: Age): boolean {
   const uses = usesOf(program, unit);
   if (call.used !== 'awaited' || (uses.get(call.result) ?? []).some((use) => use.as !== 'same' || uses.has(use.by))) return false;
-  const written = writtenWithin(program, unit, call.span);
+  // Its condition and its values may be given names before it.
+  const from = Math.min(call.span[0], ...call.arguments.flatMap(({ value }) => (unit.facts.values[value]?.kind === 'object' ? unit.facts.values[value].span[0] : [])));
+  const statement: Span = [from, call.span[1]];
+  const written = writtenWithin(program, unit, statement);
   const next = written.flatMap(({ key, value }) => (/^(phase|state|status)$/.test(key) ? [stateOf(program, unit, value)] : []));
   if (next.length === 0 || next.some(isWaiting) || written.some(({ key, value }) => key === column && originOf(program, unit, value)?.is === 'clock')) return false;
-  return !unit.facts.values.some((value, id) => isWithin(call.span, value.span) && saysUnderWay(unit, id));
+  return !unit.facts.values.some((value, id) => isWithin(statement, value.span) && saysUnderWay(unit, id));
 }

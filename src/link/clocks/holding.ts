@@ -31,9 +31,15 @@ export function holdingOf(program: Program, unit: FileUnit, id: ValueId, returne
     const given = uses.find((use) => use.as === 'argument');
     if (given?.as === 'argument') return { call: given.call, keys: new Set([...open, ...given.call.arguments.map(({ value }) => value)].flatMap((one) => keysOf(unit, one))) };
     if (returned) open.push(...uses.flatMap((use) => (use.as === 'return' ? callersOf(program, unit, use.function).flatMap((caller) => (caller.unit === unit ? [caller.call.result] : [])) : [])));
-    open.push(...uses.flatMap((use) => (use.as === 'property' || use.as === 'element' || use.as === 'same' || use.as === 'spread' ? [use.by] : [])));
+    open.push(...uses.flatMap((use) => (use.as === 'property' || use.as === 'element' || use.as === 'same' || use.as === 'spread' ? [use.by] : [])), ...assignedTo(unit, at));
   }
   return undefined;
+}
+
+/** `filter.$or = [ … ]`. */
+function assignedTo(unit: FileUnit, id: ValueId): readonly ValueId[] {
+  if (unit.facts.values[id]?.kind !== 'array') return [];
+  return [...unit.index.memberWrites].flatMap(([object, writes]) => (writes.some(({ event }) => event.value === id) ? [object] : []));
 }
 
 function keysOf(unit: FileUnit, id: ValueId): readonly string[] {

@@ -11,6 +11,7 @@ import { idsIn } from './ids.ts';
 import { leaseCompared, leaseQueried, leasesFed, oncePerLease } from './leases.ts';
 import { newerCompared, newerQueried } from './newer.ts';
 import { orderCompared, orderQueried } from './orders.ts';
+import { permitsIn } from './permits.ts';
 import { sortsIn } from './sorting.ts';
 import { startCompared } from './started.ts';
 import { statementsIn } from './statements.ts';
@@ -36,6 +37,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...oncePerLease(unit, [...compared, ...queried]),
     ...sortsIn(program, unit),
     ...leasesFed(program, unit),
+    ...permitsIn(program, unit),
     ...versionsIn(program, unit),
     ...onceEach(queried, [...watermarksIn(program, unit), ...cursorsIn(program, unit), ...syncTokensIn(program, unit), ...variablesIn(program, unit, queried)]),
     ...idsIn(program, unit),

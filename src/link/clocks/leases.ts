@@ -31,10 +31,12 @@ export function leaseCompared(program: Program, unit: FileUnit, comparison: Comp
   const places = placesOf(program, unit, comparison.value);
   if (places.length === 0 || isOnlyTold(program, unit, comparison) || !changesSomething(program, unit, age.work.id, callers)) return [];
   // A list that is filtered may be one to show.
-  if (!places.includes('test') && unit.index.passedTo.has(comparison.function) && !writesColumn(program, unit, age.column)) return [];
+  if (!places.includes('test') && unit.index.passedTo.has(comparison.function) && !writesColumn(program, unit, age.column) && !isCleaner(age)) return [];
   // It is asked once more by the statement that takes it, and that one decides.
   return isTakenLater(program, unit, age) ? [] : judged(unit, age);
 }
+
+const isCleaner = ({ work: { name = '' } }: Age): boolean => /^(clean|clear|release|remove|delete|purge|reap|sweep)/.test(name);
 
 function claimCompared(program: Program, unit: FileUnit, comparison: Comparison): Age | undefined {
   const age = ageCompared(program, unit, comparison);
@@ -74,7 +76,7 @@ export function oncePerLease(unit: FileUnit, found: readonly ClockDecision[]): r
 }
 
 function takes(unit: FileUnit, { text }: Condition, chain: readonly CallEvent[]): boolean {
-  return /\b(update\s+\S+\s+set|do update|delete from)\b/i.test(text ?? '') || chain.some((call) => /^(update|upsert|patch|delete|destroy|remove|findOneAnd|findAnd|onConflict)/i.test(calledName(unit, call) ?? ''));
+  return /\b(update\s+\S+\s+(as\s+\w+\s+)?set|do update|delete from)\b/i.test(text ?? '') || chain.some((call) => /^(update|upsert|put|patch|delete|destroy|remove|findOneAnd|findAnd|onConflict)/i.test(calledName(unit, call) ?? ''));
 }
 
 function isTakenLater(program: Program, unit: FileUnit, { column, span, work }: Age): boolean {

@@ -1,13 +1,15 @@
 /** What the names of members say of the times in them. */
 
 const stamp = /[a-z](Updated|Modified|Changed)_?At$|^(last_?event|created|updated|modified|changed|edited|written|inserted|occurred|emitted|published|received|recorded|last_?(modified|updated|changed|edited))(_?(at|on|time|date|ts|ms))?$|^(event_?)?(time_?stamp|timestamp_?ms)$|^ts$/i;
-const event = /(ed|sent|paid) (at|on|date|time|date time)( ms)? $| (timestamp|ts|modified|updated|created|(create|update|event|emit|processing|change|pub|iso) (time|date)) $|^ (time|date|date \w+ed) $/;
+const event = /(ed|sent|paid) (at|on|date|time|date time)( ms)? $| (timestamp|modstamp|ts|modified|updated|created|(create|update|event|emit|processing|change|pub|iso) (time|date)) $|^ (time|date|date \w+ed) $/;
 const change = / (updated?|modified|modification|changed?|edited|last event)( (at|on|time|date|date time|ts|timestamp))?( ms)? $/;
-const version = /^_?(version|fencing_?token|revision|sequence(_?(number|no))?|seq(_?no)?|epoch|term|generation)$/i;
-const compoundVersion = /[a-z\d](Version|Revision|Epoch|Generation)$|_(version|revision|epoch|generation)$/;
+const version = /^_?(version|fencing_?token|rev(ision)?|seq(uence)?|epoch|term|generation)(_?(no|num|number))?$/i;
+/** Not `createdAtEpoch`: that is the form of a time. */
+const compoundVersion = /[a-z\d](Version|Revision|Generation)$|_(version|revision|generation)$|(leader|owner|writer|config|cluster|lock|lease|fenc(e|ing))_?([eE]poch|[tT]erm)$/;
+const sequence = /^_?((update|event|change|sync|message|msg|write|state)_?seq(uence)?(_?(id|no|num|number))?|seq(uence)?_?(id|no|num|number)|fenc(e|ing)_?token)$/i;
 const watermark = /^(since|(updated|modified|changed|created)_?(since|after)|water_?mark|last_?(sync(ed)?|synchroni[sz]ed|poll(ed)?|pull(ed)?|fetch(ed)?|import(ed)?)(_?(at|on|time|date|ts|timestamp))?)$/i;
 const progress = /^(last|latest|prev(ious)?)_?(successful_?)?(run|ran|sync(ed)?|scan(ned)?|check(ed)?|process(ed)?|execut(ed|ion)|index(ed)?|export(ed)?|crawl(ed)?|harvest(ed)?)(_?(at|on|time|date|ts|timestamp))?$|^(sync(ed)?|poll(ed)?|pull(ed)?|fetch(ed)?|import(ed)?|export(ed)?|index(ed)?|process(ed)?|scan(ned)?)_?(at|on|until|till|up_?to|cursor|time|date|checkpoint)$/i;
-const anyProgress = /(^last|[a-z]_?last)_?\w+(at|time|date|timestamp|ts|ms)$|(cursor|checkpoint|water_?mark|sync_?token|last_?(sync|poll|fetch|run|check|update)(ed|d)?|(sync|poll|fetch|import|export|index)ed_?(at|until|through))$/i;
+const anyProgress = /(^last|[a-z]_?last)_?\w+(at|time|date|timestamp|ts|ms)$|(cursor|checkpoint|water_?mark|sync_?token|last_?(time_?)?(sync|poll|fetch|run|check|update)(ed|d)?|(sync|poll|fetch|import|export|index)ed_?(at|until|through))$/i;
 const ofPeople = /log(ged)?_?in|sign(ed)?_?in|activ|online|used|reset|notif|remind|digest|e?mail/i;
 const lockWord = /(^|_)(lock|lease|leader)|(?<![bc]|un)lock(ed)?(At|Until|Expir|Time|$)|(?<!re)lease|(processing|claim(ed)?|running|in_?flight|invisible)_?(until|expir)/i;
 const leaseColumn = /expir|until|locked|lease|heart_?beat|renew|taken|acquired/i;
@@ -33,7 +35,9 @@ export const isOfChange = (name: string): boolean => /updat|modif|chang|edit|las
 export const isCreation = (name: string): boolean => /^(created|inserted)(_?(at|on|date))?$/i.test(name);
 /** It is moved to arrange a list for people. */
 export const arranges = (name: string): boolean => /pinned|featured|bumped|starred|sort/i.test(name);
-export const isVersion = (name: string): boolean => version.test(name) || compoundVersion.test(name);
+export const isVersion = (name: string): boolean => version.test(name) || compoundVersion.test(name) || sequence.test(name);
+/** It is there for nothing but to tell somebody which came later. */
+export const isSequence = (name: string): boolean => sequence.test(name);
 /** `segmentVersion`: a name that says of what, so that it means the same in every file. */
 export const isOwnVersion = (name: string): boolean => compoundVersion.test(name);
 export const isWatermark = (name: string): boolean => watermark.test(name);
@@ -71,3 +75,5 @@ export const spelt = (name: string): string => ` ${name.replace(/([a-z\d])([A-Z]
 const time = / (at|on|time|date|datetime|timestamp|ts|until|since|deadline|expires|expiry|expiration|expire|heart ?beat|created|updated?|modified|started|began|begun|locked|acquired|claimed|renewed|seen|expires after)( (ms|millis|utc|iso|unix|epoch))? $|^ date |^ when $/;
 /** A point in time, of whatever. */
 export const isTime = (name: string): boolean => time.test(spelt(name));
+/** In a row that is asked about, `ttl` and `exp` are its end, too. */
+export const isTimeColumn = (name: string): boolean => isTime(name) || /^(ttl|exp)$/i.test(name);

@@ -174,5 +174,5 @@ function returnedBy(program: Program, unit: FileUnit, id: FunctionId, depth: num
 /** `this.clock.now()`, `timer.getTimestamp()`: a clock that is handed in so that tests can set it. */
 function asksHandedClock(unit: FileUnit, call: CallEvent): boolean {
   if (call.arguments.length > 0 || !/^(get)?(now|current_?(time|date)|utc_?(now|date)|timestamp)/i.test(calledName(unit, call) ?? '')) return false;
-  return /(clock|timer|(time|date)_?(provider|service|source))$/i.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
+  return /(clock|timer|^timestamp|(time|date)_?(provider|service|source))$/i.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
 }

@@ -14,18 +14,26 @@ import { calledName, textOf } from './words.ts';
 
 export const isWithin = ([from, to]: Span, span: Span): boolean => from <= span[0] && span[1] <= to;
 
+/** Characters. A longer function registers many handlers, and what one of them writes says nothing of another. */
+const longest = 40_000;
+const isOnePiece = (fn: FunctionFacts | undefined): boolean => fn !== undefined && fn.span[1] - fn.span[0] < longest;
+
 export function workAt(unit: FileUnit, span: Span): FunctionFacts | undefined {
   const { functions } = unit.facts;
   let fn = functions.reduce<FunctionFacts | undefined>((inner, one) => (isWithin(one.span, span) && (inner === undefined || isWithin(inner.span, one.span)) ? one : inner), undefined);
-  while (fn?.parent !== undefined && fn.parent !== 0 && (unit.index.passedTo.has(fn.id) || fn.name === undefined || fn.name === 'where')) fn = functions[fn.parent];
+  while (fn?.parent !== undefined && fn.parent !== 0 && (unit.index.passedTo.has(fn.id) || fn.name === undefined || fn.name === 'where') && isOnePiece(functions[fn.parent])) fn = functions[fn.parent];
   return fn;
 }
 
 const changing = /^\$?([hm]?[sS]et|put|patch|save|store|persist|write|update|upsert|create|insert|replace|del|delete|remove|destroy|findOneAnd|findByIdAnd|findAnd|bulk|execute|enqueue|requeue|mark|claim|acquire|release)([A-Z]\w*)?$/;
 
+/** No object in memory has these, so that they count with a callback, too. */
+const ofStores = /^((insert|update|replace|delete)(One|Many)|runTransaction)$/;
+
 /** By its name, where somebody waits for it: no map of this process. */
 export function isChanging(unit: FileUnit, call: CallEvent): boolean {
-  return changing.test(calledName(unit, call) ?? '') && (call.used === 'awaited' || call.used === 'chained' || (call.used === 'returned' && call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'object')));
+  const name = calledName(unit, call) ?? '';
+  return ofStores.test(name) || (changing.test(name) && (call.used === 'awaited' || call.used === 'chained' || (call.used === 'returned' && call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'object'))));
 }
 
 /** Something outside of the process is changed by it, or by whoever asks it. */
