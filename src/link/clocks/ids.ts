@@ -106,9 +106,9 @@ function columnOf(program: Program, unit: FileUnit, id: ValueId, list: ValueId):
   return columnsWritten(program, unit).find(({ value, within, column }) => value === id && within === list && isIdentifier(column))?.column;
 }
 
-/** Not `where: { id }`. */
-function keeps({ keys }: Sink): boolean {
-  return !keys.includes('where') && !keys.includes('filter') && !keys.includes('headers');
+/** Not `where: { id }`, and nothing that is merely looked for or removed by it. */
+function keeps({ unit, call, keys }: Sink): boolean {
+  return !/^(delete|remove|head|exists)/.test(calledName(unit, call) ?? '') && !keys.includes('where') && !keys.includes('filter') && !keys.includes('headers');
 }
 
 /** `key: (request, file, done) => done(null, text)`: the function gives the key by its callback. */

@@ -4,7 +4,7 @@ import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { holdingOf } from './holding.ts';
-import type { Use } from './uses.ts';
+import { usesOf, type Use } from './uses.ts';
 import { calledName, wordsOf } from './words.ts';
 
 const uploading = /^(upload\w*|putObject|getBlockBlobClient)$/;
@@ -21,5 +21,6 @@ export function namesObject(program: Program, unit: FileUnit, use: Use): boolean
 function isUpload(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const name = calledName(unit, call) ?? '';
   if (!uploading.test(name) && !/^(file|put)$/.test(name)) return false;
+  if (usesOf(program, unit).get(call.result)?.some((use) => use.as === 'object' && /^(delete|exists)$/.test(String(use.property))) === true) return false;
   return wordsOf(unit, call.callee).some((word) => store.test(word) || /^uploader$/.test(word)) && callees(program, { unit, call }).every(({ is }) => is !== 'function');
 }

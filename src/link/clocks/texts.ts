@@ -8,7 +8,7 @@ import { entropyOf, greatest, type Entropy } from './entropy.ts';
 import { isCategory, isIdentifier } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf } from './uses.ts';
-import { calledName, textOf, wordsOf } from './words.ts';
+import { calledName, callOf, textOf, wordsOf } from './words.ts';
 
 export interface Text {
   readonly unit: FileUnit;
@@ -114,10 +114,15 @@ function joined(program: Program, unit: FileUnit, text: Text, id: ValueId, all?:
   const parts = (all ?? (value === undefined ? [] : partsOf(value))).filter((part) => part !== text.id);
   const chances = parts.map((part) => entropyOf(program, unit, part));
   // What else the caller hands in may be an identifier, whatever the parameter is called.
-  const tellsApart = (part: ValueId) => (text.from !== undefined && unit.facts.values[part]?.kind === 'parameter') || !tellsNothingApart(program, unit, part);
+  const tellsApart = (part: ValueId) => (text.from !== undefined && holdsParameter(unit, part)) || !tellsNothingApart(program, unit, part);
   const apart = text.apart || parts.some((part, index) => chances[index] === 'none' && tellsApart(part));
   if (value?.kind !== 'template' && all === undefined && !text.composed && !parts.some((part) => isTextual(program, unit, part))) return [];
   return [{ ...text, id, composed: true, apart, entropy: greatest([text.entropy, ...chances]) }];
+}
+
+function holdsParameter(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'binary' ? holdsParameter(unit, value.left) || holdsParameter(unit, value.right) : value?.kind === 'parameter';
 }
 
 function partsOf(value: Value): readonly ValueId[] {
@@ -138,5 +143,7 @@ function tellsNothingApart(program: Program, unit: FileUnit, id: ValueId): boole
   if (value?.kind === 'constant' || originOf(program, unit, id)?.is === 'clock') return true;
   if (value?.kind === 'binary' && value.operator === '+') return tellsNothingApart(program, unit, value.left) && tellsNothingApart(program, unit, value.right);
   if (program.evaluate({ unit, id }).is === 'constant') return true;
-  return wordsOf(unit, id).slice(-1).some((word) => isCategory(word));
+  // `prefixOf(tenant)` is another for each.
+  const isMadeForOne = (callOf(unit, id)?.arguments.length ?? 0) > 0;
+  return wordsOf(unit, id).slice(-1).some((word) => isCategory(word) && !(isMadeForOne && /prefix/i.test(word)));
 }
