@@ -24,11 +24,18 @@ export function cursorsIn(program: Program, unit: FileUnit): readonly ClockDecis
   for (const call of unit.facts.calls) {
     const kept = keptBy(program, unit, call) ?? keptBySetter(program, unit, call);
     const reading = kept && (kept.value === undefined ? readByCallee(program, unit, call) : latestHanded(program, unit, kept.value));
-    if (kept === undefined || reading === undefined) continue;
+    if (kept === undefined || reading === undefined || isSetOnce(program, unit, call, kept)) continue;
     const read = kept.reads().some((id) => asksForLater(program, unit, id)) || kept.elsewhere?.().some((one) => asksForLater(program, one.unit, one.id)) === true;
     if (read) found.set(kept.what, decision(unit, reading.call.span, { decides: 'watermark', subject: kept.name }, [reading]));
   }
   return [...found.values()];
+}
+
+/** The function gives what is stored, or else the time that it stores: a beginning, which is never moved on. */
+function isSetOnce(program: Program, unit: FileUnit, call: CallEvent, { value, reads }: Kept): boolean {
+  const isGiven = (id: ValueId): boolean => (usesOf(program, unit).get(id) ?? []).some((use) =>
+    (use.as === 'return' && use.function === call.function) || (use.as === 'same' && unit.facts.values[use.by]?.kind === 'awaited' && isGiven(use.by)));
+  return value !== undefined && isGiven(value) && reads().some(isGiven);
 }
 
 interface Kept {

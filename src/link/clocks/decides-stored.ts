@@ -4,8 +4,10 @@ import { effectOf } from '../calls/effect.ts';
 import { reachOfCall } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import { callersOf } from './callers.ts';
+import type { Comparison } from './comparisons.ts';
 import { usesOf } from './uses.ts';
 import { calledName } from './words.ts';
 
@@ -13,16 +15,24 @@ const deepest = 2;
 
 /** In the branch that the answer opens, after it where the branch leaves, or where the function's answer goes. */
 export function decidesStored(program: Program, unit: FileUnit, id: FunctionId, answer: ValueId, depth = 0): boolean {
-  const answers = new Set([answer]);
-  let isReturned = false;
-  for (const one of answers) {
-    for (const use of usesOf(program, unit).get(one) ?? []) {
-      if (use.as === 'same' || use.as === 'operand') answers.add(use.by);
-      if (use.as === 'return') isReturned = true;
-    }
-  }
+  const answers = answersOf(program, unit, answer);
+  const isReturned = [...answers].some((one) => usesOf(program, unit).get(one)?.some((use) => use.as === 'return'));
   if (decidesWithin(program, unit, id, answers)) return true;
   return isReturned && depth < deepest && callersOf(program, unit, id).some(({ unit: from, call }) => decidesStored(program, from, call.function, call.result, depth + 1));
+}
+
+/** What comes too late is turned away by the answer, or something is written in its branch. Who merely chooses one of two ways to go on loses nothing by it. */
+export function guards(program: Program, unit: FileUnit, { function: id, value }: Comparison): boolean {
+  const answers = answersOf(program, unit, value);
+  return nodesIn(unit.facts.functions[id]?.body ?? []).some((node) => node.kind === 'branch' && answers.has(node.test) && (leaves(node.then) || leaves(node.else))) || decidesWithin(program, unit, id, answers);
+}
+
+function answersOf(program: Program, unit: FileUnit, answer: ValueId): ReadonlySet<ValueId> {
+  const answers = new Set([answer]);
+  for (const one of answers) {
+    for (const use of usesOf(program, unit).get(one) ?? []) if (use.as === 'same' || use.as === 'operand') answers.add(use.by);
+  }
+  return answers;
 }
 
 function decidesWithin(program: Program, unit: FileUnit, id: FunctionId, answers: ReadonlySet<ValueId>): boolean {

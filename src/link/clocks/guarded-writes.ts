@@ -30,7 +30,8 @@ function columnReplaced(program: Program, unit: FileUnit, stored: ValueId, given
 
 /** Stored alone it is the latest of many, and decides nothing; a time that is made here, such as midnight, begins a period. */
 function storesBeside(program: Program, unit: FileUnit, column: string, given: ValueId, [from, to]: Span): boolean {
-  const comesAlong = unit.facts.values[given]?.kind === 'parameter' || originOf(program, unit, given)?.is === 'stamp';
+  const origin = originOf(program, unit, given);
+  const comesAlong = unit.facts.values[given]?.kind === 'parameter' || (origin?.is === 'stamp' && origin.name !== 'created');
   return comesAlong && unit.index.objects.some(({ id, members }) =>
     members.length > 1
     && members.some((member) => member.kind === 'property' && member.key === column && from <= member.span[0] && member.span[1] <= to && writtenAlike(unit, member.value, given))

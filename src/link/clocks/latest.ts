@@ -8,6 +8,7 @@ import { parameterOf } from './handed.ts';
 import { isMovedFar, stepsOf } from './margins.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { memberAt } from './states.ts';
+import { wordsOf } from './words.ts';
 
 const most = 40;
 
@@ -43,6 +44,8 @@ export function latestHanded(program: Program, unit: FileUnit, id: ValueId, dept
 function within(unit: FileUnit, id: ValueId): readonly ValueId[] {
   const value = unit.facts.values[id];
   if (value?.kind === 'variable') return (unit.facts.bindings[value.binding]?.writes ?? []).map((write) => write.value);
+  // `newest ?? new Date()`: the clock only stands in until a row has been seen.
+  if (value?.kind === 'choice' && value.test === undefined && value.operator !== '&&' && wordsOf(unit, value.options[0]).slice(-1).some((word) => /water_?mark|cursor|^(last|latest|newest|max)/i.test(word))) return [];
   // `window.to` of an object that is written here.
   if (value?.kind === 'member') return [memberAt(unit, value.object, String(value.property)) ?? []].flat();
   if (value?.kind === 'awaited') return [value.value];

@@ -1,5 +1,6 @@
 /** The places where a time says from when on things are wanted: in a query, in the parameters of a peer, in a filter over what was fetched. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { conditionsIn } from './conditions.ts';
@@ -28,16 +29,32 @@ function isDue(program: Program, unit: FileUnit, column: string): boolean {
 function isAskedOfPeer(program: Program, unit: FileUnit, id: ValueId, use: Use): boolean {
   switch (use.as) {
     case 'property':
-      return isFrom(use.key) && isQuestion(unit, holdingOf(program, unit, use.by, true)?.call);
+      return isAskedBy(program, unit, use.key, use.by);
     case 'part':
       return isFilledIn(program, unit, id, use.by);
     case 'argument':
-      return use.index === 1 && /^(set|append)$/.test(calledName(unit, use.call) ?? '') && wordsOf(unit, use.call.callee).some((word) => /params$/i.test(word)) && isFrom(textAt(unit, use.call.arguments[0]?.value));
+      return (use.index === 1 && setsParameter(unit, use.call)) || listsFrom(program, unit, use.call);
     case 'element':
       return isSearchTerm(unit, use.by);
     default:
       return false;
   }
+}
+
+/** Reports and logs have a `from`, too: there the call has to say that it reads. */
+function isAskedBy(program: Program, unit: FileUnit, key: string, within: ValueId): boolean {
+  const call = key === 'from' || isFrom(key) ? holdingOf(program, unit, within, true)?.call : undefined;
+  return call !== undefined && isQuestion(unit, call) && (key !== 'from' || /^(list|get|fetch|search|query|history)/.test(calledName(unit, call) ?? ''));
+}
+
+/** `url.searchParams.set('since', value)`. */
+function setsParameter(unit: FileUnit, call: CallEvent): boolean {
+  return /^(set|append)$/.test(calledName(unit, call) ?? '') && wordsOf(unit, call.callee).some((word) => /params$/i.test(word)) && isFrom(textAt(unit, call.arguments[0]?.value));
+}
+
+/** `await shop.listOrders(value)`, `await feed.changesSince(value)` of a client that cannot be looked into. */
+function listsFrom(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return call.used === 'awaited' && /^(list|fetch|pull|poll)[A-Z]|[a-z](Since|After)$|^get(New|Updated|Changed|Modified|Changes)/.test(calledName(unit, call) ?? '') && callees(program, { unit, call }).every(({ is }) => is !== 'function');
 }
 
 const isFrom = (key: string): boolean => from.test(spelt(key));
@@ -48,10 +65,10 @@ function textAt(unit: FileUnit, id: ValueId | undefined): string {
 }
 
 /** Somebody waits for its answer, and it neither stores nor reports. */
-function isQuestion(unit: FileUnit, call: CallEvent | undefined): boolean {
-  const name = call && (calledName(unit, call) ?? '');
-  if (call === undefined || name === 'URLSearchParams') return call !== undefined;
-  return call.used !== 'dropped' && !/^(update|save|upsert|create|insert|set|put|post|log|info|debug|warn|error|json|send|emit|track|render|notify)/.test(name ?? '');
+function isQuestion(unit: FileUnit, call: CallEvent): boolean {
+  const name = calledName(unit, call) ?? '';
+  if (name === 'URLSearchParams') return true;
+  return call.used !== 'dropped' && !/^(update|save|upsert|create|insert|set|put|post|log|info|debug|warn|error|json|send|emit|track|render|notify)/.test(name);
 }
 
 function isFilledIn(program: Program, unit: FileUnit, id: ValueId, by: ValueId): boolean {

@@ -7,6 +7,7 @@ import type { ClockDecision } from '../program-facts.ts';
 import type { Comparison } from './comparisons.ts';
 import { conditionsIn, type Condition } from './conditions.ts';
 import { basesOf } from './conversions.ts';
+import { guards } from './decides-stored.ts';
 import { decision } from './decision.ts';
 import { handedFor, parameterOf, readingAt } from './handed.ts';
 import { isInMemory } from './in-memory.ts';
@@ -14,7 +15,9 @@ import { isOfChange, isOfEvent, spelt } from './names.ts';
 import { keepsExtreme, onlyPicks, placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
 import { isStampedByClock } from './stamps.ts';
-import { boundTo, wordOf, wordsOf } from './words.ts';
+import { membersAt } from './states.ts';
+import { usesOf } from './uses.ts';
+import { boundTo, calledName, wordOf, wordsOf } from './words.ts';
 import { changesSomething, workAt, writtenWithin } from './work.ts';
 
 interface Side {
@@ -33,7 +36,13 @@ export function newerCompared(program: Program, unit: FileUnit, comparison: Comp
   const changed = sides.find(({ name }) => isOfChange(name));
   if (changed === undefined || keepsExtreme(unit, comparison) || !decides(program, unit, comparison, sides)) return [];
   if (onlyPicks(unit, comparison, sides.flatMap(({ of }) => of ?? []))) return [];
-  return sides.some(({ name }) => isStampedByClock(program, unit, name)) ? [decision(unit, comparison.span, { decides: 'order', subject: changed.name })] : [];
+  return areStampedHere(program, unit, sides) ? [decision(unit, comparison.span, { decides: 'order', subject: changed.name })] : [];
+}
+
+/** A member that no clock ever fills is a copy of the other, kept to tell whether that has changed: one clock has made both. */
+function areStampedHere(program: Program, unit: FileUnit, sides: readonly Side[]): boolean {
+  const stamped = sides.filter(({ name }) => isStampedByClock(program, unit, name));
+  return stamped.length > 0 && sides.every((side) => stamped.includes(side) || side.of === undefined || !isOfChange(side.name));
 }
 
 function sidesOf(program: Program, unit: FileUnit, { left, right, difference, equality }: Comparison): readonly Side[] {
@@ -43,11 +52,22 @@ function sidesOf(program: Program, unit: FileUnit, { left, right, difference, eq
 }
 
 /** Unless a name says that the newer is asked for, both have to be stamped by machines: a review or a payment is minutes away from any edit. */
-function decides(program: Program, unit: FileUnit, { value, span, function: id }: Comparison, sides: readonly Side[]): boolean {
-  const places = placesOf(program, unit, value);
+function decides(program: Program, unit: FileUnit, comparison: Comparison, sides: readonly Side[]): boolean {
+  const { value, span, function: id } = comparison;
   const work = workAt(unit, span);
-  if (verdict.test(spelt([work?.name, ...boundTo(unit, value)].join(' ')))) return places.length > 0 && changesSomething(program, unit, work?.id ?? id, 2);
-  return sides.every(({ name }) => isOfChange(name) || ofMachines.test(name)) && places.includes('test') && changesSomething(program, unit, id, 0);
+  if (verdict.test(spelt([work?.name, ...boundTo(unit, value)].join(' ')))) return isActedOn(program, unit, comparison, sides) && changesSomething(program, unit, work?.id ?? id, 2);
+  if (!sides.every(({ name }) => isOfChange(name) || ofMachines.test(name)) || !guards(program, unit, comparison)) return false;
+  // A hook that is handed to a write guards that write.
+  return [id, unit.facts.functions[id]?.parent].some((one) => one !== undefined && one !== 0 && changesSomething(program, unit, one, 0));
+}
+
+function isActedOn(program: Program, unit: FileUnit, comparison: Comparison, sides: readonly Side[]): boolean {
+  return placesOf(program, unit, comparison.value).includes('return') || guards(program, unit, comparison) || choosesOne(unit, comparison.value, sides);
+}
+
+/** `ours.updatedAt > theirs.updatedAt ? ours : theirs`. */
+function choosesOne(unit: FileUnit, test: ValueId, sides: readonly Side[]): boolean {
+  return unit.facts.values.some((value) => value.kind === 'choice' && value.test === test && sides.every(({ of }) => of !== undefined && value.options.includes(of)));
 }
 
 function isOneThing(unit: FileUnit, one: Side, other: Side): boolean {
@@ -79,6 +99,8 @@ function sideHanded(program: Program, unit: FileUnit, id: ValueId): Side | undef
 export function newerQueried(program: Program, unit: FileUnit, { key, value, later, span, within }: Condition): readonly ClockDecision[] {
   if (later || !(isOfChange(key) || / (event|timestamp|ts) /.test(spelt(key))) || originOf(program, unit, value)?.shifted === true) return [];
   const work = workAt(unit, span);
+  // The time alone names no row whose state could be replaced: all that are older are swept.
+  if (membersAt(unit, within).length === 1 && usesOf(program, unit).get(within)?.some((use) => use.as === 'argument' && (calledName(unit, use.call) ?? '').startsWith('update')) === true) return [];
   // From and to: a window of rows.
   if (conditionsIn(program, unit).some((other) => other.later && other.within === within && other.key === key)) return [];
   const isReplaced = work !== undefined && writtenWithin(program, unit, work.span).some((one) => one.key === key && one.beside > 0 && writtenAlike(unit, one.value, value));

@@ -10,14 +10,15 @@ import { walk } from '../tree/walk.ts';
 import type { ClockDecision } from '../program-facts.ts';
 import { callersOf } from './callers.ts';
 import type { Comparison, QueryComparison } from './comparisons.ts';
+import { guards } from './decides-stored.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
-import { isAsked, isNeighbour, speaksOfReading } from './names.ts';
+import { isAsked, isCreation, isNeighbour, isWatermark, speaksOfProgress, speaksOfReading } from './names.ts';
 import type { StampOrigin } from './origin.ts';
 import { isSaved, sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { calledName, callOf, receiverOf, wordsOf } from './words.ts';
-import { holdsTime, isStampedByDatabase, stampAt, stampsOf } from './stamps.ts';
+import { holdsTime, isStampedByClock, isStampedByDatabase, stampAt, stampsOf } from './stamps.ts';
 
 export function orderCompared(program: Program, unit: FileUnit, comparison: Comparison): readonly ClockDecision[] {
   const { left, right, span, difference, equality } = comparison;
@@ -27,11 +28,17 @@ export function orderCompared(program: Program, unit: FileUnit, comparison: Comp
   if (one === undefined || other === undefined || writtenAlike(unit, one.of, other.of)) return [];
   if (isOneService(unit, one, other)) return [];
   if ([one, other].some((stamp) => stamp.shifted || !isOthers(unit, stamp)) || keepsExtreme(unit, comparison)) return [];
-  const consequence = consequenceOf(program, unit, comparison, [one.of, other.of]);
+  const consequence = consequenceOf(program, unit, comparison, one, other);
   if (consequence === undefined || onlyPicks(unit, comparison, [one.of, other.of])) return [];
-  if ([one, other].every(({ name }) => isStampedByDatabase(program, unit, name))) return [];
+  if (![one, other].some(({ name }) => isOwnStamp(program, unit, name))) return [];
   const clock = stampsOf(program, unit).get(one.name) ?? 'wall';
   return [{ ...decision(unit, span, { decides: consequence, subject: one.name }), clock }];
+}
+
+/** The program's own processes stamp it: not the one clock of the database, and no service outside. */
+function isOwnStamp(program: Program, unit: FileUnit, name: string): boolean {
+  // A bare `created` is what the events of payment providers carry.
+  return isCreation(name) && name !== 'created' ? !isStampedByDatabase(program, unit, name) : isStampedByClock(program, unit, name);
 }
 
 /** `if (row.at < first.at) first.at = row.at`: the earliest or latest of many is kept, whoever stamped it. */
@@ -65,13 +72,11 @@ function isOthers(unit: FileUnit, stamp: StampOrigin): boolean {
 
 // ------------------------------------------------------------------------------------------------ what follows
 
-function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison, things: readonly ValueId[]): 'order' | 'last-write-wins' | undefined {
+function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison, one: StampOrigin, other: StampOrigin): 'order' | 'last-write-wins' | undefined {
   const places = placesOf(program, unit, comparison.value);
-  if (places.includes('test')) return behindTest(program, unit, comparison.function, things);
-  if (!places.includes('return')) return undefined;
-  const picking = pickedBy(program, unit, comparison.function);
-  if (picking !== undefined) return picking ? 'order' : undefined;
-  return callersOf(program, unit, comparison.function).some(({ unit: from, call }) => placesOf(program, from, call.result).includes('test') && writes(program, from, call.function)) ? 'order' : undefined;
+  if (places.includes('test')) return guards(program, unit, comparison) ? behindTest(program, unit, comparison.function, [one.of, other.of]) : undefined;
+  // Among the events of one log; rows of two kinds that are matched by their times are minutes apart.
+  return places.includes('return') && one.name === other.name && !isCreation(one.name) && isPicked(program, unit, comparison.function) ? 'order' : undefined;
 }
 
 function behindTest(program: Program, unit: FileUnit, id: FunctionId, things: readonly ValueId[]): 'order' | 'last-write-wins' | undefined {
@@ -104,11 +109,11 @@ export function placesOf(program: Program, unit: FileUnit, id: ValueId): readonl
   return [...found];
 }
 
-/** Given to `filter`, `some`, `find`: whether what is picked decides something by being there. Undefined: it is no such callback. */
-function pickedBy(program: Program, unit: FileUnit, id: FunctionId): boolean | undefined {
+/** Given to `filter`, `some`, `find`: whether what is picked decides something by being there. */
+function isPicked(program: Program, unit: FileUnit, id: FunctionId): boolean {
   const facts = unit.facts.functions[id];
   const use = facts && (usesOf(program, unit).get(facts.value) ?? []).find((one) => one.as === 'argument');
-  if (use?.as !== 'argument') return undefined;
+  if (use?.as !== 'argument') return false;
   if (!/^(filter|some|every|find|findLast|findIndex)$/.test(calledName(unit, use.call) ?? '')) return false;
   return isTested(program, unit, use.call.result);
 }
@@ -130,8 +135,7 @@ export function orderQueried(program: Program, unit: FileUnit, query: QueryCompa
   const holding = holdingOf(program, unit, query.within);
   if (holding === undefined || listing.some((key) => holding.keys.has(key)) || isBetween(unit, query) || marksReading(unit, holding.call)) return [];
   if (!asking.test(calledName(unit, holding.call) ?? '') || isChained(program, unit, holding.call.result)) return [];
-  const found = carriedStamp(program, unit, query.value);
-  return found ? [decision(unit, query.span, { decides: 'order', subject: query.key })] : [];
+  return carriedStamp(program, unit, query) && isOwnStamp(program, unit, query.key) ? [decision(unit, query.span, { decides: 'order', subject: query.key })] : [];
 }
 
 /** `updateMany({ where, data: { readAt: now } })`: what a person has read is noted. */
@@ -159,11 +163,12 @@ function isChained(program: Program, unit: FileUnit, id: ValueId): boolean {
 }
 
 /** The value is a stamp of a thing; or an argument that a caller fills with one. */
-function carriedStamp(program: Program, unit: FileUnit, id: ValueId): boolean {
+function carriedStamp(program: Program, unit: FileUnit, { key, value: id }: QueryComparison): boolean {
   const own = stampAt(program, unit, id);
-  if (own !== undefined) return isOthers(unit, own) && !speaksOfReading(own.name) && !wordsOf(unit, own.of).slice(-1).some(isNeighbour);
+  if (own !== undefined) return isOthers(unit, own) && !isWatermark(own.name) && !speaksOfProgress(own.name) && !speaksOfReading(own.name) && !wordsOf(unit, own.of).slice(-1).some(isNeighbour);
   const value = unit.facts.values[id];
-  if (value?.kind !== 'parameter') return false;
+  // What was made after a time that is handed in is a part of a list.
+  if (value?.kind !== 'parameter' || isCreation(key)) return false;
   return callersOf(program, unit, value.function).some(({ unit: from, call }) => {
     const given = call.arguments[value.index];
     const stamp = given && stampAt(program, from, given.value);

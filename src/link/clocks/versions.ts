@@ -1,13 +1,16 @@
 /** Versions, terms and sequences that are taken from the clock. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
+import { isLog } from '../errors/log.ts';
 import { isOwnCommand } from '../locks/script.ts';
-import type { Program } from '../program/program.ts';
+import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { ClockDecision } from '../program-facts.ts';
 import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
-import { isOwnVersion, isVersion } from './names.ts';
+import { holdingOf } from './holding.ts';
+import { stepsOf } from './margins.ts';
+import { isOwnVersion, isSequence, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 import { boundTo, calledName, wordOf, wordsWithin } from './words.ts';
@@ -20,12 +23,34 @@ export function versionsIn(program: Program, unit: FileUnit): readonly ClockDeci
     const hybrid = hybridCall(program, unit, value);
     if (hybrid !== undefined) found.set(hybrid.call, decision(unit, hybrid.call.span, { decides: 'none', harmless: 'hybrid', subject: key }, [hybrid.origin]));
     const origin = originOf(program, unit, value);
-    if (origin?.is !== 'clock' || origin.shifted || found.has(origin.call)) continue;
-    if (sinksOf(program, unit, within).length === 0) continue;
+    if (origin?.is !== 'clock' || found.has(origin.call)) continue;
+    if ((origin.shifted && !isSpread(unit, value)) || !leavesProcess(program, unit, key, within)) continue;
     found.set(origin.call, decision(unit, origin.call.span, { decides: 'version', subject: key }, [origin]));
   }
   for (const { call, key, origin } of [...handedOver(program, unit), ...assigned(program, unit)]) if (!found.has(origin.call)) found.set(origin.call, decision(unit, call.span, { decides: 'version', subject: key }, [origin]));
   return [...found.values()];
+}
+
+/** `Date.now() * 1000n + index`: room is made for several in one millisecond, and it is the clock still. */
+function isSpread(unit: FileUnit, id: ValueId): boolean {
+  const steps = stepsOf(unit, [id]).flatMap((step) => unit.facts.values[step] ?? []).filter((step) => step.kind === 'binary');
+  return steps.length > 0 && steps.every(({ operator, right }) => operator === '*' || (operator === '+' && /^(i|idx|index|offset)$/.test(wordOf(unit, right) ?? '')));
+}
+
+/** A sequence number is made for whoever gets it, on whatever way. A version may be a label, and has to be seen to be stored. */
+function leavesProcess(program: Program, unit: FileUnit, key: string, within: ValueId): boolean {
+  const call = holdingOf(program, unit, within)?.call;
+  if (isSequence(key)) return call === undefined || !isLog(program, unit, call);
+  if (isOwnVersion(key) && !isOrderedBy(program, unit, key)) return false;
+  if (sinksOf(program, unit, within).length > 0) return true;
+  return call?.used === 'awaited' && /^(update|patch|index|replace)$/.test(calledName(unit, call) ?? '') && callees(program, { unit, call }).every(({ is }) => is !== 'function');
+}
+
+/** Of an `avatarVersion` or a `tokenVersion` nobody asks whether it is greater: any other value would do. */
+function isOrderedBy(program: Program, unit: FileUnit, key: string): boolean {
+  if (/^(row|record|entity|doc(ument)?|state|sync|event|write|leader|owner|writer|cluster|lock|lease|fenc(e|ing))_?[a-z]+$/i.test(key)) return true;
+  const orders = (one: FileUnit | undefined) => one?.index.comparisons.some(({ event: { operator, left, right } }) => /^[<>]/.test(operator) && [left, right].some((side) => wordOf(one, side) === key)) === true;
+  return orders(unit) || once(program, 'clocks: versions that are ordered', key, false, () => (program.files ?? []).some((path) => orders(program.unit(path))));
 }
 
 interface Handed {
