@@ -5,7 +5,7 @@ const event = /(ed|sent|paid) (at|on|date|time|date time)( ms)? $| (timestamp|mo
 const change = / (updated?|modified|modification|changed?|edited|last event)( (at|on|time|date|date time|ts|timestamp))?( ms)? $/;
 const version = /^_?(version|fencing_?token|rev(ision)?|seq(uence)?|epoch|term|generation)(_?(no|num|number))?$/i;
 /** Not `createdAtEpoch`: that is the form of a time. */
-const compoundVersion = /[a-z\d](Version|Revision|Generation)$|_(version|revision|generation)$|(leader|owner|writer|config|cluster|lock|lease|fenc(e|ing))_?([eE]poch|[tT]erm)$/;
+const compoundVersion = /[a-z\d](Version|Revision|Generation)$|[a-z\d]_(version|revision|generation)$|(leader|owner|writer|config|cluster|lock|lease|fenc(e|ing))_?([eE]poch|[tT]erm)$/;
 const sequence = /^_?((update|event|change|sync|message|msg|write|state)_?seq(uence)?(_?(id|no|num|number))?|seq(uence)?_?(id|no|num|number)|fenc(e|ing)_?token)$/i;
 const watermark = /^(since|(updated|modified|changed|created)_?(since|after)|water_?mark|last_?(sync(ed)?|synchroni[sz]ed|poll(ed)?|pull(ed)?|fetch(ed)?|import(ed)?)(_?(at|on|time|date|ts|timestamp))?)$/i;
 const progress = /^(last|latest|prev(ious)?)_?(successful_?)?(run|ran|sync(ed)?|scan(ned)?|check(ed)?|process(ed)?|execut(ed|ion)|index(ed)?|export(ed)?|crawl(ed)?|harvest(ed)?)(_?(at|on|time|date|ts|timestamp))?$|^(sync(ed)?|poll(ed)?|pull(ed)?|fetch(ed)?|import(ed)?|export(ed)?|index(ed)?|process(ed)?|scan(ned)?)_?(at|on|until|till|up_?to|cursor|time|date|checkpoint)$/i;

@@ -105,15 +105,15 @@ describe('order', () => {
   it('is none within one thing, by a version, or as a distance', () => {
     expect(decided(skip('doc.updatedAt > doc.createdAt'))).toEqual([]);
     expect(decided(skip('doc.version > event.version'))).toEqual([]);
-    expect(decided(skip('doc.providerData?.modifiedAt > event.providerData.modifiedAt'))).toEqual([]);
-    expect(decided(skip('doc.data?.modifiedAt > event.data.modifiedAt'))).toEqual(['order modifiedAt']);
+    expect(decided(skip('doc.providerData?.updatedAt > event.providerData.updatedAt'))).toEqual([]);
+    expect(decided(skip('doc.data?.updatedAt > event.data.updatedAt'))).toEqual(['order updatedAt']);
     expect(decided(skip('doc.updatedAt - event.createdAt > 5000'))).toEqual([]);
   });
 
   it('is none where the earliest of many is kept', () => {
     const kept = (then: string) => `${redis} export async function f(row: any, known: any) { if (row.createdAt < known.createdAt) ${then}; await redis.publish('changed', known.id); }`;
     expect(decided(kept('known.createdAt = row.createdAt'))).toEqual([]);
-    expect(decided(kept('known.winner = row.id'))).toEqual(['order createdAt']);
+    expect(decided(kept('await redis.set("winner", row.id)'))).toEqual(['order createdAt']);
   });
 
   it('is last write wins when one is written over the other', () => {
