@@ -14,6 +14,7 @@ import amqpConnectionManager_ from './libraries/amqp-connection-manager.ts';
 import amqplib_ from './libraries/amqplib.ts';
 import anthropic_ from './libraries/anthropic.ts';
 import apolloClient_ from './libraries/apollo-client.ts';
+import apolloFetch_ from './libraries/apollo-fetch.ts';
 import apolloServer_ from './libraries/apollo-server.ts';
 import arangojs_ from './libraries/arangojs.ts';
 import async_ from './libraries/async.ts';
@@ -61,6 +62,7 @@ import contentful_ from './libraries/contentful.ts';
 import contentfulManagement_ from './libraries/contentful-management.ts';
 import cron_ from './libraries/cron.ts';
 import crossFetch_ from './libraries/cross-fetch.ts';
+import cubejsClientCore_ from './libraries/cubejs-client-core.ts';
 import dateFns_ from './libraries/date-fns.ts';
 import dayjs_ from './libraries/dayjs.ts';
 import deepgramSdk_ from './libraries/deepgram-sdk.ts';
@@ -313,6 +315,7 @@ import resend_ from './libraries/resend.ts';
 import retry_ from './libraries/retry.ts';
 import retryAsPromised_ from './libraries/retry-as-promised.ts';
 import retryAxios_ from './libraries/retry-axios.ts';
+import retryRequest_ from './libraries/retry-request.ts';
 import rssParser_ from './libraries/rss-parser.ts';
 import runtime_ from './libraries/runtime.ts';
 import rxjs_ from './libraries/rxjs.ts';
@@ -414,6 +417,7 @@ export const libraries: readonly LibraryFacts[] = [
   amqplib_,
   anthropic_,
   apolloClient_,
+  apolloFetch_,
   apolloServer_,
   arangojs_,
   async_,
@@ -461,6 +465,7 @@ export const libraries: readonly LibraryFacts[] = [
   contentfulManagement_,
   cron_,
   crossFetch_,
+  cubejsClientCore_,
   dateFns_,
   dayjs_,
   deepgramSdk_,
@@ -713,6 +718,7 @@ export const libraries: readonly LibraryFacts[] = [
   retry_,
   retryAsPromised_,
   retryAxios_,
+  retryRequest_,
   rssParser_,
   runtime_,
   rxjs_,

@@ -1,0 +1,30 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const proven = (fact: string) => [{ kind: 'proven', result: `lab/results/apollo-fetch.json#${fact}` }] as const;
+const replaced = (path: string, says: string) => ({
+  path, at: 'client', form: 'function', coverage: 'attempt', evidence: [{ kind: 'source', version: '0.7.0', file: 'dist/apollo-fetch.js', says }],
+}) as const;
+
+export default {
+  id: 'apollo-fetch',
+  title: 'apollo-fetch',
+  packages: ['apollo-fetch'],
+  category: 'graphql',
+  checked: '0.7.0',
+  exports: { createApolloFetch: 'createApolloFetch' },
+  kinds: {
+    createApolloFetch: { call: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
+    client: { call: { is: 'remote-call', effect: 'unknown', judged: 'client' } },
+  },
+  deadlines: {
+    client: {
+      byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: proven('deadlines.client.byDefault') },
+      options: [replaced('customFetch', 'it takes the place of the global fetch'), replaced('constructOptions', 'what it gives are the options of fetch')],
+      fix: 'customFetch: (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(10000) }) in the options',
+    },
+  },
+  unstated: {
+    retries: { is: 'none', evidence: proven('unstated.retries') },
+  },
+  notes: ['A middleware may put a signal into the options of a request: that is not seen.'],
+} as const satisfies LibraryFacts;

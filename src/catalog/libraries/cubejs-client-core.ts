@@ -1,0 +1,33 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const proven = (fact: string) => [{ kind: 'proven', result: `lab/results/cubejs-client-core.json#${fact}` }] as const;
+const make = { is: 'client', returns: 'client', options: [0, 1], deadline: 'client' } as const;
+const read = { is: 'remote-call', effect: 'read', judged: 'client', options: [1] } as const;
+
+export default {
+  id: 'cubejs-client-core',
+  title: '@cubejs-client/core',
+  packages: ['@cubejs-client/core'],
+  versions: '>=1.6',
+  category: 'vendor',
+  checked: '1.7.43',
+  exports: { '.': 'cube', default: 'cube', CubeApi: 'CubeApi' },
+  kinds: {
+    cube: { call: make },
+    CubeApi: { instance: 'client', construct: make },
+    client: { members: { load: read, sql: read, dryRun: read, meta: { ...read, options: [0] } } },
+  },
+  deadlines: {
+    client: {
+      byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: proven('deadlines.client.byDefault') },
+      options: [
+        { path: 'fetchTimeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], evidence: proven('deadlines.client.options[fetchTimeout]') },
+        { path: 'signal', at: 'both', form: 'abort-signal', coverage: 'attempt', evidence: proven('deadlines.client.options[signal]') },
+      ],
+      fix: 'fetchTimeout: 30000 in the options of the client',
+    },
+  },
+  unstated: {
+    retries: { is: 'none', evidence: proven('unstated.retries') },
+  },
+} as const satisfies LibraryFacts;
