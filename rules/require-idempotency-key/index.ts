@@ -43,7 +43,7 @@ export default defineRule<Options, MessageId>({
     defaults: { libraryDefaults: false },
     strict: { libraryDefaults: true },
   },
-  judge: ({ retries, unasked }, { libraryDefaults }) => [...retries.map(judgeRetry), ...(libraryDefaults ? unasked.map(judgeUnasked) : [])],
+  judge: ({ retries, resent, unasked }, { libraryDefaults }) => [...[...retries, ...resent].map(judgeRetry), ...(libraryDefaults ? unasked.map(judgeUnasked) : [])],
 });
 
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
@@ -53,8 +53,12 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   if (retries === 'nothing-done' || purpose === 'credentials') return holds(location, 'only failures that prove that nothing was done are tried again');
   const harmful = runs.filter(({ effect, key, presumed }) => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt'));
   const [first] = harmful;
-  if (first) return retries === 'listed' ? unknown(location, { reason: 'a list that is out of sight says which failures are tried again' }) : breaksAt(retry, first, harmful);
-  return judgeHarmless(retry);
+  return first === undefined ? judgeHarmless(retry) : judgeHarmful(retry, first, harmful);
+}
+
+function judgeHarmful(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[]): SiteVerdict<MessageId> {
+  if (retry.picked === true) return unknown(retry.location, { reason: 'none of the failures that are tried again is known to leave the work done' });
+  return retry.retries === 'listed' ? unknown(retry.location, { reason: 'a list that is out of sight says which failures are tried again' }) : breaksAt(retry, first, harmful);
 }
 
 function judgeHarmless({ location, runs, runsKnown }: RetryConstruct): SiteVerdict<MessageId> {

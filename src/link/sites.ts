@@ -18,7 +18,7 @@ import { permanentsOf } from './permanent/permanent.ts';
 import type { FileSites } from './program-facts.ts';
 import type { Program } from './program/program.ts';
 import type { FileUnit } from './program/unit.ts';
-import { retriesOf, unaskedRetries } from './retries/index.ts';
+import { resentIn, retriesOf, unaskedRetries } from './retries/index.ts';
 import { shortLivedIn } from './short-lived/short-lived.ts';
 import { transactionsOf } from './transactions/sites.ts';
 
@@ -49,6 +49,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   fanouts: fanoutsOf,
   handOffs: handOffsOf,
   unasked: unaskedRetries,
+  resent: resentIn,
   livenesses: livenessOf,
   coordinations: coordinationOf,
   shortLived: shortLivedIn,

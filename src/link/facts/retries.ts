@@ -24,6 +24,8 @@ export interface RetryConstruct {
   readonly healthCheck?: boolean;
   /** Which errors go round: 'all', 'some' by a predicate, 'listed' where a list that is out of sight says which, 'nothing-done' when they prove that nothing was done. */
   readonly retries: 'all' | 'some' | 'listed' | 'nothing-done' | 'unknown';
+  /** Only failures go round that are picked by code or name, and none of them is a lost answer or a peer that failed midway; or only reads do. */
+  readonly picked?: true;
   /** The helper's own body decides that, for all its callers alike: it is judged there. */
   readonly decidedIn?: string;
   /** The call of a library that would choose by itself, and that a function of this code overrules. */
@@ -84,4 +86,6 @@ export interface RepeatedEffect {
   readonly key: 'none' | 'stable' | 'per-attempt' | 'automatic' | 'unknown';
   /** A write by its method alone: nothing says that it creates, charges, sends or adds. */
   readonly presumed?: boolean;
+  /** Nothing that follows it can fail the attempt. */
+  readonly last?: true;
 }

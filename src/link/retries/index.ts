@@ -1,8 +1,13 @@
 /** Every place of a file where something is tried again when it fails. */
-import type { Program } from '../program/program.ts';
+import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Location, RetryConstruct } from '../program-facts.ts';
 import { asCallersAsk } from './effects/asked-by-callers.ts';
+import { asIntercepted } from './effects/client-uses.ts';
+import { pickedBy } from './effects/effects.ts';
+import { goesRoundPicked } from './effects/picked.ts';
+import { wrapperCalls } from './effects/wrapper-calls.ts';
+import type { Path } from './flow/path.ts';
 import { callersIn } from './helpers/callers.ts';
 import { describeLoop, retryLoopsIn } from './loops/recognise-loop.ts';
 import { isHealthCheck } from './judge/health-check.ts';
@@ -18,20 +23,29 @@ export { retriedParameters } from './helpers/helper.ts';
 export { implicitRetry, unaskedRetries } from './unasked.ts';
 
 export function retriesOf(program: Program, unit: FileUnit): readonly RetryConstruct[] {
+  return retriesIn(program, unit).map((one) => circumstances(program, unit, one)).sort((a, b) => a.location.start.offset - b.location.start.offset);
+}
+
+export const resentIn = (program: Program, unit: FileUnit): readonly RetryConstruct[] => wrapperCalls(program, unit, retriesIn);
+
+const retriesIn = (program: Program, unit: FileUnit) => once<readonly RetryConstruct[]>(program, 'retries: all', unit, [], () => findRetries(program, unit));
+
+function findRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {
+  const byHand = (one: RetryConstruct | undefined, failing: readonly Path[]) => one && asIntercepted(program, unit, { ...one, ...pickedBy(one, () => goesRoundPicked(program, { unit }, failing)) });
   const found = [
-    ...retryLoopsIn(program, unit).map((retry) => describeLoop(program, retry)),
-    ...recursiveRetries(program, unit).map((retry) => describeRecursion(program, retry)),
+    ...retryLoopsIn(program, unit).map((retry) => byHand(describeLoop(program, retry), retry.paths.failing)),
+    ...recursiveRetries(program, unit).map((retry) => byHand(describeRecursion(program, retry), retry.failing)),
     ...optionRetries(program, unit),
     ...callersIn(program, unit),
     ...messagesPutBack(program, unit),
     ...jobsEnqueuedAgain(program, unit),
   ];
-  return distinctPlaces(found.filter((one) => one !== undefined)).map((one) => circumstances(program, unit, one)).sort((a, b) => a.location.start.offset - b.location.start.offset);
+  return distinctPlaces(found.filter((one) => one !== undefined));
 }
 
 function circumstances(program: Program, unit: FileUnit, one: RetryConstruct): RetryConstruct {
   return {
-    ...asCallersAsk(program, one),
+    ...asCallersAsk(program, unit, one),
     ...(isNextToNone(one) ? { delay: { kind: 'none' } } : {}),
     ...(isWaitAtStart(program, unit, one) ? { lifetime: 'start' } : {}),
     ...(one.attempts.kind === 'endless' && isRunAtStart(program, unit, one) ? { beforeServing: true } : {}),

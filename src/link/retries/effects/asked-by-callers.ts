@@ -1,67 +1,71 @@
 /** Requests whose method or purpose comes from outside: `request('POST', '/orders', order)`. What the callers make of them is what is sent again. */
+import { catalog } from '../../../catalog/index.ts';
 import type { Program } from '../../program/program.ts';
-import type { FileUnit } from '../../program/unit.ts';
+import { locate, type FileUnit } from '../../program/unit.ts';
 import type { Location, RepeatedEffect, RetryConstruct } from '../../program-facts.ts';
-import { callees, type Callee } from '../../calls/callee.ts';
-import { effectOf } from '../../calls/effect.ts';
 import { callersOf } from '../../reach/callers.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
-import { isDeed, isPassing } from './deed.ts';
-import { namesDeed } from './deed-words.ts';
-import { keyOf } from './idempotency.ts';
+import { isPassing } from './deed.ts';
+import { effectsOfCalls, isHarmful } from './effects.ts';
+import { asksForOnce, sparesWrites } from './once-for-writes.ts';
 import { nameAround } from './question.ts';
 
-/** Callers that are asked. */
-const most = 60;
+/** Calls that are looked at for one request, and functions that hand it on. */
+const most = 80;
+const deepest = 3;
 
-export function asCallersAsk(program: Program, one: RetryConstruct): RetryConstruct {
-  // A job takes one way to the request: what other callers make of it is not sent again.
-  const open = one.form !== 'queue' && one.runs.some(isOpen) && !one.runs.some((run) => run.effect === 'write' && run.presumed !== true);
-  return open ? { ...one, runs: one.runs.map((run) => (isOpen(run) ? (asked(program, run, one.location) ?? run) : run)) } : one;
-}
+const overHttp = new Set<string>(catalog.filter(({ category }) => category === 'http').map(({ id }) => id));
 
 /** Where callers bring the options too, they may also say that it is sent once. */
-const isOpen = ({ effect, presumed, key }: RepeatedEffect): boolean => effect === 'unknown' || (presumed === true && key !== 'unknown');
+export const isOpen = ({ effect, presumed, key, library }: RepeatedEffect): boolean => overHttp.has(library.id) && (effect === 'unknown' || (effect === 'write' && (presumed === true || key === 'unknown')));
 
-function asked(program: Program, run: RepeatedEffect, retry: Location): RepeatedEffect | undefined {
-  const unit = program.unit(run.location.path);
-  const call = unit?.facts.calls.find(({ span }) => span[0] === run.location.start.offset);
-  if (unit === undefined || call === undefined) return undefined;
-  const callee = callees(program, { unit, call }).find((one) => one.is === 'operation');
-  // What is known to be a write and is left open has a reason of its own.
-  if (callee?.library.category !== 'http' || (run.presumed !== true && effectOf(program, { unit, call }, callee) !== 'unknown')) return undefined;
-  // A retry further out has taken its own way to the request: what others make of that is not sent again.
-  for (const fn of functionsAround(unit, call.function).filter((one) => run.presumed !== true || holds(one, retry))) {
-    const ref = callersOf(program, fn).slice(0, most).map((from) => madeBy(program, { unit, call }, callee, fn, from)).find((one) => one !== undefined);
-    if (ref !== undefined) return { ...run, effect: 'write', presumed: false, key: keyOf(program, ref, callee, { unit, span: call.span, functions: new Set(), by: 'caller' }) };
+/** The function that holds a retry, where it is left to its callers what is sent. A job has none. */
+export function wrapperOf(program: Program, unit: FileUnit, { form, runs, location, picked }: RetryConstruct): FunctionValue | undefined {
+  if (form === 'queue' || picked === true || !runs.some(isOpen) || runs.some(isHarmful)) return undefined;
+  const fn = functionAround(unit, location.start.offset);
+  return fn === undefined || sparesWrites(program, fn, location.start.offset) ? undefined : fn;
+}
+
+/** The innermost that is called by its name and is told something. */
+export function functionAround(unit: FileUnit, offset: number): FunctionValue | undefined {
+  const around = unit.facts.functions.filter(({ span, name, parameters }) => name !== undefined && parameters.length > 0 && span[0] <= offset && offset < span[1]);
+  const [facts] = around.sort((a, b) => b.span[0] - a.span[0]);
+  return facts && { is: 'function', unit, function: facts.id };
+}
+
+/** `fetchWithRetry(url, init)`, imported: each caller brings a whole request, and is the place for its key. */
+export function isJudgedAtCaller({ unit, function: id }: FunctionValue, from: CallRef): boolean {
+  const facts = unit.facts.functions[id];
+  return from.unit !== unit && facts?.parent === 0 && facts.class === undefined;
+}
+
+export function asCallersAsk(program: Program, unit: FileUnit, one: RetryConstruct): RetryConstruct {
+  const fn = wrapperOf(program, unit, one);
+  const callers = fn === undefined ? [] : callersOf(program, fn).filter((from) => !isJudgedAtCaller(fn, from));
+  const found = fn && madeBy(program, fn, callers, one);
+  return found === undefined ? one : { ...one, runs: [found.run, ...one.runs], related: [{ location: found.by, message: 'asked for here' }, ...one.related] };
+}
+
+export interface Made {
+  readonly run: RepeatedEffect;
+  readonly by: Location;
+}
+
+/** The first of these callers, or of those for whom they hand it on, that makes one of the open requests create, charge or send. */
+export function madeBy(program: Program, fn: FunctionValue, callers: readonly CallRef[], { runs, form }: Pick<RetryConstruct, 'runs' | 'form'>): Made | undefined {
+  const open = runs.filter(isOpen);
+  const asking = callers.filter((from) => !asksForOnce(program, fn, from, form !== 'recursion' && form !== 'timer')).slice(0, most).map((from) => ({ from, depth: 0 }));
+  for (const { from, depth } of asking) {
+    const run = effectsOfCalls(program, [from], 'wrapper').runs.find(({ location }) => open.some((one) => isSame(one.location, location)));
+    if (run !== undefined && isHarmful(run) && run.key === 'none') return { run, by: locate(from.unit, from.call.span) };
+    if (run !== undefined && isOpen(run) && depth < deepest) asking.push(...handedOnBy(program, from).slice(0, most - asking.length).map((outer) => ({ from: outer, depth: depth + 1 })));
   }
   return undefined;
 }
 
-function holds({ unit, function: id }: FunctionValue, { path, start }: Location): boolean {
-  const [from = 0, to = 0] = unit.facts.functions[id]?.span ?? [];
-  return unit.path === path && from <= start.offset && start.offset < to;
+function handedOnBy(program: Program, { unit, call }: CallRef): readonly CallRef[] {
+  const fn = isPassing(nameAround(unit, call.function) ?? '') ? functionAround(unit, call.span[0]) : undefined;
+  return fn === undefined ? [] : callersOf(program, fn).filter((from) => from.call !== call && !asksForOnce(program, fn, from, false));
 }
 
-function functionsAround(unit: FileUnit, inner: number): readonly FunctionValue[] {
-  const found: FunctionValue[] = [];
-  for (let at: number | undefined = inner; at !== undefined; at = unit.facts.functions[at]?.parent) {
-    if ((unit.facts.functions[at]?.parameters.length ?? 0) > 0) found.push({ is: 'function', unit, function: at });
-  }
-  return found;
-}
-
-/** The request as one caller has it, if that makes something. */
-function madeBy(program: Program, to: CallRef, callee: Extract<Callee, { is: 'operation' }>, fn: FunctionValue, from: CallRef): CallRef | undefined {
-  const frame = program.frame(fn, from);
-  const ref = { ...to, frame };
-  if (frame === undefined || effectOf(program, ref, callee) !== 'write') return undefined;
-  // Of a request that is told everything, the name of who asks for it must say that something is made or sent.
-  return askers(program, from).some((name) => namesDeed(name) && isDeed(program, ref, callee, [name])) ? ref : undefined;
-}
-
-function askers(program: Program, { unit, call }: CallRef): readonly string[] {
-  const name = nameAround(unit, call.function) ?? '';
-  if (!isPassing(name)) return [name];
-  return callersOf(program, { is: 'function', unit, function: call.function }).slice(0, most).map((from) => nameAround(from.unit, from.call.function) ?? '').filter((one) => !isPassing(one));
-}
+const isSame = (one: Location, other: Location): boolean => one.path === other.path && one.start.offset === other.start.offset;

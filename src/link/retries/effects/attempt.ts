@@ -9,6 +9,8 @@ export interface Attempt {
   readonly functions: Set<string>;
   /** The function that is run again; what it is given differs: the number of the attempt. */
   readonly root?: string;
-  /** Who makes the attempts: a key that the library makes by itself lives through its own alone. */
-  readonly by: 'caller' | 'library';
+  /** The name of the job, where only jobs of that name are run again. */
+  readonly job?: string | undefined;
+  /** Who makes the attempts: a key that the library makes by itself lives through its own alone. 'wrapper': a function that is called. */
+  readonly by: 'caller' | 'library' | 'wrapper';
 }

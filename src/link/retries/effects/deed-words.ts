@@ -11,7 +11,7 @@ const making = new Set([
 const keptNowhere = /^(fees?|estimates?|history|status(es)?|quotes?|previews?|costs?|rates?|summary|totals?|count|details|info|by|sort|results|stats|query|queries|embeddings?|completions?|transcriptions?|translations?|moderations?|classifications?|prompts?|tokens?|credentials|sessions?|logins?|signatures?|urls?|index|indexes|indices|heartbeats?|pings?|streams?|metrics?|telemetry)$/;
 
 /** Words of a function that sends whatever it is told. */
-const ofTransport = /^(send|post|do|run|make|try|attempt|once|with|retry|retries|backoff|timeout|json|data|body|payload|form|raw|internal|rpc|command|chunk|to|fn|work|task|operation|action|handler)$/;
+const ofTransport = /^(send|post|axios|got|ky|do|run|make|try|attempt|once|with|retry|retries|backoff|timeout|json|data|body|payload|form|raw|internal|rpc|command|chunk|to|fn|work|task|operation|action|handler)$/;
 
 const delivered = /^(webhooks?|hooks|notifications?|sms)$/;
 

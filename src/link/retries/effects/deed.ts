@@ -39,11 +39,12 @@ function isRequestForDeed(program: Program, ref: CallRef, names: Names): boolean
   const address = addressText(program, ref);
   const place = /([^/]*)\/?$/.exec(address.replace(/^\w+:\/\/[^/]*|\?.*$/g, ''))?.[1] ?? '';
   if (asksOnly(program, ref) || isKeptNowhere(place) || isHarmlessByName(names)) return false;
-  const procedures = proceduresOf(program, ref);
+  // `/api/chat.update`: the address names the procedure.
+  const procedures = [...proceduresOf(program, ref), ...(/^[a-z][\w.]*\.(?!json$|xml$|php$|aspx?$|x$)([a-z]\w+)$/.exec(place)?.slice(1) ?? [])];
   if (procedures.length > 0) return procedures.some(namesDeed);
   const purpose = purposeIn(names) ?? '';
   if (namesDeed(purpose) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery)) return true;
-  return isPlaceOfDeed(place) && ![place, ...names].some((name) => question.test(name ?? ''));
+  return isPlaceOfDeed(place) && !isKeptNowhere(purpose) && ![place, ...names].some((name) => question.test(name ?? ''));
 }
 
 /** On the way to an answer a collection is searched, not added to. */

@@ -10,15 +10,24 @@ import { presumedCallees } from '../../reach/presumed.ts';
 import { functionsInTable } from '../../reach/table.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
 import { keyOf } from './idempotency.ts';
-import { nameAround } from './question.ts';
+import { isForOtherJob } from './job-handlers.ts';
+import { addressText, isHarmlessByName, nameAround } from './question.ts';
 import { secondTime } from './second-time.ts';
 import { isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
-import { isMadeWhereMissing } from './where-missing.ts';
+import { isDoneUnlessRecorded, isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
 
 export interface Effects {
   readonly runs: readonly RepeatedEffect[];
   readonly runsKnown: boolean;
+  readonly picked?: true;
+}
+
+export const isHarmful = ({ effect, presumed, key }: RepeatedEffect): boolean => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt');
+
+/** It is asked only where there is something to be done twice. */
+export function pickedBy({ runs }: Effects, isPicked: () => boolean): Pick<Effects, 'picked'> {
+  return runs.some(({ effect }) => effect === 'write' || effect === 'unknown') && isPicked() ? { picked: true } : {};
 }
 
 /** More than this is not told apart in a message, and costs. */
@@ -58,26 +67,28 @@ export function effectsOf(program: Program, unit: FileUnit, tried: readonly Call
 export function effectsOfCalls(program: Program, calls: readonly CallRef[], by: Attempt['by']): Effects {
   return calls.map((ref) => {
     const search = newSearch(program, { unit: ref.unit, span: by === 'library' ? [0, 0] : ref.call.span, functions: new Set(), by });
+    if (by === 'wrapper') search.names.push(nameAround(ref.unit, ref.call.function));
     visit(search, ref);
     return { runs: [...search.runs.values()], runsKnown: search.known };
   }).reduce(joinEffects, { runs: [], runsKnown: true });
 }
 
 export function joinEffects(a: Effects, b: Effects): Effects {
-  return { runs: [...a.runs, ...b.runs].slice(0, mostEffects), runsKnown: a.runsKnown && b.runsKnown };
+  const runs = [...a.runs, ...b.runs];
+  return { runs: runs.length > mostEffects ? [...runs.filter(isHarmful), ...runs.filter((run) => !isHarmful(run))].slice(0, mostEffects) : runs, runsKnown: a.runsKnown && b.runsKnown };
 }
 
 /** What a function does that is run again. */
-export function effectsOfFunction(program: Program, fn: FunctionValue): Effects {
+export function effectsOfFunction(program: Program, fn: FunctionValue, job?: string): Effects {
   const facts = fn.unit.facts.functions[fn.function];
   // Every class that sets the options of one queue asks for the same handlers.
-  return facts === undefined || fn.frame !== undefined ? findEffects(program, fn) : once(program, 'retries: effects', facts, nothing, () => findEffects(program, fn));
+  return facts === undefined || fn.frame !== undefined || job !== undefined ? findEffects(program, fn, job) : once(program, 'retries: effects', facts, nothing, () => findEffects(program, fn));
 }
 
 const nothing: Effects = { runs: [], runsKnown: true };
 
-function findEffects(program: Program, fn: FunctionValue): Effects {
-  const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), by: 'caller' });
+function findEffects(program: Program, fn: FunctionValue, job?: string): Effects {
+  const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), job, by: 'caller' });
   search.names.push(nameAround(fn.unit, fn.function));
   enter(search, fn, undefined);
   return { runs: [...search.runs.values()], runsKnown: search.known };
@@ -147,7 +158,10 @@ function enterMembers(search: Search, ref: CallRef): void {
 
 function visitBuiltin(search: Search, ref: CallRef, name: string): void {
   if (listening.has(name)) return;
+  const { afterFailure } = search;
+  search.afterFailure ||= name === '.catch';
   enterArguments(search, ref);
+  search.afterFailure = afterFailure;
   if (name.startsWith('.') && isWaitedFor(ref.call) && ref.call.arguments.length > 0 && name !== '.then' && name !== '.catch' && name !== '.finally' && name !== '.map') search.known = false;
 }
 
@@ -172,7 +186,7 @@ function visitOperation(search: Search, ref: CallRef, callee: Extract<Callee, { 
 
 function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): void {
   if (isNoEffect(search, callee.library.category)) return;
-  const names = [nameAround(ref.unit, ref.call.function), ...[...search.names].reverse()];
+  const names = namesOf(search, ref);
   const found = secondTime(search.program, ref, callee, names, search.attempt.by);
   const effect = found.effect === 'write' && search.afterFailure ? 'unknown' : found.effect;
   const presumed = effect === 'write' && found.presumed;
@@ -188,13 +202,23 @@ function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'ope
     effect,
     key: effect === 'write' ? keyOf(search.program, ref, callee, search.attempt) : 'none',
     ...(presumed && { presumed }),
+    ...(!search.more && { last: true }),
   });
+}
+
+/** The innermost first. Those of a wrapper say what it is for only where they say that it is harmless. */
+function namesOf({ program, names, attempt }: Search, { unit, call }: CallRef): readonly (string | undefined)[] {
+  const all = [nameAround(unit, call.function), ...[...names].reverse()];
+  // One that writes out where the request goes knows best what it is for.
+  return attempt.by === 'wrapper' && !/\/[\w.-]{2,}\/?(\?|$)/.test(addressText(program, { unit, call }).replace('://', '')) ? all.filter((name, index) => index === all.length - 1 || isHarmlessByName([name])) : all;
 }
 
 const logging = /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End)|\w*([Aa]udit|[Aa]ctivity)Logs?)$/;
 
 /** Undone with its transaction, or a line of a log that is kept in the database: each attempt is meant to write its own. */
-function isNoEffect({ transaction, names }: Search, category: string): boolean {
+function isNoEffect({ transaction, names, attempt }: Search, category: string): boolean {
+  // Of a wrapper only its request is asked for.
+  if (attempt.by === 'wrapper') return category !== 'http';
   return category === 'database' && (transaction || names.some((name) => logging.test(name ?? '')));
 }
 
@@ -216,7 +240,9 @@ function enter(search: Search, fn: FunctionValue, from: CallRef | undefined): vo
   // Closures within are entered where something runs them; a handler that is registered runs later.
   search.within.push(key);
   search.names.push(facts.name);
-  const calls = fn.unit.index.callsOf.get(fn.function) ?? [];
+  const { job } = search.attempt;
+  const all = fn.unit.index.callsOf.get(fn.function) ?? [];
+  const calls = job === undefined || search.within.length > 1 ? all : all.filter((call) => !isForOtherJob(search.program, { unit: fn.unit, call }, job));
   for (const call of calls) followInto(search, { unit: fn.unit, call, frame }, calls);
   search.within.pop();
   search.names.pop();
@@ -225,11 +251,13 @@ function enter(search: Search, fn: FunctionValue, from: CallRef | undefined): vo
 /** A call among those of its function, in which more may come after it. */
 function followInto(search: Search, ref: CallRef, calls: readonly CallEvent[]): void {
   const { more, afterFailure } = search;
-  const isCalled = search.within.length > 0;
+  // A wrapper's own handler is what goes round.
+  const isCalled = search.within.length > 0 && search.attempt.by !== 'wrapper';
+  const isQuiet = (one: CallRef) => isCalled && isKeptQuiet(search.program, one, search.within.length === 1 && search.attempt.root !== undefined);
   search.afterFailure ||= isCalled && isInHandler(ref);
-  search.more ||= mayFailAfter(search.program, ref, ref.call, calls);
-  const mayFail = search.more || !(isLeftBehind(ref.unit, ref.call) || (isCalled && isKeptQuiet(ref)));
-  if (mayFail && !isMadeWhereMissing(search.program, ref)) visit(search, ref);
+  search.more ||= mayFailAfter(search.program, ref, calls, isQuiet);
+  const mayFail = search.more || !(isLeftBehind(ref.unit, ref.call) || isQuiet(ref));
+  if (mayFail && !isMadeWhereMissing(search.program, ref) && !(isCalled && isDoneUnlessRecorded(search.program, ref))) visit(search, ref);
   search.more = more;
   search.afterFailure = afterFailure;
 }

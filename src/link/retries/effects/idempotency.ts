@@ -4,7 +4,7 @@ import { optionsArgument } from '../../calls/arguments.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { isKeyed } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
-import { callOf } from '../../clocks/words.ts';
+import { callOf, wordsOf } from '../../clocks/words.ts';
 import { optionAt } from '../../library/option-path.ts';
 import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';
@@ -76,11 +76,13 @@ function headerKey(program: Program, ref: CallRef, known: readonly string[], att
   let open = false;
   for (const { value } of ref.call.arguments) {
     for (const given of [program.evaluate({ ...ref, id: value })]) {
-      if (given.is !== 'object' && given.is !== 'merged' && given.is !== 'choice') continue;
+      // An address that is one of several has no headers.
+      if (!optionsOf(given).some(({ is }) => is === 'object' || is === 'merged')) continue;
       const headers = program.property(given, 'headers');
       const found = memberRef(program, headers, wanted);
       if (found !== undefined) return isMadeAnew(program, found, attempt) ? 'per-attempt' : 'stable';
-      open ||= isOpen(program, headers);
+      const written = memberRef(program, given, (key) => key === 'headers');
+      open ||= isOpen(program, headers) && (written === undefined || isSpreadOpen(program, written, 0));
     }
   }
   return open ? 'unknown' : 'none';
@@ -109,15 +111,19 @@ function isOpen(program: Program, value: Abstract, depth = 0): boolean {
   });
 }
 
+/** What goes with every request of a client is no key of one. */
+const sameForAll = /^defaults$|(auth\w*|default|common|base)_?headers?$/i;
+
 /** `...(token && { authorization })` brings what stands on the right, or nothing. */
 function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   if (depth > 6) return true;
+  if (wordsOf(ref.unit, ref.id).some((word) => sameForAll.test(word))) return false;
   const value = ref.unit.facts.values[ref.id];
   const [, right] = value?.kind === 'choice' && value.operator === '&&' ? value.options : [];
   return isOpen(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
 }
 
-const keyMember = /^(id|_id|identifier|uuid|guid|key|token|nonce|reference|clientToken|jobId|dedup\w*)$|(idempotency|dedup)|(request|message|event|order|payment|external|client|transaction|run|correlation)_?(id|key|token|ref|reference|hash)(_?prefix)?$|^(raw|signed)_?(tx|transaction)$/i;
+const keyMember = /^(id|_id|identifier|uuid|guid|key|nonce|reference|clientToken|jobId|dedup\w*)$|(idempotency|dedup)|(request|message|event|order|payment|external|client|transaction|run|correlation)_?(id|key|token|ref|reference|hash)(_?prefix)?$|^(raw|signed)_?(tx|transaction)$/i;
 
 /** It proves that a request is fresh, and goes with what is signed: made anew it is no key that was meant to last. */
 const proving = /^nonce$/i;
@@ -172,10 +178,13 @@ function bodiesOf(program: Program, ref: Ref, depth: number): readonly Abstract[
   return [given, ...nested.flatMap((one) => bodiesOf(program, one, depth + 1)), ...inner.flatMap((id) => bodiesOf(program, { ...ref, id }, depth + 1))];
 }
 
+/** The ids in these say which row is meant, or whose it is, and not which write. */
+const ofOthers = /^(headers|where|filter|connect|select|include|author|owner|user|assignee|project|parent|channel|recipient|sender|from|to)$/;
+
 function partsOf(value: Abstract): readonly Ref[] {
   if (value.is !== 'object' && value.is !== 'array') return [];
   const literal = value.ref.unit.facts.values[value.ref.id];
   if (literal?.kind === 'array') return literal.elements.map((element) => ({ ...value.ref, id: element.value }));
   if (literal?.kind !== 'object') return [];
-  return literal.members.flatMap((member) => (member.kind === 'property' && member.key !== 'headers' ? [{ ...value.ref, id: member.value }] : []));
+  return literal.members.flatMap((member) => (member.kind === 'property' && !ofOthers.test(member.key) ? [{ ...value.ref, id: member.value }] : []));
 }

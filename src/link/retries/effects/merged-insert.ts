@@ -7,7 +7,16 @@ import { calledName } from '../judge/names.ts';
 const merging = /^(onConflict\w*|onDuplicateKey\w*|orIgnore|orUpdate)$/;
 
 export function isMerged({ unit, call }: CallRef): boolean {
-  return followed(unit, call.result, 0);
+  return call.arguments.some(({ value }) => skipsDuplicates(unit, value)) || followed(unit, call.result, 0);
+}
+
+/** `createMany({ data, skipDuplicates: true })`. */
+function skipsDuplicates({ facts: { values } }: FileUnit, id: ValueId): boolean {
+  const options = values[id];
+  return options?.kind === 'object' && options.members.some((member) => {
+    const given = member.kind === 'property' && /^((skip|ignore)Duplicates|updateOnDuplicate)$/.test(member.key) ? values[member.value] : undefined;
+    return given !== undefined && (given.kind !== 'constant' || given.value === true);
+  });
 }
 
 /** Some way down the chain. */

@@ -5,9 +5,9 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { argument } from '../../calls/arguments.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsTo } from '../../calls/search.ts';
-import { usesOf } from '../../deadlines/uses.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import type { RepeatedEffect } from '../../program-facts.ts';
 import { optionsOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
 import { readsMember } from '../options/facts-judged.ts';
 import type { OptionSite } from '../options/site.ts';
@@ -16,21 +16,28 @@ import { asksForAmount } from '../tried/asks-amount.ts';
 import { asksWhether, saysNotYet } from '../tried/asks-whether.ts';
 import { staysOnMachine } from '../tried/on-machine.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
-import { effectsOfCalls, effectsOfFunction, joinEffects, type Effects } from './effects.ts';
-import { jobHandlers } from './job-handlers.ts';
+import { clientUses, configured } from './client-uses.ts';
+import { effectsOfCalls, effectsOfFunction, isHarmful, joinEffects, pickedBy, type Effects } from './effects.ts';
+import { jobHandlers, jobName } from './job-handlers.ts';
+import { isPickedByOptions } from './picked-by-options.ts';
 
 const nothing: Effects = { runs: [], runsKnown: true };
 const unseen: Effects = { runs: [], runsKnown: false };
 
 export function repeatedBy(program: Program, site: OptionSite): Effects {
+  const effects = runAgainBy(program, site);
+  return { ...effects, ...pickedBy(effects, () => isPickedByOptions(program, site)) };
+}
+
+function runAgainBy(program: Program, site: OptionSite): Effects {
   const { operation } = site.callee;
   switch (site.facts.form) {
     case 'connection':
     case 'contention':
       return nothing;
     case 'redelivery': {
-      const effects = jobHandlers(program, site).map((fn) => effectsOfFunction(program, fn)).reduce(joinEffects, unseenUnless(jobHandlers(program, site).length > 0));
-      return operation.is === 'client' && operation.runsTyped === true ? withoutRecords(effects) : effects;
+      const effects = jobHandlers(program, site).map((fn) => effectsOfFunction(program, fn, jobName(program, site))).reduce(joinEffects, unseenUnless(jobHandlers(program, site).length > 0));
+      return operation.is === 'client' && operation.runsTyped === true ? withoutRecords(effects) : withoutRecords(effects, true);
     }
     case 'operation':
       break;
@@ -76,12 +83,18 @@ function decorated(unit: FileUnit, call: CallEvent): readonly FunctionValue[] {
 /** What is run by what the call made: `policy.execute(fn)`, or what stands before it in a chain. */
 function used(program: Program, { unit, call }: CallRef): Effects {
   const executed = callsTo(program, unit, 'operation').flatMap((other) => {
-    const uses = callees(program, { unit, call: other }).some((callee) => callee.is === 'operation' && callee.operation.is === 'retry' && callee.on?.creation?.call === call);
+    const uses = callees(program, { unit, call: other }).some((callee) => callee.is === 'operation' && (callee.operation.is === 'retry' || callee.operation.is === 'runs') && isMadeOf(program, callee.on?.creation, call));
     return uses ? callbacksAt(program, { unit, call: other }, 0) : [];
   });
   if (executed.length > 0) return executed.map((fn) => effectsOfFunction(program, fn)).reduce(joinEffects, nothing);
   const before = sourceOf(program, unit, call);
   return before.length > 0 ? effectsOfCalls(program, before.map((one) => ({ unit, call: one })), 'caller') : unseen;
+}
+
+/** The policy itself, or `wrap(policy, breaker)`. */
+function isMadeOf(program: Program, creation: CallRef | undefined, policy: CallEvent): boolean {
+  if (creation === undefined || creation.call === policy) return creation !== undefined;
+  return creation.call.arguments.some(({ value }) => optionsOf(program.evaluate({ ...creation, id: value })).some((one) => one.is === 'library' && one.creation?.call === policy));
 }
 
 /** `source.pipe(retry(3))`, `request.retry(3)`. */
@@ -101,17 +114,6 @@ function sourceOf(program: Program, unit: FileUnit, call: CallEvent): readonly C
 function workGiven(program: Program, unit: FileUnit, { arguments: [first, ...others] }: CallEvent): readonly CallEvent[] {
   const behind = first === undefined || others.length === 0 ? [] : callsBehind(unit, first.value);
   return behind.filter((call) => callees(program, { unit, call }).some((callee) => callee.is === 'function' || (callee.is === 'operation' && callee.operation.is === 'runs')));
-}
-
-function configured(program: Program, ref: CallRef, position: number): Effects {
-  const client = argument(program, ref, position);
-  const creations = client === undefined ? [] : optionsOf(client).map((one) => (one.is === 'library' ? one.creation : undefined));
-  return creations.map((creation) => (creation === undefined ? unseen : clientUses(program, creation))).reduce(joinEffects, nothing);
-}
-
-function clientUses(program: Program, creation: CallRef): Effects {
-  const uses = usesOf(program, creation.unit, creation.call);
-  return uses.length === 0 ? unseen : effectsOfCalls(program, uses.map(({ ref }) => ref), 'library');
 }
 
 // ------------------------------------------------------------------------------------------------ by method
@@ -147,7 +149,13 @@ function decidesAlone(program: Program, { facts, options }: OptionSite): boolean
 const keeping = new Set<string>(['broker', 'database', 'cache']);
 const keepers = new Set<string>(catalog.filter(({ category }) => keeping.has(category)).map(({ id }) => id));
 
-/** What an activity writes down on the way are events and rows, whose ids are mostly made out of sight. */
-export function withoutRecords({ runs, runsKnown }: Effects): Effects {
-  return { runs: runs.map((run) => (run.effect === 'write' && run.key === 'none' && keepers.has(run.library.id) ? { ...run, key: 'unknown' } : run)), runsKnown };
+const queues = new Set<string>(catalog.filter(({ category }) => category === 'queue').map(({ id }) => id));
+
+/**
+ * What an activity writes down on the way are events and rows, whose ids are mostly made out of sight. `lastOnly`: a job
+ * that ends by writing a row, or by handing on to the next job, is given back for nothing that fails after it.
+ */
+export function withoutRecords({ runs, runsKnown }: Effects, lastOnly = false): Effects {
+  const isRecord = ({ key, library: { id }, last }: RepeatedEffect) => (lastOnly ? last === true && (keepers.has(id) || queues.has(id)) : key === 'none' && keepers.has(id));
+  return { runs: runs.map((run) => (isHarmful(run) && isRecord(run) ? { ...run, key: 'unknown' } : run)), runsKnown };
 }

@@ -1,52 +1,51 @@
 /** What is made only where it was looked for in vain: the second attempt finds what the first has made. */
-import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { callOf, receiverOf } from '../../clocks/words.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { callOf, receiverOf, textOf, wordsWithin } from '../../clocks/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
-import { enclosing } from '../../tree/enclosing.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { atomsOf } from '../flow/atoms.ts';
 import { calledName } from '../judge/names.ts';
+import { isDenial } from '../judge/words.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
+import { holdsAt } from './ways.ts';
 
 const making = /^#?_?(create|insert|add|register|make|save|provision)/i;
 
 export function isMadeWhereMissing(program: Program, { unit, call }: CallRef): boolean {
-  if (!making.test(calledName(unit, call) ?? '')) return false;
-  const around = enclosing(unit, call);
-  return around.some(({ region, block }) => region.kind === 'branch' && saysMissing(program, unit, region.test, block === region.then)) || blocksAround(unit, call).some((block) => isPassed(program, unit, block, call.span[0]));
-}
-
-function blocksAround(unit: FileUnit, call: CallEvent): readonly Block[] {
-  return [unit.facts.functions[call.function]?.body ?? [], ...enclosing(unit, call).map(({ block }) => block)];
+  return making.test(calledName(unit, call) ?? '') && holdsAt(unit, call).some(({ value, truth }) => {
+    const asked = missing(unit, value, truth);
+    return asked !== undefined && callsBehind(unit, asked).some((one) => one.used !== 'dropped' && reachOfCall(program, { unit, call: one }) !== 'local');
+  });
 }
 
 /** `if (applied.includes(name)) continue;` before it, of a list that the same function has fetched. */
 export function isSkippedWhereListed(program: Program, { unit, call }: CallRef): boolean {
-  const skips = blocksAround(unit, call).flatMap((block) => block.flatMap((node) => (node.kind === 'branch' && node.span[1] <= call.span[0] && node.then.at(-1)?.kind === 'continue' ? [node.test] : [])));
-  return skips.some((test) => {
-    const asked = callOf(unit, test);
+  return holdsAt(unit, call).some(({ value, truth }) => {
+    const asked = truth ? undefined : callOf(unit, value);
     return asked !== undefined && /^(includes|has|some)$/.test(calledName(unit, asked) ?? '') && isFetched(program, unit, asked, 0);
   });
+}
+
+const recorded = /already|duplicate|idempot|dedup|^(is|was|has(Been)?)?_?(sent|processed|delivered|handled|notified|emailed|seen|paid|charged)(_?at)?$/i;
+const recordedOf = /(Sent|Processed|Delivered|Notified)(At)?$|_(sent|processed|delivered|notified)(_at)?$/;
+
+/** `if (mail.sentAt) return;` before it, of what the same attempt has fetched: it is recorded, and looked up. */
+export function isDoneUnlessRecorded(program: Program, { unit, call }: CallRef): boolean {
+  return holdsAt(unit, call).some(({ value, truth }) => (missing(unit, value, truth) !== undefined || truth === isDenial(unit, value)) && saysRecorded(program, unit, value));
+}
+
+function saysRecorded(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  const asked = callsBehind(unit, value?.kind === 'binary' ? value.left : id).filter(({ used }) => used === 'awaited');
+  const words = asked.length === 0 ? [] : [...wordsWithin(unit, id), textOf(unit.facts.values[value?.kind === 'binary' ? value.right : -1]) ?? ''];
+  return words.some((word) => recorded.test(word) || recordedOf.test(word)) && asked.some((call) => reachOfCall(program, { unit, call }) !== 'local');
 }
 
 /** Through what makes a list of an answer: `new Set(rows.map(nameOf))`. */
 function isFetched(program: Program, unit: FileUnit, call: CallEvent, depth: number): boolean {
   const from = call.construct ? call.arguments[0]?.value : receiverOf(unit, call);
   return from !== undefined && depth < 4 && callsBehind(unit, from).some((one) => (one.used === 'awaited' ? reachOfCall(program, { unit, call: one }) !== 'local' : isFetched(program, unit, one, depth + 1)));
-}
-
-/** `if (found) return found;` before it. */
-function isPassed(program: Program, unit: FileUnit, block: Block, at: number): boolean {
-  return block.some((node) => node.kind === 'branch' && node.span[1] <= at && node.then.at(-1)?.kind === 'return' && saysMissing(program, unit, node.test, false));
-}
-
-function saysMissing(program: Program, unit: FileUnit, test: ValueId, truth: boolean): boolean {
-  return atomsOf(unit.facts, test, truth).some((atom) => {
-    const asked = missing(unit, atom.value, atom.truth);
-    return asked !== undefined && callsBehind(unit, asked).some((call) => call.used !== 'dropped' && reachOfCall(program, { unit, call }) !== 'local');
-  });
 }
 
 /** The value that is nothing, or a list without elements, where the test comes out so. */

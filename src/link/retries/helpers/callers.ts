@@ -6,7 +6,8 @@ import type { Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct, Unknown } from '../../program-facts.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
-import { effectsOfFunction, joinEffects } from '../effects/effects.ts';
+import { effectsOfFunction, joinEffects, pickedBy } from '../effects/effects.ts';
+import { isPickedByHelper } from '../effects/picked-by-options.ts';
 import { withoutRecords } from '../effects/repeated.ts';
 import { reachOfFunction, furthest } from '../tried/reach.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
@@ -52,6 +53,7 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
     purpose,
     lifetime: lifetimeOf(ref.unit, ref.call.function, { purpose, shutdown: false, leaves: true }),
     ...effects,
+    ...pickedBy(effects, () => isPickedByHelper(program, fn, helper, frame)),
     ...(ofAxios ? { runs: effects.runs.filter(({ library }) => library.id === 'axios') } : {}),
     related: [{ location: locate(fn.unit, fn.unit.facts.functions[fn.function]?.nameSpan ?? [0, 0]), message: 'the helper that tries it again' }],
   };
