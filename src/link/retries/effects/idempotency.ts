@@ -11,6 +11,7 @@ import type { Program } from '../../program/program.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
 import { optionsOf, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
 import type { Attempt } from './attempt.ts';
+import { setsKeyOnTheWay } from './key-set-later.ts';
 import { isMadeAnew } from './made-anew.ts';
 
 type Key = RepeatedEffect['key'];
@@ -25,7 +26,7 @@ export function keyOf(program: Program, ref: CallRef, callee: Extract<Callee, { 
   if (header !== 'none') return header;
   if (hasKeyInQuery(program, ref, attempt)) return 'stable';
   const body = bodyKey(program, ref, attempt);
-  return body === 'none' && isOpen(program, options) ? 'unknown' : body;
+  return body === 'none' && (isOpen(program, options) || (callee.library.category === 'http' && setsKeyOnTheWay(program, ref))) ? 'unknown' : body;
 }
 
 function optionKey(program: Program, options: Abstract, path: string, attempt: Attempt): Key {
