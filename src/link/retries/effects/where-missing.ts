@@ -29,17 +29,21 @@ export function isSkippedWhereListed(program: Program, { unit, call }: CallRef):
 
 const recorded = /already|duplicate|idempot|dedup|^(is|was|has(Been)?)?_?(sent|processed|delivered|handled|notified|emailed|seen|paid|charged)(_?at)?$/i;
 const recordedOf = /(Sent|Processed|Delivered|Notified)(At)?$|_(sent|processed|delivered|notified)(_at)?$/;
+const waiting = /^(pending|unsent|unprocessed)$/i;
 
-/** `if (mail.sentAt) return;` before it, of what the same attempt has fetched: it is recorded, and looked up. */
+/** `if (mail.sentAt) return;` or `if (mail.status !== 'pending') return;` before it, of what the same attempt has fetched: it is recorded, and looked up. */
 export function isDoneUnlessRecorded(program: Program, { unit, call }: CallRef): boolean {
-  return holdsAt(unit, call).some(({ value, truth }) => (missing(unit, value, truth) !== undefined || truth === isDenial(unit, value)) && saysRecorded(program, unit, value));
+  return holdsAt(unit, call).some(({ value, truth }) => {
+    const denied = missing(unit, value, truth) !== undefined || truth === isDenial(unit, value);
+    return isFetchedAs(program, unit, value, denied ? [recorded, recordedOf] : [waiting]);
+  });
 }
 
-function saysRecorded(program: Program, unit: FileUnit, id: ValueId): boolean {
+function isFetchedAs(program: Program, unit: FileUnit, id: ValueId, states: readonly RegExp[]): boolean {
   const value = unit.facts.values[id];
   const asked = callsBehind(unit, value?.kind === 'binary' ? value.left : id).filter(({ used }) => used === 'awaited');
   const words = asked.length === 0 ? [] : [...wordsWithin(unit, id), textOf(unit.facts.values[value?.kind === 'binary' ? value.right : -1]) ?? ''];
-  return words.some((word) => recorded.test(word) || recordedOf.test(word)) && asked.some((call) => reachOfCall(program, { unit, call }) !== 'local');
+  return words.some((word) => states.some((state) => state.test(word))) && asked.some((call) => reachOfCall(program, { unit, call }) !== 'local');
 }
 
 /** Through what makes a list of an answer: `new Set(rows.map(nameOf))`. */
