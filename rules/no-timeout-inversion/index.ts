@@ -19,7 +19,7 @@ export default defineRule<object, MessageId>({
     },
     call: {
       what: 'Inside {bound}, which gives up after {outer}, {what} may take {inner}.',
-      why: 'The caller has gone before the call ends: the timeout inside never speaks, and its work goes on for nobody.',
+      why: 'The caller has gone before the call ends: the timeout inside never speaks, and unless it is cancelled its work goes on for nobody.',
       fix: 'Make the timeout inside shorter than {outer}, or give the deadline around it more time.',
     },
   },

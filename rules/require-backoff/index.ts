@@ -105,12 +105,13 @@ function judgeFlat(retry: RetryConstruct, delay: Flat): SiteVerdict<MessageId> {
   if (purpose === 'unknown' && (delay.kind === 'none' || form === 'timer')) return unknown(location, { reason: 'whether anything remote is tried again cannot be told' });
   if (delay.kind === 'none') return breaks(location, withoutDelay(delay), wordsOf(retry), { related });
   const { branch } = delay;
+  const ms = delay.least === true ? undefined : delay.ms;
   const more = { severity: purpose === 'connection' || purpose === 'local-conflict' ? 'medium' : 'high' } as const;
   if (branch) {
-    const data = { ...wordsOf(retry, delay.ms), line: String(branch.start.line) };
+    const data = { ...wordsOf(retry, ms), line: String(branch.start.line) };
     return breaks(location, 'branch', data, { ...more, related: [{ location: branch, message: 'this branch does not back off' }, ...related] });
   }
-  return breaks(location, retry.jitter.kind === 'yes' ? 'random' : 'constant', wordsOf(retry, delay.ms), { ...more, related });
+  return breaks(location, retry.jitter.kind === 'yes' ? 'random' : 'constant', wordsOf(retry, ms), { ...more, related });
 }
 
 function withoutDelay({ seconds, partly }: Extract<Delay, { kind: 'none' }>): MessageId {

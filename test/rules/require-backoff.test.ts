@@ -29,6 +29,10 @@ describe('require-backoff: what breaks', () => {
     expect(judgement.message).toContain('after the same delay each time (1.5 s), without end.');
   });
 
+  it('gives no figure where the ways wait for different times', () => {
+    expect(judge({ delay: { kind: 'constant', ms: 10, least: true }, jitter: { kind: 'no' } }).message).toContain('after the same delay each time, up to');
+  });
+
   it('reports a random delay that does not grow', () => {
     expect(judge({ delay: { kind: 'constant' } })).toMatchObject({ verdict: 'breaks', messageId: 'random' });
   });

@@ -20,6 +20,8 @@ export interface RetryConstruct {
   readonly beforeServing?: boolean;
   /** Without end, and whoever began it does nothing with what comes of it. */
   readonly leftToItself?: boolean;
+  /** The conflict is one for which the database rolls a transaction back: the same one may lose every time. */
+  readonly rolledBack?: boolean;
   /** It asks whether a peer is up, for somebody who will ask again. */
   readonly healthCheck?: boolean;
   /** Which errors go round: 'all', 'some' by a predicate, 'listed' where a list that is out of sight says which, 'nothing-done' when they prove that nothing was done. */
@@ -69,7 +71,7 @@ export type Delay =
   | { readonly kind: 'none'; readonly seconds?: true; readonly partly?: true }
   /** `branch` when other branches do grow. */
   /** `stopped`: it would grow, and an option keeps it from growing. `mixed`: on another way it grows, without randomness. */
-  | { readonly kind: 'constant'; readonly ms?: number; readonly branch?: Location; readonly stopped?: true; readonly mixed?: true }
+  | { readonly kind: 'constant'; readonly ms?: number; /** `ms` is the shortest of several. */ readonly least?: true; readonly branch?: Location; readonly stopped?: true; readonly mixed?: true }
   | { readonly kind: 'growing'; readonly shape: 'linear' | 'exponential' | 'other'; readonly capMs?: number }
   /** Retry-After. */
   | { readonly kind: 'server-directed' }

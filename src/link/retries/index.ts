@@ -43,8 +43,9 @@ function circumstances(program: Program, unit: FileUnit, one: RetryConstruct): R
 /** `minTimeout: 0`, in milliseconds. */
 const shortest = 10;
 
-function isNextToNone({ delay }: RetryConstruct): boolean {
-  return delay.kind === 'constant' && delay.branch === undefined && delay.ms !== undefined && delay.ms < shortest;
+/** Who waits for a lock asks in step with the others, however short the step. */
+function isNextToNone({ delay, purpose }: RetryConstruct): boolean {
+  return purpose !== 'contention' && delay.kind === 'constant' && delay.branch === undefined && delay.least !== true && delay.ms !== undefined && delay.ms < shortest;
 }
 
 /** Options that are shared by several calls are one place, and run what all of them run. */

@@ -39,6 +39,7 @@ function wayOf(program: Program, turn: Turn, place: Place, path: Path): Way {
   const [first] = path.waits;
   const at = first === undefined ? undefined : locate(place.unit, place.unit.facts.values[first]?.span ?? [0, 0]);
   if (first === undefined) return wayWithoutWait(path.opaque.length > 0 ? unseen : isBeforeDelay(program, turn, place, path) ? notYet : undefined);
+  if (place.frame !== undefined && path.waits.every((id) => isLeftOut(program, place, path, id))) return wayWithoutWait(undefined);
   if (path.waits.every((id) => isTooShort(program, place, id))) return { delay: { kind: 'none', seconds: true }, random: false, opaque: undefined, at };
   const shape = path.waits.map((id) => shapeOfWait(program, turn, place, id)).reduce((a, b) => sumOf(a, b));
   return { delay: delayFrom(shape), random: shape.random, opaque: shape.opaque, at };
@@ -60,6 +61,13 @@ function isBeforeDelay(program: Program, turn: Turn, place: Place, path: Path): 
     const change = values[test.left]?.kind === 'member' ? changeOf(program, { ...place, id: test.left }, turn) : undefined;
     return change !== undefined && change.falls !== true;
   });
+}
+
+/** `if (options?.pause) await sleep(options.pause)`, for a caller that gives none. What is not asked for first may have been filled in. */
+function isLeftOut(program: Program, place: Place, path: Path, id: ValueId): boolean {
+  if (!testsOf(path).some(({ value, truth }) => truth && program.evaluate({ ...place, id: value }).is === 'undefined')) return false;
+  const waits = waitsOf(program, { ...place, id });
+  return waits.length > 0 && waits.every(({ duration }) => duration !== undefined && program.evaluate(duration).is === 'undefined');
 }
 
 function isTooShort(program: Program, place: Place, id: ValueId): boolean {
@@ -109,8 +117,19 @@ export function delayFrom(shape: Shape): Delay {
   if (shape.server) return { kind: 'server-directed' };
   if (shape.growth !== 'same') return { kind: 'growing', shape: shape.growth, ...(shape.cap === undefined ? {} : { capMs: shape.cap }) };
   if (shape.unknown !== undefined) return { kind: 'unknown', reason: shape.unknown };
-  if (shape.first === 0 && !shape.random) return { kind: 'none' };
-  return { kind: 'constant', ...(shape.first === undefined || shape.random ? {} : { ms: shape.first }), ...(shape.mixed === true ? { mixed: true } : {}) };
+  return flatDelay(shape);
+}
+
+function flatDelay({ first, least, random, mixed }: Shape): Delay {
+  if (first === 0 && !random && least !== true) return { kind: 'none' };
+  return { kind: 'constant', ...(first === undefined || random ? {} : { ms: first }), ...(least === true ? { least } : {}), ...(mixed === true ? { mixed } : {}) };
+}
+
+/** Where the ways wait for different times, no one figure is true of them. */
+export function amongOthers(delay: Delay, all: readonly Delay[]): Delay {
+  const times = all.flatMap((one) => (one.kind === 'constant' ? [one.ms] : []));
+  if (delay.kind !== 'constant' || delay.ms === undefined || times.every((ms) => ms === delay.ms)) return delay;
+  return { ...delay, ms: Math.min(...times.filter((ms) => ms !== undefined)), least: true };
 }
 
 const rank: Record<Delay['kind'], number> = { none: 0, constant: 1, unknown: 2, growing: 3, 'server-directed': 4 };
@@ -122,7 +141,7 @@ function worstDelay(ways: readonly Way[]): Delay {
   const [worst] = [...counted].sort((a, b) => rank[a.delay.kind] - rank[b.delay.kind]);
   if (worst === undefined) return { kind: 'unknown', reason: 'no way goes round' };
   if (worst.delay.kind === 'none') return ways.some(({ delay, at }) => delay.kind !== 'none' && at !== undefined) ? { ...worst.delay, partly: true } : worst.delay;
-  return worst.delay.kind === 'constant' && worst.at !== undefined && grows ? { ...worst.delay, branch: worst.at, ...(ways.some((way) => way !== worst && makesWaves(way)) ? { mixed: true } : {}) } : worst.delay;
+  return worst.delay.kind === 'constant' && worst.at !== undefined && grows ? { ...worst.delay, branch: worst.at, ...(ways.some((way) => way !== worst && makesWaves(way)) ? { mixed: true } : {}) } : amongOthers(worst.delay, ways.map(({ delay }) => delay));
 }
 
 function makesWaves({ delay, random, opaque }: Way): boolean {

@@ -10,15 +10,16 @@ export function waitingAsTold({ unit }: Place, failing: readonly Path[]): readon
   const waiting = failing.filter(({ waits }) => waits.length > 0);
   if (waiting.length === 0 || waiting.length === failing.length) return failing;
   const durations = new Set(waiting.flatMap(({ waits }) => waits.flatMap((id) => madeOf(unit, id))));
-  return failing.filter((path) => path.waits.length > 0 || !testsOf(path).some(({ value, truth }) => !truth && durations.has(lengthTested(unit, value) ?? -1)));
+  return failing.filter((path) => path.waits.length > 0 || !testsOf(path).some(({ value, truth }) => durations.has(lengthDenied(unit, value, truth) ?? -1)));
 }
 
-/** `delay` of `delay > 0`, and of `delay` alone. */
-function lengthTested({ facts: { values } }: FileUnit, id: ValueId): ValueId | undefined {
+/** `delay` of `delay > 0`, `delay !== undefined` and `delay` alone, where they do not hold. */
+function lengthDenied({ facts: { values } }: FileUnit, id: ValueId, truth: boolean): ValueId | undefined {
   const value = values[id];
-  if (value?.kind !== 'binary') return id;
+  if (value?.kind !== 'binary') return truth ? undefined : id;
   const right = values[value.right];
-  return /^(>|>=|!==?)$/.test(value.operator) && right?.kind === 'constant' && right.value === 0 ? value.left : undefined;
+  const isNone = right?.kind === 'undefined' || (right?.kind === 'constant' && (right.value === 0 || right.value === null));
+  return isNone && (truth ? /^(<=|===?)$/ : /^(>|>=|!==?)$/).test(value.operator) ? value.left : undefined;
 }
 
 /** Values that are what is written. */

@@ -8,6 +8,7 @@ import { parameterKey, type Turn } from '../turns/turn.ts';
 import { shapeOf } from '../waits/shape-of.ts';
 import { byTurn, constantShape, eitherShape, sumOf, unknownShape, type Shape } from '../waits/shape.ts';
 import { waitsOf } from '../waits/wait.ts';
+import type { Value } from '../../../extract/file-facts.ts';
 
 export interface ComputedDelay {
   readonly shape: Shape;
@@ -19,13 +20,20 @@ export function computedDelay(program: Program, fn: FunctionValue): ComputedDela
   const facts = fn.unit.facts.functions[fn.function];
   if (facts === undefined) return { shape: unknownShape('the function is not in sight'), stops: false };
   const turn: Turn = { unit: fn.unit, parameters: new Map(facts.parameters.map((_, index) => [parameterKey(fn.unit, fn.function, index), 'counter'])) };
-  const returned = returnsOf(program, facts).map(({ value }): Ref | undefined => (value === undefined ? undefined : { unit: fn.unit, id: value, frame: fn.frame }));
+  const returned = returnsOf(program, facts).flatMap(({ value }) => armsOf(fn, value)).map((value): Ref | undefined => (value === undefined ? undefined : { unit: fn.unit, id: value, frame: fn.frame }));
   const times = returned.filter((ref) => ref !== undefined && !isStop(program, ref)) as readonly Ref[];
   const stops = times.length < returned.length || throwsIn(fn);
   if (times.length === 0) return { shape: unknownShape('it gives no time'), stops };
   const shapes = times.map((ref) => timeOf(program, ref, turn));
   // Which return is taken depends on the attempt, as nothing else is handed in.
   return { shape: shapes.length > 1 ? byTurn(shapes) : eitherShape(shapes), stops };
+}
+
+/** `times > 3 ? null : 200`: one arm ends it, and is no time. */
+function armsOf({ unit: { facts: { values } } }: FunctionValue, id: number | undefined): readonly (number | undefined)[] {
+  const value = values[id ?? -1];
+  const isEnd = (arm: Value | undefined): boolean => arm?.kind === 'undefined' || (arm?.kind === 'constant' && (arm.value === null || arm.value === false));
+  return value?.kind === 'choice' && value.operator === '?:' && value.options.some((arm) => isEnd(values[arm])) ? value.options : [id];
 }
 
 /** A number, or something that waits: `timer(ms)`. */

@@ -4,7 +4,7 @@ import { argument } from '../../calls/arguments.ts';
 import { parseDuration } from '../../deadlines/duration.ts';
 import type { Delay, RetryConstruct } from '../../program-facts.ts';
 import type { Abstract, FunctionValue, LibraryValue } from '../../values/abstract.ts';
-import { delayFrom, timesOfShape, type DelayTimes } from '../judge/delay.ts';
+import { amongOthers, delayFrom, timesOfShape, type DelayTimes } from '../judge/delay.ts';
 import { endlessNumber } from '../turns/endless.ts';
 import { constantShape, sumOf } from '../waits/shape.ts';
 import { at, nameOf, outside, type Asked } from './asked.ts';
@@ -148,7 +148,7 @@ const rank: Record<Delay['kind'], number> = { none: 0, constant: 1, unknown: 2, 
 function ownDelay(asked: Asked): Part | undefined {
   const parts = shaped(asked) ?? computedParts(asked) ?? constantParts(asked);
   const [worst] = [...(parts ?? [])].sort((a, b) => rank[a.delay.kind] - rank[b.delay.kind]);
-  return worst ?? factored(asked);
+  return worst === undefined ? factored(asked) : { ...worst, delay: amongOthers(worst.delay, (parts ?? []).map(({ delay }) => delay)) };
 }
 
 function shaped(asked: Asked): readonly Part[] | undefined {
@@ -233,7 +233,8 @@ function defaultDelay(asked: Asked): Part {
 function baseOf(asked: Asked): { ms?: number } {
   const { base, baseMs, unit } = asked.facts.delay;
   const written = numberAt(asked, base);
-  const ms = written === undefined ? baseMs : written * (unit === 's' ? 1000 : 1);
+  const isGiven = base !== undefined && at(asked, base).written.length > 0;
+  const ms = written === undefined ? (isGiven ? undefined : baseMs) : written * (unit === 's' ? 1000 : 1);
   return ms === undefined ? {} : { ms };
 }
 
@@ -253,7 +254,7 @@ export function delayTimesAsked(asked: Asked): DelayTimes {
 }
 
 function numberAt(asked: Asked, path: string | undefined): number | undefined {
-  const [found] = path === undefined ? [] : at(asked, path).written;
-  const value = found?.value.is === 'constant' ? found.value.value : undefined;
+  const [value, ...others] = new Set((path === undefined ? [] : at(asked, path).written).flatMap((one) => (one.value.is === 'constant' ? [one.value.value] : [])));
+  if (others.length > 0) return undefined;
   return typeof value === 'number' ? value : typeof value === 'string' ? parseDuration(value) : undefined;
 }

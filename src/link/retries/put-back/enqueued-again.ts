@@ -73,5 +73,7 @@ function delayIn(program: Program, unit: FileUnit, options: ValueId | undefined)
 function isArithmetic(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'binary') return isArithmetic(unit, value.left) && isArithmetic(unit, value.right);
+  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  if (call !== undefined) return /^Math\.(pow|min|max)$/.test(calleeName(unit, call)) && call.arguments.every((one) => isArithmetic(unit, one.value));
   return value?.kind === 'constant' || (value?.kind === 'member' && /attempt|retr/i.test(String(value.property)));
 }

@@ -106,7 +106,10 @@ function counting(program: Program, test: CountingTest, direction: 'up' | 'down'
   const limits = equality ? operator.startsWith('=') !== truth : operator.startsWith('<') === truth ? direction === 'up' : direction === 'down';
   const end = direction === 'down' ? firstValue(test.counter) : test.limit;
   if (!limits || (end !== undefined && isEndless(program, end))) return undefined;
-  return byCount(attemptsUntil(program, test, turn), [test.counter, test.limit].some((ref) => ref !== undefined && isLeftToCallers(program, ref)));
+  const count = attemptsUntil(program, test, turn);
+  // `if (attempt !== 0) await pause()`: a count that begins there has left it for good.
+  if (equality && direction === 'up' && count === 1 && test.limit?.unit.facts.values[test.limit.id]?.kind === 'constant') return undefined;
+  return byCount(count, [test.counter, test.limit].some((ref) => ref !== undefined && isLeftToCallers(program, ref)));
 }
 
 /** `retries = 0`: whoever wants more than one attempt says how many. */

@@ -8,6 +8,7 @@ import type { Ref } from '../../values/abstract.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { isPlaceInSchedule } from './schedule.ts';
 import { contains, parameterKey, type Turn } from './turn.ts';
+import { swappedIn } from './swapped.ts';
 
 export interface Change {
   readonly how: 'added' | 'multiplied' | 'other';
@@ -193,7 +194,7 @@ function updateBy(program: Program, ref: Ref, isSelf: IsSelf, depth = 0): Change
     case 'result':
       return callUpdate(program, ref, value.call, isSelf, depth);
     default:
-      return undefined;
+      return into(swappedIn(ref.unit.facts, ref.id) ?? -1);
   }
 }
 

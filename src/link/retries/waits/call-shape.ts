@@ -19,7 +19,7 @@ export function shapeOfCall(reading: Reading, ref: Ref, id: number): Shape {
   const from: CallRef = { unit: ref.unit, call, frame: ref.frame };
   if (asksServer(reading, from)) return serverShape;
   const found = callees(reading.program, from);
-  if (readsSetting(from)) return steady;
+  if (readsSetting(from)) return reading.read({ ...ref, id: call.arguments[0]?.value ?? -1 });
   const shapes = found.map((callee) => calleeShape(reading, from, callee));
   const known = shapes.filter(({ unknown }) => unknown === undefined);
   if (known.length === 0 && isSetting(reading, ref)) return steady;

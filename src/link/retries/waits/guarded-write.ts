@@ -4,6 +4,7 @@ import { walk } from '../../tree/walk.ts';
 import type { Ref } from '../../values/abstract.ts';
 import { contains } from '../turns/turn.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
+import { leaves } from '../../tree/guards-of-call.ts';
 
 export function isSetByTurn(reading: Reading, ref: Ref, binding: number, value: ValueId): boolean {
   const facts = ref.unit.facts.bindings[binding];
@@ -11,7 +12,7 @@ export function isSetByTurn(reading: Reading, ref: Ref, binding: number, value: 
   if (facts === undefined || write === undefined) return false;
   const tests: ValueId[] = [];
   walk(ref.unit.facts.functions[write.function]?.body ?? [], (node) => {
-    if (node.kind === 'branch' && contains(node.span, write.span)) tests.push(node.test);
+    if (node.kind === 'branch' && contains(node.span, write.span) && !leaves(node.then) && !leaves(node.else)) tests.push(node.test);
   });
   return tests.some((test) => dependsOnTurn(reading, { ...ref, id: test }));
 }

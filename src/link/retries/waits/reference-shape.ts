@@ -10,6 +10,7 @@ import { isDrawnAnew } from './drawn-anew.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
 import { isSettled } from './settled.ts';
 import { constantShape, eitherShape, serverShape, steady, unknownShape, type Shape } from './shape.ts';
+import { parseDuration } from '../../deadlines/duration.ts';
 
 type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
 
@@ -125,5 +126,12 @@ function isFromError(ref: Ref, id: ValueId, depth: number): boolean {
 /** What cannot change between attempts, whatever it is. */
 export function evaluated(reading: Reading, ref: Ref): Shape {
   const [only, ...others] = optionsOf(reading.program.evaluate(ref));
-  return only?.is === 'constant' && typeof only.value === 'number' && others.length === 0 ? constantShape(only.value) : steady;
+  if (only?.is !== 'constant' || others.length > 0) return steady;
+  return typeof only.value === 'number' ? constantShape(only.value) : textShape(String(only.value));
+}
+
+/** `'5m'`; a bare number in a text may be of any unit. */
+export function textShape(text: string): Shape {
+  const ms = /[a-z]$/.test(text) ? parseDuration(text) : undefined;
+  return ms === undefined ? steady : constantShape(ms);
 }

@@ -5,17 +5,19 @@ import { optionsOf, type Ref } from '../../values/abstract.ts';
 import { truthOf } from '../../values/operators.ts';
 import { isAboutError } from '../judge/about-error.ts';
 import { changeOf, givenTo } from '../turns/carried.ts';
-import type { Turn } from '../turns/turn.ts';
+import { contains, type Turn } from '../turns/turn.ts';
 import { shapeOfCall } from './call-shape.ts';
 import { readsClock } from './elapsed.ts';
 import { isSetByTurn } from './guarded-write.ts';
 import { isDrawnAnew } from './drawn-anew.ts';
 import { elementShape } from './list-shape.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
-import { evaluated, memberShape, parameterShape } from './reference-shape.ts';
+import { evaluated, memberShape, parameterShape, textShape } from './reference-shape.ts';
 import { shapeByOption } from './set-by-option.ts';
 import { absentShape, byTurn, constantShape, eitherShape, power, product, serverShape, steady, sumOf, unknownShape, type Shape } from './shape.ts';
 import { truthInService } from './in-service.ts';
+import { swappedIn } from '../turns/swapped.ts';
+import { isAwaited } from '../tried/answers.ts';
 
 const deepest = 30;
 
@@ -40,7 +42,7 @@ function compute(reading: Reading, ref: Ref, value: Value): Shape {
   switch (value.kind) {
     case 'constant':
       // A text such as '1s' is some time; null and booleans are none.
-      return typeof value.value === 'number' ? constantShape(value.value) : typeof value.value === 'string' ? steady : absentShape;
+      return typeof value.value === 'number' ? constantShape(value.value) : typeof value.value === 'string' ? textShape(value.value) : absentShape;
     case 'binary':
       return binaryShape(reading, ref, value);
     case 'unary':
@@ -54,8 +56,10 @@ function compute(reading: Reading, ref: Ref, value: Value): Shape {
     case 'merge':
     case 'variable':
       return carriedShape(reading, ref, value.binding) ?? joined(reading, ref, value);
-    case 'member':
-      return memberShape(reading, ref, value);
+    case 'member': {
+      const swapped = swappedIn(ref.unit.facts, ref.id);
+      return swapped === undefined ? memberShape(reading, ref, value) : into(swapped);
+    }
     case 'parameter':
       return parameterShape(reading, ref, value);
     case 'result':
@@ -90,9 +94,14 @@ function joined(reading: Reading, ref: Ref, value: Extract<Value, { kind: 'merge
   if (useful.length === 0) return steady;
   const shapes = useful.map((id) => ({ id, shape: reading.read({ ...ref, id }) }));
   const grows = shapes.some(({ shape }) => shape.growth !== 'same');
-  // A first step, or a cap, that is set where the attempt says so.
-  const counted = grows ? shapes.filter(({ id, shape }) => shape.growth !== 'same' || !isSetByTurn(reading, ref, value.binding, id)) : shapes;
+  // A first step, or a cap, that is set where the attempt says so, or before the first of them.
+  const counted = grows ? shapes.filter(({ id, shape }) => shape.growth !== 'same' || !(isSetByTurn(reading, ref, value.binding, id) || isOnlyFirst(reading, ref, value.binding, id))) : shapes;
   return shapeByOption(reading, ref, value.binding, counted) ?? eitherShape(counted.map(({ shape }) => shape));
+}
+
+function isOnlyFirst({ turn: { unit, body } }: Reading, ref: Ref, binding: number, id: ValueId): boolean {
+  const [declaration, ...later] = ref.unit.facts.bindings[binding]?.writes ?? [];
+  return unit === ref.unit && body !== undefined && declaration?.value === id && !contains(body, declaration.span) && later.some(({ span }) => contains(body, span));
 }
 
 // ------------------------------------------------------------------------------------------------ operators
@@ -136,10 +145,11 @@ function conditional(reading: Reading, test: Ref, a: Shape, b: Shape): Shape {
 }
 
 /** `response.status === 429`: what went wrong decides, and nobody's option. */
-function isAboutStatus({ facts: { values } }: Ref['unit'], id: ValueId): boolean {
+function isAboutStatus(unit: Ref['unit'], id: ValueId): boolean {
+  const { values } = unit.facts;
   const test = values[id];
   const asked = test?.kind === 'binary' ? values[test.left] : test;
-  return asked?.kind === 'member' && typeof asked.property === 'string' && /^(status|statusCode|ok)$/.test(asked.property) && values[asked.object]?.kind === 'awaited';
+  return asked?.kind === 'member' && typeof asked.property === 'string' && /^(status|statusCode|ok)$/.test(asked.property) && isAwaited(unit, asked.object);
 }
 
 /** `typeof delay === 'number' ? delay : delay(attempt)`, where it is known which of them was given. */

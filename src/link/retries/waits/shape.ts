@@ -7,6 +7,8 @@ export interface Shape {
   readonly server: boolean;
   /** The first delay, when it can be computed. */
   readonly first?: number;
+  /** `first` is the shortest of several. */
+  readonly least?: true;
   readonly cap?: number;
   /** The first delay with what is drawn at its most, where that differs from `first`. */
   readonly top?: number;
@@ -66,9 +68,16 @@ function worse(a: Shape, b: Shape): Shape {
     server: a.server && b.server,
     ...(waves || a.mixed === true || b.mixed === true ? { mixed: true } : {}),
     ...(first === undefined ? {} : { first }),
+    ...leastOf(a, b, differ(a, b)),
     ...(unknown === undefined ? {} : { unknown }),
     ...(opaque === undefined ? {} : { opaque }),
   };
+}
+
+const differ = (a: Shape, b: Shape): boolean => a.growth === b.growth && a.first !== b.first;
+
+function leastOf(a: Shape, b: Shape, several: boolean): Pick<Shape, 'least'> {
+  return several || a.least === true || b.least === true ? { least: true } : {};
 }
 
 /** Both, one after the other or added up. */
@@ -87,6 +96,7 @@ export function sumOf(a: Shape, b: Shape, combine: (x: number, y: number) => num
     ...(first === undefined ? {} : { first }),
     ...(cap === undefined ? {} : { cap }),
     ...topOfSum(a, b, first, combine),
+    ...leastOf(a, b, false),
     ...(factor === undefined ? {} : { factor }),
     ...(unknown === undefined ? {} : { unknown }),
     ...(opaque === undefined ? {} : { opaque }),
@@ -120,7 +130,7 @@ export function byTurn(shapes: readonly Shape[]): Shape {
 }
 
 export function product(a: Shape, b: Shape): Shape {
-  if ([a, b].some((one) => one.first === 0 && one.growth === 'same' && one.unknown === undefined && !one.random)) return constantShape(0);
+  if ([a, b].some((one) => one.first === 0 && one.least !== true && one.growth === 'same' && one.unknown === undefined && !one.random)) return constantShape(0);
   const grown = sumOf(a, b, (x, y) => x * y);
   return a.growth === 'linear' && b.growth === 'linear' ? { ...grown, growth: 'other' } : grown;
 }
