@@ -47,7 +47,7 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
 
 function judgeEndless(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, purpose } = retry;
-  if (purpose === 'local-conflict') return holds(location, 'each conflict means that another writer has got on');
+  if (purpose === 'local-conflict' && retry.rolledBack !== true) return holds(location, 'each conflict means that another writer has got on');
   if (isKeeper(retry)) return judgeKeeper(retry);
   if (isStartUpWait(retry)) return holds(location, 'a process that starts waits for what it needs');
   const reason = whyItMayEnd(retry);

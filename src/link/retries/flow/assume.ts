@@ -24,7 +24,7 @@ export function assume(scope: Scope, path: Path, test: ValueId, truth: boolean):
       continue;
     }
     const judged = failureOf(program, unit, atom.value, atom.truth);
-    if (judged?.says === 'failed' && result.failure === undefined) {
+    if (judged?.says === 'failed' && (result.failure === undefined || (judged.contention && result.failure.by !== 'catch'))) {
       result = { ...result, failure: { by: 'test', value: atom.value, contention: judged.contention } };
     }
     if (isTelling(unit, atom.value)) result = addTest(result, atom.value, atom.truth);

@@ -51,7 +51,7 @@ function inCase({ program, unit }: Scope, path: Path, subject: ValueId, test: Va
 function awaitedKind(scope: Scope, value: ValueId): ReturnType<Meaning['awaited']> {
   const { program, unit } = scope;
   const called = callOf(unit, value);
-  if (waitsOf(program, { unit, id: value }).length > 0) return called !== undefined && isOwnWork(program, unit, called) ? 'either' : 'wait';
+  if (waitsOf(program, { unit, id: value }).length > 0) return called !== undefined && (isOwnWork(program, unit, called) || racesWork(program, unit, called)) ? 'either' : 'wait';
   if (swallowingCall(scope, value) !== undefined) return 'swallows';
   const call = callOf(unit, value);
   if (call === undefined) return unit.facts.values[value]?.kind === 'constant' ? 'nothing' : 'attempt';
@@ -66,6 +66,12 @@ function isOwnWork(program: Program, unit: FileUnit, call: CallEvent): boolean {
     const reach = reachOfFunction(program, callee.fn);
     return reach === 'remote' || (reach === 'unknown' && awaitedIn(program, callee.fn).some((id) => isAttempt(program, { unit: callee.fn.unit, id })));
   });
+}
+
+/** `Promise.race([ask(), sleep(most).then(giveUp)])`: the timer is a deadline. */
+function racesWork(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const list = unit.facts.values[call.arguments[0]?.value ?? -1];
+  return list?.kind === 'array' && list.elements.some(({ value: id }) => isAttempt(program, { unit, id }));
 }
 
 function isAttempt(program: Program, ref: { readonly unit: FileUnit; readonly id: ValueId }): boolean {

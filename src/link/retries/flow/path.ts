@@ -7,7 +7,7 @@ export type Failure =
   /** A rejection that was swallowed where it was awaited: `.catch(() => undefined)`. */
   | { readonly by: 'rejected'; readonly call: CallEvent }
   /** A test of an answer that says so. */
-  | { readonly by: 'test'; readonly value: ValueId; readonly contention: boolean; /** Of a switch, what the value equals. */ readonly case?: ValueId }
+  | { readonly by: 'test'; readonly value: ValueId; readonly contention: boolean; /** Of a switch, what the value equals. */ readonly case?: ValueId; /** Not the test says so, but what stands around it. */ readonly presumed?: true }
   /** The code is run because something failed: a rejected callback, an `error` event. */
   | { readonly by: 'entry' };
 

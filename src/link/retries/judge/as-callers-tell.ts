@@ -7,6 +7,7 @@ import type { RetryConstruct, Unknown } from '../../program-facts.ts';
 import { callersOf } from '../../reach/callers.ts';
 import type { Frame } from '../../values/abstract.ts';
 import type { Judged } from './delay.ts';
+import { isWithin } from './handed-on.ts';
 
 const chosen: Unknown = { kind: 'unknown', reason: 'its callers say how it waits' };
 /** Callers that are asked. */
@@ -17,6 +18,7 @@ export function asCallersTell(program: Program, unit: FileUnit, id: FunctionId, 
   const isFlat = own.delay.kind === 'constant' || own.delay.kind === 'none';
   if ((own.jitter.kind !== 'no' && !isFlat) || unit.facts.functions[id]?.parameters.length === 0) return own;
   const asked = framesOf(program, unit, id).slice(0, most).map(judge);
+  if (own.delay.kind === 'constant' && isNeverTold(asked)) return { ...own, delay: { kind: 'none' } };
   const growing = isFlat ? asked.find(({ delay }) => delay.kind === 'growing')?.delay : undefined;
   // `pause = 0`, where somebody gives a pause: that is how it waits when it does.
   const told = own.delay.kind === 'none' ? growing : growing && chosen;
@@ -26,14 +28,25 @@ export function asCallersTell(program: Program, unit: FileUnit, id: FunctionId, 
   };
 }
 
+/** It waits where it is told for how long, and nobody tells it. */
+function isNeverTold(asked: readonly Judged[]): boolean {
+  return asked.length > 0 && asked.length < most && asked.every(({ delay }) => delay.kind === 'none');
+}
+
 /** How often it is tried by a function that nobody else can call: as often as the most patient of its callers asks for, with the defaults that they have. */
 export function attemptsTold(program: Program, unit: FileUnit, id: FunctionId, own: RetryConstruct['attempts'], judge: (frame: Frame) => RetryConstruct['attempts']): RetryConstruct['attempts'] {
   if (own.kind !== 'finite' || own.by !== 'count' || own.count !== undefined) return own;
   const frames = framesOf(program, unit, id);
-  if (frames.length > 0 && frames.every((frame) => isOnce(judge(frame)))) return { ...own, count: 1 };
-  if (!isPrivate(unit, id)) return own;
-  const counts = (frames.length > most ? [] : frames).map(judge).map((one) => (one.kind === 'finite' ? one.count : undefined));
-  return counts.length === 0 || counts.includes(undefined) ? own : { ...own, count: Math.max(...(counts as number[])) };
+  if (frames.length === 0) return own;
+  if (frames.every((frame) => isOnce(judge(frame)))) return { ...own, count: 1 };
+  if (frames.every((frame) => judge(frame).kind === 'endless')) return { kind: 'endless' };
+  if (!isPrivate(unit, id) && unit.facts.functions[id]?.kind !== 'method') return own;
+  return { ...own, ...mostOf((frames.length > most ? [] : frames).map(judge)) };
+}
+
+function mostOf(all: readonly RetryConstruct['attempts'][]): { readonly count?: number } {
+  const counts = all.map((one) => (one.kind === 'finite' ? one.count : undefined));
+  return counts.length === 0 || counts.includes(undefined) ? {} : { count: Math.max(...(counts as number[])) };
 }
 
 /** `find(client, query)`: what is called is a caller's own, and one of them hands over a client. */
@@ -56,5 +69,5 @@ export function isPrivate({ facts }: FileUnit, id: FunctionId): boolean {
 
 function framesOf(program: Program, unit: FileUnit, id: FunctionId): readonly Frame[] {
   const fn = { is: 'function', unit, function: id } as const;
-  return callersOf(program, fn).map((ref) => program.frame(fn, ref)).filter((frame) => frame !== undefined);
+  return callersOf(program, fn).filter((ref) => !isWithin(ref, unit, id)).map((ref) => program.frame(fn, ref)).filter((frame) => frame !== undefined);
 }

@@ -1,9 +1,10 @@
 /** Functions written within others: run in their course, or handed to something that runs them at another time. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
+import type { FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { returnsOf } from '../../calls/result.ts';
 
 /** The innermost function that a place lies in. */
 export function functionAt(unit: FileUnit, offset: number): FunctionId {
@@ -20,9 +21,16 @@ export function holderOf(program: Program, unit: FileUnit, id: FunctionId): Func
     if (facts?.parent === undefined) return at;
     if (passed === undefined) {
       if (facts.name !== undefined) return at;
+      if (isHandedOut(program, unit, facts)) return undefined;
     } else if (!runsInCourse(program, { unit, call: passed.call })) return undefined;
     at = facts.parent;
   }
+}
+
+/** `(options) => async (request) => …`: it is made once, and run by whoever gets it. */
+function isHandedOut(program: Program, { facts }: FileUnit, { parent, value: own }: FunctionFacts): boolean {
+  const maker = facts.functions[parent ?? -1];
+  return maker !== undefined && returnsOf(program, maker).some(({ value }) => value === own);
 }
 
 const inCourse = /^Promise$|^\.(then|catch|finally|map|forEach|call|apply)$/;

@@ -25,7 +25,7 @@ export function connects(unit: FileUnit, call: CallEvent): boolean {
 }
 
 export function isConnecting(unit: FileUnit, id: FunctionId): boolean {
-  return connecting.test(unit.facts.functions[id]?.name?.replace(/^#/, '') ?? '');
+  return connecting.test(unit.facts.functions[id]?.name?.replace(/^[#_]/, '') ?? '');
 }
 
 const restarting = /re_?(start|connect|open|join|establish|subscribe|listen)(?![a-z])/i;

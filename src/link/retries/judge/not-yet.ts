@@ -6,7 +6,9 @@ import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { calledName } from './names.ts';
-import { wordsIn, wordsOf } from './words.ts';
+import { conflicts, wordsIn, wordsOf } from './words.ts';
+import { endsInNotYet } from '../tried/asks-whether.ts';
+import { notYetText, textsOf } from './in-words.ts';
 
 const notYet = /^(404|409|423|425)$/;
 /** Statuses, and codes of errors. */
@@ -20,12 +22,23 @@ const reading = /^(get|fetch|read|find|list|load|describe|head|status|lookup|pol
 /** Nothing but such an answer goes round, and what is asked changes nothing. */
 export function isNotThereYet(program: Program, unit: FileUnit, failing: readonly Path[], tried: readonly CallEvent[]): boolean {
   if (failing.flatMap(testsOf).some(({ value }) => wordsIn(program, unit, value, 0).includes(awaitsPerson))) return true;
+  if (failing.every((path) => isSaidNotYet(unit, path))) return true;
   const told = failing.every((path) => {
     const words = wordsOf(program, unit, path);
     const codes = words.filter((word) => code.test(word));
     return codes.length > 0 ? codes.every((word) => notYet.test(word)) : words.some((word) => inTheMaking.test(word));
   });
-  return told && tried.every((call) => leadsOn(unit, call, tried) || reads(program, unit, call));
+  const isMissing = told && failing.every((path) => !wordsOf(program, unit, path).some((word) => conflicts.test(word)));
+  return told && tried.every((call) => leadsOn(unit, call, tried) || reads(program, unit, call) || (isMissing && unit.facts.values[call.callee]?.kind === 'parameter'));
+}
+
+/** `catch { log('the database is not ready'); }`, whatever was caught; or that is what the attempt throws by itself. */
+function isSaidNotYet(unit: FileUnit, { failure }: Path): boolean {
+  if (failure?.by !== 'catch') return false;
+  const handler = failure.region.catch?.body ?? [];
+  // Not what is said of one error among others, or when it gives up.
+  const said = handler.filter((node) => node.kind === 'call');
+  return endsInNotYet(unit, failure.region.block) || textsOf(unit, said).some((text) => notYetText.test(text));
 }
 
 /** One failure is told from the others: 'not there', which is as good as an empty answer. */

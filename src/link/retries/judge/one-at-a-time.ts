@@ -22,8 +22,8 @@ function isCalledWhereIdle(program: Program, unit: FileUnit, id: FunctionId): bo
 
 function sendsAway(unit: FileUnit, id: FunctionId): boolean {
   return (unit.facts.functions[id]?.body ?? []).some((node) => {
-    if (node.kind !== 'branch' || !node.then.some(({ kind }) => kind === 'return')) return false;
-    return atomsOf(unit.facts, node.test, true).some(({ value, truth }) => truth && isRaised(unit, id, value));
+    if (node.kind !== 'branch') return false;
+    return [true, false].some((side) => (side ? node.then : node.else).some(({ kind }) => kind === 'return') && atomsOf(unit.facts, node.test, side).some(({ value, truth }) => truth && isRaised(unit, id, value)));
   });
 }
 

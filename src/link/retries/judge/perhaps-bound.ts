@@ -10,10 +10,13 @@ import { endlessNumber } from '../turns/endless.ts';
 import type { Turn } from '../turns/turn.ts';
 import { isAboutError } from './about-error.ts';
 import { wordsIn } from './words.ts';
+import { wordIn } from '../../values/word.ts';
 
 type Place = Pick<Ref, 'unit' | 'frame'>;
 
-const counting = /^(length|size)$|attempts|(re)?tries|failures|(attempt|retry|failure|error)_?count/i;
+/** Whatever else has to stay below something may be a count. */
+const notCounting = /status|code|after|delay|wait|headers|random/i;
+const countingDown = /attempts|tries|budget/i;
 
 /** `failures.length < most`, where they are counted somewhere else. */
 export function countedElsewhere(program: Program, turn: Turn, at: Place, path: Path, failing: readonly Path[]): Bound | undefined {
@@ -24,9 +27,16 @@ export function countedElsewhere(program: Program, turn: Turn, at: Place, path: 
 function isCount(program: Program, turn: Turn, ref: Ref, truth: boolean): boolean {
   const { unit, id } = ref;
   const value = unit.facts.values[id];
-  if (value?.kind !== 'binary' || !/^[<>]=?$/.test(value.operator) || value.operator.startsWith('<') !== truth || isAboutError(unit, id, 0)) return false;
+  if (value?.kind !== 'binary' || !/^[<>]=?$/.test(value.operator) || isAboutError(unit, id, 0)) return false;
   if (boundOf(program, ref, !truth, turn) !== undefined || endlessNumber(program.evaluate({ ...ref, id: value.right }))) return false;
-  return wordsIn(program, unit, value.left, 0).some((word) => counting.test(word));
+  return mayCount(program, unit, value.left, value.operator.startsWith('<') === truth);
+}
+
+function mayCount(program: Program, unit: FileUnit, id: ValueId, staysBelow: boolean): boolean {
+  // What a parameter is given is in sight.
+  if (unit.facts.values[id]?.kind === 'parameter') return false;
+  const words = [wordIn(unit.facts, id) ?? '', ...wordsIn(program, unit, id, 0)];
+  return staysBelow ? !words.some((word) => notCounting.test(word)) : words.some((word) => countingDown.test(word));
 }
 
 /** Ends that depend on what callers give, or on what a timer does. */
@@ -35,7 +45,7 @@ export function endedElsewhere(program: Program, turn: Turn, at: Place, path: Pa
   // Where the comparison calls something the way forks before it, and has passed the first half alone.
   const isPassed = (id: ValueId): boolean => passed.some(({ value }) => value === id);
   const optional = at.unit.facts.values.some((value, id) => value.kind === 'choice' && (isPassed(id) || isPassed(value.options[0])) && isOptionalLimit(program, turn, { ...at, id }));
-  if (optional) return { by: 'unknown', reason: 'it has a limit where one is given' };
+  if (optional || passed.some(({ value }) => isLimitOfOthers(program, turn, { ...at, id: value }, failing))) return { by: 'unknown', reason: 'it has a limit where one is given' };
   const flagged = failing.flatMap(testsOf).some(({ value, truth }) => !truth && isDeadlineFlag(at.unit, value));
   return flagged ? { by: 'unknown', reason: 'it looks at a flag that is set when its time is up' } : undefined;
 }
@@ -50,6 +60,14 @@ function isOptionalLimit(program: Program, turn: Turn, ref: Ref): boolean {
   const limit = asked?.kind === 'binary' ? asked.left : guard;
   if (compared?.kind !== 'binary' || !sameValue(ref.unit, limit, compared.right) || isSwitchedOff(program, { ...ref, id: limit })) return false;
   return boundOf(program, { ...ref, id: test }, false, turn) !== undefined;
+}
+
+/** The same in two steps: `if (options.most) { if (elapsed > options.most) throw error; }`. */
+function isLimitOfOthers(program: Program, turn: Turn, limit: Ref, failing: readonly Path[]): boolean {
+  return failing.flatMap(testsOf).some(({ value: id, truth }) => {
+    const compared = limit.unit.facts.values[id];
+    return compared?.kind === 'binary' && sameValue(limit.unit, limit.id, compared.right) && !isSwitchedOff(program, limit) && boundOf(program, { ...limit, id }, truth, turn) !== undefined;
+  });
 }
 
 function isSwitchedOff(program: Program, limit: Ref): boolean {

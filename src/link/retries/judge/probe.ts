@@ -1,5 +1,5 @@
 /** `await get(`${url}/health`)`, with a pause, until it no longer throws: nobody wants the answer, only to know that the peer is up. That is a poll. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
 import type { Program } from '../../program/program.ts';
@@ -7,13 +7,23 @@ import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import { partsOf } from '../../values/heights.ts';
 import type { Path } from '../flow/path.ts';
+import { calledName } from './names.ts';
 
 const probed = /\/_?(status|health|healthz|healthcheck|ready|readyz|livez|ping)\/?$/;
 
 export function isProbe(program: Program, unit: FileUnit, failing: readonly Path[], tried: readonly CallEvent[]): boolean {
-  return failing.every(({ waits }) => waits.length > 0) && tried.every((call) => probed.test(endOf(unit, call.arguments[0]?.value ?? -1))
-    && isAnswerDropped(unit, call)
-    && callees(program, { unit, call }).some((callee) => callee.is === 'operation' && effectOf(program, { unit, call }, callee) === 'read'));
+  return failing.every(({ waits }) => waits.length > 0) && tried.every((call) => asksIfUp(program, unit, call, failing.some(isPassedOver)) && isAnswerDropped(unit, call));
+}
+
+/** `catch {}`: it is expected not to be there at first. */
+function isPassedOver({ failure }: Path): boolean {
+  return failure?.by === 'catch' && failure.region.catch?.body.length === 0;
+}
+
+function asksIfUp(program: Program, unit: FileUnit, call: CallEvent, expected: boolean): boolean {
+  const asked = endOf(unit, call.arguments[0]?.value ?? -1);
+  if (/^\s*select 1\b(?! from)/i.test(asked) || /^(ping|health[cC]heck|checkHealth)$/.test(calledName(unit, call) ?? '')) return true;
+  return (expected || probed.test(asked)) && callees(program, { unit, call }).some((callee) => callee.is === 'operation' && effectOf(program, { unit, call }, callee) === 'read');
 }
 
 function endOf(unit: FileUnit, id: ValueId): string {
@@ -25,7 +35,8 @@ function endOf(unit: FileUnit, id: ValueId): string {
 
 function isAnswerDropped({ facts: { values, calls, functions } }: FileUnit, call: CallEvent): boolean {
   const answer = values.findIndex((value) => value.kind === 'awaited' && value.value === call.result);
-  let used = answer < 0 || values.some((value) => partsOf(value, calls).includes(answer));
+  const isVerdict = (value: Value): boolean => value.kind === 'member' && /^(ok|status|statusCode)$/.test(String(value.property));
+  let used = answer < 0 || values.some((value) => !isVerdict(value) && partsOf(value, calls).includes(answer));
   walk(functions[call.function]?.body ?? [], (node) => {
     if ((node.kind === 'return' || node.kind === 'write') && node.value === answer) used = true;
   });

@@ -15,7 +15,7 @@ import { reachOfCall } from '../tried/reach.ts';
 import type { Asked } from '../options/asked.ts';
 import { writtenAt } from '../options/written.ts';
 import { handsOutConnection } from './hands-out-connection.ts';
-import { connects } from './names.ts';
+import { connects, isConnecting } from './names.ts';
 import { isMadeOfAnswer } from './own-errors.ts';
 import { isVersionedWrite } from './versioned-write.ts';
 import { conflicts, isOnMachine, overtaken, wordsIn, wordsOf, wordsOfBody } from './words.ts';
@@ -41,7 +41,7 @@ export function purposeOf(program: Program, unit: FileUnit, tried: readonly Call
   if (isRefreshed(program, unit, failing)) return 'credentials';
   const conflict = (path: Path, index: number) => words[index]?.some((word) => conflicts.test(word)) === true || isMadeOfAnswer(program, unit, path, tried);
   if ((failing.length > 0 && failing.every(conflict)) || tried.some((call) => isVersionedWrite(unit, call))) return 'local-conflict';
-  if (tried.some((call) => connects(unit, call) || handsOutConnection(program, unit, call)) || failing.some(({ waits }) => waits.some((id) => wordsIn(program, unit, id, 0).some((word) => reconnecting.test(word))))) return 'connection';
+  if (tried.some((call) => connects(unit, call) || isConnecting(unit, call.function) || handsOutConnection(program, unit, call)) || failing.some(({ waits }) => waits.some((id) => wordsIn(program, unit, id, 0).some((word) => reconnecting.test(word))))) return 'connection';
   if (tried.length > 0 && tried.every((call) => takesLock(program, { unit, call }))) return 'contention';
   if (tried.some((call) => reachOfCall(program, { unit, call }) === 'remote' || callees(program, { unit, call }).some((callee) => (presumedRemote(program, { unit, call }, callee) ?? askedByWords({ unit, call }, callee)) !== undefined))) return 'remote';
   return tried.some((call) => isHandedOver(program, { unit, call })) ? 'handed' : 'unknown';
@@ -55,6 +55,12 @@ function asksForLock(program: Program, ref: CallRef): boolean {
 /** `work()`, where `work` is a parameter of the function around it. */
 function isHandedOver(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => callee.is === 'parameter' && callee.value.path.length === 0);
+}
+
+const rolledBack = /deadlock|serializ|^40001$|^40P01$|^P2034$|lock_?wait|TransientTransaction/i;
+
+export function whetherRolledBack(program: Program, unit: FileUnit, failing: readonly Path[]): Pick<RetryConstruct, 'rolledBack'> {
+  return failing.some((path) => wordsOf(program, unit, path).some((word) => rolledBack.test(word))) ? { rolledBack: true } : {};
 }
 
 /** Nothing that this process does puts these right. */
@@ -76,6 +82,7 @@ export function mayLast(word: string): boolean {
 const failed = /^(ok|success|status|statusCode|20\d|299|300)$/;
 
 export function errorsRetried(program: Program, unit: FileUnit, failing: readonly Path[], frame?: Frame): RetryConstruct['retries'] {
+  if (failing.every(({ failure }) => failure?.by === 'test' && failure.presumed === true)) return 'listed';
   const words = withoutIdleTests(failing).map((path) => wordsOf(program, unit, path, frame)).map((list) => (list.every((word) => failed.test(word)) && !list.every((word) => word.startsWith('status')) ? [] : list));
   if (words.some((list) => list.length === 0)) return 'all';
   if (words.some((list) => list.some((word) => perhapsDone.test(word)))) return 'some';
@@ -90,7 +97,7 @@ function withoutIdleTests(failing: readonly Path[]): readonly Path[] {
   return failing.map((path) => ({ ...path, tests: path.tests.filter((test) => !isIdle(path.tests, test)) }));
 }
 
-const credentials = /^(401|403)$|^Refresh_?Token$|Unauthori[sz]ed|not_?authori[sz]ed|(token|session|jwt|credentials?)_?(is_?|has_?)?expired|(expired|invalid)_?(access_?|id_?)?(token|session|jwt|credentials?)/i;
+const credentials = /^(401|403)$|^Refresh_?Token$|Unauthori[sz]ed|not_?authori[sz]ed|(token|session|jwt|credentials?|signature)[ _]?(is[ _]?|has[ _]?)?expired|(expired|invalid)_?(access_?|id_?)?(token|session|jwt|credentials?)/i;
 
 /** Only credentials that were refused go round: nothing else makes the same request again. */
 export function isRefreshed(program: Program, unit: FileUnit, failing: readonly Path[]): boolean {
@@ -105,6 +112,8 @@ export function isOvertaken(program: Program, unit: FileUnit, path: Path): boole
   return path.failure?.by === 'catch' && wordsOf(program, unit, path).some((word) => overtaken.test(word));
 }
 
+const outage = /^(429|50[0234]|ECONNRESET|ECONNREFUSED|ETIMEDOUT)$|bad_?gateway|service_?unavailable|gateway_?timeout|too_?many_?requests/i;
+
 /** What an option of the library says of the errors: a predicate, or patterns that they must match. */
 export function errorsByPredicate({ program, facts, options }: Asked): { readonly retries: RetryConstruct['retries']; readonly conflict: boolean } {
   const { predicate } = facts;
@@ -116,7 +125,7 @@ export function errorsByPredicate({ program, facts, options }: Asked): { readonl
   });
   const isNamed = words.some((word) => conflicts.test(word));
   // Where a duplicate ends it, the peer knows the second time from the first.
-  const conflict = isNamed && !found.some(({ value }) => value.is === 'function' && leavesOutOnly(program, value));
+  const conflict = isNamed && !words.some((word) => outage.test(word)) && !found.some(({ value }) => value.is === 'function' && leavesOutOnly(program, value));
   return { retries: isNamed ? 'nothing-done' : 'some', conflict };
 }
 

@@ -10,9 +10,12 @@ import { atomsOf } from '../flow/atoms.ts';
 import { loopsIn, pathsOf } from '../loops/loop.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
 import { functionAt, holderOf, isHandler, isWithin } from './handed-on.ts';
+import { callsNamed } from '../../calls/search.ts';
+import { isRestarting } from './names.ts';
 
 /** Only an unhurried pace may be that of a process that waits for what it needs; one that is configured is known to whoever did it. */
 const unhurried = 1000;
+const brisk = 100;
 /** Functions on the ways to the beginning of a program. */
 const most = 24;
 
@@ -20,9 +23,20 @@ const most = 24;
 type When = 'start' | 'later' | 'unseen';
 
 export function isWaitAtStart(program: Program, unit: FileUnit, retry: RetryConstruct): boolean {
-  const { delay, form, jitter } = retry;
-  if ((delay.kind !== 'growing' || form === 'timer') && (delay.kind !== 'constant' || (delay.ms ?? (jitter.kind === 'no' ? unhurried : 0)) < unhurried)) return false;
-  return isRunAtStart(program, unit, retry);
+  return isWaiting(retry) && (isRunAtStart(program, unit, retry) || endsProcess(unit, retry));
+}
+
+/** What gives up after a number of attempts may ask more often. */
+function isWaiting({ delay, form, jitter, attempts }: RetryConstruct): boolean {
+  if (delay.kind !== 'constant') return delay.kind === 'growing' && form !== 'timer';
+  return (delay.ms ?? (jitter.kind === 'no' ? unhurried : 0)) >= (attempts.kind === 'finite' && attempts.by !== 'signal' ? brisk : unhurried);
+}
+
+/** Who ends the process when the attempts are spent has no requests to serve; one that has lost a connection may do so too. */
+function endsProcess(unit: FileUnit, { attempts, location, form, purpose }: RetryConstruct): boolean {
+  if (attempts.kind !== 'finite' || attempts.by !== 'count' || (purpose === 'connection' && form !== 'loop')) return false;
+  const id = functionAt(unit, location.start.offset);
+  return !isRestarting(unit, id) && callsNamed(unit, ['exit']).some((call) => call.function === id);
 }
 
 /** At whichever pace. */
@@ -37,7 +51,7 @@ function isRunInPlace(unit: FileUnit, form: RetryConstruct['form'], offset: numb
   return form === 'loop' || form === 'recursion' || form === 'timer';
 }
 
-const starting = /^#?\$?(main|boot|bootstrap\w*|launch\w*|onModuleInit|onApplicationBootstrap|start(Up|up)?|start(The)?(Server|App|Application|Service|Services|Worker|Workers|Process|Consumer|Consumers)|init(ialize)?(Server|App|Application|Services))$/;
+const starting = /^#?\$?(main|boot|bootstrap\w*|launch\w*|onModuleInit|onApplicationBootstrap|start(Up|up)?|start(The)?(Server|App|Application|Service|Services|Worker|Workers|Process|Consumer|Consumers)|(init|initiali[sz]e|set[uU]p)(Server|App|Application|Services|D[bB]|Database)?)$/;
 
 function whenRun(program: Program, unit: FileUnit, inner: FunctionId, seen: Map<string, When>): When {
   const id = holderOf(program, unit, inner);

@@ -29,7 +29,7 @@ export function isOnMachine(words: readonly string[]): boolean {
 /** What the tests on the error, or on the answer, that came out true are about: codes, classes, messages. */
 export function wordsOf(program: Program, unit: FileUnit, path: Path, frame?: Frame): readonly string[] {
   const words: string[] = [];
-  if (path.failure?.by === 'test') words.push(...wordsIn(program, unit, path.failure.case ?? path.failure.value, 0));
+  if (path.failure?.by === 'test' && path.failure.presumed !== true) words.push(...wordsIn(program, unit, path.failure.case ?? path.failure.value, 0));
   for (const { value, truth } of testsOf(path)) {
     // A test that came out against it only leaves kinds of errors out.
     if (isAboutError(unit, value, 0) && !asksNobody(program, unit, value, frame)) words.push(...(truth === isDenial(unit, value) || asksGiven(unit, value) ? [''] : wordsIn(program, unit, value, 0)));

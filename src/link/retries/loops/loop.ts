@@ -1,5 +1,5 @@
 /** A loop with the ways through it. */
-import type { FunctionId, LoopRegion, ValueId } from '../../../extract/file-facts.ts';
+import type { FunctionId, LoopRegion, Node, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
@@ -11,6 +11,7 @@ import { PathWalk } from '../flow/walk-paths.ts';
 import { isLastTurn } from '../judge/attempts.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import type { Turn } from '../turns/turn.ts';
+import { withPresumed } from '../tried/presumed.ts';
 
 export interface Loop {
   readonly unit: FileUnit;
@@ -49,7 +50,18 @@ function mayRetry(region: LoopRegion): boolean {
 }
 
 export function turnOf(unit: FileUnit, region: LoopRegion): Turn {
-  return { unit, body: [turnStart(unit, region), region.span[1]], ...(region.form === 'do' ? {} : { headEnd: region.headSpan[1] }), parameters: new Map() };
+  return { unit, body: [turnStart(unit, region), region.span[1]], ...(region.form === 'do' ? {} : { headEnd: headEnd(region) }), parameters: new Map() };
+}
+
+/** `while (true) { if (attempt >= most) throw last; …`: what ends it before anything is tried belongs to the head. */
+function headEnd({ headSpan, body }: LoopRegion): number {
+  const first = body.findIndex((node) => !(node.kind === 'compare' || isExit(node) || (node.kind === 'write' && node.operator !== '=')));
+  const last = body.slice(0, Math.max(0, first)).findLast(isExit);
+  return last?.kind === 'branch' ? last.span[1] : headSpan[1];
+}
+
+function isExit(node: Node): boolean {
+  return node.kind === 'branch' && node.else.length === 0 && /^(break|throw|return)$/.test(node.then.at(-1)?.kind ?? '');
 }
 
 /** In a `for`, what stands before the test is done once. */
@@ -77,7 +89,8 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
   const ended = [...body, ...walked.take('continue', [undefined, region.label])];
   const updated = walked.block(region.update, region.form === 'do' ? walked.block(region.head, ended) : ended);
   const again = updated.map(passes).filter((path) => path !== undefined).filter((path) => !isLastTurn(program, loop.turn, { unit }, path, region));
-  const back = distinct(again.map((path) => (isRefuted(scope, path) ? { ...path, failure: undefined } : path)));
+  const told = distinct(again.map((path) => (isRefuted(scope, path) ? { ...path, failure: undefined } : path)));
+  const back = region.over === undefined ? withPresumed(program, { unit, function: loop.function, body: [...region.head, ...region.body] }, told) : told;
   const stopped = updated.filter((path) => passes(path) === undefined);
   const exits = [...walked.jumps.map(({ path }) => path), ...walked.returns.map(({ path }) => path), ...stopped];
   return {

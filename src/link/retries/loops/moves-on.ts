@@ -8,6 +8,7 @@ import { calledName } from '../judge/names.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';
+import { leaves } from '../../tree/guards-of-call.ts';
 
 /** `paced`: it counts attempts and waits after failures; that makes a retry of it, unless it is a loop within that waits. */
 export function movesOn(loop: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[], paced: boolean): boolean {
@@ -42,7 +43,7 @@ function isOwnWait({ unit, region }: Loop, id: ValueId): boolean {
 
 /** `for (const row of await nextBatch())`, within the turn: what has failed is one item, and the next turn finds its own. */
 function isForFoundItem(loop: Loop, call: CallEvent): boolean {
-  return enclosing(loop.unit, call).some(({ region }) => region.kind === 'loop' && region !== loop.region && region.over !== undefined && isAnswerInTurn(loop, region.over));
+  return enclosing(loop.unit, call).some(({ region }) => region.kind === 'loop' && region !== loop.region && isAnswerInTurn(loop, region.over ?? (region.form === 'for' ? region.test : undefined) ?? -1));
 }
 
 function isAnswerInTurn({ unit, region }: Loop, id: ValueId): boolean {
@@ -53,7 +54,8 @@ function isAnswerInTurn({ unit, region }: Loop, id: ValueId): boolean {
 function choosesNext(loop: Loop, tried: readonly CallEvent[]): boolean {
   const { unit, region } = loop;
   const last = Math.max(...tried.map(({ span }) => span[1]));
-  const chosen = region.body.flatMap((node) => (node.kind === 'write' && node.target.kind === 'binding' && node.span[0] > last && node.value !== undefined && isAnswerInTurn(loop, node.value) ? [node.target.binding] : []))
+  const always = region.body.flatMap((node) => (node.kind === 'branch' && leaves(node.then) ? node.else : node.kind === 'branch' && leaves(node.else) ? node.then : [node]));
+  const chosen = always.flatMap((node) => (node.kind === 'write' && node.target.kind === 'binding' && node.span[0] > last && node.value !== undefined && isAnswerInTurn(loop, node.value) ? [node.target.binding] : []))
     .filter((binding) => !credential.test(unit.facts.bindings[binding]?.name ?? ''));
   return chosen.length > 0 && !continues(region.body) && tried.some((call) => call.arguments.some(({ value }) => holds(unit, value, chosen, 0)));
 }

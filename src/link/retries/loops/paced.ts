@@ -33,7 +33,9 @@ function countedOnFailure(program: Program, loop: Loop, { failing, clean, leaves
   const { unit, region, turn } = loop;
   const movesOn = region.update.some((node) => node.kind === 'write' && !(node.target.kind === 'binding' && countsAttempts(loop, node.target.binding)));
   const isOwnPause = failing.some(({ waits }) => waits.some((wait) => !clean.some((other) => other.waits.includes(wait))));
-  if (!leaves || movesOn || !isOwnPause) return [];
+  // What the head steps on counts the turns that pause without a failure too: those of a poll.
+  const polls = region.update.length > 0 && clean.length > 0 && clean.every(({ waits }) => waits.length > 0);
+  if (!leaves || movesOn || !isOwnPause || polls) return [];
   const counters = failing.flatMap(testsOf).flatMap(({ value }) => variablesIn(unit, value, 0)).filter((id) => countsAttempts(loop, id));
   return counters.length > 0 && attemptsOf(program, turn, loop, failing).by === 'count' ? counters : [];
 }

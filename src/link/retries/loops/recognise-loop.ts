@@ -13,7 +13,7 @@ import { forgets } from '../judge/left-out.ts';
 import { isNotThereYet, tellsNotThere } from '../judge/not-yet.ts';
 import { isPerhapsReady } from '../judge/perhaps-ready.ts';
 import { isProbe } from '../judge/probe.ts';
-import { errorsRetried, isPutRight, purposeOf } from '../judge/purpose.ts';
+import { errorsRetried, isPutRight, purposeOf, whetherRolledBack } from '../judge/purpose.ts';
 import type { Path } from '../flow/path.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { drawsAnother } from './drawn-anew.ts';
@@ -26,6 +26,8 @@ import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
 import { isHeldUp } from './until-settled.ts';
+import { reachOfCall } from '../tried/reach.ts';
+import { pausesAnyway } from './pauses-anyway.ts';
 
 export interface RetryLoop {
   readonly loop: Loop;
@@ -49,6 +51,7 @@ function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPat
 }
 
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
+  if (isInProcess(program, loop, paths, tried)) return false;
   const paced = isPacedByFailure(program, loop, paths);
   const same = paced ? 'same' : sameness(program, loop, tried);
   if (same === 'differs' || isPoll(program, loop, paths, tried)) return false;
@@ -57,13 +60,20 @@ function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly
   return paths.clean.length === 0 || paced || isRetryAmongOtherTurns(program, loop, paths, tried, same);
 }
 
+/** A function that cannot await gets no answer from across the network between two turns, unless it is known to block for it. */
+function isInProcess(program: Program, { unit, function: id }: Loop, { failing }: LoopPaths, tried: readonly CallEvent[]): boolean {
+  const fn = unit.facts.functions[id];
+  if (fn === undefined || fn.async || fn.generator || fn.kind === 'module' || failing.some(({ waits }) => waits.length > 0)) return false;
+  return tried.every((call) => reachOfCall(program, { unit, call }) !== 'remote');
+}
+
 function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
   return isNamedAsPoll(loop, paths) || [isNotThereYet, isPerhapsReady, isProbe].some((is) => is(program, loop.unit, paths.failing, tried));
 }
 
 /** It goes round without a failure too. */
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
-  if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths))) return false;
+  if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
   if (paths.leaves && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
   if (isHeldUp(loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
@@ -108,6 +118,7 @@ export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop
     delay: byEngine ? { kind: 'unknown', reason: 'the engine that runs it waits between attempts of its own' } : delay,
     jitter,
     purpose,
+    ...whetherRolledBack(program, unit, paths.failing),
     lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) }),
     retries,
     ...effects,

@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionId, LoopRegion, ObjectMember, Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { valueName } from '../../calls/name.ts';
-import { callsWithin } from '../../calls/search.ts';
+import { callsWithin, methodCalls } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { atomsOf } from '../flow/atoms.ts';
@@ -70,7 +70,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'template':
       return derived(value.parts.map(into));
     case 'binary':
-      return isNext(loop, value, into) ? 'differs' : worst([into(value.left), into(value.right)]);
+      return isNext(loop, value, into) ? 'differs' : (isJoined(loop, id) ? derived : worst)([into(value.left), into(value.right)]);
     case 'unary':
       return into(value.operand);
     case 'choice':
@@ -81,7 +81,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'object':
       return worst(value.members.map((member) => ('value' in member && !isCredential(member) && !isOwnId(loop, member) ? into(member.value) : 'same')));
     case 'array':
-      return worst(value.elements.map((element) => into(element.value)));
+      return isAddedTo(loop, id) ? 'differs' : worst(value.elements.map((element) => into(element.value)));
     case 'rest':
       return into(value.of);
     case 'result':
@@ -114,6 +114,13 @@ function isNext({ unit: { facts: { values } } }: Again, { operator, left, right 
   const isCounter = (id: ValueId) => counting.has(values[id]?.kind) && into(id) === 'counter';
   const isBase = (id: ValueId) => values[id]?.kind !== 'constant' && into(id) === 'same';
   return operator === '+' && ((isCounter(right) && isBase(left)) || (isCounter(left) && isBase(right)));
+}
+
+/** `'/pages/' + n`. */
+function isJoined(loop: Again, id: ValueId): boolean {
+  const value = loop.unit.facts.values[id];
+  if (value?.kind === 'binary') return value.operator === '+' && (isJoined(loop, value.left) || isJoined(loop, value.right));
+  return value?.kind === 'template' || (value?.kind === 'constant' && typeof value.value === 'string');
 }
 
 const counting: ReadonlySet<Value['kind'] | undefined> = new Set(['merge', 'variable']);
@@ -172,6 +179,13 @@ function parameterSameness(program: Program, loop: Again, id: ValueId, value: Ex
   if (isMarked(loop, id)) return 'differs';
   if (changeOf(program, { unit: loop.unit, id }, loop.turn) !== undefined) return countsTurns(loop.unit, value) ? 'counter' : 'differs';
   return isAnother(next.unit, next.id, value, 0) ? 'differs' : 'same';
+}
+
+/** `messages.push(correction)`: a list from before the loop, to which each turn adds. */
+function isAddedTo({ unit, region }: Again, id: ValueId): boolean {
+  const made = unit.facts.values[id]?.span;
+  if (region === undefined || made === undefined || contains(region.span, made)) return false;
+  return methodCalls(unit, 'push').some(({ call, object }) => object === id && contains(region.span, call.span));
 }
 
 const marking = new Set(['add', 'push', 'delete', 'set']);

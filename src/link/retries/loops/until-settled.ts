@@ -10,8 +10,8 @@ export function isHeldUp(loop: Loop, { failing, clean }: LoopPaths): boolean {
 
 /** What the head asks for is written in each turn, by what was found out; a process that is told to stop is another matter. */
 function isSettledInTurn({ unit: { facts }, region }: Loop): boolean {
-  const atoms = region.test === undefined ? [] : atomsOf(facts, region.test, false);
-  return atoms.length > 0 && atoms.every(({ value: id }) => {
+  const atoms = region.test === undefined ? [] : [...atomsOf(facts, region.test, true), ...atomsOf(facts, region.test, false)];
+  return atoms.some(({ value: id }) => {
     const value = facts.values[id];
     const binding = value?.kind === 'merge' || value?.kind === 'variable' ? facts.bindings[value.binding] : undefined;
     return binding !== undefined && endByName(binding.name, true) === undefined && endByName(binding.name, false) === undefined

@@ -9,22 +9,27 @@ interface Shaped {
   readonly has: (unit: FileUnit, id: ValueId) => boolean;
   /** The first of them that the file's package uses is meant. */
   readonly packages: readonly string[];
+  /** Where the library is in sight, the place is its call and not the option. */
+  readonly atCall?: true;
 }
 
 const shapes: readonly Shaped[] = [
   { has: isJobShaped, packages: ['bullmq', 'bull'] },
   { has: (unit, id) => (isWritten(unit, id, 'retryStrategy') && !isOfTransport(unit, id)) || isWritten(unit, id, 'clusterRetryStrategy'), packages: ['ioredis', 'iovalkey'] },
   { has: (unit, id) => isWritten(unit, namesIn(unit, id).get('socket') ?? -1, 'reconnectStrategy'), packages: ['redis'] },
+  { has: (unit, id) => namesIn(unit, id).has('retries') && isWritten(unit, id, 'retryDelay'), packages: ['axios-retry'], atCall: true },
 ];
 
-const telling = new Set(['backoff', 'retryStrategy', 'clusterRetryStrategy', 'socket']);
+const telling = new Set(['backoff', 'retryDelay', 'retryStrategy', 'clusterRetryStrategy', 'socket']);
 
 export function shapedOptions(program: Program, unit: FileUnit, known: readonly RetryConstruct[]): readonly RetryConstruct[] {
   const candidates = unit.index.objects.filter(({ members }) => members.some((member) => member.kind === 'property' && telling.has(member.key)));
   return candidates.flatMap(({ id }) => {
     const shape = shapes.find(({ has }) => has(unit, id));
     const library = shape && libraryOf(program, unit, shape.packages);
-    return library === undefined ? [] : constructsIn(program, unit, library, program.evaluate({ unit, id }));
+    // Options that are seen to arrive are judged there.
+    const isSeen = shape?.atCall === true && known.some((other) => other.library?.id === library?.id);
+    return library === undefined || isSeen ? [] : constructsIn(program, unit, library, program.evaluate({ unit, id }));
   }).filter(({ location }) => !known.some((other) => other.location.start.offset === location.start.offset));
 }
 

@@ -6,7 +6,7 @@ import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { walk } from '../../tree/walk.ts';
-import type { Ref } from '../../values/abstract.ts';
+import type { Frame, Ref } from '../../values/abstract.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { isRefuted } from '../flow/assume.ts';
 import type { Path } from '../flow/path.ts';
@@ -18,7 +18,7 @@ import { leavesOut } from '../judge/left-out.ts';
 import { makesMissing } from '../judge/made-good.ts';
 import { isNotThereYet } from '../judge/not-yet.ts';
 import { isOneAtATime } from '../judge/one-at-a-time.ts';
-import { errorsRetried, isOvertaken, isPutRight, purposeOf } from '../judge/purpose.ts';
+import { errorsRetried, isOvertaken, isPutRight, purposeOf, whetherRolledBack } from '../judge/purpose.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
 import { sameness } from '../loops/same-operation.ts';
 import { asksPerson } from '../tried/asks-person.ts';
@@ -37,6 +37,8 @@ import { isNoPoll } from './no-poll.ts';
 import { isFirstAfterLoss } from './once-there.ts';
 import { unlessToldApart } from './told-apart.ts';
 import { WaysRound } from './ways-round.ts';
+import { asCallersTell, attemptsTold } from '../judge/as-callers-tell.ts';
+import { withPresumed } from '../tried/presumed.ts';
 
 export interface RecursiveRetry {
   readonly unit: FileUnit;
@@ -56,7 +58,7 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
   const candidates: RecursiveRetry[] = [];
   const ways = new WaysRound(program, unit);
   for (const circle of circlesIn(program, unit)) {
-    const paths = ways.through(circle).map((path) => (isRefuted({ program, unit, function: circle.start }, path) ? { ...path, failure: undefined } : path)).filter((path) => !isPutRight(program, unit, path) && !isOvertaken(program, unit, path) && !isImpossible(program, unit, circle, path) && !leavesOut(program, unit, circle, path) && !makesMissing(program, unit, circle, path));
+    const paths = presumedRound(program, unit, circle, ways.through(circle)).map((path) => (isRefuted({ program, unit, function: circle.start }, path) ? { ...path, failure: undefined } : path)).filter((path) => !isPutRight(program, unit, path) && !isOvertaken(program, unit, path) && !isImpossible(program, unit, circle, path) && !leavesOut(program, unit, circle, path) && !makesMissing(program, unit, circle, path));
     const failing = paths.filter(({ failure }) => failure !== undefined);
     if (failing.length < paths.length) periodic.add(circle.start);
     const retry = failing.length > 0 && (failing.length === paths.length || isNoPoll(unit, circle, paths)) ? retryOf(program, unit, circle, failing) : undefined;
@@ -69,6 +71,11 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
   }
   const retries = [...found.values()];
   return onceEach(retries.filter((retry) => !isFirstAfterLoss(retry, retries)), candidates);
+}
+
+function presumedRound(program: Program, unit: FileUnit, { start, closing }: Circle, paths: readonly Path[]): readonly Path[] {
+  const isDirect = closing.how === 'call' && closing.from === start;
+  return isDirect ? withPresumed(program, { unit, function: start, body: unit.facts.functions[start]?.body ?? [] }, paths) : paths;
 }
 
 /** `connect` calls `reconnect`, which waits and calls `connect`: one circle, whichever call of it closes it. */
@@ -229,8 +236,10 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
   if (call === undefined) return undefined;
   const at = { unit, frame: frameOver(program, unit, circle) };
   const { attempts: bound, shutdown } = attemptsOf(program, turn, at, failing);
-  const attempts = unlessToldApart(unit, circle, bound);
-  const { delay: between, jitter } = delayOf(program, turn, at, failing, timerOf(program, unit, circle));
+  const told = attemptsTold(program, unit, circle.start, bound, (frame) => attemptsOf(program, turn, { unit, frame: frameOver(program, unit, circle, frame) }, failing).attempts);
+  const attempts = unlessToldApart(unit, circle, told);
+  const judge = (frame?: Frame) => delayOf(program, turn, { unit, frame: frameOver(program, unit, circle, frame) }, failing, timerOf(program, unit, circle));
+  const { delay: between, jitter } = asCallersTell(program, unit, circle.start, judge(), judge);
   const delay = between.kind === 'none' && tried.some((one) => waitsOf(program, { unit, id: one.result }).length > 0) ? waitsWithin : between;
   const byEvent = circle.chain.some((edge) => edge.how === 'failed-event');
   const alone = isOneAtATime(program, unit, circle.start);
@@ -246,6 +255,7 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
     delay,
     jitter,
     purpose,
+    ...whetherRolledBack(program, unit, failing),
     lifetime: shutdown || purpose === 'connection' ? 'process' : 'request',
     retries,
     // Work that is always going on goes on where it stopped, and what begins anew has ended.

@@ -1,10 +1,11 @@
 /** `if (!(await isConfirmed(id))) throw new Error('not yet')`: a function that fails because the answer is no. To run it again is to poll, or to try the next name. */
-import type { Block, Value, ValueId } from '../../../extract/file-facts.ts';
+import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { calledName } from '../judge/names.ts';
+import { notYetText, textsOf } from '../judge/in-words.ts';
 
 const question = /^(is|has|exists)(?![a-z])|Exists$/;
 
@@ -21,19 +22,18 @@ export function asksWhether({ unit, function: id }: FunctionValue): boolean {
   return awaited.length === 1 && [last.then, last.else, after].some(endsInThrow);
 }
 
-const goingOn = /in progress|not (yet|ready|finished|completed?|confirmed)|still (pending|processing|running)/i;
-
 /** `throw new Error('the export is still running')`, as its last word: it says itself that nothing has failed. */
 export function saysNotYet({ unit, function: id }: FunctionValue): boolean {
-  const { functions, values, calls } = unit.facts;
-  const last = functions[id]?.body.findLast(({ kind }) => kind === 'throw' || kind === 'branch');
-  const thrown = last?.kind === 'branch' ? last.then.at(-1) : last;
-  const error = thrown?.kind === 'throw' ? values[thrown.value] : undefined;
-  return error?.kind === 'result' && goingOn.test(textOf(values[calls[error.call]?.arguments[0]?.value ?? -1]));
+  return endsInNotYet(unit, unit.facts.functions[id]?.body ?? []);
 }
 
-function textOf(value: Value | undefined): string {
-  return value?.kind === 'template' ? value.quasis.join(' ') : value?.kind === 'constant' ? String(value.value) : '';
+export function endsInNotYet(unit: FileUnit, block: Block): boolean {
+  const { values, calls } = unit.facts;
+  const last = block.findLast(({ kind }) => kind === 'throw' || kind === 'branch');
+  const thrown = last?.kind === 'branch' ? last.then.at(-1) : last;
+  const error = thrown?.kind === 'throw' ? values[thrown.value] : undefined;
+  const made = error?.kind === 'result' ? calls[error.call] : undefined;
+  return made !== undefined && textsOf(unit, [made]).some((text) => notYetText.test(text));
 }
 
 function endsInThrow(block: Block): boolean {

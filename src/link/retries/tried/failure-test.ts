@@ -14,6 +14,7 @@ import { isVerdict } from './result-object.ts';
 import { falseMeansFailure } from './falsy-failure.ts';
 import { tellsFailure } from './state-words.ts';
 import { statusCodeAt } from './status-codes.ts';
+import { wordIn } from '../../values/word.ts';
 
 export interface Judged {
   readonly says: 'failed' | 'succeeded';
@@ -210,7 +211,7 @@ function callTest(program: Program, unit: FileUnit, id: number, truth: boolean):
 
 function listedStatuses(program: Program, unit: FileUnit, id: ValueId, truth: boolean): Judged | undefined {
   const numbers = numbersIn(program, { unit, id });
-  if (numbers === undefined) return truth && /retr|transient|fail|error/i.test(nameOf(unit, id)) ? failed : undefined;
+  if (numbers === undefined) return truth && /retr|transient|fail|error/i.test(wordIn(unit.facts, id) ?? '') ? failed : undefined;
   if (numbers.some((one) => one < 300)) return says(!truth);
   return truth && numbers.every((one) => one >= 400) ? failed : undefined;
 }
@@ -219,16 +220,11 @@ function listedStatuses(program: Program, unit: FileUnit, id: ValueId, truth: bo
 function numbersIn(program: Program, ref: Ref): readonly number[] | undefined {
   const list = program.evaluate(ref);
   const value = ref.unit.facts.values[ref.id];
+  if (value?.kind === 'default') return numbersIn(program, { ...ref, id: value.fallback });
   const made = value?.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
   const [given] = made?.construct === true ? made.arguments : [];
   if (list.is !== 'array') return given === undefined ? undefined : numbersIn(program, { ...ref, id: given.value });
   const array = list.ref.unit.facts.values[list.ref.id];
   const numbers = array?.kind === 'array' ? array.elements.map((element) => program.evaluate({ ...list.ref, id: element.value })) : [];
   return numbers.flatMap((one) => (one.is === 'constant' && typeof one.value === 'number' ? [one.value] : []));
-}
-
-function nameOf(unit: FileUnit, id: ValueId): string {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'member') return typeof value.property === 'string' ? value.property : '';
-  return value?.kind === 'import' || value?.kind === 'global' ? value.name : '';
 }

@@ -1,3 +1,4 @@
+import type { ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -12,5 +13,14 @@ export function takesLock(program: Program, from: CallRef): boolean {
   const found = callees(program, from);
   if (found.some((callee) => callee.is === 'operation' && (callee.operation.is === 'lock' || (callee.operation.is === 'remote-call' && callee.operation.lock !== undefined)))) return true;
   const name = wordIn(from.unit.facts, from.call.callee) ?? '';
-  return lockers.test(name) || lockersOf.test(name);
+  return lockers.test(name) || lockersOf.test(name) || from.call.arguments.some(({ value }) => isOnlyIfFree(from.unit, value));
+}
+
+const ifFree = /^NX$|pg_try_advisory|\bGET_LOCK\(/i;
+
+/** `set(key, token, 'NX')`, `{ NX: true }`, on a client of whichever make. */
+function isOnlyIfFree({ facts: { values } }: CallRef['unit'], id: ValueId): boolean {
+  const value = values[id];
+  if (value?.kind === 'object') return value.members.some((member) => member.kind === 'property' && ifFree.test(member.key));
+  return ifFree.test(value?.kind === 'template' ? value.quasis.join() : value?.kind === 'constant' ? String(value.value) : '');
 }

@@ -5,6 +5,7 @@ import type { Program } from '../../program/program.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { reachOfCall, reachOfFunction } from './reach.ts';
 import { callsIn } from './tried-calls.ts';
+import { calledName } from '../judge/names.ts';
 
 /** Files alone, or a command beside which nothing is known to go out. */
 export function staysOnMachine(program: Program, fn: FunctionValue): boolean {
@@ -16,7 +17,7 @@ export function staysOnMachine(program: Program, fn: FunctionValue): boolean {
 export function isEventOfMachine(program: Program, fn: FunctionValue): boolean {
   const calls = bodyCalls(fn);
   if (calls.some((ref) => reachOfCall(program, ref) === 'remote')) return false;
-  return calls.some((ref) => startsProcess(program, ref) || readsFile(program, ref));
+  return calls.some((ref) => startsProcess(program, ref) || readsFile(program, ref) || calledName(ref.unit, ref.call) === 'createServer');
 }
 
 function bodyCalls({ unit, function: id }: FunctionValue): readonly CallRef[] {

@@ -1,0 +1,85 @@
+/**
+ * Answers come in more shapes than can be listed. Where one is asked for again after a pause, what stands around the
+ * question tells whether it had failed, a lock was taken, or something was not there yet.
+ */
+import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import type { Program } from '../../program/program.ts';
+import type { FileUnit } from '../../program/unit.ts';
+import { wordIn } from '../../values/word.ts';
+import { testsOf, type Failure, type Path } from '../flow/path.ts';
+import { notYetText, textsOf } from '../judge/in-words.ts';
+import { calledName } from '../judge/names.ts';
+import { isDenial, wordsIn } from '../judge/words.ts';
+import { waitsOf } from '../waits/wait.ts';
+import { takesLock } from './lock.ts';
+import { reachOfCall } from './reach.ts';
+import { callsBehind, callsIn } from './tried-calls.ts';
+
+/** What goes round: the body of a loop, or of a function that calls itself. */
+export interface Round {
+  readonly unit: FileUnit;
+  readonly function: FunctionId;
+  readonly body: Block;
+}
+
+/** The same ways, with a failure on those that pause after one that no test tells of. */
+export function withPresumed(program: Program, round: Round, paths: readonly Path[]): readonly Path[] {
+  const clean = paths.filter(({ failure }) => failure === undefined);
+  const pausing = clean.filter(({ waits }) => waits.length > 0);
+  const failure = pausing.length === 0 ? undefined : presumedIn(program, round, pausing);
+  // Who gets the lock, or is out of time, does not pause, and is not always seen to leave.
+  if (failure === undefined || (pausing.length < clean.length && !failure.contention)) return paths;
+  return [...paths.filter((path) => path.failure !== undefined), ...pausing.map((path) => ({ ...path, failure }))];
+}
+
+function presumedIn(program: Program, round: Round, clean: readonly Path[]): Extract<Failure, { by: 'test' }> | undefined {
+  const { unit, body } = round;
+  const asked = callsIn(body).filter((call) => call.used === 'awaited' && waitsOf(program, { unit, id: call.result }).length === 0 && reachOfCall(program, { unit, call }) !== 'local');
+  const tested = clean.flatMap(testsOf).map(({ value }) => value);
+  const call = asked.find((one) => tested.some((id) => callsBehind(unit, id).includes(one))) ?? asked[0];
+  if (call === undefined) return undefined;
+  const contention = asksForLock(program, round, call, asked);
+  return contention || isOfPeer(program, unit, call, clean) || saysFailed(program, round, call, tested) ? { by: 'test', value: call.result, contention, presumed: true } : undefined;
+}
+
+const locking = /^[#_]?(try|with|acquire|obtain|get|take)?_?(lock|mutex)$|^[#_]?(try|with|acquire|obtain|take)\w*(Lock|Mutex|Semaphore)$/;
+const lockText = /(acquir|obtain)\w* .{0,40}\b(lock|mutex|semaphore)\b|\block acquisition/i;
+const looking = /^(get|exists|find|read|is|has|check)/;
+
+/** Not who waits for what the holder of the lock will leave in a cache: that one only looks, or has been refused before. */
+function asksForLock(program: Program, { unit, function: id }: Round, call: CallEvent, asked: readonly CallEvent[]): boolean {
+  if (takesLock(program, { unit, call })) return true;
+  if (asked.every((one) => looking.test(calledName(unit, one) ?? ''))) return false;
+  const calls = unit.index.callsOf.get(id) ?? [];
+  if (calls.some((one) => one.span[1] < call.span[0] && takesLock(program, { unit, call: one }))) return false;
+  const name = unit.facts.functions[id]?.name ?? '';
+  return locking.test(name) || textsOf(unit, calls.filter(({ span }) => span[0] > call.span[0])).some((text) => lockText.test(text));
+}
+
+const underWay = /pending|processing|progress|running|queued|ready|complete|finished|done|succeeded|confirm|active|exist|found|until|poll|check|verif|condition|predicate/i;
+/** What a peer that is overloaded hands back of a batch. */
+const leftOver = /^Unprocessed(Items|Keys)$/;
+
+/** It goes round where a 429 or a 503 was found, however that is wrapped, or with what was handed back. */
+function isOfPeer(program: Program, unit: FileUnit, call: CallEvent, clean: readonly Path[]): boolean {
+  const found = clean.flatMap(testsOf).filter(({ value, truth }) => truth !== isDenial(unit, value) && callsBehind(unit, value).includes(call));
+  const words = found.flatMap(({ value }) => wordsIn(program, unit, value, 0));
+  return (words.some((word) => /^(429|50[0234])$/.test(word)) && !words.some((word) => underWay.test(word)))
+    || unit.facts.values.some((value) => value.kind === 'member' && leftOver.test(String(value.property)) && callsBehind(unit, value.object).includes(call));
+}
+
+const failedText = /(fail|unsuccessful|could not|unable to|error).*(retr(y|ies)|try(ing)? again)|(retrying|attempt).*fail/i;
+
+function saysFailed(program: Program, { unit, function: id, body }: Round, call: CallEvent, tested: readonly ValueId[]): boolean {
+  const words = tested.flatMap((test) => wordsIn(program, unit, test, 0));
+  const name = unit.facts.functions[id]?.name ?? '';
+  const texts = textsOf(unit, callsIn(outsideHandlers(body)).filter(({ construct }) => !construct));
+  if ([name, wordIn(unit.facts, call.callee) ?? '', ...words].some((word) => underWay.test(word))) return false;
+  if (unit.facts.values[call.callee]?.kind === 'parameter' && /retr(y|ies)|backoff|^attempt/i.test(name)) return true;
+  return texts.some((text) => failedText.test(text)) && !texts.some((text) => notYetText.test(text));
+}
+
+/** What a handler says is about what was thrown, and what an error says about giving up. */
+function outsideHandlers(body: Block): Block {
+  return body.flatMap((node) => (node.kind === 'try' ? outsideHandlers(node.block) : [node]));
+}
