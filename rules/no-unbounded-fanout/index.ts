@@ -6,7 +6,7 @@ export interface Options {
   readonly unseen: boolean;
 }
 
-export type MessageId = 'unbounded' | 'queued';
+export type MessageId = 'unbounded' | 'queued' | 'pooled';
 
 export default defineRule<Options, MessageId>({
   id: 'no-unbounded-fanout',
@@ -27,6 +27,11 @@ export default defineRule<Options, MessageId>({
       why: 'The client has {underWay} under way at a time: a long list waits in memory, and whatever else the client is asked for waits behind it.',
       fix: 'Let only so many run at a time (p-limit, p-map with concurrency, chunks of a fixed size), or use a batch call of the peer.',
     },
+    pooled: {
+      what: '{what} starts {callee} for {collection} at once, and {why}.',
+      why: 'A long list takes every connection to the database: all other queries of this process wait behind it, or time out.',
+      fix: 'Ask for all of them in one query, or let only so many run at a time (p-limit, chunks of a fixed size).',
+    },
   },
   options: {
     schema: {
@@ -40,13 +45,13 @@ export default defineRule<Options, MessageId>({
   judge: ({ fanouts }, options) => fanouts.map((site) => judgeFanOut(site, options)),
 });
 
-function judgeFanOut({ location, what, collection, call, underWay, size, related }: FanOut, { unseen }: Options): SiteVerdict<MessageId> {
+function judgeFanOut({ location, what, collection, call, underWay, pooled, size, related }: FanOut, { unseen }: Options): SiteVerdict<MessageId> {
   switch (size.kind) {
     case 'bounded': return holds(location, `bounded by ${size.by}`);
     case 'unknown': return unknown(location, size);
     case 'unbounded':
       if (size.unseen === true && !unseen) return unknown(location, { reason: `${size.why}, and nothing shows that it is long` });
-      return breaks(location, underWay === undefined ? 'unbounded' : 'queued', {
+      return breaks(location, pooled === true ? 'pooled' : underWay === undefined ? 'unbounded' : 'queued', {
         what, callee: call.callee, library: call.library.title, collection, why: size.why, ...(underWay === undefined ? {} : { underWay: String(underWay) }),
       }, { related });
   }

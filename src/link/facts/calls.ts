@@ -13,6 +13,8 @@ export interface FanOut {
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
   /** Its client has no more than so many under way at once; the others wait. */
   readonly underWay?: number;
+  /** The call is a query to the program's own database. */
+  readonly pooled?: true;
   /** Further remote calls of one element's work. */
   readonly others: number;
   /** 'bounded' by the collection or by a limiter on the way; 'unseen': nothing bounds it, and nothing shows that it is long. */

@@ -21,9 +21,11 @@ export function askedFor(unit: FileUnit, call: CallEvent): AskedFor | undefined 
 const comparing = /^(whereIn|in|inArray|andWhereIn)$/;
 const key = /^_?id$/i;
 
-/** `.whereIn('id', ids)`, `.in('id', ids)`, `inArray(users.id, ids)`. */
-function comparedWithList(unit: FileUnit, { callee, arguments: [column, list] }: CallEvent): AskedFor | undefined {
-  if (column === undefined || list === undefined || !comparing.test(wordOf(unit, callee) ?? '')) return undefined;
+/** `.whereIn('id', ids)`, `.where('id', 'in', ids)`, `inArray(users.id, ids)`. */
+function comparedWithList(unit: FileUnit, { callee, arguments: [column, second, third] }: CallEvent): AskedFor | undefined {
+  const isSpelt = third !== undefined && textOf(unit.facts.values[second?.value ?? -1]) === 'in';
+  const list = isSpelt ? third : second;
+  if (column === undefined || list === undefined || !(isSpelt || comparing.test(wordOf(unit, callee) ?? ''))) return undefined;
   const value = unit.facts.values[column.value];
   const name = value?.kind === 'constant' ? String(value.value) : (wordOf(unit, column.value) ?? '');
   return { list: list.value, byId: key.test(name) };

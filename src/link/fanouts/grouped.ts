@@ -16,9 +16,9 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => inSql(program, unit, id));
 }
 
-/** `groupBy(orders, 'currency')`, `const byCurrency = orders.reduce(…)`. */
+/** `groupBy(orders, 'currency')`, `orders.reduce(…, {})`. */
 export function makesGroups(unit: FileUnit, call: CallEvent, name: string): boolean {
-  return name === 'groupBy' ? !groupsById(unit, call) : name === 'reduce' && boundTo(unit, call.result).some(isNamedAsGroups);
+  return name === 'groupBy' ? !groupsById(unit, call) : name === 'reduce' && unit.facts.values[call.arguments[1]?.value ?? -1]?.kind !== 'array' && !boundTo(unit, call.result).some(isId);
 }
 
 /** `groupBy(orders, 'customerId')`, `groupBy(orders, (order) => order.customerId)`. */

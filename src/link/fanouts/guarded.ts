@@ -51,5 +51,5 @@ function sharesVariable(one: Value, other: Value): boolean {
 function isLimit(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'constant') return typeof value.value === 'number' && value.value > 1;
-  return value !== undefined && value.kind !== 'merge' && !(value.kind === 'member' && value.property === 'length');
+  return value !== undefined && value.kind !== 'merge' && !(value.kind === 'variable' && (unit.facts.bindings[value.binding]?.writes.length ?? 0) > 1) && !(value.kind === 'member' && value.property === 'length');
 }

@@ -6,6 +6,7 @@ import { callsWithin, functionsWithin } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { outgoingOf, type Outgoing } from '../reach/outgoing.ts';
+import { callsInPlace } from '../tree/called-in-place.ts';
 import { enclosing } from '../tree/enclosing.ts';
 
 /** As written: `limit`, `this.semaphore.acquire`. Undefined: nothing is seen that limits. */
@@ -22,7 +23,7 @@ export function limiterOf(program: Program, { ref, hops }: Outgoing): string | u
 /** The function that makes the call, and those around it that it is handed over in. */
 function functionsAround(unit: FileUnit, id: FunctionId): readonly FunctionId[] {
   const found: FunctionId[] = [];
-  for (let at: FunctionId | undefined = id; at !== undefined; at = unit.index.passedTo.has(at) ? unit.facts.functions[at]?.parent : undefined) found.push(at);
+  for (let at: FunctionId | undefined = id; at !== undefined; at = unit.index.passedTo.has(at) || callsInPlace(unit, at).length > 0 ? unit.facts.functions[at]?.parent : undefined) found.push(at);
   return found;
 }
 

@@ -13,7 +13,13 @@ const ofFew = /push|device|webhook/i;
 /** Subscriptions may be those that one customer pays for: they count where something is sent to them. */
 export function isAllOfAudience(unit: FileUnit, call: CallEvent, given: readonly ValueId[]): boolean {
   const table = given.map((id) => tableInSql(unit, id)).find((name) => name !== undefined) ?? tableOf(unit, call);
-  return !ofFew.test(table) && (following.test(table) || (subscribing.test(table) && telling.test(unit.facts.functions[call.function]?.name ?? '')));
+  return !ofFew.test(table) && !given.some((id) => picksOne(unit, id)) && (following.test(table) || (subscribing.test(table) && telling.test(unit.facts.functions[call.function]?.name ?? '')));
+}
+
+/** `{ where: { id } }`, `{ email }`: one of them, and what he follows. */
+function picksOne(unit: FileUnit, id: ValueId): boolean {
+  const filter = unit.facts.values[id];
+  return filter?.kind === 'object' && filter.members.some((member) => member.kind === 'property' && (member.key === 'where' ? picksOne(unit, member.value) : /^(_?id|email|token)$/.test(member.key)));
 }
 
 /** `` db.$queryRaw`SELECT …` `` on a client that is handed in without a type. */

@@ -10,11 +10,11 @@ import { presumedCallees } from '../reach/presumed.ts';
 import { askedFor } from './asked-for.ts';
 import { isGrouped } from './grouped.ts';
 import { handedLimit } from './handed-limit.ts';
-import { linksBefore } from './links.ts';
+import { linksBefore, tableOf } from './links.ts';
 import { person } from './of-one-person.ts';
-import { isAllOfTenant } from './of-a-tenant.ts';
+import { isAllOfTenant, isGrowing } from './of-a-tenant.ts';
 import { isAllOfAudience, isRawRead } from './of-an-audience.ts';
-import { isOfOneThing } from './of-one-thing.ts';
+import { isNarrowed } from './narrowing.ts';
 import { hasLimitInPiece } from './pieced-together.ts';
 import { bounded, ofOneAnswer, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { wholeOf } from './whole.ts';
@@ -35,15 +35,20 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
     if (callee.is !== 'operation' || callee.operation.is !== 'remote-call') continue;
     const most = mostAnswered(program, { unit, call }, callee);
     if (most !== undefined) return ofOneAnswer(atATime(most, callee.name));
+    if (answering.has(callee.library.category) && callee.name === 'select') break;
     if (answering.has(callee.library.category)) return perhapsLong(`the answer of ${callee.name} is as long as its peer makes it`);
     if (callee.library.category !== 'database') return wholeOf(program, unit, call, callee.name);
     const effect = effectOf(program, { unit, call }, callee);
     if (effect === 'write' || effect === 'idempotent') return unknownSize('what a write gives');
     if (isOfPerson(unit, call, given)) return unknownSize('how many one person has');
-    if (isBuiltApart(unit, call)) return unknownSize('what else the query was told');
     return many.test(callee.name) || (call.tagged && effect === 'read') ? withoutLimit(program, unit, call, given, callee.name) : unknownSize(`how many ${callee.name} gives`);
   }
-  if (!isBuilt(program, unit, call) && !isRawRead(unit, call)) return undefined;
+  return byItsLinks(program, unit, call, given);
+}
+
+/** The call itself is no remote one, and what it hangs on or is called says that it is a query. */
+function byItsLinks(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): Size | undefined {
+  if (!isBuilt(program, unit, call) && !isRawRead(unit, call) && !asksForAll(program, unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
 }
 
@@ -52,23 +57,22 @@ function walksPages(program: Program, unit: FileUnit, call: CallEvent): boolean 
   return callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.name === 'paginate' && mostAnswered(program, { unit, call }, callee) === 'all' && call.arguments.length < 3);
 }
 
-/** The whole of what the query asks for is a parameter of the function around it. */
-export function isFilterGiven({ facts: { values } }: FileUnit, { arguments: [first] }: CallEvent): boolean {
-  const filter = first && values[first.value];
-  return filter?.kind === 'parameter' || (filter?.kind === 'default' && values[filter.value]?.kind === 'parameter');
-}
-
 /** `query.limit(10); await query.orderBy('id')`: a builder keeps what it is told in statements of their own. */
 function isBuiltApart(unit: FileUnit, call: CallEvent): boolean {
-  const links = new Set([...linksBefore(unit, call)].map(({ result }) => result));
-  return unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+  const links = new Set([call, ...linksBefore(unit, call)].map(({ result }) => result));
+  return unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|range|eq|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+}
+
+/** `lists.build(Order, { where, page }).getMany()`: an own function has made a query of its options. */
+function isBegunElsewhere(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'object') && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
 }
 
 /** The same query by what a caller writes for it; undefined: nothing there makes it less than all. */
 export function narrowedBy(program: Program, unit: FileUnit, call: CallEvent): Size | undefined {
   const given = call.arguments.map(({ value }) => value);
   const isWritten = given.length === 0 || given.some((id) => ['object', 'constant', 'template'].includes(unit.facts.values[id]?.kind ?? ''));
-  const isNarrow = !isWritten || askedFor(unit, call) !== undefined || isOfOneThing(program, unit, call, given);
+  const isNarrow = !isWritten || askedFor(unit, call) !== undefined || isNarrowed(program, unit, call, given.filter((id) => unit.facts.values[id]?.kind !== 'parameter'));
   return limitIn(program, unit, call, given) ?? (isNarrow ? unknownSize('what the query is given') : undefined);
 }
 
@@ -80,9 +84,10 @@ function atATime(most: number | 'all', name: string): Size {
 /** One row for each group; rows of one thing, `where: { invoiceId }`, may be few; all that are due, or all that there are, grow with the table. */
 function withoutLimit(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[], name: string): Size {
   const why = `${name} has no limit`;
-  if (given.some((id) => hasLimitInPiece(unit, id))) return unknownSize('what else the query was told');
-  if (isGrouped(program, unit, call, given)) return unknownSize('how many groups there are');
-  return isOfOneThing(program, unit, call, given) && !isAllOfTenant(unit, call, given) && !isAllOfAudience(unit, call, given) ? perhapsLong(why) : unbounded(why);
+  if (isBuiltApart(unit, call) || isBegunElsewhere(program, unit, call) || given.some((id) => hasLimitInPiece(unit, id))) return unknownSize('what else the query was told');
+  if (/^list(Collections|Indexes|Databases)$/.test(name) || isGrouped(program, unit, call, given)) return unknownSize('how many groups there are');
+  const isAll = !isNarrowed(program, unit, call, given) || isAllOfTenant(program, unit, call, given) || isAllOfAudience(unit, call, given);
+  return isAll ? unbounded(why) : perhapsLong(why);
 }
 
 /** By its own arguments, or those of the methods that it was made by: `db.select().from(notes).where(eq(notes.userId, id))`. */
@@ -99,10 +104,17 @@ function equalsPerson(unit: FileUnit, id: ValueId, depth: number): boolean {
   return name === 'eq' && made?.arguments.some((one) => person.test(wordOf(unit, one.value) ?? '')) === true;
 }
 
+/** `userRepository.findAll()`, `accounts.getAllCustomers()` of what is out of sight. */
+function asksForAll(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const what = call.arguments.length === 0 ? /^(?:get|find|fetch|list|load)All(\w*)$/.exec(wordOf(unit, call.callee) ?? '')?.[1] : undefined;
+  return what !== undefined && isGrowing(what === '' ? tableOf(unit, call) : what) && callees(program, { unit, call }).every(({ is }) => is !== 'function');
+}
+
 /** `db.select().from(users)`: a query of several links, none of which sets a limit. */
 function isBuilt(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const links = [...linksBefore(unit, call)].flatMap((link) => callees(program, { unit, call: link }));
-  return links.some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'database' && /^(select|find$)/.test(callee.name) && callee.operation.effect === 'read');
+  const links = [call, ...linksBefore(unit, call)];
+  if (links.some((link) => /^(range|page|paginate|single|maybeSingle)$/.test(wordOf(unit, link.callee) ?? ''))) return false;
+  return links.flatMap((link) => callees(program, { unit, call: link })).some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && /^(select|find$)/.test(callee.name) && callee.operation.effect === 'read');
 }
 
 /** `{ where: { userId } }`, `{ where: { id: request.userId } }`: as many as one person has, seldom many. */

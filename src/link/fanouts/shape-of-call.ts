@@ -5,7 +5,6 @@ import type { FileUnit } from '../program/unit.ts';
 import { countsPages, lengthIn } from './every-page.ts';
 import { makesGroups } from './grouped.ts';
 import { isPieceName } from './piece.ts';
-import type { Size } from './sizes.ts';
 
 export type CallShape =
   | { readonly is: 'bounded'; readonly by: string }
@@ -26,7 +25,7 @@ const ofFirst = new Set([
 const bounding = new Set(['take', 'takeRight', 'takeLast', 'first', 'firstN', 'sampleSize', 'limit', 'top', 'head', 'last']);
 
 /** `schema.parse(answer)` gives what it was given. */
-const checking = /^(parse|validate|decode)(Async|Sync|Unknown(Sync)?)?$/;
+const checking = /^(parse|safeParse|validate|decode)(Async|Sync|Unknown(Sync)?)?$/;
 
 const counted = new Set(['Array', 'from', 'times', 'range']);
 
@@ -72,8 +71,8 @@ function isNamespace(unit: FileUnit, id: ValueId): boolean {
   return value?.kind === 'global' || value?.kind === 'import' || value?.kind === 'module';
 }
 
-/** What an own function out of sight gives is not known. */
-export function passesOn(unit: FileUnit, call: CallEvent): Size | undefined {
-  const name = wordOf(unit, call.callee);
-  return name !== undefined && bounding.has(name) ? { kind: 'bounded', by: name } : undefined;
+/** The members that are asked of what went in, where a call gives that back as it was; `safeParse` gives it as `data`. */
+export function pathThrough(unit: FileUnit, call: CallEvent, path: readonly string[]): readonly string[] {
+  const name = wordOf(unit, call.callee) ?? '';
+  return name === 'all' || checking.test(name) ? path.slice(name.startsWith('safe') ? 1 : 0) : [];
 }

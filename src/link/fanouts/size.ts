@@ -7,14 +7,16 @@ import { boundTo, wordOf, wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
-import { allPages } from './all-pages.ts';
+import { allPages, grownIn } from './all-pages.ts';
 import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
-import { keepsAdministrators, keepsOnePerson } from './of-one-person.ts';
-import { isFilterGiven, narrowedBy, queriedSize } from './queried.ts';
+import { keepsAdministrators, keepsOfOne } from './of-one-person.ts';
+import { isFilterGiven } from './narrowing.ts';
+import { narrowedBy, queriedSize } from './queried.ts';
+import { inPayload, readsPayload, requestedSize } from './requested.ts';
 import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
-import { passesOn, shapeOfCall } from './shape-of-call.ts';
+import { pathThrough, shapeOfCall } from './shape-of-call.ts';
 
 /** The call that a function was entered by, so that its parameters are what was given. */
 interface Entered {
@@ -85,7 +87,7 @@ export class Sizes {
       case 'default':
         return either([of(value.value), of(value.fallback)]);
       case 'merge':
-        return either(value.values.filter((one) => one < id).map(of));
+        return this.ofGrown(place, id, value.values) ?? either(value.values.filter((one) => one < id).map(of));
       case 'variable':
         return either((place.unit.facts.bindings[value.binding]?.writes ?? []).map((write) => of(write.value)));
       case 'rest':
@@ -123,10 +125,16 @@ export class Sizes {
     return this.ofFilled(place, id, elements.length === 0 ? [] : [bounded('a list in the code'), ...spread]);
   }
 
-  /** A list or a set, with what is added to it. Not a map, which mostly gathers many under few keys. */
+  /** A list or a set, with what is added to it. A map only by the ids of what it holds: else it mostly gathers many under few keys. */
   private ofFilled(place: Place, id: ValueId, first: readonly Size[]): Size {
     const all = [...first, ...pushesTo(place.unit, id).map((push) => this.ofPush(place, push, id))];
     return all.length === 0 ? unknownSize('where the list is filled') : either(all);
+  }
+
+  /** `all = all.concat(page)`, `all = [...all, ...page]` in a loop: as if it had been pushed. */
+  private ofGrown(place: Place, list: ValueId, values: readonly ValueId[]): Size | undefined {
+    const grown = grownIn(place.unit, list, values);
+    return grown && allPages(place.unit, list, grown.loops, grown.added.map((one) => this.of(place, one)));
   }
 
   private ofPush(place: Place, push: CallEvent, list: ValueId): Size {
@@ -158,6 +166,8 @@ export class Sizes {
       const given = entered.call.arguments[value.index];
       return given === undefined || given.spread ? unknownSize('what it is called with') : this.of(entered.from, given.value, path);
     }
+    const sent = inPayload(unit, value, path);
+    if (sent !== undefined) return belongsToRecord(unit.facts.functions[value.function]?.name, sent) ? unknownSize('how many one record refers to') : requestedSize(this.program, sent);
     const passed = unit.index.passedTo.get(value.function);
     return passed === undefined ? this.ofCallers(place, value, path) : this.ofCallback(place, passed.call, passed.position);
   }
@@ -208,16 +218,17 @@ export class Sizes {
   private ofResult(place: Place, callId: number, path: readonly string[]): Size {
     const call = place.unit.facts.calls[callId];
     if (call === undefined) return unknownSize('no such call');
-    if (keepsOnePerson(place.unit, call)) return unknownSize('how many one person has');
+    if (keepsOfOne(place.unit, call)) return unknownSize('how many one thing has');
     if (boundTo(place.unit, call.result).some(isOfFew) || keepsAdministrators(place.unit, call)) return unknownSize('how many administrate it');
     if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
+    if (readsPayload(place.unit, call)) return requestedSize(this.program, path);
     const shape = shapeOfCall(place.unit, call);
     switch (shape.is) {
       case 'bounded':
         return bounded(shape.by);
       case 'pieces':
       case 'same':
-        return either(shape.of.map((one) => this.of(place, one, wordOf(place.unit, call.callee) === 'all' ? path : [])));
+        return either(shape.of.map((one) => this.of(place, one, pathThrough(place.unit, call, path))));
       case 'pages':
         return everyPage;
       case 'unknown':
@@ -229,6 +240,7 @@ export class Sizes {
 
   private ofCalled(place: Place, call: CallEvent, path: readonly string[]): Size {
     const queried = queriedSize(this.program, place.unit, call, call.arguments.map(({ value }) => value));
+    if (queried !== undefined && isSeenLong(queried) && isInRow(path)) return unknownSize('a list within a list');
     if (queried !== undefined && isSeenLong(queried) && isFilterGiven(place.unit, call)) return this.ofGivenFilter(place, queried);
     if (queried !== undefined) return this.narrowed(place, call, queried);
     if (isRegistration(wordOf(place.unit, call.callee) ?? '')) return unknownSize('how many were registered');
@@ -239,7 +251,7 @@ export class Sizes {
       const values = returnsOf(this.program, facts).map(({ value }) => value).filter((value) => value !== undefined);
       if (values.length > 0) return this.narrowed(place, call, either(values.map((value) => this.of({ unit: callee.fn.unit, entered }, value, path))));
     }
-    return passesOn(place.unit, call) ?? unknownSize('what the call gives');
+    return unknownSize('what the call gives');
   }
 
   /** `find(options) { return repository.find(options); }`: a filter that the caller gives may ask for few. */
@@ -266,11 +278,19 @@ export class Sizes {
   }
 }
 
+/** `rows[0].tags`, and not `result[0]` or `result.rows`. */
+const isInRow = (path: readonly string[]): boolean => path.slice(0, -1).some((name) => /^\d+$/.test(name));
+
 const listening = /^(on|once|process|subscribe|addListener|addEventListener)$/;
+
+/** `byId.set(row.id, row)`, and not under a condition that may pick few. */
+function setsEach(unit: FileUnit, call: CallEvent): boolean {
+  return /^_?id$/.test(wordOf(unit, call.arguments[0]?.value ?? -1) ?? '') && !enclosing(unit, call).some(({ region }) => region.kind === 'branch');
+}
 
 function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
   return unit.facts.calls.filter((call) => {
     const callee = unit.facts.values[call.callee];
-    return callee?.kind === 'member' && callee.object === list && (callee.property === 'push' || callee.property === 'unshift' || callee.property === 'add');
+    return callee?.kind === 'member' && callee.object === list && (/^(push|unshift|add)$/.test(String(callee.property)) || (callee.property === 'set' && setsEach(unit, call)));
   });
 }

@@ -1,20 +1,20 @@
 /** What a list of promises is made of: the collection that it was made over, and what was started for each element. */
-import type { CallEvent, FunctionId, LoopRegion, Span, Value, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, LoopRegion, Span, Value, ValueId } from '../../extract/file-facts.ts';
 import { chainOf } from '../errors/failing.ts';
-import { outgoingOf, outgoingOfCall, type Outgoing } from '../reach/outgoing.ts';
+import { outgoingOf, outgoingOfCall, type Outgoing, type Wanted } from '../reach/outgoing.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf } from '../values/abstract.ts';
-import { askedOutOfSight } from './out-of-sight.ts';
+import { askedOutOfSight } from '../reach/out-of-sight.ts';
 
 export interface Started {
   /** What the work is done for each element of: a collection, or the loop that pushes. */
   readonly over: { readonly collection: ValueId } | { readonly loop: LoopRegion };
-  /** Remote calls of one element's work. */
+  /** Calls to other services of one element's work. */
   readonly calls: readonly Outgoing[];
-  /** The function that one element's work runs in. */
-  readonly within: FunctionId;
+  /** With those to the program's own stores; asked for only where the list is long. */
+  readonly all: () => readonly Outgoing[];
 }
 
 /** Steps from a list to where it is filled. */
@@ -68,7 +68,7 @@ export function mapped(program: Program, unit: FileUnit, collection: ValueId, ca
     if (one.is !== 'function') return [];
     const seen = outgoingOf(program, one.unit, one.function, 'peers');
     const calls = seen.length > 0 ? seen : askedOutOfSight(program, one.unit, one.function);
-    return calls.length === 0 ? [] : [{ over: { collection }, calls, within: one.function }];
+    return [{ over: { collection }, calls, all: () => outgoingOf(program, one.unit, one.function, 'any') }];
   });
 }
 
@@ -77,8 +77,8 @@ function pushedTo(program: Program, unit: FileUnit, list: ValueId, made: Span): 
     const over = repeatedBy(unit, push, made);
     if (over === undefined) return [];
     const pushed = push.arguments.flatMap(({ value, spread }) => (spread ? [] : chainOf(unit, value)));
-    const calls = pushed.flatMap((call) => outgoingOfCall(program, { unit, call }, 'peers'));
-    return calls.length === 0 ? [] : [{ over, calls, within: push.function }];
+    const reached = (wanted: Wanted) => pushed.flatMap((call) => outgoingOfCall(program, { unit, call }, wanted));
+    return pushed.length === 0 ? [] : [{ over, calls: reached('peers'), all: () => reached('any') }];
   });
 }
 
@@ -96,10 +96,11 @@ function isVariable(value: Value | undefined): value is Extract<Value, { kind: '
   return value?.kind === 'variable' || value?.kind === 'merge';
 }
 
-/** The innermost loop that pushes again and again into one list; undefined where each turn has a list of its own. */
+/** The loop that pushes again and again into one list; undefined where each turn has a list of its own. */
 function repeatedBy(unit: FileUnit, push: CallEvent, made: Span): Started['over'] | undefined {
   const loops = enclosing(unit, push).map(({ region }) => region).filter((region): region is LoopRegion => region.kind === 'loop' && !holds(region.span, made));
-  const loop = loops.at(-1);
+  // Of what the inner loop goes over nothing may be known where it is a part of the outer one's element.
+  const loop = loops.find(({ over }) => over !== undefined) ?? loops.at(-1);
   if (loop !== undefined) return { loop };
   const passed = unit.index.passedTo.get(push.function);
   const callee = passed && unit.facts.values[passed.call.callee];

@@ -26,6 +26,9 @@ const clients: readonly Named[] = [
   { word: /^stripe(Client)?$/, clients: [['stripe', 'Stripe']] },
   { word: /^octokit$/, clients: [['octokit', 'Octokit'], ['@octokit/rest', 'Octokit']] },
   { word: /^(es|elastic|elasticsearch|esearch)(Client)?$/i, clients: [['@elastic/elasticsearch', 'Client'], ['@opensearch-project/opensearch', 'Client']] },
+  { word: /^twilio(Client)?$/, clients: [['twilio', 'Twilio']] },
+  { word: /^slack(Client)?$/, clients: [['@slack/web-api', 'WebClient']] },
+  { word: /^temporal(Client)?$/, clients: [['@temporalio/client', 'Client']] },
   { word: /^openai$/i, clients: [['openai', 'OpenAI']] },
 ];
 

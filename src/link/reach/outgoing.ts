@@ -109,6 +109,8 @@ function behind(ref: CallRef, reached: readonly Outgoing[]): readonly Outgoing[]
 
 const own = new Set<Category>(['database', 'cache', 'lock', 'logging', 'runtime', 'clock', 'delay']);
 
+export const isOwnStore = (category: Category): boolean => own.has(category);
+
 function isWanted(program: Program, ref: CallRef, { operation, library }: Extract<Callee, { is: 'operation' }>, wanted: Wanted): boolean {
   if (wanted === 'coordination') return operation.is === 'lock' || operation.is === 'lock-section' || (operation.is === 'remote-call' && (operation.lock !== undefined || library.category === 'coordination' || locksInSql(program, ref, library.category)));
   return operation.is === 'remote-call' && (wanted === 'any' || !own.has(library.category));

@@ -1,0 +1,76 @@
+/** Lists that come with a request, `req.body.ids`: whoever sends it says how long they are, unless a schema or a check sets a most. */
+import type { CallEvent, FunctionFacts, Span, Value } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
+import { callOf, receiverOf, wordOf } from '../clocks/words.ts';
+import { once, type Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import { linksBefore } from './links.ts';
+import { bounded, perhapsLong, unbounded, type Size } from './sizes.ts';
+
+const request = /^_?(req|request|ctx|c)$/;
+const procedure = /^(mutation|query|action|handler)$/;
+const parent = /^(_\w*|parent|root|source|obj)$/;
+
+/** What is left of the path within the payload; undefined: the parameter is no request. */
+export function inPayload(unit: FileUnit, { function: id, index }: Extract<Value, { kind: 'parameter' }>, path: readonly string[]): readonly string[] | undefined {
+  const fn = unit.facts.functions[id];
+  const parameter = fn?.parameters[index];
+  if (fn === undefined || parameter === undefined) return undefined;
+  const decorator = parameter.decorators.flatMap((one) => callOf(unit, one) ?? []).find((one) => /^(Body|Args?)$/.test(wordOf(unit, one.callee) ?? ''));
+  if (decorator !== undefined) return decorator.arguments.length > 0 && path.length === 0 ? [parameter.name ?? ''] : path;
+  const body = path.findIndex((name) => name !== 'request' && name !== 'req');
+  if (path[body] === 'body' && (parameter.name === undefined ? unit.index.passedTo.has(id) : request.test(parameter.name))) return path.slice(body + 1);
+  return inArguments(unit, fn, index, path);
+}
+
+/** `procedure.mutation(({ input }) => …)`, and the resolver `(_, { ids }, context) => …`. */
+function inArguments(unit: FileUnit, { id, parameters }: FunctionFacts, index: number, path: readonly string[]): readonly string[] | undefined {
+  const host = unit.index.passedTo.get(id)?.call;
+  if (host !== undefined && /^(input|parsedInput)$/.test(path[0] ?? '') && procedure.test(wordOf(unit, host.callee) ?? '')) return path.slice(1);
+  const isResolver = index === 1 && parameters.length > 2 && parent.test(parameters[0]?.name ?? '');
+  return isResolver && path.length > 0 ? path.filter((name) => name !== 'input') : undefined;
+}
+
+/** `await request.json()`, `c.req.valid('json')`. */
+export function readsPayload(unit: FileUnit, call: CallEvent): boolean {
+  return /^(json|valid)$/.test(wordOf(unit, call.callee) ?? '') && request.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
+}
+
+/** What a request for many at once calls them. Other lists in a payload are parts of one thing, such as the steps of a form. */
+const many = /^(ids|uuids|keys|items|records|rows|entries|events|payloads|operations|requests|messages|urls|users|recipients|invites|invitations|emails)$|[a-z](Ids|IDs|_ids|Urls)$/;
+
+export function requestedSize(program: Program, path: readonly string[]): Size {
+  const name = path.at(-1);
+  const why = `a request makes ${name ?? 'its body'} as long as it likes`;
+  // In an open world the schema may be out of sight.
+  if (name === undefined || path.length > 1 || !many.test(name) || program.files === undefined) return perhapsLong(why);
+  return cappedNames(program).has(name) ? bounded('what a request may hold') : { ...unbounded(why), requested: name };
+}
+
+/** By name alone: which schema stands before which handler is seldom to be seen. */
+function cappedNames(program: Program): ReadonlySet<string> {
+  return once(program, 'capped lists', 'program', new Set<string>(), () => new Set((program.files ?? []).flatMap((path) => program.unit(path) ?? []).flatMap((unit) => [...cappedBySchema(unit), ...cappedByCheck(unit)])));
+}
+
+/** `ids: z.array(id).max(100)`, `ids: { type: 'array', maxItems: 100 }`, `@ArrayMaxSize(100) ids`. */
+function cappedBySchema(unit: FileUnit): readonly string[] {
+  const calls = callsNamed(unit, ['max', 'length', 'maxLength', 'maxItems', 'ArrayMaxSize']).filter((call) => /^(max[LI]|Array)/.test(wordOf(unit, call.callee) ?? '') || [...linksBefore(unit, call)].some((link) => wordOf(unit, link.callee) === 'array'));
+  const members = unit.index.objects.flatMap((object) => object.members.filter((member) => member.kind === 'property'));
+  const caps = [...calls, ...members.filter(({ key }) => key === 'maxItems')];
+  if (caps.length === 0) return [];
+  const holdsCap = ([start, end]: Span) => caps.some(({ span }) => start <= span[0] && span[1] <= end);
+  return [
+    ...members.filter(({ span, value }) => holdsCap(span) || calls.some(({ result }) => result === value)).map(({ key }) => key),
+    ...unit.facts.classes.flatMap(({ fields }) => fields.filter(({ decorators }) => calls.some(({ result }) => decorators.includes(result))).map(({ name }) => name)),
+  ];
+}
+
+/** `if (ids.length > MAX_IDS) throw …`, in a middleware or on the way. */
+function cappedByCheck({ index, facts }: FileUnit): readonly string[] {
+  return index.comparisons.flatMap(({ event: { operator, left, right } }) => {
+    const [length, most] = [facts.values[left], facts.values[right]];
+    const list = length?.kind === 'member' && length.property === 'length' && operator.startsWith('>') ? facts.values[length.object] : undefined;
+    const isMost = most?.kind !== 'constant' || Number(most.value) > 1;
+    return isMost && list?.kind === 'member' && typeof list.property === 'string' ? [list.property] : [];
+  });
+}
