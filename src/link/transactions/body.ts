@@ -3,6 +3,7 @@ import type { TransactionOperation } from '../../catalog/schema.ts';
 import type { Block, CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
+import { callOf, receiverOf } from '../clocks/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { calledName } from '../reach/background.ts';
@@ -50,20 +51,26 @@ function handedBodies(program: Program, unit: FileUnit): readonly Body[] {
   });
 }
 
-const running = /^(\$?transaction|transactional|tx(If)?|run_?transaction|(with|run|run_?in|in|do_?in|execute_?in)_?transaction)$/i;
+const running = /^(\$?transaction|transactional|transact|tx(If)?|(with|run|use|(run|do|exec|execute|wrap)?_?(in|within))_?(db|database|pg|sql|mongo|prisma|knex|new|tenant|read|write|serializable)?_?(transaction|tx|trx|txn))$/i;
+/** What they call a transaction is a trace. */
+const tracing = /sentry|apm|newrelic|trac(e|ing)/i;
+
+export function isNamedRunner({ unit, call }: CallRef): boolean {
+  const name = calledName(unit, call.callee);
+  // `db.transaction().execute(work)`.
+  const said = name === 'execute' ? calledName(unit, callOf(unit, receiverOf(unit, call) ?? -1)?.callee ?? -1) : name;
+  return !call.construct && running.test(said) && !tracing.test(calleeName(unit, call));
+}
 
 /** `this.db.transaction(async (tx) => …)` on what is not in sight: the name says it, and that it is handed work to wait for. */
 function namedBodies(program: Program, unit: FileUnit): readonly Body[] {
-  return unit.facts.calls.flatMap((call) => {
-    const ref: CallRef = { unit, call };
-    const runs = call.construct || !running.test(calledName(unit, call.callee)) ? undefined : call.arguments.find(({ value }) => isAsync(unit, value));
-    return runs === undefined || !isOutOfSight(program, ref) ? [] : [bodyOf(program, { ref, what: calleeName(unit, call) }, ref, { unit, id: runs.value })];
-  });
+  return unit.facts.calls.flatMap((call) => (isNamedRunner({ unit, call }) && isOutOfSight(program, { unit, call }) ? namedBody(program, { unit, call }) : []));
 }
 
-function isAsync({ facts }: FileUnit, id: number): boolean {
-  const value = facts.values[id];
-  return value?.kind === 'function' && facts.functions[value.function]?.async === true;
+export function namedBody(program: Program, ref: CallRef): readonly Body[] {
+  const { unit, call } = ref;
+  const runs = call.arguments.find(({ value }) => unit.facts.values[value]?.kind === 'function');
+  return runs === undefined ? [] : [bodyOf(program, { ref, what: calleeName(unit, call) }, ref, { unit, id: runs.value })];
 }
 
 /** `@Transactional()` over a method. */
@@ -82,7 +89,15 @@ function leavesHandle(program: Program, runs: Ref, { handle, joined }: Transacti
 export function bodyOf(program: Program, opening: Opening, { call, unit }: CallRef, runs: Ref): Body {
   const value = program.evaluate(runs);
   const isHere = value.is === 'function' && value.unit === unit && unit.facts.values[runs.id]?.kind === 'function';
-  return isHere ? { opening, at: call, ...codeOf(unit, value.function) } : { opening, at: call, calls: [], brought: runs };
+  return isHere ? { opening, at: call, ...codeOf(unit, workOf(unit, value.function)) } : { opening, at: call, calls: [], brought: runs };
+}
+
+/** `withTransaction(() => place(session))`, where `place` is a local function beside it: that is the code of the transaction. */
+function workOf(unit: FileUnit, id: FunctionId): FunctionId {
+  const [only, ...more] = unit.index.callsOf.get(id) ?? [];
+  const called = only !== undefined && more.length === 0 && only.used !== 'dropped' ? unit.facts.values[only.callee] : undefined;
+  const work = called?.kind === 'function' ? unit.facts.functions[called.function] : undefined;
+  return work?.parent === undefined || unit.facts.functions[work.parent]?.kind === 'module' ? id : work.id;
 }
 
 function codeOf(unit: FileUnit, id: FunctionId): Pick<Body, 'calls' | 'extent'> {

@@ -29,7 +29,7 @@ export function controlsIn(program: Program, unit: FileUnit): readonly Control[]
 type Controls = Omit<Control, 'call'>;
 
 function controlOf(program: Program, ref: CallRef): Controls | undefined {
-  if (!callees(program, ref).some(({ is }) => is === 'operation' || is === 'function')) return byName(program, ref);
+  if (!callees(program, ref).some(({ is }) => is === 'operation' || is === 'function')) return bySql(program, ref) ?? byName(program, ref);
   const operation = transactionAt(program, ref);
   if (operation?.ends !== undefined) return { does: 'end', what: operation.ends };
   if (operation !== undefined) return operation.runs === 'decorated' || callbackOf(program, ref, operation) !== undefined ? undefined : { does: 'begin', what: calleeName(ref.unit, ref.call) };
@@ -55,7 +55,7 @@ const finishes = /^\s*(commit|rollback|end)\b(?!\s+(to|prepared))/i;
 const control = /^\s*(begin|start|commit|rollback|end)\b/i;
 
 function bySql(program: Program, ref: CallRef): Controls | undefined {
-  if (!isSql(ref) || !callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database')) return undefined;
+  if (!isSql(ref) || !(/^(query|execute|raw)$/.test(calledName(ref.unit, ref.call.callee)) || callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database'))) return undefined;
   const sql = sqlOf(program, ref) ?? '';
   if (begins.test(sql)) return { does: 'begin', what: 'BEGIN' };
   return finishes.test(sql) ? { does: 'end', what: 'COMMIT' } : undefined;

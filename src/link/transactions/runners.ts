@@ -2,13 +2,14 @@
 import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { isRuledOut } from '../calls/reached.ts';
-import { callsTo } from '../calls/search.ts';
+import { callsTo, callsWithin } from '../calls/search.ts';
+import { sqlOf } from '../locks/sql-text.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { calledName } from '../reach/background.ts';
 import { optionsOf, type CallRef, type FunctionValue, type ParameterValue, type Ref } from '../values/abstract.ts';
 import { isForWantOfOne } from './asked-for.ts';
-import { bodyOf, openedIn, type Body, type Opening } from './body.ts';
+import { bodyOf, isNamedRunner, namedBody, openedIn, type Body, type Opening } from './body.ts';
 import { isOutOfSight } from './controls.ts';
 
 export interface HeldParameter {
@@ -37,7 +38,13 @@ function find(program: Program, unit: FileUnit, facts: FunctionFacts): readonly 
 
 /** It does work of its own there: then that is where its callers' work is seen. */
 export function doesMore(program: Program, unit: FileUnit, { calls }: Body): boolean {
-  return calls.some((call) => callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call'));
+  return calls.some((call) => callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call') && !prepares(program, { unit, call }));
+}
+
+/** `SET LOCAL role`, `SELECT set_config(…)`, `SAVEPOINT`, a lock: a statement that touches no table. */
+function prepares(program: Program, ref: CallRef): boolean {
+  const text = sqlOf(program, ref);
+  return text !== undefined && /\b(set|savepoint|select|rollback|commit|begin|lock)\b/i.test(text) && !/\b(from|into|update)\b/i.test(text);
 }
 
 export function parametersCalled(program: Program, ref: CallRef): readonly ParameterValue[] {
@@ -69,12 +76,22 @@ function handedOver(program: Program, ref: CallRef): readonly Body[] {
   if (ref.call.arguments.length === 0) return [];
   return callees(program, ref).flatMap((callee) => {
     if (callee.is !== 'function') return [];
-    return heldParameters(program, callee.fn).filter((held) => isAskedFor(program, ref, callee.fn, held)).flatMap(({ index, path, opening }) => {
+    const known = heldParameters(program, callee.fn);
+    if (known.length === 0) return isTransactionByName(program, ref, callee.fn) ? namedBody(program, ref) : [];
+    return known.filter((held) => isAskedFor(program, ref, callee.fn, held)).flatMap(({ index, path, opening }) => {
       const given = ref.call.arguments[index];
       const runs = given === undefined || given.spread ? undefined : memberAt(ref.unit, given.value, path);
       return runs === undefined ? [] : [bodyOf(program, opening, ref, { unit: ref.unit, id: runs, frame: ref.frame })];
     });
   });
+}
+
+/** Its name says so, it begins or commits something, and how it comes to run the work is not seen. */
+function isTransactionByName(program: Program, ref: CallRef, { unit, function: id }: FunctionValue): boolean {
+  if (!isNamedRunner(ref)) return false;
+  const within = callsWithin(unit, id);
+  const isSeen = bodiesIn(program, unit).some(({ calls }) => calls.some((call) => within.includes(call) && parametersCalled(program, { unit, call }).some((one) => one.function === id && one.path.length === 0)));
+  return !isSeen && within.some((call) => /transaction|^(begin|commit|tx)$/i.test(calledName(unit, call.callee)));
 }
 
 /** Not where the function opens one on request, `if (options.atomic) …`, and this caller does not ask. */
