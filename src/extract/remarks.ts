@@ -14,11 +14,11 @@ const directive = /^(fallacies-ignore|oxlint-disable|eslint-disable)/;
 export function remarkIn(text: string, block: ts.Block, statement: ts.Node): string | undefined {
   if (block.statements.length > mostStatements) return undefined;
   const within = inside(text, block);
-  const before = block.statements.length === 0 ? above(text, statement) : undefined;
+  const before = above(text, statement);
   return within === undefined || before === undefined ? (within ?? before) : `${before} ${within}`;
 }
 
-function above(text: string, statement: ts.Node): string | undefined {
+export function above(text: string, statement: ts.Node): string | undefined {
   const remarks = (ts.getLeadingCommentRanges(text, statement.pos) ?? []).map(({ pos, end }) => wordsOf(text.slice(pos, end)));
   return remarks.find((remark) => announced.test(remark));
 }

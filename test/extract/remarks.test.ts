@@ -32,6 +32,7 @@ describe('the remark of a handler', () => {
     const remarks = (text: string) => read(text).facts.functions.map(({ remark }) => remark);
     expect(remarks('// Fire and forget: nobody waits for it.\ngo().catch(() => {});')).toEqual([undefined, 'Fire and forget: nobody waits for it.']);
     expect(remarks('// Tells the others.\ngo().catch(() => {});')).toEqual([undefined, undefined]);
-    expect(remarks('// Best effort.\ngo().catch(() => { n = 0; });')).toEqual([undefined, undefined]);
+    expect(remarks('// Best effort.\ngo().catch(() => { n = 0; });')).toEqual([undefined, 'Best effort.']);
+    expect(remarks('// Best effort.\ngo().catch(() => null);')).toEqual([undefined, 'Best effort.']);
   });
 });

@@ -1,6 +1,6 @@
 import type { FunctionFacts, Span, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
-import { remarkIn } from '../remarks.ts';
+import { above, remarkIn } from '../remarks.ts';
 import type { FunctionNode } from '../scan/functions.ts';
 import type { Scope } from '../scopes.ts';
 import { hasModifier, isWrapperKind, nameText, type Wrapper } from '../syntax.ts';
@@ -47,8 +47,11 @@ export function addFunction(walk: Walk, node: BodyNode, origin: FunctionOrigin):
 
 /** A callback without a name may be an error handler. */
 function noteRemark(walk: Walk, node: BodyNode, facts: FunctionBuilder): void {
-  if ((node.kind !== ArrowFunction && node.kind !== FunctionExpression) || node.body.kind !== BlockKind) return;
-  const remark = remarkIn(walk.text, node.body as ts.Block, walk.statement);
+  if (node.kind !== ArrowFunction && node.kind !== FunctionExpression) return;
+  const isBlock = node.body.kind === BlockKind;
+  // `() => null`.
+  if (!isBlock && node.parameters.length > 0) return;
+  const remark = isBlock ? remarkIn(walk.text, node.body as ts.Block, walk.statement) : above(walk.text, walk.statement);
   if (remark !== undefined) facts.remark = remark;
 }
 

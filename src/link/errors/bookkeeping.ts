@@ -1,15 +1,16 @@
 /** What is written beside the work: a line in a log that is kept elsewhere, or more time for what is there. */
-import type { Block, CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import type { FileUnit } from '../program/unit.ts';
+import type { HandlerBody } from './outcome.ts';
 
 const logging = /^_?(log|audit)(?!(?:In|Out|On|Off)(?![a-z]))([A-Z_]|$)/;
 /** Alone, or in a transaction of its own: behind a `set` it belongs to what is written. */
 const lasting = /^[^()]*(?:redis|valkey|cache|kv|store|session|client)[^()]*\.(?:(?:multi|pipeline)\(\)\.)?(?:p?expire(?:at)?|touch)(?:\(\)\.exec)?$/i;
 
 /** `try { await this.logSignIn(user); } catch {}`, `try { await redis.expire(key, 60); } catch {}`. */
-export function isBookkeeping(unit: FileUnit, tried: Block): boolean {
-  const awaited = tried.filter((node): node is CallEvent => node.kind === 'call' && node.used === 'awaited');
+export function isBookkeeping({ unit, promise, tried, answers }: HandlerBody): boolean {
+  const awaited = promise ? tried.slice(0, 1) : answers.filter((node): node is CallEvent => node.kind === 'call' && node.used === 'awaited');
   return awaited.length > 0 && awaited.every((call) => isBeside(calleeName(unit, call)));
 }
 

@@ -7,7 +7,7 @@ import { sqlText } from '../calls/effect.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 
-const cleanups = /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|dispose|h?del|unlink)/i;
+const cleanups = /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|dispose|drop|h?del|unlink)/i;
 const removal = /^(h?del(ete)?|unlink)(?![a-z])/;
 /** What changes the looks of a chat. */
 const decorating = /(^|\.)(edit\w*Message\w*|sendChatAction|answer\w*Query|setMessageReaction|reactions\.(add|remove))$/;
@@ -20,7 +20,7 @@ function cleansUp(program: Program, { ref, callee }: ReachedCall): boolean {
   if (callee.operation.is === 'unlock' || cleanups.test(callee.name) || decorating.test(calleeName(ref.unit, ref.call))) return true;
   const statement = argument(program, ref, 0);
   const text = statement && sqlText(statement);
-  return text !== undefined && (/^\s*(rollback|abort|unlisten|close|deallocate|discard)\b/i.test(text) || isMadeOnce(text));
+  return text !== undefined && (/^\s*(rollback|abort|drop|unlisten|close|deallocate|discard)\b/i.test(text) || isMadeOnce(text));
 }
 
 /** A table or an index that is there already is what every start but the first finds. */

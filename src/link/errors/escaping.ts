@@ -37,7 +37,14 @@ export function escaping(program: Program, unit: FileUnit, block: Block): Escapi
     }
   };
   visit(block);
-  return { calls, awaited, thrown, told };
+  return { calls, awaited, thrown, told: calls.some((call) => tellsAndThrows(program, { unit, call })) || told };
+}
+
+/** `.catch((error) => { log(error); throw error; })`. */
+function tellsAndThrows(program: Program, ref: CallRef): boolean {
+  const callback = wordIn(ref.unit.facts, ref.call.callee) === 'catch' ? argument(program, ref, 0) : undefined;
+  const facts = callback?.is === 'function' ? callback.unit.facts.functions[callback.function] : undefined;
+  return callback?.is === 'function' && facts !== undefined && mayThrow(facts.body) && isTold(program, callback.unit, facts.body, facts.parameters[0]?.value);
 }
 
 /** What is caught and not thrown again does not come out; what somebody hears of on the way has been told. */

@@ -14,27 +14,32 @@ import { returnsOf } from '../tree/returns.ts';
 import { isAskedAgain } from './looped.ts';
 import { isRemovedOnTheWay } from './made-anew.ts';
 import { isNeverReached } from './not-reached.ts';
-import { isMiss } from './of-a-cache.ts';
+import { isBeforeItsSource, isMiss } from './of-a-cache.ts';
+import { isOnlyALabel } from './only-a-label.ts';
 import type { HandlerBody } from './outcome.ts';
 import { isQuestion } from './questions.ts';
 import { staysAsIfNone } from './stays-as-if-none.ts';
 import { mentions } from './uses-error.ts';
 
 export function isExcused(program: Program, body: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
-  if (calls.every((one) => isThereAlready(one) || tellsOfFailure(body, one)) || calls.every(({ ref }) => isTimeOfUse(ref.unit, ref.call))) return true;
-  if (isHarmless(program, body, calls, gives) || isNeverReached(program, body, calls)) return true;
+  if (isNothingLost(body, calls) || isHarmless(program, body, calls, gives) || isNeverReached(program, body, calls)) return true;
   const effects = new Set(calls.map((one) => effectOf(program, one.ref, one.callee)));
+  if (!effects.has('write') && isOnlyALabel(body)) return true;
   if (gives === undefined) return goesOnWithout(program, body) || (effects.size === 1 && effects.has('read') && isShownWithout(program, body));
   // `false` says of an action that it was not done, and of a question that there is nothing.
   if (effects.has('write') || effects.has('idempotent')) return gives === 'false' && !isQuestion(body.within);
   return isOneOfSeveral(body, gives) || calls.every((one) => isGivenAddress(body, one));
 }
 
+function isNothingLost(body: HandlerBody, calls: readonly ReachedCall[]): boolean {
+  return calls.every((one) => isThereAlready(one) || tellsOfFailure(body, one)) || calls.every(({ ref }) => isTimeOfUse(ref.unit, ref.call));
+}
+
 /** The routes that draw the preview of a link. */
 const drawing = /\/(og|og-?images?|opengraph)\//;
 
 function isHarmless(program: Program, body: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
-  return (gives === undefined && isBesideTheWork(program, body, calls)) || isMiss(body, calls, gives) || isMadeWhereMissing(program, body, calls) || drawing.test(body.unit.path);
+  return (gives === undefined && isBesideTheWork(program, body, calls)) || isMiss(body, calls, gives) || isBeforeItsSource(program, body, calls) || isMadeWhereMissing(program, body, calls) || drawing.test(body.unit.path);
 }
 
 /** What was to be read is left out of something else. Not where it is all that the function does. */
@@ -46,8 +51,8 @@ function isShownWithout(program: Program, body: HandlerBody): boolean {
 
 /** With what it had, with the next step, or with another turn. */
 function goesOnWithout(program: Program, body: HandlerBody): boolean {
-  const { unit, within, answers, block, promise } = body;
-  return keepsWhatItHad(body) || isRemovedOnTheWay(program, unit, within.body, answers, block) || isAskedAgain(body) || (!promise && isBookkeeping(unit, answers));
+  const { unit, within, answers, block } = body;
+  return keepsWhatItHad(body) || isRemovedOnTheWay(program, unit, within.body, answers, block) || isAskedAgain(body) || isBookkeeping(body);
 }
 
 const making = /^create(Collection|Table|Index|Indexes|Queue|Topics?|Bucket|Database|Schema|Stream|Group|ConsumerGroup|Container|Exchange)$|^ensureIndex(es)?$|^xgroup/i;
@@ -71,9 +76,12 @@ function isUnordered(unit: FileUnit, id: number): boolean {
   });
 }
 
+const telling = /^_?(handle|on|log|report|record|notify|save|store)\w*(Error|Failure|Exception)$/;
+
 /** `failures.create({ message: String(error) })`: it is about another failure, and that one is what matters. */
 function tellsOfFailure({ unit, within }: HandlerBody, { ref }: ReachedCall): boolean {
   const errors = new Set(within.parameters.filter(({ name }) => /^(err|error|exception)$/.test(name ?? '')).map(({ value }) => value));
+  if (errors.size > 0 && telling.test(within.name ?? '')) return true;
   return errors.size > 0 && ref.unit === unit && ref.call.function === within.id && ref.call.arguments.some(({ value }) => mentions(unit, value, errors));
 }
 

@@ -165,13 +165,13 @@ const wrapping = /^(with[A-Z]|run(?![a-z])|getOr[A-Z])|^(wrap|execute|cached?|me
 function isContinuation(ref: CallRef, callee: Callee, index: number): boolean {
   const name = wordIn(ref.unit.facts, ref.call.callee) ?? '';
   const isOutOfSight = callee.is === 'external' || callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin';
-  const runs = isObserving(ref) || (index === 0 && name === 'then') || (isOutOfSight && ref.call.used === 'awaited' && wrapping.test(name));
+  const runs = isObserving(ref) || (index === 0 && name === 'then') || (isOutOfSight && (ref.call.used === 'awaited' || ref.call.used === 'chained') && wrapping.test(name));
   return callee.is !== 'function' && runs && isWaitedFor(ref);
 }
 
 /** `await Promise.all(ids.map((id) => load(id)))`: the first that fails ends the wait. */
 function isGathered(unit: FileUnit, { result }: CallEvent): boolean {
-  return methodCalls(unit, 'all').some(({ call }) => call.arguments[0]?.value === result && call.used === 'awaited');
+  return methodCalls(unit, 'all').some(({ call }) => call.arguments[0]?.value === result && (call.used === 'awaited' || call.used === 'chained'));
 }
 
 /** Whether what is handed over there is run, and its failure comes back. */

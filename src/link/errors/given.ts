@@ -47,8 +47,13 @@ function nothing(program: Program, body: HandlerBody, gives: string): Outcome {
   if (givesNothing(body)) return { outcome: 'dropped' };
   const found = answers(program, body);
   const isGiven = found.some((one) => one.event.value !== undefined && /^(null|undefined)$/.test(simple(program, one.unit, one.event) ?? ''));
-  const isAnswer = isGiven || (!isOfCache(body) && (found.some(({ unit, event }) => mayBeMissing(unit, event.value)) || (isLookup(body.within) && body.failing.every((call) => failsWithout(program, call)))));
+  const isAnswer = isGiven || (!isOfCache(body) && (found.some(({ unit, event }) => mayBeMissing(unit, event.value)) || (isLookup(body.within) && !givesList(body) && body.failing.every((call) => failsWithout(program, call)))));
   return isAnswer ? { outcome: 'indistinguishable', gives } : { outcome: 'unknown', gives };
+}
+
+/** Where there is none the list is empty, so that `null` is left for a failure. */
+function givesList({ within: { returnType } }: HandlerBody): boolean {
+  return /\[\]\s*\|\s*(null|undefined)>?$/.test(returnType?.text ?? '');
 }
 
 const services: ReadonlySet<string> = new Set(['vendor', 'cloud', 'rpc', 'http']);

@@ -5,6 +5,7 @@ import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
 import type { ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
+import { callOf, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
@@ -15,6 +16,7 @@ import { uncaught } from './escaping.ts';
 import { isExcused } from './excused.ts';
 import { chainOf, failingCall, failingInTry, together, type Failing } from './failing.ts';
 import { isNoop } from './noop.ts';
+import { isOfCache } from './of-a-cache.ts';
 import { caughtInStreams } from './of-streams.ts';
 import { outcomeOf, type HandlerBody } from './outcome.ts';
 import { isRefusedByCallers } from './refused-by-callers.ts';
@@ -70,9 +72,15 @@ function rejected(program: Program, unit: FileUnit, call: CallEvent, object: num
   const callback = chain.length === 0 || isHeld(unit, call, chain) || isAwaitedBeside(unit, chain) ? undefined : callbackOf(program, unit, call, position);
   const within = unit.facts.functions[call.function];
   if (callback === undefined || within === undefined) return [];
-  const failing = together(chain.map((one) => failingCall(program, { unit, call: one })));
+  const failing = together(chain.flatMap((one) => [one, ...gatheredBy(unit, one)]).map((one) => failingCall(program, { unit, call: one })));
   const body: HandlerBody = { unit, block: callback.body, error: callback.parameters[0]?.value, remark: callback.remark, within, answers: answersOf(program, unit, [call, ...chain]), promise: true, gives: new Set([call.result]), tried: chain, failing: failing.calls };
   return handler(program, unit, callback.span, failing, body);
+}
+
+/** `Promise.all(ids.map(load))` fails with what it was given. */
+function gatheredBy(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
+  const list = wordOf(unit, call.callee) === 'all' ? callOf(unit, call.arguments[0]?.value ?? -1) : undefined;
+  return list === undefined ? [] : [list];
 }
 
 /** One that does nothing may stand anywhere: then the place is where it is handed over. */
@@ -118,10 +126,12 @@ function answersOf(program: Program, unit: FileUnit, chain: readonly CallEvent[]
 function handler(program: Program, unit: FileUnit, span: readonly [number, number], { calls, ownErrors, told, guessed }: Failing, body: HandlerBody): readonly RemoteErrorHandler[] {
   if (calls.length === 0) return [];
   const outcome = outcomeOf(program, body, calls);
+  // A cache on the way is seldom what the handler is about.
+  const shown = [...calls].sort((a, b) => Number(isOfCache(a)) - Number(isOfCache(b))).slice(0, 3).map((one) => calledAt(program, one));
   const silent = outcome.outcome === 'dropped' || outcome.outcome === 'indistinguishable';
-  if (silent && (isToldAfter(program, unit, body.within, body.gives) || isToldBefore(program, unit, body.within, body.answers))) return [{ location: locate(unit, span), calls: calls.slice(0, 3).map((one) => calledAt(program, one)), outcome: 'logged' }];
+  if (silent && (isToldAfter(program, unit, body.within, body.gives) || isToldBefore(program, unit, body.within, body.answers))) return [{ location: locate(unit, span), calls: shown, outcome: 'logged' }];
   const judged = silent && (ownErrors || told || guessed === true || isReason(body.remark) || isExcused(program, body, calls, outcome.gives) || (outcome.gives === 'false' && isRefusedByCallers(program, body))) ? { outcome: 'unknown' as const } : outcome;
-  return [{ location: locate(unit, span), calls: calls.slice(0, 3).map((one) => calledAt(program, one)), ...judged }];
+  return [{ location: locate(unit, span), calls: shown, ...judged }];
 }
 
 function calledAt(program: Program, { ref, callee }: ReachedCall): RemoteErrorHandler['calls'][number] {

@@ -1,7 +1,8 @@
 /** Entries of a cache that were not written or not read: their source is asked instead. Redis keeps more than caches, so that a name has to say it. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { calleeName, valueName } from '../calls/name.ts';
-import type { ReachedCall } from '../calls/reach.ts';
+import { reachOf, type ReachedCall } from '../calls/reach.ts';
+import type { Program } from '../program/program.ts';
 import type { HandlerBody } from './outcome.ts';
 
 const storing = /^([hm]?set|p?setex|hmset|put|exec)$/i;
@@ -26,4 +27,16 @@ export function isMiss({ within }: HandlerBody, calls: readonly ReachedCall[], g
   return (gives === 'null' || gives === 'undefined') && lookingUp.test(within.name ?? '') && calls.every(isOfCache);
 }
 
-const isOfCache = ({ callee }: ReachedCall): boolean => callee.library.category === 'cache';
+/** Whatever it is called: a function that reads a key, asks another store or service, and sets the key keeps a cache there. */
+export function isBeforeItsSource(program: Program, { unit, within }: HandlerBody, calls: readonly ReachedCall[]): boolean {
+  const isKept = (one: ReachedCall) => isOfCache(one) && (reading.test(one.callee.name) || storing.test(one.callee.name) || accompanying.test(one.callee.name));
+  if (!calls.every(isKept)) return false;
+  const all = reachOf(program, unit, within.id).calls;
+  const kept = all.filter(isOfCache);
+  return kept.length < all.length && kept.every(isKept) && kept.some(({ callee }) => reading.test(callee.name)) && kept.some(({ callee }) => storing.test(callee.name)) && asking.test(within.name ?? '');
+}
+
+const reading = /^[hm]?get(all)?$/i;
+const asking = /^[#_]?(get|fetch|find|load|read|list|look_?up|resolve)(?![a-z])/;
+
+export const isOfCache = ({ callee }: ReachedCall): boolean => callee.library.category === 'cache';

@@ -23,13 +23,16 @@ const because = /\b(because|since|so|as|best|later|next|again|until|cach\w*|retr
 /** 'the next poll sends it again', 'the nightly run sends what is missing': who makes good for it, or why nobody has to. */
 const madeGood = /\b(next|nightly|hourly|daily|periodic|scheduled|later) (poll|run|tick|pass|sync|cycle|job|sweep|heartbeat|attempt|start|request|call|update|refresh|load|time|scan|round)\b|\b(sent|sends|tried|retried|done|picked up|synced|loaded|fetched|written) (it |them )?(again|later|anew)\b|\beventual(ly)?\b|\b(because|since) (\w+ ){2}/i;
 
+/** That nothing hangs on it has been decided, whatever else is said. */
+const bestEffort = /\bbest[- ]effort\b/i;
+
 /** Characters; what is longer says something. */
 const longestExcuse = 200;
 
 export function isReason(remark: string | undefined): boolean {
   if (remark === undefined || (takenOut.test(remark) && endOfStatement.test(remark))) return false;
   if (remark.length > longestExcuse) return true;
-  if (madeGood.test(remark)) return true;
+  if (madeGood.test(remark) || bestEffort.test(remark)) return true;
   if ([noReason, goingOn, unimportant, oneKind].some((said) => said.test(remark)) || /\?\W*$/.test(remark)) return false;
   return !whatIsDone.test(remark) || because.test(remark);
 }
