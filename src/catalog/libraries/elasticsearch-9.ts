@@ -15,6 +15,8 @@ export default {
   kinds: {
     module: { members: { Client: { kind: 'Client' } } },
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'request', retry: 'requests' } },
+    // All of these are GET requests that list something.
+    cat: { members: { '*': read } },
     client: {
       deep: true,
       members: {
@@ -25,6 +27,7 @@ export default {
         bulk: { ...call, effect: 'unknown' }, update: { ...call, effect: 'unknown' }, updateByQuery: { ...call, effect: 'unknown' },
         reindex: idempotent, delete: idempotent, deleteByQuery: idempotent,
         open: idempotent, flush: idempotent, forcemerge: idempotent,
+        cat: { kind: 'cat' },
         child: { is: 'value', returns: 'client', inherits: true },
         '*': { ...call, effect: 'by-name' },
       },
