@@ -7,6 +7,7 @@ import type { LockAcquisition, Location } from '../program-facts.ts';
 import { callsRunNow } from '../reach/run-now.ts';
 import { enclosing, type Enclosure } from '../tree/enclosing.ts';
 import { leaves } from '../tree/guards-of-call.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { asksForLock } from './asks.ts';
@@ -24,6 +25,7 @@ import { isOnPool } from './pooled.ts';
 import { releases } from './release.ts';
 import { releaseSites } from './release-sites.ts';
 import type { Acquisition } from './roles.ts';
+import { chainOf, methodOf } from './section/chain.ts';
 import { isWithoutLock } from './section/not-taken.ts';
 
 type Release = LockAcquisition['release'];
@@ -77,7 +79,7 @@ function isReleasedBeside(program: Program, { primitive }: Acquisition): boolean
 }
 
 /** `await using lock = await take()`. */
-function isDisposed({ unit, call }: CallRef): boolean {
+export function isDisposed({ unit, call }: CallRef): boolean {
   const results = resultsOf(unit, call);
   return unit.facts.bindings.some((binding) => binding.using !== undefined && binding.writes.some((write) => results.has(write.value)));
 }
@@ -138,10 +140,12 @@ function leavesBetween(unit: FileUnit, call: CallEvent, until: number, isHeld: I
   walk(facts?.body ?? [], (node) => {
     // `while (!taken) { … }` has no lock until it has asked again.
     if (node.kind === 'loop' && node.test !== undefined && asksForLock(unit, node.test, call)) refused = Math.max(refused, node.body.findLast(({ kind }) => kind === 'write')?.span[1] ?? node.span[1]);
-    if (node.kind !== 'branch' || node.span[0] < refused || node.span[1] > until) return;
+    if (node.kind !== 'branch' || node.span[0] < refused || node.span[0] > until) return;
+    // The `try` may stand in one of the arms: then the other passes by it.
+    const beside = [node.then, node.else].filter((arm) => !arm.some(({ span }) => span[0] <= until && span[1] > until)).flat();
     // What it does without the lock leaves nothing taken.
-    if (asksForLock(unit, node.test, call)) refused = node.span[1];
-    else leak ??= node.then.flatMap(({ kind, span }) => ((kind === 'return' || kind === 'throw') && isHeld(span) ? [locate(unit, span)] : []))[0];
+    if (asksForLock(unit, node.test, call)) refused = beside.findLast(({ span }) => span[1] <= until)?.span[1] ?? refused;
+    else leak ??= beside.flatMap(({ kind, span }) => ((kind === 'return' || kind === 'throw') && isHeld(span) ? [locate(unit, span)] : []))[0];
   });
   return leak;
 }
@@ -159,9 +163,17 @@ function throughCatch({ unit, call }: CallRef, back: readonly CallEvent[], { pri
 function leaking(program: Program, ref: CallRef, back: readonly CallEvent[], { through }: Acquisition, isHeld: IsHeld): Release {
   const { unit, call } = ref;
   const last = Math.max(...back.map((one) => reachedIn(unit, one, call.function).span[1]));
-  const between = callsAfter(unit, call).filter((one) => one.span[1] <= last && !back.includes(one) && one.function === call.function && !goesOn(unit, one, back) && !isWithoutLock(ref, one, through !== undefined));
+  const between = callsAfter(unit, call).filter((one) => one.span[1] <= last && !back.includes(one) && one.function === call.function && !goesOn(unit, one, back) && !isHandled(program, unit, one, back) && !isWithoutLock(ref, one, through !== undefined));
   const leak = likeliestToFail(program, unit, between.filter(({ span }) => isHeld(span)));
   return leak === undefined ? { kind: 'every-path' } : { kind: 'some-paths', leak: locate(unit, leak.span) };
+}
+
+/** `work().catch(…)`, whose handler gives the lock back or throws nothing. */
+function isHandled(program: Program, unit: FileUnit, one: CallEvent, back: readonly CallEvent[]): boolean {
+  const last = chainOf(program, unit, one).at(-1) ?? one;
+  const given = methodOf(unit, last) === 'catch' ? unit.facts.values[last.arguments[0]?.value ?? -1] : undefined;
+  const handler = given?.kind === 'function' ? unit.facts.functions[given.function] : undefined;
+  return handler !== undefined && (back.some((release) => release.function === handler.id) || !nodesIn(handler.body).some(({ kind }) => kind === 'throw'));
 }
 
 /** When it fails, the code goes on behind a `try` that none of the releases stands in; the handler counts as safe. */
