@@ -1,5 +1,5 @@
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockAcquisition, SectionTime } from '../../src/link/program-facts.ts';
+import type { LockAcquisition, SectionTime, TwoStepLock } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'longer' | 'endless';
 
@@ -24,17 +24,19 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: ({ locks }) => locks.map(judgeLock),
+  judge: ({ locks, twoStepLocks }) => [...locks.map(judgeLock), ...twoStepLocks.flatMap(judgeTwoSteps)],
 });
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, scope, purpose, ttl, section, extends: extended } = lock;
-  if (scope !== 'lease' || purpose !== 'mutual-exclusion') return notApplicable(location, 'it does not run out while it protects work');
-  if (ttl.kind === 'none' || ttl.kind === 'bound') return notApplicable(location, 'its lease does not run out');
+  if (!['lease', 'row'].includes(scope) || purpose !== 'mutual-exclusion') return notApplicable(location, 'it does not run out while it protects work');
+  if (!runsOut(ttl)) return notApplicable(location, 'its lease does not run out');
   const why = extended || section.lasts?.extended === true ? 'the lease is extended while the work goes on' : endsInTime(lock);
   if (why !== undefined) return holds(location, why);
-  return ttl.kind === 'unknown' ? unknown(location, ttl) : judgeWork(lock, ttl.ms);
+  return ttl.kind === 'unknown' ? unknown(location, ttl) : judgeWork(lock, ttl.kind === 'finite' ? ttl.ms : undefined);
 }
+
+const runsOut = (ttl: LockAcquisition['ttl']) => (ttl.kind === 'none' ? ttl.later === true : ttl.kind !== 'bound');
 
 function endsInTime({ section: { effects }, endedInTime }: LockAcquisition): string | undefined {
   if (endedInTime === true) return 'the platform ends the work before the lease runs out';
@@ -46,12 +48,25 @@ function judgeWork(lock: LockAcquisition, ttl: number | undefined): SiteVerdict<
   if (lock.unseen === true) return unknown(location, { reason: 'whether the lock extends itself is not seen' });
   if (section.lasts === undefined) return unknown(location, { reason: 'the work under the lock is not in sight' });
   if (section.open === true) return unknown(location, { reason: 'nobody is seen to give it back: it may be a throttle' });
-  const judged = ttl === undefined ? judgeAnyLease(lock, section.lasts) : judgeTime(lock, ttl, section.lasts);
-  return judged.verdict === 'breaks' && onlyTidies(section) ? unknown(location, { reason: 'two holders at once are not seen to do any harm' }) : judged;
+  return judgeSection(lock, ttl, section, section.lasts);
+}
+
+function judgeTwoSteps(lock: TwoStepLock): readonly SiteVerdict<MessageId>[] {
+  const { lease } = lock;
+  return lease?.ttl.kind === 'finite' && !lease.lasts.extended ? [judgeSection({ ...lock, related: [] }, lease.ttl.ms, lock, lease.lasts)] : [];
+}
+
+type Site = Pick<LockAcquisition, 'location' | 'what' | 'related'>;
+type Section = Pick<LockAcquisition['section'], 'effects' | 'complete'>;
+
+function judgeSection(lock: Site, ttl: number | undefined, section: Section, lasts: SectionTime): SiteVerdict<MessageId> {
+  const judged = ttl === undefined ? judgeAnyLease(lock, lasts) : judgeTime(lock, ttl, lasts);
+  if (judged.verdict === 'holds' && lasts.ms === 0 && !section.complete) return unknown(lock.location, { reason: 'the section calls code that could not be followed' });
+  return judged.verdict === 'breaks' && onlyTidies(section) ? unknown(lock.location, { reason: 'two holders at once are not seen to do any harm' }) : judged;
 }
 
 /** It deletes, or changes what is still in the state that it expects: the lock only saves work. */
-function onlyTidies({ effects }: LockAcquisition['section']): boolean {
+function onlyTidies({ effects }: Section): boolean {
   return effects.length > 0 && effects.every(({ deletes, effect, fence }) => deletes === true || (effect === 'idempotent' && fence === 'version'));
 }
 
@@ -59,12 +74,12 @@ function onlyTidies({ effects }: LockAcquisition['section']): boolean {
 const HALF_A_DAY = 12 * 3_600_000;
 
 /** What may never end is longer than any lease. */
-function judgeAnyLease({ location, what, related }: LockAcquisition, { end, endless, because = '' }: SectionTime): SiteVerdict<MessageId> {
+function judgeAnyLease({ location, what, related }: Site, { end, endless, because = '' }: SectionTime): SiteVerdict<MessageId> {
   if (end !== 'unbounded' || endless === undefined) return unknown(location, { reason: 'the time to live is not known here' });
   return breaks(location, 'endless', { lock: what, ttl: 'a fixed time', because }, { related: [...endless, ...related] });
 }
 
-function judgeTime({ location, what, related }: LockAcquisition, ttl: number, { ms, end, formula, because = '', endless }: SectionTime): SiteVerdict<MessageId> {
+function judgeTime({ location, what, related }: Site, ttl: number, { ms, end, formula, because = '', endless }: SectionTime): SiteVerdict<MessageId> {
   const data = { lock: what, ttl: duration(ttl), work: duration(ms), formula: formula === duration(ms) ? '' : `: ${formula}`, because };
   if (ms > ttl) return breaks(location, 'longer', data, { related: [...(endless ?? []), ...related] });
   if (end === 'known') return holds(location, `at most ${duration(ms)} of ${duration(ttl)}`);

@@ -55,7 +55,7 @@ function exemptionOf({ purpose, ttl, scope, endedInTime }: LockAcquisition): str
   if (endedInTime === true) return 'the platform ends its holder before the lease runs out';
   if (purpose === 'cooldown' || purpose === 'claim') return 'it guards no section';
   if (purpose === 'for-callers') return 'its callers bring the section';
-  return ttl.kind === 'none' && (scope === 'lease' || scope === 'row') ? 'it has no lease that could run out' : undefined;
+  return ttl.kind === 'none' && ttl.later !== true && (scope === 'lease' || scope === 'row') ? 'it has no lease that could run out' : undefined;
 }
 
 /** `cron/daily/reminders.ts`: whoever takes it next comes a day later. */

@@ -8,6 +8,9 @@ export const localPackages: ReadonlySet<string> = new Set([...files, ...packing,
 /** Packages, and modules of Node, that start processes or threads on the machine. */
 export const processPackages: ReadonlySet<string> = new Set(['child_process', 'worker_threads', 'cluster', 'execa', 'cross-spawn', 'workerpool', 'tinypool', 'piscina'].flatMap((name) => [name, `node:${name}`]));
 
+/** Caches in the memory of one process, as each of them says of itself. */
+export const memoryPackages: ReadonlySet<string> = new Set(['node-cache', 'lru-cache', 'quick-lru', 'memory-cache', '@isaacs/ttlcache', 'tiny-lru']);
+
 /** Packages that ask the person at the terminal. */
 export const promptPackages: ReadonlySet<string> = new Set(['readline-sync', 'inquirer', '@inquirer/prompts', 'prompts', 'enquirer', 'promptly', 'prompt', '@clack/prompts']);
 

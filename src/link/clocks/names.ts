@@ -39,7 +39,7 @@ export const isOwnVersion = (name: string): boolean => compoundVersion.test(name
 export const isWatermark = (name: string): boolean => watermark.test(name);
 /** When somebody last worked: a watermark where rows are asked for by it. */
 export const speaksOfProgress = (name: string): boolean => progress.test(name) || (anyProgress.test(name) && !reading.test(name) && !ofPeople.test(name));
-export const speaksOfLocks = (name: string): boolean => lockWord.test(name);
+export const speaksOfLocks = (name: string): boolean => lockWord.test(name.replace(/(?<=[bc])(?=Lock)/, '_'));
 export const isLeaseColumn = (name: string): boolean => leaseColumn.test(name);
 /** The mapper writes it with every update. */
 export const isManaged = (name: string): boolean => /^updated_?at$/i.test(name);

@@ -85,6 +85,8 @@ export interface TwoStepLock {
   readonly effects: readonly SectionEffect[];
   /** False when a call inside could not be followed. */
   readonly complete: boolean;
+  /** Of one that ends by itself and is not renewed. */
+  readonly lease?: { readonly ttl: LockAcquisition['ttl']; readonly lasts: SectionTime };
 }
 
 export interface LockRelease {

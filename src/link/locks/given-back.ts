@@ -74,6 +74,12 @@ const releasing = /^[_#]*(try|safe(ly)?|force)?_?(un_?lock|release|free|dispose|
 /** What a function is called that is there for giving back: `tryRelease`, `clearSyncLock`. */
 export const givesBack = (name: string): boolean => releasing.test(name) || (mayDelete(name) && speaksOfLock(name));
 
+/** Another function of the file tells the same object to give back: `this.lock.release()`. */
+export function isGivenBackBeside({ unit, call }: CallRef): boolean {
+  const on = receiverOf(unit, call);
+  return on !== undefined && unit.facts.calls.some((one) => givesBack(calledName(unit, one) ?? '') && writtenAlike(unit, on, receiverOf(unit, one) ?? -1));
+}
+
 /** `lock.release(key)` of the class that took it, `release(lock)`, or calling what was given. */
 function releasesThrough(program: Program, ref: CallRef, one: CallEvent, acquisition: Acquisition): boolean {
   const { unit, call: taken } = ref;
@@ -125,12 +131,13 @@ export function nameOf(fn: FunctionValue): string {
 }
 
 function isOfOneClass(one: FunctionValue, other: FunctionValue | undefined): boolean {
-  const owner = one.unit.facts.functions[one.function]?.class;
+  const owner = classAround(one.unit, one.function);
   return owner !== undefined && one.unit === other?.unit && owner === classAround(other.unit, other.function);
 }
 
 /** Functions that are given the same: `takeLock(redis, key)`, `releaseLock(redis, key)`. */
 function ofOneKey(unit: FileUnit, one: CallEvent, keys: readonly ValueId[]): boolean {
+  if (one.arguments.length === 0) return keys.length === 0 && speaksOfLock(calledName(unit, one) ?? '');
   return one.arguments.flatMap(({ value }) => listed(unit, value)).some((value) => keys.some((key) => sameKey(unit, value, key)));
 }
 

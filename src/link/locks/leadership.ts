@@ -20,7 +20,7 @@ import type { Primitive } from './primitive.ts';
 export function electsLeader(program: Program, { unit, call }: CallRef, { facts, resource }: Primitive): boolean {
   if (facts.scope === 'transaction') return false;
   const marks = marksAfter(unit, call);
-  if (marks.length === 0) return facts.scope === 'lease' && saysWhoLeads(unit, call);
+  if (marks.length === 0) return facts.scope === 'lease' && (saysWhoLeads(unit, call) || (resource !== undefined && namesLeader(program, resource))) && isKept(unit, call);
   const isNamed = [...marks.map(({ name }) => name), ...namesAround(unit, call.function)].some((name) => speaksOfLeading(name) || elects.test(name)) || (resource !== undefined && namesLeader(program, resource));
   return isNamed || (marks.some(({ told }) => told) && !isLockClass(unit, call.function) && isAskedAgain(program, unit, call.function));
 }
@@ -28,11 +28,20 @@ export function electsLeader(program: Program, { unit, call }: CallRef, { facts,
 /** `isLeader()`, `tryBecomeLeader()`: it answers by whether the key was set, and keeps it. */
 function saysWhoLeads(unit: FileUnit, call: CallEvent): boolean {
   const name = unit.facts.functions[call.function]?.name ?? '';
-  if (!/^[_#]*(try)?(to)?(is|am|check|ensure|become|acquire|claim|elect|take|attempt|run)/i.test(name) || !speaksOfLeading(name) || /with|as(?=[A-Z])|If/.test(name)) return false;
-  return !callsWithin(unit, call.function).some((one) => /^(del|unlock|release)/i.test(calledName(unit, one) ?? ''));
+  return /^[_#]*(try)?(to)?(is|am|check|ensure|become|acquire|claim|elect|establish|take|attempt|run)/i.test(name) && speaksOfLeading(name) && !/with|as(?=[A-Z])|If/.test(name);
 }
 
-const leading = /lead(er|ing)|elect(ed|ion)|(is|am|become|the)_?(primary|master|(current|active|main|primary|master)_?(instance|node|worker|process|server|scheduler|replica|pod))$|coordinator$/i;
+/** It is not given back when some work is done, by the function or by a helper that is handed the work. */
+function isKept(unit: FileUnit, call: CallEvent): boolean {
+  return !call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function') && !callsWithin(unit, call.function).some((one) => /^(del|unlock|release)/i.test(calledName(unit, one) ?? ''));
+}
+
+/** `tryBecomeLeader`, `acquireLeadership`: whatever it writes decides who leads. */
+export function saysItLeads(name: string): boolean {
+  return /^[_#]*(try|attempt)?(to)?(become|acquire|claim|elect|take)(the)?(leader(ship)?|primary|master)(lock|lease|role)?$/i.test(name);
+}
+
+const leading = /lead(er|ing)|elect(ed|ion)|(is|am|become|the)_?(primary|master|(current|active|main|primary|master)_?(instance|node|worker|process|server|scheduler|replica|pod))$|establish_?(primary|master)|coordinator$/i;
 /** `LeaderBoard`, `SelectionService`, `bulletin`. */
 const other = /leader_?boards?|(?:se|pre|re)-?(?:col)?lect\w*|bullet\w*|head(?:er|ing)s?/gi;
 

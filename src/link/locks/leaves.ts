@@ -24,6 +24,7 @@ export function callsAfter(unit: FileUnit, call: CallEvent, within: FunctionId =
  * be taken is no lock.
  */
 export function leavesIt(program: Program, { unit, call }: CallRef, primitive: Primitive, id: FunctionId): boolean {
+  if (primitive.put !== undefined && call === primitive.ref.call) return !isHandedOver(unit, id) || unit.facts.functions[id]?.name !== undefined;
   if (call.function !== id || (call !== primitive.ref.call && !handsItOn(unit, call, primitive))) return false;
   if (primitive.facts.scope === 'transaction') return ((isHandedOver(unit, id) && !isTransaction(program, unit, id)) || isGivenHandle(unit, call, id)) && endsThere(program, unit, call);
   return returnsIt(unit, call) || (primitive.facts.scope === 'session' && returnsSession(unit, call)) || isThereToTake(program, unit, call);

@@ -18,3 +18,15 @@ const locks = /(^|[^a-z])((un|red)?lock(s|er|ing)?|mutex(es)?|leases?)(key|name|
 export function speaksOfLock(text: string): boolean {
   return locks.test(text.replace(/([a-z\d])([A-Z])/g, '$1_$2').toLowerCase());
 }
+
+const aroundSubject = /^(try|attempt|wait|do|to|for|acquire|obtain|take|grab|claim|get|set|create|add|request|with|using|safe(ly)?|release|free|give|back|clear|remove|del(ete)?|drop|(un)?lock(s|ed)?|mutex|lease|async|)$/;
+
+/** `sync` of `acquireSyncLock` and of `unlockSync`. */
+export function subjectOf(name: string): string {
+  return name.replace(/([a-z\d])([A-Z])/g, '$1_$2').toLowerCase().split(/[_#]/).filter((word) => !aroundSubject.test(word)).join(' ');
+}
+
+/** `acquireLock`, `releaseJobLock`: what it writes is a lock, and no work. */
+export function handlesLock(name: string): boolean {
+  return /^[_#]*((try)?_?([aA]cquire|[oO]btain|release)\w*(Lock|_lock)|tryLock)$/.test(name);
+}

@@ -1,9 +1,9 @@
 /** Whether a release looks at whose lock it is. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { callees } from '../calls/callee.ts';
 import { comparisonsIn } from '../clocks/comparisons.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';
@@ -20,12 +20,14 @@ import type { Primitive } from './primitive.ts';
 import { writtenAlike } from './same.ts';
 import { releaseScript, scriptAt } from './script.ts';
 import { isUnseen } from './shaped.ts';
+import { isInTransaction, useOfStore } from './store-calls.ts';
 import { rowOwner } from './tables.ts';
+import { madeOf, toldTo, wordsAt } from './told.ts';
 
 type Owner = LockRelease['owner'];
 
 export function ownerOf(program: Program, ref: CallRef, primitive: Primitive): Owner {
-  if (primitive.put !== undefined) return { kind: 'unchecked', why: conditionsUpTo(ref.unit, ref.call, ref.call.function).length > 0 ? 'read-then-delete' : 'plain-delete' };
+  if (primitive.put !== undefined) return ownerOfPut(program, ref, primitive);
   const callee = callees(program, ref).find((one) => one.is === 'operation');
   if (callee?.is !== 'operation' && primitive.shaped === true) return ownerShaped(program, ref, primitive);
   if (callee?.is !== 'operation') return primitive.facts.ownerChecked ? { kind: 'checked' } : { kind: 'unknown', reason: 'how it is released is not seen' };
@@ -34,6 +36,22 @@ export function ownerOf(program: Program, ref: CallRef, primitive: Primitive): O
   if (primitive.column !== undefined) return columnOwner(program, ref, callee, primitive.column);
   if (primitive.row !== undefined) return rowOwner(program, ref, callee, primitive.row);
   return ownerOfKey(program, ref, callee.name, primitive);
+}
+
+const owners = /owner|holder|token|session|worker|instance|process|host|pid|uuid|nonce|secret|etag|match|version|(locked|held|claimed|acquired)_?(by|at)|(lock|lease|mutex|claim|run|node|unique)_?(id|value)|^(unique|identifier|value|eval\w*)$/i;
+
+/** By the name of the lock alone, unless a word in the statement may mean its holder, or the very row that was made. */
+function ownerOfPut(program: Program, ref: CallRef, { ref: taken }: Primitive): Owner {
+  const { unit, call } = ref;
+  const key = unit.facts.functions[taken.call.function]?.parameters[0]?.name;
+  const mayBeOwner = (id: ValueId) => wordsAt(unit, id).some((word) => word !== key && owners.test(word));
+  const isOwnId = (id: ValueId) => unit.facts.values[id]?.kind === 'member' && /^_?u?id/.test(wordOf(unit, id) ?? '');
+  const told = toldTo(program, unit, call);
+  const isCleared = useOfStore(program, ref) === 'puts' && !told.some((id) => wordsAt(unit, id).some((word) => /where|^\$set$|running|locked/i.test(word)));
+  if (isCleared || isWatched(ref) || isInTransaction(ref) || told.some((id) => mayBeOwner(id) || isOwnId(id))) return { kind: 'unknown', reason: 'whether the store is told who the holder is, is not known' };
+  const looked = (unit.index.callsOf.get(call.function) ?? []).filter((one) => one.span[1] <= call.span[0] && one.arguments.length > 0 && useOfStore(program, { unit, call: one }) === 'looks');
+  const compares = comparisonsIn(unit).some(({ function: id, equality, left, right }) => id === call.function && equality && looked.some(({ result }) => madeOf(unit, [left, right]).includes(result)));
+  return { kind: 'unchecked', why: compares ? 'read-then-delete' : 'plain-delete' };
 }
 
 /** By a script, or by a command that deletes. */
@@ -84,13 +102,10 @@ function scriptText(program: Program, ref: CallRef): string | undefined {
   return value?.is === 'constant' && typeof value.value === 'string' ? value.value : undefined;
 }
 
-/** `WATCH` before, and the delete inside `multi`: one step. */
+/** `WATCH` before, or a helper for it around, and the delete inside `multi`: one step. */
 function isWatched(ref: CallRef): boolean {
   const { unit, call } = ref;
-  const watches = unit.facts.calls.some((one) => {
-    const callee = unit.facts.values[one.callee];
-    return one.function === call.function && one.span[0] < call.span[0] && callee?.kind === 'member' && callee.property === 'watch';
-  });
+  const watches = [...unit.index.callsNamed].some(([name, calls]) => /watch$/i.test(name) && calls.some(({ span, function: id }) => span[0] < call.span[0] && (id === call.function || span[1] > call.span[1])));
   const callee = unit.facts.values[call.callee];
   return watches && callee?.kind === 'member' && unit.facts.values[callee.object]?.kind === 'result';
 }

@@ -1,6 +1,6 @@
 /** Calls that take a distributed lock by themselves: a lock library's, `SET NX`, an advisory lock. */
 import type { LibraryFacts, LockFacts, Operation } from '../../catalog/schema.ts';
-import { argumentRef } from '../calls/arguments.ts';
+import { argument, argumentRef } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { isReached } from '../calls/reached.ts';
 import { calledName } from '../clocks/words.ts';
@@ -12,7 +12,8 @@ import { isCountedLock } from './counted.ts';
 import { decorated } from './decorators.ts';
 import { isAnswerUsed } from './leaves.ts';
 import { marksWork } from './mark-of-work.ts';
-import { deletedAgain } from './put-locks.ts';
+import { endsByItself, leaseTold } from './lease-told.ts';
+import { workOf } from './same-work.ts';
 import { isOwnCommand, lockFacts, lockScript } from './script.ts';
 import { isOwnCache, shapedTtl } from './shaped.ts';
 import { sqlLocks } from './sql.ts';
@@ -42,9 +43,11 @@ export interface Primitive {
   readonly shaped?: boolean;
   /** Taken by a helper whose code is not in sight: it may make the lease longer by itself. */
   readonly unseen?: boolean;
+  /** Such a helper of which it is known that it does not. */
+  readonly plain?: boolean;
   /** Taken by counting to one, or by a field of a hash. */
   readonly counted?: boolean;
-  /** Put after a look, in a store of whatever make: the calls that delete it again. */
+  /** Put into a store of whatever make by a function that is there for it: the calls that remove it again. */
   readonly put?: readonly CallEvent[];
   /** What is stored as the owner, where it is not the second argument. */
   readonly owner?: Ref | undefined;
@@ -64,23 +67,43 @@ export function primitiveAt(program: Program, ref: CallRef): Primitive | undefin
 /** Of a call that the catalog knows no lock of: by what it is called and told. */
 function fromWords(program: Program, ref: CallRef): Primitive | undefined {
   if (ref.call.arguments.length === 0) return undefined;
-  const put = deletedAgain(program, ref);
-  if (put.length > 0) return fromShape(program, ref, { kind: 'unknown', reason: 'how long the store keeps it is not seen' }, { put });
   if (!telling.test(calledName(ref.unit, ref.call) ?? '')) return undefined;
   const ttl = shapedTtl(program, ref);
-  if (ttl !== undefined) return isAnswerUsed(program, ref) ? fromShape(program, ref, ttl) : undefined;
+  if (ttl !== undefined) return isAnswerUsed(program, ref) ? fromShape(program, ref, ttl.kind === 'unknown' && isGivenTime(program, ref) ? leaseTold(program, ref) : ttl) : undefined;
   if (isCountedLock(program, ref)) return fromShape(program, ref, { kind: 'none' }, { counted: true });
   const unseen = unseenLock(program, ref);
-  return unseen && fromShape(program, ref, { kind: 'finite' }, { ...unseen, unseen: true });
+  if (unseen === undefined) return undefined;
+  const { ms, ...found } = unseen;
+  return fromShape(program, ref, ms === undefined ? { kind: 'finite' } : judgeTtl(program.evaluate(ms), 'ms'), { ...found, unseen: true, plain: ms !== undefined });
+}
+
+/** `setIfAbsent(key, owner, 30)`. */
+function isGivenTime(program: Program, ref: CallRef): boolean {
+  const third = argument(program, ref, 2);
+  return third?.is === 'constant' && typeof third.value === 'number' && third.value > 0;
 }
 
 /** Asked of every call, so that few get further. */
-const telling = /^[ph]?set|^h?incr|^sadd|lock|acquire|obtain|^(using|run|execute)$/i;
+const telling = /^([ph]|redis|cache)?set|^h?incr|^s?add$|lock|acquire|obtain|^(using|run|execute)$/i;
 
 /** `cache.set(key, owner, { nx: true })` of an own class in which no lock is found. */
 export function primitiveOfOwnCache(program: Program, ref: CallRef): Primitive | undefined {
   const ttl = shapedTtl(program, ref, isOwnCache);
   return ttl !== undefined && isAnswerUsed(program, ref) && isReached(program, ref) ? fromShape(program, ref, ttl) : undefined;
+}
+
+/** A write that takes a lock, as the function around it says; `put`: the calls that remove it again. */
+export function primitiveOfPut(program: Program, ref: CallRef, put: readonly CallEvent[]): Primitive | undefined {
+  const callee = callees(program, ref).find((one) => one.is === 'operation');
+  const library = callee?.library ?? program.catalog.library('ioredis', undefined)[0];
+  const ttl = endsByItself(program, ref.unit, workOf(ref.unit, ref.call.function)) ? leaseTold(program, ref) : withoutEnd(program, ref, callee);
+  return library && { ref, library, operation: { is: 'remote-call', judged: 'client', effect: 'unknown' }, on: callee?.on, facts: lockFacts, ttl, put, shaped: callee === undefined };
+}
+
+/** Redis keeps `SET key 1` for good; another store may have a time for all keys, and a stored time may be looked at by others. */
+function withoutEnd(program: Program, ref: CallRef, callee: OperationCallee | undefined): LockAcquisition['ttl'] {
+  const isBare = callee?.name === 'set' && callee.library.locks !== undefined && ref.call.arguments.length === 2 && argument(program, ref, 1)?.is === 'constant';
+  return isBare && ![...ref.unit.index.callsNamed.keys()].some((name) => /expire/i.test(name)) ? { kind: 'none' } : { kind: 'unknown', reason: 'how long the store keeps it is not seen' };
 }
 
 /** A client of whatever make that takes Redis's words. */
@@ -147,9 +170,9 @@ function fromSql(program: Program, base: Base): Primitive | undefined {
 
 function fromTable(program: Program, base: Base, callee: OperationCallee): Primitive | undefined {
   const found = rowLock(program, base.ref, callee);
-  if (found !== undefined) return { ...base, facts: found.facts, row: found.row, ttl: found.ttl };
+  if (found !== undefined) return { ...base, facts: found.facts, row: found.row, ttl: found.ttl.kind === 'finite' ? leaseTold(program, base.ref) : found.ttl };
   const column = columnLock(program, base.ref, callee);
-  return column && { ...base, facts: columnFacts, column, ttl: { kind: 'finite' } };
+  return column && { ...base, facts: columnFacts, column, ttl: leaseTold(program, base.ref) };
 }
 
 /** The section's function, where it is brought as a function of this program. */

@@ -4,9 +4,11 @@ import { callees } from '../calls/callee.ts';
 import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsWithin } from '../calls/search.ts';
+import { calledName, wordOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';
+import { conditionsUpTo } from '../tree/conditions.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { deletedHere } from './deleted-here.ts';
 import { overtakenAt } from './expiry-in-value.ts';
@@ -15,6 +17,7 @@ import { ownerOf, ownerOfDeletion } from './owner.ts';
 import type { Primitive } from './primitive.ts';
 import { deletesWhatIsOwned, releases } from './release.ts';
 import type { Acquisition } from './roles.ts';
+import { madeOf } from './told.ts';
 
 export interface ReleaseSite {
   readonly call: CallEvent;
@@ -26,7 +29,7 @@ export function releaseSites(program: Program, ref: CallRef, acquisition: Acquis
   if (primitive.facts.scope === 'transaction') return [];
   const own = acquisition.through === undefined ? ownReleases(program, ref.unit, primitive) : releasesByOthers(program, ref, acquisition);
   const deleted = deletedHere(program, ref, acquisition).filter(({ site }) => !own.some(({ call }) => call === site.call));
-  return [...own, ...deleted.map((one) => ({ call: one.site.call, site: siteAt(program, ref.unit, one.site.call, primitive, ownerOfDeletion(program, one)) }))];
+  return [...own, ...deleted.map((one) => ({ call: one.site.call, site: siteAt(program, ref.unit, one.site.call, primitive, ownerOfDeletion(program, one)) }))].filter(({ call }) => !isFallback(ref.unit, call));
 }
 
 const readThenDelete = { kind: 'unchecked', why: 'read-then-delete' } as const;
@@ -44,6 +47,12 @@ function ownReleases(program: Program, unit: FileUnit, primitive: Primitive): re
     if (owner !== undefined) cleared.add(call.function);
     return owner === undefined ? [] : [{ call, site: siteAt(program, unit, call, primitive, owner) }];
   });
+}
+
+/** `if (client.eval) return compareAndDelete(); … del(key)`: only a client that runs no scripts comes that far. */
+function isFallback(unit: FileUnit, call: CallEvent): boolean {
+  if (!/^(del|unlink)$/.test(calledName(unit, call) ?? '') || !unit.index.callsNamed.has('eval')) return false;
+  return conditionsUpTo(unit, call, call.function).some(({ test }) => madeOf(unit, test === undefined ? [] : [test]).some((id) => wordOf(unit, id) === 'eval' && !unit.facts.calls.some(({ callee }) => callee === id)));
 }
 
 /** By `lock.release()` of an own class: the script compares, and what it compares with is for who makes the lock to say. */
@@ -74,7 +83,7 @@ export function siteAt(program: Program, unit: FileUnit, call: CallEvent, primit
   return {
     location: locate(unit, call.span),
     what: calleeName(unit, call),
-    library: libraryRef(program, library, unit.path),
+    library: { ...libraryRef(program, library, unit.path), ...(primitive.put !== undefined && primitive.shaped === true && { title: 'the store of the lock' }) },
     owner,
     related: [{ location: locate(ref.unit, ref.call.span), message: 'the lock is taken here' }],
   };

@@ -1,24 +1,23 @@
 /** Who takes a lock, and what an own function does with it for its callers: they are judged instead. */
-import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
-import { frameOfCall } from '../calls/frames.ts';
+import { frameOfCall, outermostFrame } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
 import { calledName } from '../clocks/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { enclosing } from '../tree/enclosing.ts';
-import type { CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
-import { bringsSection, runParameter, sectionParameter, workByName } from './brought.ts';
+import type { Abstract, CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
+import { argumentAt, bringsSection, runParameter, sectionParameter, workByName } from './brought.ts';
 import { isDispatch } from './dispatch.ts';
-import { isInAnswer } from './continuation.ts';
 import { callsAroundMethod, decorated } from './decorators.ts';
-import { isInCatch } from './flow.ts';
+import { isForAWhile, isKeptBy } from './kept.ts';
+import { keptWork } from './made-with-work.ts';
 import { electsLeader } from './leadership.ts';
-import { callsAfter, leavesIt, returnsSession } from './leaves.ts';
-import { primitiveAt, primitiveOfOwnCache, type Primitive } from './primitive.ts';
+import { callsAfter, leavesIt } from './leaves.ts';
+import { primitiveAt, primitiveOfOwnCache, primitiveOfPut, type Primitive } from './primitive.ts';
+import { removedAgain } from './put-locks.ts';
 import { releaseCalls } from './given-back.ts';
-import { takesByName } from './lock-words.ts';
 import { writtenAlike } from './same.ts';
 
 export interface Role {
@@ -48,8 +47,17 @@ export function roleOf(program: Program, unit: FileUnit, id: FunctionId): Role |
       const role = roleAt(program, { unit, call }, id);
       if (role !== undefined) return role;
     }
-    return undefined;
+    return roleOfWrapping(program, unit, facts);
   });
+}
+
+/** `locked(name, work)`, which gives a function that runs the work under the lock. */
+function roleOfWrapping(program: Program, unit: FileUnit, facts: FunctionFacts): Role | undefined {
+  const last = facts.parameters.length === 0 ? undefined : facts.body.at(-1);
+  const given = last?.kind === 'return' ? unit.facts.values[last.value ?? -1] : undefined;
+  if (given?.kind !== 'function' || unit.facts.functions[given.function]?.parent !== facts.id) return undefined;
+  const role = callsRun(unit, given.function).map((call) => roleAt(program, { unit, call }, facts.id)).find((one) => one?.kind === 'runs');
+  return role?.section?.path.length === 0 ? role : undefined;
 }
 
 function roleAt(program: Program, ref: CallRef, id: FunctionId): Role | undefined {
@@ -69,36 +77,25 @@ function roleAt(program: Program, ref: CallRef, id: FunctionId): Role | undefine
   return section && { kind: 'runs', section, call, unit, inner };
 }
 
-/** Once it has run, the section's key is left to expire, so that the next turn is late enough; it is given back only where there is nothing to run. */
-function isForAWhile(program: Program, ref: CallRef, found: Acquisition, id: FunctionId): boolean {
-  const { unit, call } = ref;
-  if (found.primitive.facts.scope !== 'lease' || found.primitive.operation.is === 'lock') return false;
-  const back = releaseCalls(program, ref, found);
-  const run = callsAfter(unit, call, id).find((one) => runParameter(program, unit, id, [one]) !== undefined);
-  return run !== undefined && back.length > 0 && back.every((one) => one.function === run.function && one.span[1] <= run.span[0] && givesUp(unit, one));
-}
-
-const leaving = new Set(['return', 'throw', 'continue']);
-
-function givesUp(unit: FileUnit, call: CallEvent): boolean {
-  return enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && leaving.has(block.at(-1)?.kind ?? ''));
-}
-
-/** Nothing gives it back but a function that is handed out, a look before it is taken, or a failure before it is given to the caller. */
-function isKeptBy(program: Program, ref: CallRef, found: Acquisition): boolean {
-  const { unit, call } = ref;
-  const run = callsRun(unit, call.function);
-  const back = releaseCalls(program, ref, found).filter((one) => one.span[0] > call.span[0] && run.includes(one) && !isInAnswer(unit, one, call.function));
-  if (back.length === 0) return true;
-  const isTaker = takesByName(unit.facts.functions[call.function]?.name ?? '') || (found.primitive.facts.scope === 'session' && returnsSession(unit, call));
-  return isTaker && !bringsSection(program, unit, call.function, call) && back.every((one) => isInCatch(unit, one) || enclosing(unit, one).some(({ region }) => region.kind === 'branch'));
-}
-
 /** A lock that this call takes: by itself, or through functions that leave section or release to it. */
 export function acquisitionAt(program: Program, ref: CallRef): Acquisition | undefined {
+  const found = knownAt(program, ref) ?? throughCallback(program, ref);
+  const primitive = found === undefined ? putAt(program, ref) : undefined;
+  return primitive === undefined ? found : { primitive };
+}
+
+function putAt(program: Program, ref: CallRef): Primitive | undefined {
+  const back = removedAgain(program, ref, isKnown);
+  return back && primitiveOfPut(program, ref, back);
+}
+
+const isKnown = (program: Program, ref: CallRef) => knownAt(program, ref) !== undefined;
+
+function knownAt(program: Program, ref: CallRef): Acquisition | undefined {
   const primitive = primitiveAt(program, ref);
   if (primitive !== undefined) return { primitive, runs: primitive.runs };
   for (const callee of callees(program, ref)) {
+    if (callee.is === 'class') return throughClass(program, ref, callee.value);
     if (callee.is !== 'function') continue;
     const role = roleOf(program, callee.fn.unit, callee.fn.function);
     const frame = role && frameOfCall(callee.fn, ref);
@@ -106,7 +103,25 @@ export function acquisitionAt(program: Program, ref: CallRef): Acquisition | und
     if (role === undefined || reached === undefined || isDispatch(program, ref, roleOf)) continue;
     return { primitive: reached, through: { fn: callee.fn, role, written: false }, runs: role.section === undefined ? workByName(program, ref) : argumentAt(ref, role.section) };
   }
-  return throughCallback(program, ref) ?? throughOwnCode(program, ref);
+  return throughOwnCode(program, ref);
+}
+
+/** `new Repeater(name, work)`. */
+function throughClass(program: Program, ref: CallRef, { unit, class: id }: Extract<Abstract, { is: 'class' }>): Acquisition | undefined {
+  const kept = keptWork(program, unit, id, callsUnderLock);
+  const runs = kept && argumentAt(ref, kept.section);
+  if (kept === undefined || runs === undefined) return undefined;
+  const { call, section } = kept;
+  const receiver = { is: 'instance', unit, class: id, creation: ref } as const;
+  const found = acquisitionAt(program, { unit, call, frame: outermostFrame({ unit, function: call.function, receiver }) });
+  return found && { primitive: found.primitive, runs, through: { fn: { is: 'function', unit, function: call.function }, role: { kind: 'runs', section, call, unit, inner: found.through && found }, written: false } };
+}
+
+export function callsUnderLock(program: Program, ref: CallRef): readonly CallEvent[] {
+  const found = acquisitionAt(program, ref);
+  if (found === undefined || electsLeader(program, ref, found.primitive)) return [];
+  if (found.runs === undefined) return releaseCalls(program, ref, found).length > 0 ? callsAfter(ref.unit, ref.call) : [];
+  return callsWithin(ref.unit, ref.call.function).filter(({ span }) => span[0] > ref.call.span[0] && span[1] <= ref.call.span[1]);
 }
 
 /** By a decorator of one's own, or by a cache class that cannot be followed. */
@@ -143,7 +158,7 @@ function throughCallback(program: Program, ref: CallRef): Acquisition | undefine
 /** The primitive behind the call of a function with a role, in the frame of that call. */
 function descend(program: Program, ref: CallRef, role: Role): Primitive | undefined {
   const { inner } = role;
-  if (inner?.through === undefined) return primitiveAt(program, ref) ?? primitiveOfOwnCache(program, ref) ?? elsewhereIn(program, role, ref);
+  if (inner?.through === undefined) return primitiveAt(program, ref) ?? primitiveOfOwnCache(program, ref) ?? putAt(program, ref) ?? elsewhereIn(program, role, ref);
   const { through } = inner;
   if (!isReached(program, ref)) return byOtherBranch(program, ref, role);
   if (through.written) return descend(program, { unit: through.role.unit, call: through.role.call, frame: ref.frame }, through.role);
@@ -171,15 +186,4 @@ function elsewhereIn(program: Program, role: Role, { frame }: CallRef): Primitiv
     if (found !== undefined) return found;
   }
   return undefined;
-}
-
-/** The argument at a parameter; through an object literal where the parameter is taken apart. */
-function argumentAt(ref: CallRef, { index, path }: Pick<ParameterValue, 'index' | 'path'>): Ref | undefined {
-  let id: ValueId | undefined = ref.call.arguments[index]?.value;
-  for (const step of path) {
-    const value: FileUnit['facts']['values'][number] | undefined = id === undefined ? undefined : ref.unit.facts.values[id];
-    const member = value?.kind === 'object' ? value.members.find((one) => one.kind === 'property' && one.key === step) : undefined;
-    id = member?.kind === 'property' ? member.value : undefined;
-  }
-  return id === undefined ? undefined : { unit: ref.unit, id, frame: ref.frame };
 }

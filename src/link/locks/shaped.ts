@@ -2,24 +2,31 @@
 import { callees, type Callee } from '../calls/callee.ts';
 import { argument, argumentsFrom } from '../calls/arguments.ts';
 import { reachOfCall } from '../calls/reach.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName, wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';
 import { registers } from '../reach/run-now.ts';
 import type { Abstract, CallRef } from '../values/abstract.ts';
 import { endsInCallback } from './continuation.ts';
 import { judgeTtl } from './judge-ttl.ts';
+import { namesLock } from './mark-of-work.ts';
 
 const only = /^p?set_?(nx|(key)?if_?(not_?exists?|absent))/i;
+const setting = /^(redis|cache)?set(in)?(async|key|value|item|cache|redis|string)*$/i;
 
 /** `set(key, owner, 'PX', 30000, 'NX')`, `set(key, owner, { NX: true })`, `setnx(key, owner)`: the time to live, where it takes a lock. */
 export function shapedTtl(program: Program, ref: CallRef, isStore = isOfNobody): LockAcquisition['ttl'] | undefined {
   const name = calledName(ref.unit, ref.call) ?? '';
-  if (ref.call.arguments.length < 2 || ref.unit.facts.values[ref.call.callee]?.kind !== 'member') return undefined;
-  if (only.test(name)) return isStore(program, ref) ? { kind: 'unknown', reason: 'how long the store keeps it is not seen' } : undefined;
-  if (name !== 'set' || ref.call.arguments.length < 3) return undefined;
+  if (ref.call.arguments.length < 2) return undefined;
+  if (only.test(name) || addsLock(ref, name)) return isStore(program, ref) ? { kind: 'unknown', reason: 'how long the store keeps it is not seen' } : undefined;
+  if (!setting.test(name) || ref.call.arguments.length < 3) return undefined;
   const given = argumentsFrom(program, ref, 2);
   return given.some((one) => asksForNone(program, one)) && isStore(program, ref) ? ttlIn(program, ref, given) : undefined;
+}
+
+/** `await cache.add(lockKey, 1, 30)`, as memcached has it. */
+function addsLock({ unit, call }: CallRef, name: string): boolean {
+  return name === 'add' && call.used === 'awaited' && call.arguments.length === 3 && namesLock({ unit, id: call.arguments[0]?.value ?? -1 }) && /cache|store/i.test(wordsOf(unit, call.callee).join());
 }
 
 /** No code of the program, and no library that the catalog knows. */
@@ -42,16 +49,25 @@ export function isUnseen(callee: Callee): boolean {
   return callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'external' || (callee.is === 'builtin' && callee.name.startsWith('.'));
 }
 
+/** `ask('store', key, owner, { onlyIfNew: true })`, `sendCommand(['SET', key, owner, 'NX'])`. */
+export function isToldOnlyIfNew(program: Program, { unit, call, frame }: CallRef): boolean {
+  return call.arguments.some(({ value }) => {
+    const written = unit.facts.values[value];
+    const given = written?.kind === 'array' ? written.elements.map((element) => element.value) : written?.kind === 'object' || written?.kind === 'constant' ? [value] : [];
+    return given.some((id) => asksForNone(program, program.evaluate({ unit, id, frame })));
+  });
+}
+
 function asksForNone(program: Program, value: Abstract): boolean {
   if (value.is === 'constant') return /^nx$/i.test(String(value.value));
   if (value.is !== 'object' && value.is !== 'merged') return false;
-  const asked = ['NX', 'nx', 'condition'].map((key) => program.property(value, key));
+  const asked = ['NX', 'nx', 'condition', 'mode', 'onlyIfNew', 'ifNotExists', 'onlyIfNotExists', 'ifAbsent', 'setIfNotExists'].map((key) => program.property(value, key));
   return asked.some((one) => one.is === 'constant' && (one.value === true || /^nx$/i.test(String(one.value))));
 }
 
 const units = [['PX', 'ms'], ['px', 'ms'], ['EX', 's'], ['ex', 's']] as const;
 
-function ttlIn(program: Program, ref: CallRef, given: readonly Abstract[]): LockAcquisition['ttl'] {
+export function ttlIn(program: Program, ref: CallRef, given: readonly Abstract[]): LockAcquisition['ttl'] {
   for (const [index, one] of given.entries()) {
     for (const [flag, unit] of units) {
       const value = one.is === 'constant' && one.value === flag ? argument(program, ref, index + 3) : one.is === 'object' || one.is === 'merged' ? program.property(one, flag) : undefined;

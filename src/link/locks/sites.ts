@@ -5,19 +5,27 @@ import { calleeName } from '../calls/name.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
+import { callersOf } from '../reach/callers.ts';
 import { longestRun } from '../serving/longest-run.ts';
+import { classAround } from '../tree/class-around.ts';
+import { constructionsOf } from '../values/constructions.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { isCalled, mayBeCalledElsewhere } from './called.ts';
+import { isGivenBackBeside, releaseCalls } from './given-back.ts';
+import { isPlainlyLock } from './put-locks.ts';
 import { resultsOf } from './leaves.ts';
-import { releasePaths } from './release-paths.ts';
+import { isDisposed, releasePaths } from './release-paths.ts';
 import { releaseSites, siteAt, type ReleaseSite } from './release-sites.ts';
 import { deletedForOthers } from './deleted-here.ts';
 import { flagLocks } from './flags.ts';
+import { isInFinally } from './flow.ts';
+import { keptWork } from './made-with-work.ts';
+import { endsWork } from './mark-of-work.ts';
 import { markedRows } from './marked-rows.ts';
 import { ownerOfDeletion } from './owner.ts';
 import { electsLeader } from './leadership.ts';
-import { isRenewed } from './renewed.ts';
-import { acquisitionAt, roleOf, type Acquisition, type Role } from './roles.ts';
+import { isRenewed, isRenewedBeside } from './renewed.ts';
+import { acquisitionAt, callsUnderLock, roleOf, type Acquisition, type Role } from './roles.ts';
 import { clearedRows } from './rows.ts';
 import { absentSection, criticalSection } from './section/critical-section.ts';
 import { ttlOf } from './ttl.ts';
@@ -40,9 +48,10 @@ function findLocks(program: Program, unit: FileUnit): Locks {
   for (const call of unit.facts.calls) {
     const ref: CallRef = { unit, call };
     const acquisition = acquisitionAt(program, ref);
-    if (acquisition === undefined) continue;
-    const owner = ownerOf(program, unit, call);
-    const isForOthers = owner !== undefined && isForCallers(program, unit, owner.function);
+    if (acquisition === undefined || !isMeantAsLock(program, ref, acquisition)) continue;
+    const forMakers = ownerForMakers(program, ref);
+    const owner = forMakers ?? ownerOf(program, unit, call);
+    const isForOthers = owner !== undefined && (owner === forMakers || isForCallers(program, unit, owner.function));
     const at = owner?.role.kind === 'takes' ? ownCall(ref, acquisition) : writtenCall(ref, acquisition);
     const isKnown = isTakenAgain(unit, call, locks.keys());
     const lock = isForOthers || isKnown ? undefined : lockAt(program, ref, at, acquisition, owner);
@@ -56,6 +65,23 @@ function findLocks(program: Program, unit: FileUnit): Locks {
   const marked = [...flagLocks(program, unit), ...markedRows(program, unit)];
   const rows = marked.filter(({ location }, index) => marked.findIndex((one) => one.location.start.offset === location.start.offset) === index);
   return { locks: [...locks.values(), ...rows], releases: [...given.values(), ...clearedRows(program, unit).filter(({ location: { start } }) => ![...given.keys()].some(({ span }) => span[0] === start.offset))] };
+}
+
+/** Functions that hand a lock on to their callers. */
+const mostTakers = 3;
+
+/** Of one that is known by its name alone: somebody works between taking it and giving it back, or the name leaves no doubt. */
+function isMeantAsLock(program: Program, ref: CallRef, acquisition: Acquisition, depth = 0): boolean {
+  const { primitive, runs, through } = acquisition;
+  if (primitive.put === undefined || runs !== undefined || isDisposed(ref)) return true;
+  // Seats or funds that are let go only when the purchase fails are reserved, not locked.
+  if (releaseCalls(program, ref, acquisition).some((back) => isPlainlyLock(primitive.ref) || isInFinally(ref.unit, back) || endsWork(ref.unit, ref.call, back))) return true;
+  if (isPlainlyLock(primitive.ref) && (through === undefined || isGivenBackBeside(ref))) return true;
+  const owner = depth < mostTakers ? ownerOf(program, ref.unit, ref.call) : undefined;
+  return owner !== undefined && callersOf(program, { is: 'function', unit: ref.unit, function: owner.function }).some((caller) => {
+    const outer = acquisitionAt(program, caller);
+    return outer !== undefined && isMeantAsLock(program, caller, outer, depth + 1);
+  });
 }
 
 /** A key that is left to expire is no lock: who gives it up early frees nobody else's. */
@@ -88,6 +114,14 @@ function ownerOf(program: Program, unit: FileUnit, call: CallEvent): Owner | und
     if (role !== undefined && leadsHere(role, call)) return { role, function: id };
   }
   return undefined;
+}
+
+/** The method that runs what its class was made with, where somebody is seen to make one. */
+function ownerForMakers(program: Program, { unit, call }: CallRef): Owner | undefined {
+  const id = classAround(unit, call.function);
+  const kept = id === undefined ? undefined : keptWork(program, unit, id, callsUnderLock);
+  if (id === undefined || kept?.call !== call || constructionsOf(program, unit, id).length === 0) return undefined;
+  return { role: { kind: 'runs', section: kept.section, call, unit }, function: call.function };
 }
 
 /** `let lock = await take(); while (!lock) lock = await take();`: one lock, asked for until it is free. */
@@ -131,14 +165,14 @@ function lockAt(program: Program, ref: CallRef, at: CallRef, acquisition: Acquis
   return {
     location: locate(at.unit, at.call.span),
     what: calleeName(at.unit, at.call),
-    library: { ...libraryRef(program, primitive.library, primitive.ref.unit.path), ...(primitive.shaped === true && { title: primitive.unseen === true ? 'a lock service' : 'a Redis client' }) },
+    library: { ...libraryRef(program, primitive.library, primitive.ref.unit.path), ...(primitive.shaped === true && { title: primitive.unseen === true || primitive.put !== undefined ? 'a lock service' : 'a Redis client' }) },
     scope: primitive.row === undefined && primitive.column === undefined ? primitive.facts.scope : 'row',
     purpose: electsLeader(program, ref, primitive) ? 'leadership' : purposeOf(acquisition, release, ttl),
     ...(primitive.library.category === 'coordination' && { quorum: true }),
     ttl,
     release,
-    extends: primitive.facts.extends || isRenewed(acquisition),
-    ...(primitive.unseen === true && { unseen: true }),
+    extends: primitive.facts.extends || isRenewed(acquisition) || isRenewedBeside(primitive),
+    ...(primitive.unseen === true && primitive.plain !== true && { unseen: true }),
     ...(ttl.kind === 'finite' && endsInTime(program, ref.unit, ttl.ms) && { endedInTime: true }),
     section: sectionAt(program, ref, acquisition, owner),
     related: primitive.ref.call === at.call ? [] : [{ location: locate(primitive.ref.unit, primitive.ref.call.span), message: 'the lock is taken here' }],

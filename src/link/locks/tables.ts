@@ -6,6 +6,7 @@ import type { Program } from '../program/program.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
 import { nameAround } from '../retries/effects/question.ts';
 import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
+import { isSweptIn } from './lease-told.ts';
 import { takesByName } from './lock-words.ts';
 import { indexExpires } from './row-expiry.ts';
 import { fieldsOf } from './section/fields.ts';
@@ -47,7 +48,7 @@ export function rowLock(program: Program, ref: CallRef, callee: OperationCallee)
   if (!isInsertion(name, { sql }) && !isUpsert) return undefined;
   const table = lockTableOf(program, ref, callee, sql);
   if (table === undefined) return undefined;
-  const row = { table, library: library.id, passesOn: takesOver(sql) || (isUpsert && asksForAge(ref)) || indexExpires(program, ref, callee.on) };
+  const row = { table, library: library.id, passesOn: takesOver(sql) || (isUpsert && asksForAge(ref)) || indexExpires(program, ref, callee.on) || isSweptIn(callee.on?.from?.creation?.unit ?? callee.on?.creation?.unit ?? ref.unit) };
   if (!ref.unit.facts.calls.some((call) => erases(program, { unit: ref.unit, call }, row))) return undefined;
   return { row, facts, ttl: expiryOf(program, ref, sql, row) };
 }

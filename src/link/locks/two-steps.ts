@@ -14,12 +14,17 @@ import type { TwoStepLock } from '../program-facts.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { walk } from '../tree/walk.ts';
 import { isInFinally } from './flow.ts';
+import { ttlOfPut } from './lease-told.ts';
 import { isForLocking } from './lock-words.ts';
 import { endsWork, marksWork, namesLock } from './mark-of-work.ts';
+import { primitiveOfPut, type Primitive } from './primitive.ts';
 import { acquisitionAt } from './roles.ts';
 import { writtenAlike } from './same.ts';
+import { workOf } from './same-work.ts';
 import { lockFacts } from './script.ts';
+import { lastsBetween } from './section/lasts.ts';
 import { newVisit, visitCalls } from './section/visit.ts';
+import { useOfStore } from './store-calls.ts';
 
 const looking = /^(get|has|exists|ttl|is|check)([A-Z]\w*)?$/;
 const taking = /^(set|put|add|store|mark|lock|acquire|take|set_?ex|pset_?ex|setEx|pSetEx)([A-Z]\w*)?$/;
@@ -32,7 +37,7 @@ export function twoStepLocks(program: Program, unit: FileUnit): readonly TwoStep
   const found = new Map<CallEvent, TwoStepLock>();
   for (const back of unit.facts.calls) {
     if (!isNamed(unit, back, giving)) continue;
-    const all = unit.index.callsOf.get(back.function) ?? [];
+    const all = unit.index.callsOf.get(isInFinallyCallback(unit, back) ? workOf(unit, back.function) : back.function) ?? [];
     const before = all.length > mostCalls ? [] : all.filter((one) => one.span[1] <= back.span[0] && ofOneKey(unit, one, back));
     const taken = before.filter((one) => isNamed(unit, one, taking)).at(-1);
     if (taken === undefined || found.has(taken)) continue;
@@ -41,6 +46,12 @@ export function twoStepLocks(program: Program, unit: FileUnit): readonly TwoStep
     if (lock !== undefined) found.set(taken, lock);
   }
   return [...found.values()];
+}
+
+/** `work().finally(() => cache.del(key))`. */
+function isInFinallyCallback(unit: FileUnit, { function: id }: CallEvent): boolean {
+  const passed = unit.index.passedTo.get(id)?.call;
+  return passed !== undefined && calledName(unit, passed) === 'finally';
 }
 
 function isNamed(unit: FileUnit, call: CallEvent, names: RegExp): boolean {
@@ -92,22 +103,33 @@ interface Steps {
 
 function lockOf(program: Program, unit: FileUnit, { looked, taken, back }: Steps): TwoStepLock | undefined {
   const ref = { unit, call: taken };
-  const store = storedBy(program, unit, taken, 'write');
-  if (store === undefined || storedBy(program, unit, looked, 'read') === undefined || storedBy(program, unit, back, 'write') === undefined) return undefined;
-  if (acquisitionAt(program, ref) !== undefined || !isMeantAsLock(unit, { looked, taken, back })) return undefined;
-  const { library, operation } = store.callee;
-  const visit = newVisit(program, { ref, library, operation, facts: lockFacts, on: undefined });
+  const primitive = storeOfSteps(program, unit, { looked, taken, back });
+  if (primitive === undefined || acquisitionAt(program, ref) !== undefined || !isMeantAsLock(unit, { looked, taken, back })) return undefined;
+  const visit = newVisit(program, primitive);
+  const ttl = ttlOfPut(program, ref);
   const within = callsRun(unit, taken.function).filter((call) => call.span[0] >= taken.span[1] && call.span[0] < back.span[0]);
   visitCalls(visit, { unit, root: taken.function, from: taken.span[1], frame: undefined }, within);
   return {
     location: locate(unit, taken.span),
     what: calleeName(unit, taken),
-    library: libraryRef(program, library, unit.path),
+    library: { ...libraryRef(program, primitive.library, unit.path), ...(primitive.shaped === true && { title: 'the store of the lock' }) },
     looked: locate(unit, looked.span),
     ...(storesSame(program, unit, taken) && endsWork(unit, taken, back) && !marksWork({ unit, id: taken.arguments[0]?.value ?? -1 }) && { freed: { location: locate(unit, back.span), what: calleeName(unit, back) } }),
     effects: [...visit.effects.values()],
     complete: visit.complete,
+    ...(ttl !== undefined && visit.renews !== true && { lease: { ttl, lasts: lastsBetween(program, ref, back.span[0], within, primitive) } }),
   };
+}
+
+/** A cache; or a store that is out of sight, where the key says that it is a lock. */
+function storeOfSteps(program: Program, unit: FileUnit, { looked, taken, back }: Steps): Primitive | undefined {
+  const ref = { unit, call: taken };
+  const store = storedBy(program, unit, taken, 'write');
+  if (store !== undefined && storedBy(program, unit, looked, 'read') !== undefined && storedBy(program, unit, back, 'write') !== undefined) {
+    return { ref, library: store.callee.library, operation: store.callee.operation, facts: lockFacts, on: undefined };
+  }
+  const isShared = store === undefined && namesLock({ unit, id: taken.arguments[0]?.value ?? -1 }) && ttlOfPut(program, ref) !== undefined && [looked, taken].every((call) => useOfStore(program, { unit, call }) !== undefined);
+  return isShared ? primitiveOfPut(program, ref, [back]) : undefined;
 }
 
 /** The key, the call or what is looked up speaks of a lock, or it is given back whatever happens: `typing:42` for five seconds keeps nobody from working. */

@@ -1,7 +1,7 @@
 /** Lock helpers whose code is not in sight: of a package of the company, or injected by a token. A time to live shows that it is no mutex of this process. */
 import { callees } from '../calls/callee.ts';
 import { isSpan } from '../clocks/names.ts';
-import { boundTo, calledName, receiverOf, wordOf } from '../clocks/words.ts';
+import { boundTo, calledName, receiverOf, wordOf, wordsOf } from '../clocks/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 import { continuationOf } from './continuation.ts';
@@ -12,6 +12,8 @@ import { isUnseen } from './shaped.ts';
 export interface UnseenLock {
   readonly resource: Ref;
   readonly runs: Ref | undefined;
+  /** The lease, of a `redlock` that is asked for a lock and no more: it counts in milliseconds, and renews nothing. */
+  readonly ms: Ref | undefined;
 }
 
 const locking = /^(try|wait)?_?(for|to)?_?(acquire|take|obtain|get|set|with|using|(run|execute|do)(With|In|Under)|run)?(distributed|redis)?_?lock(ed)?$/i;
@@ -22,11 +24,20 @@ const onLocks = /^(try)?(acquire|obtain|using|run|execute)$/i;
 /** `locks.acquire('order:1', 30_000)`, `withLock(key, { ttl }, work)`. Who locks an account or a sum says no key. */
 export function unseenLock(program: Program, ref: CallRef): UnseenLock | undefined {
   const { unit, call, frame } = ref;
-  if (call.arguments.length < 2 || !isCalledForLock(ref) || !callees(program, ref).every(isUnseen)) return undefined;
-  const [resource, ...others] = call.arguments.map(({ value: id }): Ref => ({ unit, id, frame }));
+  if (!isCalledForLock(ref) || !callees(program, ref).every(isUnseen)) return undefined;
+  const given = call.arguments.map(({ value }) => value);
+  const named = keyInOptions(unit, given[0] ?? -1);
+  const [resource, ...others] = [...named, ...given].map((id): Ref => ({ unit, id, frame }));
   if (resource === undefined || !isKey(program, resource) || !others.some((one) => isTimeToLive(program, one))) return undefined;
   const isRunning = continuationOf(unit, call) === undefined;
-  return { resource, runs: isRunning ? others.find((one) => program.evaluate(one).is === 'function') : undefined };
+  const isRedlock = /^(acquire|lock)$/.test(calledName(unit, call) ?? '') && wordsOf(unit, receiverOf(unit, call) ?? -1).slice(-1).some((word) => /^_?redlock$/i.test(word));
+  return { resource, runs: isRunning ? others.find((one) => program.evaluate(one).is === 'function') : undefined, ms: isRedlock ? others[0] : undefined };
+}
+
+/** `acquire({ key, ttl })`. */
+function keyInOptions(unit: CallRef['unit'], id: number): readonly number[] {
+  const value = unit.facts.values[id];
+  return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' && /^(key|resource|lock(Key|Name))$/.test(member.key) ? [member.value] : [])).slice(0, 1) : [];
 }
 
 function isCalledForLock({ unit, call }: CallRef): boolean {

@@ -90,7 +90,7 @@ describe('a row that is the lock', () => {
 
   it('passes on where it says when it expires, or the store removes it', () => {
     expect(ttl(take().replace('GIVE', '{ _id: id }'))).toEqual({ kind: 'none' });
-    expect(ttl(take('_id: id, expiresAt: new Date(Date.now() + 1000)').replace('GIVE', '{ _id: id }'))).toEqual({ kind: 'finite' });
+    expect(ttl(take('_id: id, expiresAt: new Date(Date.now() + 1000)').replace('GIVE', '{ _id: id }'))).toEqual({ kind: 'finite', ms: 1000 });
     expect(ttl(`${take().replace('GIVE', '{ _id: id }')} export const prepare = () => locks.createIndex({ createdAt: 1 }, { expireAfterSeconds: 60 });`)).toEqual({ kind: 'finite' });
   });
 

@@ -1,5 +1,6 @@
 /** What a write does to the state when it comes late. */
 import { callees } from '../../calls/callee.ts';
+import { calleeName } from '../../calls/name.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
@@ -35,6 +36,7 @@ const definesSchema = /^(create|ensure)(Index(es)?|Collection)$|^put(Mapping|Set
 export function undoes(visit: Visit, { ref, callee, statement, effect, store }: Write): boolean {
   const { program } = visit;
   if (effect !== 'idempotent' || isDeletion(callee.name, statement) || definesSchema.test(callee.name) || !visit.read.some((one) => mayBeSame(one, store))) return false;
+  if (callee.library.category === 'database' && /cache/i.test(store.table ?? calleeName(ref.unit, ref.call))) return false;
   if (callee.library.category === 'database' && setsState(program, statement)) return true;
   const isRead = (one: CallRef) => visit.readers.has(one.call) && callees(program, one).some((found) => found.is === 'operation' && found.library === callee.library);
   return valuesOf(ref, statement).some((value) => comesFromRead(program, value, { isRead, seen: new Set() }));

@@ -48,15 +48,30 @@ function waiting(program: Program, { ref, outgoing }: Statement): readonly Leavi
   return found !== undefined && isWaitedFor(ref) ? [leavingCall(program, ref.unit, ref.call, found)] : [];
 }
 
-function lasting(program: Program, { ms, end, because, formula }: Time, statements: readonly Statement[], extended: boolean): SectionTime {
+function lasting(program: Program, time: Time, statements: readonly Statement[], extended: boolean): SectionTime {
+  const { ms, end, because, formula } = time.requests > mostRequests ? longestStep(time) : time;
   const outgoing = statements.flatMap((one) => one.outgoing);
-  const endless = end === 'unbounded' ? outgoing.find((one) => one.waited && isEndless(program, one)) : undefined;
+  // More ways to a peer are known than are timed: through a table of senders, a hook, a function that is handed over.
+  const endless = outgoing.find((one) => one.waited && isEndless(program, one) && (end === 'unbounded' || !isCutShort(program, one)));
   const reason = endless === undefined ? because : `${calleeName(endless.ref.unit, endless.ref.call)} has no deadline`;
-  return { ms, end, formula, ...(reason === undefined ? {} : { because: reason }), extended, ...(endless === undefined ? {} : { endless: pathOf(endless) }), waits: statements.flatMap((one) => waiting(program, one)) };
+  return { ms, end: endless === undefined ? end : 'unbounded', formula, ...(reason === undefined ? {} : { because: reason }), extended, ...(endless === undefined ? {} : { endless: pathOf(endless) }), waits: statements.flatMap((one) => waiting(program, one)) };
+}
+
+/** More than these do not all run into their deadlines and let the work go on. */
+const mostRequests = 30;
+
+function longestStep(time: Time): Time {
+  const { ms = 0, formula = '?' } = time.longest ?? {};
+  return { ...time, ms, formula, end: time.end === 'known' ? 'unknown' : time.end };
 }
 
 function isEndless(program: Program, { ref, callee }: Outgoing): boolean {
   return callee.operation.is === 'remote-call' && boundAround(program, ref.unit, ref.call) === undefined && remoteTime(program, ref, callee as RemoteCallee).end === 'unbounded';
+}
+
+/** Somebody on the way may stop waiting, or the answer is a stream that is read elsewhere. */
+function isCutShort(program: Program, one: Outgoing): boolean {
+  return isStream(one) || one.hops.some(({ unit, call }) => boundAround(program, unit, call) !== undefined || /timeout|deadline|race/i.test(calleeName(unit, call)));
 }
 
 /** Somebody in the function makes the lease longer, or asks whether it holds. */

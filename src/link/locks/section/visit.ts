@@ -8,13 +8,15 @@ import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { SectionEffect } from '../../program-facts.ts';
 import { runIndirectly } from '../../reach/indirect.ts';
+import { presumedRemote } from '../../reach/presumed.ts';
+import { functionsInTable } from '../../reach/table.ts';
 import { isPassing } from '../../retries/effects/deed.ts';
 import { nameAround } from '../../retries/effects/question.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
 import { answeredAt } from '../continuation.ts';
 import { keyOfLock } from '../deletions.ts';
 import { keyText } from '../key-text.ts';
-import { speaksOfLock } from '../lock-words.ts';
+import { handlesLock, speaksOfLock } from '../lock-words.ts';
 import type { Primitive } from '../primitive.ts';
 import { renewsByName } from '../renewed.ts';
 import { scriptAt, scriptEffect, type Script } from '../script.ts';
@@ -158,11 +160,17 @@ function hasEnough({ effects }: Visit): boolean {
 
 /** Seen from anywhere where the chain of calls is too long to tell. */
 function calleesOf(program: Program, ref: CallRef): readonly [CallRef, readonly Callee[]] {
-  const found = callees(program, ref);
+  const found = callees(program, ref).map((callee) => presumedPeer(program, ref, callee) ?? callee);
   if (ref.frame === undefined || !found.every(({ is }) => is === 'unknown' || is === 'builtin')) return [ref, found];
   const anywhere: CallRef = { unit: ref.unit, call: ref.call };
   const others = callees(program, anywhere);
   return others.some(({ is }) => is === 'operation' || is === 'function') ? [anywhere, others] : [ref, found];
+}
+
+/** Of a store that is out of sight nobody knows what keys it has, and so what it refuses. */
+function presumedPeer(program: Program, ref: CallRef, callee: Callee): Callee | undefined {
+  const found = presumedRemote(program, ref, callee);
+  return found?.library.category === 'database' ? undefined : found;
 }
 
 function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
@@ -174,14 +182,15 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
     case 'class':
       return false;
     default:
-      for (const fn of runIndirectly(visit.program, ref)) visitFunction(visit, fn, fn.frame);
+      for (const fn of [...runIndirectly(visit.program, ref), ...functionsInTable(visit.program, ref)]) visitFunction(visit, fn, fn.frame);
       if (callee.is !== 'builtin' || !isOfLanguage(callee.name, ref)) lose(visit, ref);
       return false;
   }
 }
 
 function visitCalled(visit: Visit, ref: CallRef, fn: FunctionValue): boolean {
-  if (isRecord(fn.unit.facts.functions[fn.function]?.name) || answersEarly(ref, fn)) return false;
+  const { name = '' } = fn.unit.facts.functions[fn.function] ?? {};
+  if (isRecord(name) || handlesLock(name) || answersEarly(ref, fn)) return false;
   if (isDetached(visit.program, ref)) {
     visit.complete = false;
     return false;
