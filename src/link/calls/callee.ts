@@ -35,9 +35,23 @@ export function calleeOf(program: Program, ref: CallRef): Callee {
 }
 
 function find(program: Program, ref: CallRef): readonly Callee[] {
+  const parent = parentOfLibrary(program, ref);
+  if (parent !== undefined) return [parent];
   const value = program.evaluate({ unit: ref.unit, id: ref.call.callee, frame: ref.frame });
   const found = value.is === 'choice' ? value.options.map((option) => calleeFrom(program, ref, option)) : [calleeFrom(program, ref, value)];
   return ref.call.construct ? found.map((callee) => markedByArgument(program, ref, callee) ?? callee) : found;
+}
+
+/** `super({ host })` in `class Cache extends Redis` is `new Redis({ host })`. */
+function parentOfLibrary(program: Program, ref: CallRef): Callee | undefined {
+  const { unit, call } = ref;
+  const callee = unit.facts.values[call.callee];
+  const id = callee?.kind === 'super' ? unit.facts.classes[callee.class ?? -1]?.extends : undefined;
+  const written = id === undefined ? undefined : program.evaluate({ unit, id });
+  const parent = written?.is === 'external' ? externalItself(program, written) : written;
+  if (parent?.is !== 'library') return undefined;
+  const made = operationFrom(program, ref, { library: parent.library, name: parent.kind, on: parent }, invocation(parent.library, parent.kind, true));
+  return made.is === 'operation' && made.operation.is === 'client' ? made : undefined;
 }
 
 /** A class that is not here is known by what it is constructed with. */

@@ -5,6 +5,8 @@ import type { FileUnit } from '../program/unit.ts';
 /** The callee as written, near enough for a message: `axios.post`, `new Redis`, `this.http.get`. */
 export function calleeName(unit: FileUnit, call: CallEvent): string {
   const callee = unit.facts.values[call.callee];
+  const parent = callee?.kind === 'super' ? unit.facts.classes[callee.class ?? -1]?.extends : undefined;
+  if (parent !== undefined) return `super(…) of ${nameOf(unit, parent, 0)}`;
   const written = nameOf(unit, call.callee, 0);
   // `(own ?? fetch)(url)`.
   const name = written === '…' && callee?.kind === 'choice' ? nameOf(unit, callee.options[1], 0) : written;

@@ -16,8 +16,18 @@ export function areOptionsFilled(program: Program, { unit, call }: CallRef, { op
   const names = options.filter(({ coverage, form }) => coverage !== 'connect' && (form === 'duration' || form === 'abort-signal')).map(({ path }) => path);
   return call.arguments.some(({ value: id }) => {
     const object = unit.facts.values[id];
+    if (object?.kind === 'member') return isWrittenBefore({ unit, call }, object.property, names);
     const isNamed = object?.kind === 'object' && (object.span[0] < call.span[0] || object.span[1] > call.span[1]);
     return isNamed && (isAssigned(program, unit, id, names) || unit.facts.calls.some((other) => other !== call && fills(program, unit, other, id, names)));
+  });
+}
+
+/** `settings.http.timeout = 5000; axios.create(settings.http)`: each reading of a member is a value of its own. */
+function isWrittenBefore({ unit, call }: CallRef, member: string | ValueId, names: readonly string[]): boolean {
+  const [start = 0] = unit.facts.functions[call.function]?.span ?? [];
+  return [...unit.index.memberWrites].some(([id, writes]) => {
+    const object = unit.facts.values[id];
+    return object?.kind === 'member' && object.property === member && writes.some(({ property, event: { span } }) => names.includes(String(property)) && start <= span[0] && span[1] <= call.span[0]);
   });
 }
 

@@ -1,11 +1,12 @@
 /** The worst case of one remote call: what its deadline allows for each attempt of its library. */
-import type { RemoteCallOperation } from '../../catalog/schema.ts';
+import type { DeadlineFacts, RemoteCallOperation } from '../../catalog/schema.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { argumentsFrom } from '../calls/arguments.ts';
 import { calleeName } from '../calls/name.ts';
 import { defaultDeadline, ownOutcome, unboundedOutcome, type RemoteCallee } from '../deadlines/call.ts';
 import { clientOf, deadlineFacts } from '../deadlines/client.ts';
 import { byCaller, toDeadline } from '../deadlines/outcome.ts';
+import { areOptionsFilled, setAside } from '../deadlines/set-aside.ts';
 import { libraryLayer } from '../nested-retries/library-layer.ts';
 import type { Program } from '../program/program.ts';
 import { locate } from '../program/unit.ts';
@@ -18,7 +19,7 @@ export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee)
   if (waitsOnPurpose(operation)) return unknownRequest('a stream lasts as long as it is read');
   const client = clientOf(program, callee.on);
   const facts = deadlineFacts(callee.library, operation) ?? client?.facts;
-  const deadline = toDeadline(unboundedOutcome(program, ref, callee), () => defaultDeadline(facts));
+  const deadline = unlessSetAside(program, toDeadline(unboundedOutcome(program, ref, callee), () => defaultDeadline(facts)), facts, [ref, client?.creation]);
   const own = ownOutcome(program, ref, callee, client).kind === 'set';
   const until = own ? signalOf(program, ref) : undefined;
   const once: Time = { ...timeOf(program, ref, deadline, own), ...(until === undefined ? {} : { until }) };
@@ -27,6 +28,10 @@ export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee)
   if (layer?.attempts === undefined) return once;
   const delays = { growth: 'same', first: 0 } as const;
   return repeated(once, { attempts: layer.attempts, delays, location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call) });
+}
+
+function unlessSetAside(program: Program, deadline: Deadline, facts: DeadlineFacts | undefined, places: readonly (CallRef | undefined)[]): Deadline {
+  return deadline.kind === 'none' && facts !== undefined && places.some((place) => place !== undefined && areOptionsFilled(program, place, facts)) ? setAside : deadline;
 }
 
 /** The call that made the signal which the call is given. */
