@@ -1,6 +1,6 @@
 /** Deadlines that are set by a statement of its own, which the value of the options does not show. */
 import type { DeadlineFacts } from '../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { methodCalls } from '../calls/search.ts';
 import { optionAt } from '../library/option-path.ts';
@@ -16,18 +16,18 @@ export function areOptionsFilled(program: Program, { unit, call }: CallRef, { op
   const names = options.filter(({ coverage, form }) => coverage !== 'connect' && (form === 'duration' || form === 'abort-signal')).map(({ path }) => path);
   return call.arguments.some(({ value: id }) => {
     const object = unit.facts.values[id];
-    if (object?.kind === 'member') return isWrittenBefore({ unit, call }, object.property, names);
+    if (object?.kind === 'member') return isWrittenBefore({ unit, call }, object, names);
     const isNamed = object?.kind === 'object' && (object.span[0] < call.span[0] || object.span[1] > call.span[1]);
     return isNamed && (isAssigned(program, unit, id, names) || unit.facts.calls.some((other) => other !== call && fills(program, unit, other, id, names)));
   });
 }
 
 /** `settings.http.timeout = 5000; axios.create(settings.http)`: each reading of a member is a value of its own. */
-function isWrittenBefore({ unit, call }: CallRef, member: string | ValueId, names: readonly string[]): boolean {
+function isWrittenBefore({ unit, call }: CallRef, given: Extract<Value, { kind: 'member' }>, names: readonly string[]): boolean {
   const [start = 0] = unit.facts.functions[call.function]?.span ?? [];
   return [...unit.index.memberWrites].some(([id, writes]) => {
     const object = unit.facts.values[id];
-    return object?.kind === 'member' && object.property === member && writes.some(({ property, event: { span } }) => names.includes(String(property)) && start <= span[0] && span[1] <= call.span[0]);
+    return object?.kind === 'member' && object.object === given.object && object.property === given.property && writes.some(({ property, event: { span } }) => names.includes(String(property)) && start <= span[0] && span[1] <= call.span[0]);
   });
 }
 

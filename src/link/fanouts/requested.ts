@@ -42,8 +42,8 @@ const many = /^(ids|uuids|keys|items|records|rows|entries|events|payloads|operat
 export function requestedSize(program: Program, path: readonly string[]): Size {
   const name = path.at(-1);
   const why = `a request makes ${name ?? 'its body'} as long as it likes`;
-  // In an open world the schema may be out of sight.
-  if (name === undefined || path.length > 1 || !many.test(name) || program.files === undefined) return perhapsLong(why);
+  if (name === undefined || path.length > 1 || !many.test(name)) return perhapsLong(why);
+  if (program.files === undefined) return { kind: 'unknown', reason: `a schema elsewhere may set a most for ${name}`, seen: 'importer-exempts' };
   return cappedNames(program).has(name) ? bounded('what a request may hold') : { ...unbounded(why), requested: name };
 }
 

@@ -27,7 +27,7 @@ function firstAsked(program: Program, unit: FileUnit, id: FunctionId): readonly 
   return none;
 }
 
-export function askedOutOfSightAt(program: Program, ref: CallRef): readonly Outgoing[] {
+function askedOutOfSightAt(program: Program, ref: CallRef): readonly Outgoing[] {
   const { used } = ref.call;
   const [callee, ...others] = used === 'awaited' || used === 'returned' || used === 'chained' ? callees(program, ref) : [];
   if (callee === undefined || others.length > 0) return none;

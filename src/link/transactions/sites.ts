@@ -5,7 +5,6 @@ import { reachOfCall } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { TransactionSite } from '../program-facts.ts';
-import { askedOutOfSightAt } from '../reach/out-of-sight.ts';
 import { callersOf } from '../reach/callers.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../reach/outgoing.ts';
 import { isForWantOfMemory } from '../reach/remembered.ts';
@@ -70,7 +69,7 @@ function leaving(program: Program, ref: CallRef, body: Body): Outgoing | undefin
   const given = brought && program.evaluate(brought);
   if (given !== undefined) return given.is === 'function' ? first(outgoingOf(program, given.unit, given.function, 'peers'), program) : undefined;
   if (!isWaitedFor(ref)) return undefined;
-  const found = first(outgoingOfCall(program, ref, 'peers'), program) ?? (doesMore(program, ref.unit, body) ? throughCallers(program, ref) : undefined) ?? first(askedOutOfSightAt(program, ref), program);
+  const found = first(outgoingOfCall(program, ref, 'peers'), program) ?? (doesMore(program, ref.unit, body) ? throughCallers(program, ref) : undefined);
   return found === undefined || extent === undefined || (!isLeftRunning(ref, extent.function) && isAwaitedInside(ref.unit, ref.call, extent)) ? found : undefined;
 }
 
