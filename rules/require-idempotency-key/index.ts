@@ -57,6 +57,7 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
 }
 
 function judgeHarmful(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[]): SiteVerdict<MessageId> {
+  if (retry.leftAtOnce === true) return unknown(retry.location, { reason: 'no caller is known to ask for more than one attempt' });
   if (retry.picked === true) return unknown(retry.location, { reason: 'none of the failures that are tried again is known to leave the work done' });
   return retry.retries === 'listed' ? unknown(retry.location, { reason: 'a list that is out of sight says which failures are tried again' }) : breaksAt(retry, first, harmful);
 }

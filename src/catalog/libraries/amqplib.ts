@@ -2,7 +2,7 @@ import type { LibraryFacts } from '../schema.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const idempotent = { ...call, effect: 'idempotent' } as const;
-const send = { ...call, effect: 'write', delivers: 'message' } as const;
+const send = { ...call, effect: 'write', delivers: 'message', unanswered: true } as const;
 const connect = {
   is: 'client', returns: 'connection', keeps: 'connections', options: [0, 1], deadline: 'connection', retry: 'recovery', url: { argument: 0, carriesOptions: true },
 } as const;

@@ -30,6 +30,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly setters?: readonly ChainedSetter[];
   /** 'message' for sends to a broker or queue, for delivery rules. */
   readonly delivers?: 'message' | 'mail' | 'job';
+  /** It returns as soon as the message is buffered: only a callback hears of an answer. */
+  readonly unanswered?: true;
   /** It resolves on 4xx and 5xx too: the members of the answer that tell (`ok`, `status`). */
   readonly failureIn?: readonly string[];
   /** The argument with the address; without a host only a browser knows what it means. */

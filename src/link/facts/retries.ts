@@ -28,6 +28,8 @@ export interface RetryConstruct {
   readonly retries: 'all' | 'some' | 'listed' | 'nothing-done' | 'unknown';
   /** Only failures go round that are picked by code or name, and none of them is a lost answer or a peer that failed midway; or only reads do. */
   readonly picked?: true;
+  /** One attempt is the default, and no caller is seen to ask for more. */
+  readonly leftAtOnce?: true;
   /** The helper's own body decides that, for all its callers alike: it is judged there. */
   readonly decidedIn?: string;
   /** The call of a library that would choose by itself, and that a function of this code overrules. */

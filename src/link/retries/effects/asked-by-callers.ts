@@ -7,7 +7,8 @@ import { callersOf } from '../../reach/callers.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { isPassing } from './deed.ts';
 import { effectsOfCalls, isHarmful } from './effects.ts';
-import { asksForOnce, sparesWrites } from './once-for-writes.ts';
+import { carriesKey } from './idempotency.ts';
+import { asksForOnce, isOnceByDefault, sparesWrites } from './once-for-writes.ts';
 import { nameAround } from './question.ts';
 
 /** Calls that are looked at for one request, and functions that hand it on. */
@@ -40,10 +41,17 @@ export function isJudgedAtCaller({ unit, function: id }: FunctionValue, from: Ca
 }
 
 export function asCallersAsk(program: Program, unit: FileUnit, one: RetryConstruct): RetryConstruct {
+  if (isLeftAtOnce(program, unit, one)) return { ...one, leftAtOnce: true };
   const fn = wrapperOf(program, unit, one);
   const callers = fn === undefined ? [] : callersOf(program, fn).filter((from) => !isJudgedAtCaller(fn, from));
   const found = fn && madeBy(program, fn, callers, one);
   return found === undefined ? one : { ...one, runs: [found.run, ...one.runs], related: [{ location: found.by, message: 'asked for here' }, ...one.related] };
+}
+
+/** The count of a function that calls itself is its counter. */
+function isLeftAtOnce(program: Program, unit: FileUnit, { form, runs, location }: RetryConstruct): boolean {
+  const fn = (form === 'loop' || form === 'helper' || form === 'option') && runs.some(isHarmful) ? functionAround(unit, location.start.offset) : undefined;
+  return fn !== undefined && isOnceByDefault(program, fn, location.end.offset) && callersOf(program, fn).slice(0, most).every((from) => asksForOnce(program, fn, from, true));
 }
 
 export interface Made {
@@ -56,6 +64,7 @@ export function madeBy(program: Program, fn: FunctionValue, callers: readonly Ca
   const open = runs.filter(isOpen);
   const asking = callers.filter((from) => !asksForOnce(program, fn, from, form !== 'recursion' && form !== 'timer')).slice(0, most).map((from) => ({ from, depth: 0 }));
   for (const { from, depth } of asking) {
+    if (carriesKey(program, from)) continue;
     const run = effectsOfCalls(program, [from], 'wrapper').runs.find(({ location }) => open.some((one) => isSame(one.location, location)));
     if (run !== undefined && isHarmful(run) && run.key === 'none') return { run, by: locate(from.unit, from.call.span) };
     if (run !== undefined && isOpen(run) && depth < deepest) asking.push(...handedOnBy(program, from).slice(0, most - asking.length).map((outer) => ({ from: outer, depth: depth + 1 })));

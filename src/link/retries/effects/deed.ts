@@ -32,7 +32,7 @@ function isMethodForDeed({ unit, call }: CallRef, method: string, names: Names):
   if (/^(post|request)$/.test(method)) return namesDeed(purposeIn(names) ?? '');
   // `embeddings.create`: what is made stands before the verb.
   const made = /^create$/.test(method) ? (calleeName(unit, call).split('.').at(-2) ?? '') : '';
-  return isSdkDeed(method) && !isKeptNowhere(made);
+  return isSdkDeed(method) && !isKeptNowhere(made.replace(/Api$/, '')) && !/\.oauth2?\./i.test(calleeName(unit, call));
 }
 
 function isRequestForDeed(program: Program, ref: CallRef, names: Names): boolean {

@@ -13,7 +13,7 @@ import { keyOf } from './idempotency.ts';
 import { isForOtherJob } from './job-handlers.ts';
 import { addressText, isHarmlessByName, nameAround } from './question.ts';
 import { secondTime } from './second-time.ts';
-import { isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
+import { hasCallback, isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
 import { isDoneUnlessRecorded, isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -174,7 +174,8 @@ const running: ReadonlySet<string> = new Set(['transaction', 'lock-section', 'bo
 function visitOperation(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): void {
   const { operation } = callee;
   if (operation.is === 'remote-call') {
-    record(search, ref, callee);
+    // Without an answer there is none to lose.
+    if (search.more || operation.unanswered !== true || hasCallback(ref.unit, ref.call)) record(search, ref, callee);
     return;
   }
   const outer = search.transaction;

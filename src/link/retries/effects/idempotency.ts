@@ -124,7 +124,7 @@ function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   return isOpen(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
 }
 
-const keyMember = /^(id|_id|identifier|uuid|guid|key|nonce|reference|clientToken|jobId|dedup\w*)$|(idempotency|dedup)|(request|message|event|order|payment|external|client|transaction|run|correlation)_?(id|key|token|ref|reference|hash)(_?prefix)?$|^(raw|signed)_?(tx|transaction)$/i;
+const keyMember = /^(id|_id|identifier|uuid|guid|key|nonce|reference|clientToken|jobId|dedup\w*)$|(idempotency|dedup)|(request|message|event|order|payment|external|client|transaction|run|correlation|shipment|delivery|batch|click)_?(id|key|token|ref|reference|hash)(_?prefix)?$|^(raw|signed)_?(tx|transaction)$/i;
 
 /** It proves that a request is fresh, and goes with what is signed: made anew it is no key that was meant to last. */
 const proving = /^nonce$/i;
@@ -138,6 +138,11 @@ function bodyKey(program: Program, ref: CallRef, attempt: Attempt): Key {
   const proof = memberOf((key) => proving.test(key));
   if (proof !== undefined && !isMadeAnew(program, proof, attempt)) return 'stable';
   return ref.call.arguments.some(({ value }) => sendsOpaque(program, { ...ref, id: value })) ? 'unknown' : 'none';
+}
+
+/** What a caller hands to a wrapper holds an id, however the wrapper comes to send it. */
+export function carriesKey(program: Program, from: CallRef): boolean {
+  return from.call.arguments.some(({ value }) => bodiesOf(program, { ...from, id: value }, 0).some((body) => memberRef(program, body, (key) => keyMember.test(key)) !== undefined));
 }
 
 /** `insertInto('files').values({ id }).execute()`: the row is told further up. */
@@ -164,9 +169,12 @@ function isOpaque(program: Program, ref: Ref, depth: number): boolean {
   return optionsOf(program.evaluate(ref)).some(({ is }) => !legible.has(is));
 }
 
-function isMapped(program: Program, ref: Ref): boolean {
+/** Also `{ events: list.map(…) }`. */
+function isMapped(program: Program, ref: Ref, depth = 0): boolean {
   const given = program.evaluate(ref);
-  return given.is === 'unknown' && /\.(map|flatMap)\b|what a callback gives/.test(given.reason);
+  if (given.is === 'unknown') return /\.(map|flatMap)\b|what a callback gives/.test(given.reason);
+  const [only, ...others] = partsOf(given);
+  return depth === 0 && only !== undefined && others.length === 0 && isMapped(program, only, 1);
 }
 
 /** The argument itself, the objects and lists in it, and what `JSON.stringify` is given. */

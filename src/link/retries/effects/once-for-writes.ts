@@ -2,13 +2,13 @@
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../values/abstract.ts';
+import { optionsOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
 import { wordIn } from '../../values/word.ts';
 import { contains } from '../turns/turn.ts';
 import { arePicked } from './picked.ts';
 import { stepsIn } from './ways.ts';
 
-const howOften = /retr(y|ies|y_?able)$|attempts$|tries$|^backoff$|max_?retr|retry_?(limit|enabled)/i;
+const howOften = /retr(y|ies|y_?able)$|attempts$|tries$|^backoff$|max_?retr|^try_?count$|retry_?(limit|enabled)/i;
 const denied = /^(no|skip|disable|without|dont)/i;
 
 function valuesIn({ unit, function: id }: FunctionValue): readonly (readonly [Value, ValueId])[] {
@@ -30,9 +30,24 @@ export function asksForOnce(program: Program, fn: FunctionValue, from: CallRef, 
   const parameters = fn.unit.facts.functions[fn.function]?.parameters ?? [];
   if (from.call.arguments.some(({ value }, index) => saysOnce(program, from.unit, parameters[index]?.name ?? '', value))) return true;
   const frame = byDefault ? program.frame(fn, from) : undefined;
-  return frame !== undefined && valuesIn(fn).some(([value, id]) => {
-    const given = value.kind === 'default' ? value.value : value.kind === 'choice' && value.operator !== '?:' ? value.options[0] : undefined;
-    return given !== undefined && isOnce(wordIn(fn.unit.facts, given) ?? '', () => program.evaluate({ unit: fn.unit, id, frame }));
+  return byDefault && countsIn(fn).some(({ name, id, fallback }) => {
+    const told = program.evaluate({ unit: fn.unit, id, frame });
+    // Where one attempt is the default, more have to be in sight.
+    return isOnce(name, () => told) || (isOnce(name, () => program.evaluate({ unit: fn.unit, id: fallback })) && !optionsOf(told).some((one) => one.is === 'constant' && !isOnce(name, () => one)));
+  });
+}
+
+/** `options.retries ?? 0`, before that offset. */
+export function isOnceByDefault(program: Program, fn: FunctionValue, offset: number): boolean {
+  return countsIn(fn).some(({ name, at, fallback }) => at < offset && isOnce(name, () => program.evaluate({ unit: fn.unit, id: fallback })));
+}
+
+/** What says how often, and has a default. */
+function countsIn(fn: FunctionValue): readonly { name: string; id: ValueId; at: number; fallback: ValueId }[] {
+  return valuesIn(fn).flatMap(([value, id]) => {
+    const [given, fallback] = value.kind === 'default' ? [value.value, value.fallback] : value.kind === 'choice' && value.operator !== '?:' ? value.options : [];
+    const name = given === undefined ? '' : (wordIn(fn.unit.facts, given) ?? '');
+    return fallback !== undefined && howOften.test(name) ? [{ name, id, at: value.span[0], fallback }] : [];
   });
 }
 

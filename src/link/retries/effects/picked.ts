@@ -25,6 +25,9 @@ const isOpen = (word: string): boolean => word !== '503' && leavesOpen.test(word
 const turnedAway = /rate_?limit|too_?many|throttl|quota|busy|overload|unauthori[sz]ed|forbidden|expired|not_?found|^is(Idempotent|Safe)(Request|Method)/i;
 export const isTurnedAway = (name: string): boolean => turnedAway.test(name);
 
+/** A predicate of such a name may agree to anything. */
+const judging = /^(is|should|can)_?(Retr|Transient|Tempor|Recover)/i;
+
 const detail = /status|code|errno|message|msg|reason|method|^(name|type|error)$/i;
 const idempotent = /^(is)?_?(idempotent|safe)(Method|Request)?$/i;
 
@@ -103,7 +106,7 @@ function asksForAnswer(program: Program, ref: Ref, call: CallEvent, depth: numbe
   if (/^(includes|has|test|match|startsWith)$/.test(name)) return looksForAnswer(program, ref, call);
   const asked = optionsOf(program.evaluate({ ...ref, id: call.callee })).filter(({ is }) => is !== 'undefined');
   const own = asked.filter((one) => one.is === 'function');
-  if (own.length === 0) return turnedAway.test(name);
+  if (own.length === 0) return turnedAway.test(name) || (judging.test(name) && asked.some(({ is }) => is === 'unknown'));
   return depth < deepest && own.length === asked.length && own.every((fn) => agreesToPicked(program, fn, depth + 1));
 }
 

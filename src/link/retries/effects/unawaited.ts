@@ -12,9 +12,9 @@ import { arePicked } from './picked.ts';
 import { stepsIn } from './ways.ts';
 
 /** A callback may tell of the outcome. */
-export function isLeftBehind({ facts: { values } }: FileUnit, { used, arguments: given }: CallEvent): boolean {
-  return used === 'dropped' && given.every(({ value }) => values[value]?.kind !== 'function');
-}
+export const hasCallback = ({ facts: { values } }: FileUnit, call: CallEvent): boolean => call.arguments.some(({ value }) => values[value]?.kind === 'function');
+
+export const isLeftBehind = (unit: FileUnit, call: CallEvent): boolean => call.used === 'dropped' && !hasCallback(unit, call);
 
 /**
  * Its failure is caught, and the function neither throws nor answers anything by which its caller could tell; or only for
