@@ -8,6 +8,7 @@ import { locate, type FileUnit } from '../program/unit.ts';
 import type { RetryConstruct, RetryLayer } from '../program-facts.ts';
 import { jobHandlers } from '../retries/effects/job-handlers.ts';
 import { isPoll } from '../retries/effects/repeated.ts';
+import { isPresumed, type Path } from '../retries/flow/path.ts';
 import { errorsPicked } from '../retries/helpers/errors-picked.ts';
 import { callbackAt, helpersAt, type Helper } from '../retries/helpers/helper.ts';
 import { attemptsOf } from '../retries/judge/attempts.ts';
@@ -35,6 +36,11 @@ export function codeLayersIn(program: Program, unit: FileUnit): readonly CodeLay
 /** A conflict, a lock that is taken and a connection that is kept go wrong for reasons of their own. */
 const multiplying: ReadonlySet<RetryConstruct['purpose']> = new Set(['remote', 'handed', 'unknown']);
 
+/** What is only presumed to be a failure is not known to be the one that a retry within gives up with. */
+function multiplies(program: Program, unit: FileUnit, tried: RetryLoop['tried'], failing: readonly Path[]): boolean {
+  return !failing.every(isPresumed) && multiplying.has(purposeOf(program, unit, tried, failing)) && !isRefreshed(program, unit, failing);
+}
+
 function loopLayer(program: Program, { loop, paths, tried }: RetryLoop): CodeLayer {
   const { unit, region, turn } = loop;
   return {
@@ -45,7 +51,7 @@ function loopLayer(program: Program, { loop, paths, tried }: RetryLoop): CodeLay
     repeats: (callee) => goesRoundFor(program, unit, paths.failing, callee),
     delays: () => delayTimesOf(program, turn, loop, paths.failing),
     describe() {
-      if (!multiplying.has(purposeOf(program, unit, tried, paths.failing)) || isRefreshed(program, unit, paths.failing)) return undefined;
+      if (!multiplies(program, unit, tried, paths.failing)) return undefined;
       const { attempts } = attemptsOf(program, turn, loop, paths.failing, region);
       return withFactor(attempts, { location: locate(unit, region.headSpan), what: 'this loop', by: 'code' });
     },
@@ -73,7 +79,7 @@ function recursionLayer(program: Program, { unit, circle, failing, turn, tried }
     describe() {
       const { call, how } = circle.closing;
       const connects = isConnecting(unit, circle.start) || circle.chain.some((edge) => edge.how === 'failed-event');
-      if (call === undefined || connects || !multiplying.has(purposeOf(program, unit, tried, failing)) || isRefreshed(program, unit, failing)) return undefined;
+      if (call === undefined || connects || !multiplies(program, unit, tried, failing)) return undefined;
       const name = unit.facts.functions[circle.start]?.name ?? 'the function';
       const { attempts } = attemptsOf(program, turn, { unit }, failing);
       return withFactor(attempts, { location: locate(unit, call.span), what: how === 'timer' ? `the timer that runs ${name} again` : `${name}, which calls itself`, by: 'code' });

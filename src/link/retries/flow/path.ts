@@ -94,3 +94,7 @@ function failureKey(failure: Failure | undefined): string {
   if (id === undefined) failureIds.set(failure.region, (id = nextFailure++));
   return `c${id}`;
 }
+
+export function isPresumed({ failure }: Path): boolean {
+  return failure?.by === 'test' && failure.presumed === true;
+}

@@ -30,7 +30,7 @@ const code = /^(?:\d{3}|E[A-Z]{4,}|UND_ERR\w+)$/;
 function wordsWithin(program: Program, fn: FunctionValue, depth: number): readonly string[] {
   return onceFor<readonly string[]>(program, 'retries: errors picked', fn, [], () => {
     const { unit, function: id } = fn;
-    const own = unit.facts.functions.filter((one) => one.parent === id && takesError(one)).flatMap((one) => wordsOfBody(program, unit, one.id, 0));
+    const own = unit.facts.functions.filter((one) => one.parent === id && (takesError(one) || one.parameters[0]?.name === 'bail')).flatMap((one) => wordsOfBody(program, unit, one.id, 0));
     if (depth >= deepest) return own;
     const inner = callsWithin(unit, id).flatMap((call) => callees(program, { unit, call })).flatMap((callee) => (callee.is === 'function' && callee.fn.function !== id && helpersOf(program, callee.fn).length > 0 ? [callee.fn] : []));
     return [...own, ...inner.flatMap((one) => wordsWithin(program, one, depth + 1))];

@@ -8,7 +8,7 @@ import { callees } from '../../calls/callee.ts';
 import { throwsIn } from '../tried/throws.ts';
 import { changeOf } from '../turns/carried.ts';
 import { atomsOf } from '../flow/atoms.ts';
-import { testsOf, type Path } from '../flow/path.ts';
+import { isPresumed, testsOf, type Path } from '../flow/path.ts';
 import { boundOf, firstTurnBound, type Bound } from '../turns/bound.ts';
 import type { Turn } from '../turns/turn.ts';
 import { partsOf } from '../../values/heights.ts';
@@ -37,12 +37,18 @@ export function attemptsOf(program: Program, turn: Turn, at: Place, failing: rea
   const effective = perPath.map((bounds) => bounds.filter(({ by }) => by !== 'shutdown'));
   const unbounded = effective.filter((bounds) => bounds.length === 0);
   if (unbounded.length > 0 && shutdown) return { attempts: { kind: 'finite', by: 'signal' }, by: 'shutdown', shutdown };
-  if (unbounded.length > 0) return { attempts: { kind: 'endless' }, by: undefined, shutdown };
+  if (unbounded.length > 0) return withoutLimit(failing.filter((_, index) => effective[index]?.length === 0));
   const known = effective.map((bounds) => bounds.find(({ by }) => by === 'count') ?? bounds.find(({ by }) => by !== 'unknown'));
   if (known.includes(undefined)) {
     return { attempts: { kind: 'unknown', reason: effective.flat().find((bound) => bound.by === 'unknown')?.reason ?? 'the limit is out of sight' }, by: 'unknown', shutdown };
   }
   return { attempts: finite(effective, known[0]?.by), by: known.every((bound) => bound?.by === 'count') ? 'count' : known[0]?.by, shutdown };
+}
+
+/** What is only presumed to be a failure may be a wait that is meant to last. */
+function withoutLimit(ways: readonly Path[]): Attempts {
+  if (ways.every(isPresumed)) return { attempts: { kind: 'unknown', reason: 'no test says that what it goes round after is a failure' }, by: 'unknown', shutdown: false };
+  return { attempts: { kind: 'endless' }, by: undefined, shutdown: false };
 }
 
 /** `await pause(error, attempt)`, which throws at last: it is given the attempt and may decide by it. */

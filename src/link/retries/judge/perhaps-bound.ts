@@ -20,8 +20,20 @@ const countingDown = /attempts|tries|budget/i;
 
 /** `failures.length < most`, where they are counted somewhere else. */
 export function countedElsewhere(program: Program, turn: Turn, at: Place, path: Path, failing: readonly Path[]): Bound | undefined {
-  const counts = path.tests.some((test) => isCount(program, turn, { ...at, id: test >> 1 }, test % 2 === 1) && !failing.some(({ tests }) => tests.includes(test ^ 1)));
-  return counts ? { by: 'unknown', reason: 'it is compared with a limit, and counted out of sight' } : undefined;
+  // What is thrown at the limit seems to go round too, though it is hardly among the errors that are picked.
+  const isEnd = (test: number): boolean => picksErrors(at.unit, path) || !failing.some(({ tests }) => tests.includes(test ^ 1));
+  const counts = path.tests.some((test) => isCount(program, turn, { ...at, id: test >> 1 }, test % 2 === 1) && isEnd(test));
+  return counts || isCountedInAttempt(program, turn, at, path) ? { by: 'unknown', reason: 'it is compared with a limit, and counted out of sight' } : undefined;
+}
+
+/** `try { if (stored > most) throw …`, where the handler picks the errors that it goes round after. */
+function isCountedInAttempt(program: Program, turn: Turn, at: Place, path: Path): boolean {
+  if (path.failure?.by !== 'catch' || !picksErrors(at.unit, path)) return false;
+  return path.failure.region.block.some((node) => node.kind === 'branch' && node.then.at(-1)?.kind === 'throw' && isCount(program, turn, { ...at, id: node.test }, false));
+}
+
+function picksErrors(unit: FileUnit, path: Path): boolean {
+  return testsOf(path).some(({ value, truth }) => truth && isAboutError(unit, value, 0));
 }
 
 function isCount(program: Program, turn: Turn, ref: Ref, truth: boolean): boolean {

@@ -46,6 +46,13 @@ function isForFoundItem(loop: Loop, call: CallEvent): boolean {
   return enclosing(loop.unit, call).some(({ region }) => region.kind === 'loop' && region !== loop.region && isAnswerInTurn(loop, region.over ?? (region.form === 'for' ? region.test : undefined) ?? -1));
 }
 
+/** `for (const detailed of [true, false])`: one request in two forms, of which the second is a fallback. */
+export function triesVariants({ unit: { facts: { values } }, region }: Loop): boolean {
+  const list = values[region.over ?? -1];
+  const given = list?.kind === 'array' ? list.elements.map(({ value }) => values[value]) : [];
+  return given.length > 0 && given.every((one) => one?.kind === 'constant' && typeof one.value === 'boolean');
+}
+
 function isAnswerInTurn({ unit, region }: Loop, id: ValueId): boolean {
   return callsBehind(unit, id).some(({ used, span }) => used === 'awaited' && contains(region.span, span));
 }

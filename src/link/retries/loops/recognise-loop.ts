@@ -21,7 +21,7 @@ import { asksPerson } from '../tried/asks-person.ts';
 import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
 import { connects, isPollName } from '../judge/names.ts';
-import { movesOn } from './moves-on.ts';
+import { movesOn, triesVariants } from './moves-on.ts';
 import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
@@ -51,7 +51,7 @@ function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPat
 }
 
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
-  if (isInProcess(program, loop, paths, tried)) return false;
+  if (isInProcess(program, loop, paths, tried) || triesVariants(loop)) return false;
   const paced = isPacedByFailure(program, loop, paths);
   const same = paced ? 'same' : sameness(program, loop, tried);
   if (same === 'differs' || isPoll(program, loop, paths, tried)) return false;

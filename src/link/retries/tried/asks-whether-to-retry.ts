@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 
-const asking = /^(?:should|must|needs?|want|may|can|is|do)_?(?:be)?_?(?:retr(?:y|ied|iable|yable)|tryagain)|^retr(?:y|yable|iable)_?(?:if|on|when|for)?$|retr[yi]able_?(?:error|failure|status|response)$|^(?:is|has)_?(?:fail|error|transient|rate_?limit|throttl)/i;
+const asking = /^(?:should|must|needs?|want|may|can|is|do)_?(?:be)?_?(?:retr(?:y|ied|iable|yable)|tryagain)|^retr(?:y|yable|iable)_?(?:if|on|when|for)?$|retr[yi]able_?(?:error|failure|status|response)$|^(?:is|has)_?(?:fail|transient|rate_?limit|throttl)/i;
 
 export function asksWhetherToRetry(unit: FileUnit, call: CallEvent): boolean {
   const name = nameOf(unit, call.callee);

@@ -26,20 +26,32 @@ export interface Round {
 export function withPresumed(program: Program, round: Round, paths: readonly Path[]): readonly Path[] {
   const clean = paths.filter(({ failure }) => failure === undefined);
   const pausing = clean.filter(({ waits }) => waits.length > 0);
-  const failure = pausing.length === 0 ? undefined : presumedIn(program, round, pausing);
+  const failure = pausing.length === 0 ? undefined : presumedIn(program, round, pausing, paths);
   // Who gets the lock, or is out of time, does not pause, and is not always seen to leave.
   if (failure === undefined || (pausing.length < clean.length && !failure.contention)) return paths;
   return [...paths.filter((path) => path.failure !== undefined), ...pausing.map((path) => ({ ...path, failure }))];
 }
 
-function presumedIn(program: Program, round: Round, clean: readonly Path[]): Extract<Failure, { by: 'test' }> | undefined {
+function presumedIn(program: Program, round: Round, clean: readonly Path[], all: readonly Path[]): Extract<Failure, { by: 'test' }> | undefined {
   const { unit, body } = round;
   const asked = callsIn(body).filter((call) => call.used === 'awaited' && waitsOf(program, { unit, id: call.result }).length === 0 && reachOfCall(program, { unit, call }) !== 'local');
   const tested = clean.flatMap(testsOf).map(({ value }) => value);
-  const call = asked.find((one) => tested.some((id) => callsBehind(unit, id).includes(one))) ?? asked[0];
-  if (call === undefined) return undefined;
+  const call = asked.find((one) => tested.some((id) => callsBehind(unit, id).includes(one))) ?? unlessCaught(asked[0], all);
+  if (call === undefined || asked.some((one) => standsInLine(program, unit, one))) return undefined;
   const contention = asksForLock(program, round, call, asked);
   return contention || isOfPeer(program, unit, call, clean) || saysFailed(program, round, call, tested) ? { by: 'test', value: call.result, contention, presumed: true } : undefined;
+}
+
+/** A call whose answer nobody tests, and whose handler goes round, fails by throwing: the other ways are those on which it went well. */
+function unlessCaught(call: CallEvent | undefined, paths: readonly Path[]): CallEvent | undefined {
+  return call === undefined || paths.some(({ failure }) => failure?.by === 'catch' && callsIn(failure.region.block).includes(call)) ? undefined : call;
+}
+
+const placeInLine = /^(lindex|lpos|zrank)$|lock\w*queue|queue\w*lock/i;
+
+/** Who has a place in a queue polls for its turn, and meets nobody at the lock. */
+function standsInLine(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return placeInLine.test(calledName(unit, call) ?? '') && !takesLock(program, { unit, call });
 }
 
 const locking = /^[#_]?(try|with|acquire|obtain|get|take)?_?(lock|mutex)$|^[#_]?(try|with|acquire|obtain|take)\w*(Lock|Mutex|Semaphore)$/;
@@ -81,5 +93,5 @@ function saysFailed(program: Program, { unit, function: id, body }: Round, call:
 
 /** What a handler says is about what was thrown, and what an error says about giving up. */
 function outsideHandlers(body: Block): Block {
-  return body.flatMap((node) => (node.kind === 'try' ? outsideHandlers(node.block) : [node]));
+  return body.flatMap((node) => (node.kind === 'try' ? outsideHandlers(node.block) : node.kind === 'branch' ? outsideHandlers([...node.then, ...node.else]) : [node]));
 }

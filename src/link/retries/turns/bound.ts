@@ -66,11 +66,15 @@ function comparisonBound(program: Program, ref: Ref, value: Extract<Value, { kin
   const left = { ...ref, id: value.left };
   const right = { ...ref, id: value.right };
   if (!/^[<>]=?$|^[!=]==?$/.test(value.operator)) return countedDown(program, ref, truth, turn);
+  const byClock = (): Bound | undefined => (readsClock(program, left) || readsClock(program, right) ? { by: 'time' } : undefined);
   const counted = countedSide(program, left, turn);
-  if (counted !== undefined) return counting(program, { counter: left, operator: value.operator, limit: right, truth, at: value.span[0] }, counted, turn);
+  if (counted !== undefined) return counting(program, { counter: left, operator: value.operator, limit: right, truth, at: value.span[0] }, counted, turn) ?? byClock();
   const other = countedSide(program, right, turn);
-  if (other !== undefined) return counting(program, { counter: right, operator: flipped(value.operator), limit: left, truth, at: value.span[0] }, other, turn);
-  if (readsClock(program, left) || readsClock(program, right)) return { by: 'time' };
+  if (other !== undefined) return counting(program, { counter: right, operator: flipped(value.operator), limit: left, truth, at: value.span[0] }, other, turn) ?? byClock();
+  return byClock() ?? uncountedBound(program, ref, value, truth, turn);
+}
+
+function uncountedBound(program: Program, ref: Ref, value: Extract<Value, { kind: 'binary' }>, truth: boolean, turn: Turn): Bound | undefined {
   if (isWhileWanted(program, ref, value, truth)) return { by: 'shutdown' };
   return settledBound(ref, value, truth, turn) ?? oneMore(endsByComparison(program, ref, value, truth, turn)) ?? answerBound(program, ref, value.left, turn) ?? answerBound(program, ref, value.right, turn);
 }

@@ -76,7 +76,10 @@ export function firstValue(ref: Ref): Ref | undefined {
     return declaration === undefined ? undefined : { ...ref, id: declaration.value };
   }
   if (value?.kind === 'parameter') return givenTo(ref, value);
-  return value?.kind === 'default' ? (firstValue({ ...ref, id: value.value }) ?? { ...ref, id: value.fallback }) : undefined;
+  if (value?.kind !== 'default') return undefined;
+  // `{ tries = 1 }`: the caller's options may have it.
+  if (ref.frame !== undefined && ref.unit.facts.values[value.value]?.kind === 'member') return ref;
+  return firstValue({ ...ref, id: value.value }) ?? { ...ref, id: value.fallback };
 }
 
 function constant(program: Program, ref: Ref): number | undefined {

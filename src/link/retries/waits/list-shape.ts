@@ -8,9 +8,12 @@ export function elementShape(reading: Reading, ref: Pick<Ref, 'unit' | 'frame'>,
   const list = reading.program.evaluate({ unit: ref.unit, frame: ref.frame, id: of });
   if (list.is !== 'array') return unknownShape('the list of delays is not known here');
   const array = list.ref.unit.facts.values[list.ref.id];
-  const shapes = array?.kind === 'array' ? array.elements.map((element) => reading.read({ ...list.ref, id: element.value })) : [];
+  const elements = array?.kind === 'array' ? array.elements.map((element) => ({ ...list.ref, id: element.value })) : [];
+  const shapes = elements.map((element) => reading.read(element));
   const [first] = shapes;
   if (first === undefined) return unknownShape('the list of delays is empty');
-  const differ = shapes.some((shape) => shape.first !== first.first || shape.first === undefined);
+  // Two settings are not the same for having the same default.
+  const areSettings = elements.some((element) => element.id !== elements[0]?.id && reading.program.evaluate(element).is !== 'constant');
+  const differ = areSettings || shapes.some((shape) => shape.first !== first.first || shape.first === undefined);
   return { ...eitherShape(shapes), growth: differ ? 'other' : 'same', ...(first.first === undefined ? {} : { first: first.first }) };
 }

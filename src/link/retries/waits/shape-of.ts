@@ -82,10 +82,10 @@ function carriedShape(reading: Reading, ref: Ref, binding: number): Shape | unde
   const change = changeOf(reading.program, ref, reading.turn);
   if (change === undefined) return undefined;
   const [declaration] = ref.unit.facts.bindings[binding]?.writes ?? [];
-  const first = declaration === undefined ? undefined : reading.read({ ...ref, id: declaration.value }).first;
+  const { first, random } = declaration === undefined ? steady : reading.read({ ...ref, id: declaration.value });
   const growth = change.how === 'added' ? 'linear' : change.how === 'multiplied' ? 'exponential' : 'other';
   if (change.cap !== undefined && first !== undefined && first >= change.cap) return constantShape(change.cap);
-  return { ...steady, growth, random: isDrawnAnew(reading, ref), ...(first === undefined ? {} : { first }), ...(change.cap === undefined ? {} : { cap: change.cap }) };
+  return { ...steady, growth, random: random || isDrawnAnew(reading, ref), ...(first === undefined ? {} : { first }), ...(change.cap === undefined ? {} : { cap: change.cap }) };
 }
 
 function joined(reading: Reading, ref: Ref, value: Extract<Value, { kind: 'merge' | 'variable' }>): Shape {
