@@ -28,6 +28,8 @@ const BESIDE_CODE = /^(robots\.txt|favicon\.ico|index\.html|manifest\.webmanifes
 
 /** The directory whose files are handed to browsers as they are: at the top, or with what a page needs beside its code. */
 export function servedFolder(host: ContextHost, place: Place): string | undefined {
+  // No browser is handed TypeScript: deep in a backend such a folder is the public part of an API.
+  if (/\.[cm]?ts$/.test(place.name) && place.segments.slice(0, Math.max(place.segments.indexOf('public'), 0)).some((segment) => /^_?(backend|server|api|functions)$/.test(segment))) return undefined;
   const needsPage = (depth: number): boolean => (host.listDirectory(directoryAt(place, depth)) ?? []).some((name) => BESIDE_CODE.test(name));
   const above = place.segments.length - place.inPackage.length;
   // A package that was copied there; one that is itself called so may be a service.

@@ -35,6 +35,12 @@ describe('code of a service that looks like something else', () => {
     expect(contextOf({ 'package.json': manifest({ express: '5' }, { scripts }) }, 'vendors/a/client.ts', 'export const a = 1;')).toBe('server');
   });
 
+  it('may be the public part of its API', () => {
+    const api = { ...service, 'functions/backend/public/app/index.ts': '' };
+    expect(contextOf(api, 'functions/backend/public/builds.ts')).toBe('server');
+    expect(contextOf(api, 'functions/backend/public/widget.js')).toBe('browser');
+  });
+
   it('may be started as a program with commands', () => {
     const commands = "import { program } from 'commander';\nprogram.command('serve').action(serve);\nprogram.parse(process.argv);\n";
     const started = (start: string): Files => ({ 'package.json': manifest({ express: '5' }, { scripts: { start } }) });

@@ -37,6 +37,15 @@ describe('what nobody uses', () => {
     expect(await by('count')).toEqual(used);
   });
 
+  it('is no class of a framework, which finds it by its place', async () => {
+    const by = (from: string): Promise<readonly string[]> => places({
+      ...service, 'src/stock.ts': ask('count'), 'src/base.ts': 'export class Initializer {}\n',
+      'src/initializers/stock.ts': `import { Initializer } from '${from}';\nimport { count } from '../stock';\nexport class Shelves extends Initializer {\n  start() { return count('1'); }\n}\n`,
+    });
+    expect(await by('actionhero')).toEqual([...used, 'src/stock.ts:2']);
+    expect(await by('../base')).toEqual(used);
+  });
+
   it('is a private method that its own file does not call, whatever the class extends', async () => {
     const by = (body: string): Promise<readonly string[]> => places({
       ...service, 'src/jobs.ts': "import { Feed } from './feed';\nnew Feed().open();\nthis.reopen();\n",

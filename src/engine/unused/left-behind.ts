@@ -73,9 +73,15 @@ const GIVEN = /^export\s{1,5}(?:abstract\s{1,5}|async\s{1,5})?(?:class|const|fun
 /** What is found by its place gives a default, the same names as its like, or has a decorator. */
 const FOUND_BY_PLACE = /\bexport\s{1,5}(?:default\b|=|\*|\{)|\bexports\b|^@\w/m;
 
+/** `export class Stock extends Initializer`: the package of the parent may look for its heirs. */
+function extendsOfPackage(text: string): boolean {
+  const [, parent] = /^export class [\w$]{1,100} extends ([\w$]{1,100})/m.exec(text) ?? [];
+  return parent !== undefined && [...text.matchAll(/^import\s([^;'"]{1,2000})['"](?:[a-z]|@\w)/gm)].some(([, names = '']) => names.split(/[^\w$]+/).includes(parent));
+}
+
 /** Nobody can name what it gives, and whoever loads it by its place would not know what to take. */
 function givesUnknownNames(modules: Modules, path: string, text: string): boolean {
-  if (FOUND_BY_PLACE.test(text)) return false;
+  if (FOUND_BY_PLACE.test(text) || extendsOfPackage(text)) return false;
   const names = [...text.matchAll(GIVEN)].flatMap(([, name]) => name ?? []);
   return names.length > 0 && !modules.textsOfPackage(path).some((other) => names.some((name) => other.includes(name)));
 }
