@@ -32,7 +32,7 @@ export async function analyse(options: AnalysisOptions): Promise<Analysis> {
   return {
     root,
     rules: [...new Set([...chooseRules(options, repository.settings.for('')).map(({ rule }) => rule.id), ...judged.flatMap(({ ran }) => [...ran])])].sort(compare),
-    files: survey.files.map(({ path, context, contextCertain, lines }) => ({ path, context, contextCertain, lines, judged: isJudged.has(path) })),
+    files: survey.files.map(({ path, context, contextCertain, contextReason, lines }) => ({ path, context, contextCertain, contextReason, lines, judged: isJudged.has(path) })),
     judgements: judged.flatMap(({ judgements }) => judgements),
     findings,
     sites: judged.map(({ sites }) => sites),

@@ -1,5 +1,6 @@
 import { mayBeCommand, readText, type TextSignals } from '../contexts/index.ts';
 import type { ModuleBinder } from '../link/index.ts';
+import { MOVES, type Move } from './moves.ts';
 import { isForDrawing } from './pages.ts';
 import { standingOutside } from './standing-outside.ts';
 import { unrouted } from './unrouted.ts';
@@ -17,7 +18,7 @@ export interface SideOfFile {
   readonly signals?: TextSignals;
 }
 
-export type Side = 'browser' | 'end-to-end' | 'tool';
+type Side = 'browser' | 'end-to-end' | 'tool';
 
 /** Stands for what a page draws, whatever else the page does. */
 const DRAWN = '';
@@ -30,7 +31,7 @@ export function isEndToEnd(path: string): boolean {
 }
 
 /** Files that count as the server's for want of better, and that nothing but code of one other side imports. */
-export function importedByAnotherAlone(files: readonly SideOfFile[], binder: Pick<ModuleBinder, 'resolve'>): ReadonlyMap<string, Side> {
+export function importedByAnotherAlone(files: readonly SideOfFile[], binder: Pick<ModuleBinder, 'resolve'>): ReadonlyMap<string, Move> {
   const movable = new Map(files.filter((file) => file.movable).map((file) => [file.path, file]));
   const commands = files.filter(({ context, path, text }) => context === 'server' && mayBeCommand(path, text));
   if (movable.size === 0 || (commands.length === 0 && files.every(({ context }) => context === 'server'))) return new Map();
@@ -48,8 +49,8 @@ export function importedByAnotherAlone(files: readonly SideOfFile[], binder: Pic
   const driving = of('end-to-end');
   const asking = standingOutside(settle(importers, driving), driving, importers, textOf);
   const idle = [...loose.keys()].filter((path) => !known.has(path));
-  const byHand = [...usedByToolsAlone(all, tools, textOf), ...idle, ...started];
-  return new Map<string, Side>([...byHand.map((path) => [path, 'tool'] as const), ...[...shown].map((path) => [path, 'browser'] as const), ...[...asking].map((path) => [path, 'end-to-end'] as const)]);
+  const each = (paths: Iterable<string>, move: Move) => [...paths].map((path) => [path, move] as const);
+  return new Map([...each(usedByToolsAlone(all, tools, textOf), MOVES.ofTools), ...each(idle, MOVES.unrouted), ...each(started, MOVES.command), ...each(shown, MOVES.ofPages), ...each(asking, MOVES.ofEndToEnd)]);
 }
 
 /** A tool may well look into a page's code. */

@@ -2,8 +2,9 @@ import type { InputWarning } from '../engine-result.ts';
 import type { FileContext } from '../../rules/finding.ts';
 import { readText, type TextSignals } from '../contexts/index.ts';
 import type { ModuleBinder } from '../link/index.ts';
-import { importedByAnotherAlone, isEndToEnd, type Side, type SideOfFile } from './importers.ts';
+import { importedByAnotherAlone, isEndToEnd, type SideOfFile } from './importers.ts';
 import { readWarning } from './input-warnings.ts';
+import { MOVES, type Move } from './moves.ts';
 import { behindPages } from './packages-behind-pages.ts';
 import { inPackagesOfPages } from './packages-of-pages.ts';
 import type { Repository } from './repository.ts';
@@ -14,6 +15,7 @@ export interface SurveyedFile {
   readonly path: string;
   readonly context: FileContext;
   readonly contextCertain: boolean;
+  readonly contextReason: string;
   readonly lines: number;
   /** Of files that will be parsed anyway. */
   readonly text?: string;
@@ -41,16 +43,16 @@ export function surveyFiles({ host, classify }: Repository, paths: readonly stri
     if (text === undefined) continue;
     onText?.(path, text);
     const signals = readText(text);
-    const { context, certain, byPlace } = classify(path, text, signals);
-    files.push({ path, context, contextCertain: certain, lines: countLines(text), ...(wanted.has(context) && { text, signals }) });
+    const { context, certain, because, byPlace } = classify(path, text, signals);
+    files.push({ path, context, contextCertain: certain, contextReason: because, lines: countLines(text), ...(wanted.has(context) && { text, signals }) });
     if (!wanted.has(context) && context !== 'test') unparsed.set(path, text);
     const side = sideOf(context, path);
     if (side !== undefined) sides.push({ path, context: side, told: byPlace !== true, movable: side === 'server' && !isPackageEntry(host, path), text, signals });
   }
-  const moved = new Map<string, Side>([...importedByAnotherAlone(sides, binder), ...inPackagesOfPages(sides, binder).map((path) => [path, 'browser'] as const)]);
-  const settled = files.map((file) => movedTo(moved.get(file.path), file, wanted));
+  const moves = new Map([...importedByAnotherAlone(sides, binder), ...inPackagesOfPages(sides, binder).map((path) => [path, MOVES.amongPages] as const)]);
+  const settled = files.map((file) => moved(file, moves.get(file.path), wanted));
   const behind = new Set(behindPages(host, settled));
-  return { files: settled.map((file) => movedTo(behind.has(file.path) ? 'browser' : undefined, file, wanted)), unparsed, warnings };
+  return { files: settled.map((file) => moved(file, behind.has(file.path) ? MOVES.behindPages : undefined, wanted)), unparsed, warnings };
 }
 
 /** An entry is imported by a name that its path does not show. */
@@ -65,13 +67,11 @@ function sideOf(context: FileContext, path: string): SideOfFile['context'] | und
   return context === 'test' && isEndToEnd(path) ? 'end-to-end' : undefined;
 }
 
-const CONTEXTS = { browser: 'browser', tool: 'tooling', 'end-to-end': 'test' } as const satisfies Record<Side, FileContext>;
-
-function movedTo(side: Side | undefined, file: SurveyedFile, wanted: ReadonlySet<FileContext>): SurveyedFile {
-  if (side === undefined) return file;
+function moved(file: SurveyedFile, move: Move | undefined, wanted: ReadonlySet<FileContext>): SurveyedFile {
+  if (move === undefined) return file;
   const { path, lines, text, signals } = file;
-  const context = CONTEXTS[side];
-  return { path, context, contextCertain: true, lines, ...(text !== undefined && wanted.has(context) && { text, ...(signals && { signals }) }) };
+  const { context, because } = move;
+  return { path, context, contextCertain: true, contextReason: because, lines, ...(text !== undefined && wanted.has(context) && { text, ...(signals && { signals }) }) };
 }
 
 function countLines(text: string): number {

@@ -1,4 +1,5 @@
 export { toChain } from './chain.ts';
+export { toFileVerdicts } from './file-verdicts.ts';
 export { toJson } from './json.ts';
 export { toMarkdown } from './markdown.ts';
 export { toSarif } from './sarif.ts';

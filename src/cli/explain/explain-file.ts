@@ -1,0 +1,18 @@
+import { InputError } from '../../input-error.ts';
+import { toFileVerdicts } from '../../report/index.ts';
+import { wantsColours } from '../colours.ts';
+import { progressTo } from '../progress.ts';
+import { selectPaths } from '../select-paths.ts';
+import type { Session } from '../session.ts';
+
+/** Analyses again, with every rule, and prints why a file is judged or is not, and what came of each site in it. */
+export async function explainFile(given: string, { io, engine }: Session): Promise<void> {
+  const { root, paths } = selectPaths([given], io.cwd);
+  const progress = progressTo(io.stderr);
+  const { analyse } = await engine();
+  const { files, judgements, findings } = await analyse({ root, paths, contexts: ['server'], preset: 'all', onProgress: progress.tell });
+  await progress.clear();
+  const file = files.find(({ path }) => path === paths[0]);
+  if (file === undefined) throw new InputError(`${given} is no source file that is read: give one file that neither .gitignore nor the settings leave out`);
+  await io.stdout.write(toFileVerdicts({ file, judgements, findings }, { colours: wantsColours(io) }));
+}

@@ -1,0 +1,58 @@
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine.ts';
+import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const orders = `export const list = () => fetch('https://orders.acme.dev');
+export const count = () => fetch('https://orders.acme.dev', { signal: AbortSignal.timeout(500) });
+// fallacies-ignore-next-line require-timeout -- the proxy ends it
+export const first = () => fetch('https://orders.acme.dev/1');
+`;
+
+const explained = (path: string, ...more: readonly string[]) => runCli(['explain', '--file', path, ...more], {
+  analyse,
+  cwd: scratch({
+    '.git/': '',
+    'package.json': JSON.stringify({ private: true, dependencies: { express: '5' } }),
+    'notes.txt': '',
+    'scripts/recount.ts': "import { recount } from '../src/recount';\nrecount();\n",
+    'src/orders.ts': orders,
+    'src/recount.ts': "export const recount = () => fetch('https://orders.acme.dev');\n",
+    'src/sum\u001B[31m.ts': 'export const sum = 1 + 2;\n',
+  }),
+});
+
+describe('explain --file', () => {
+  it('prints each verdict with its reason', async () => {
+    const { code, stdout } = await explained('./src/orders.ts');
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^src\/orders.ts is server code: nothing in its package draws\.\n/);
+    expect(stdout).toMatch(/^ {2}1:27 {2}breaks {2}require-timeout {2}fetch has no deadline/m);
+    expect(stdout).toMatch(/^ {2}2:28 {2}holds {2}require-timeout {2}\S/m);
+    expect(stdout).toMatch(/^ {2}4:28 {2}breaks {2}require-timeout {2}suppressed: fetch/m);
+  });
+
+  it.each([
+    ['scripts/recount.ts', 'in scripts/'],
+    ['src/recount.ts', 'nothing but commands, scripts and migrations imports it'],
+  ])('says why %s is not judged, and how it can be', async (path, why) => {
+    const { stdout } = await explained(path);
+    expect(stdout).toBe(`${path} is tooling code: ${why}.\nIt is judged with --context tooling. If it runs on a server, say so under "contexts" in the settings.\n`);
+  });
+
+  it('says that there is no site, and escapes the name', async () => {
+    const { stdout } = await explained('src/sum\u001B[31m.ts');
+    expect(stdout).toContain('No rule found a site in it.');
+    expect(stdout).not.toContain('\u001B');
+  });
+
+  it.each([['src', 'no source file'], ['notes.txt', 'notes.txt'], ['src/gone.ts', 'there is no such path']])('refuses %s', async (path, message) => {
+    const { code, stderr } = await explained(path);
+    expect(code).toBe(2);
+    expect(stderr).toContain(message);
+  });
+
+  it('does not go with --finding', async () => {
+    expect((await explained('src/orders.ts', '--finding', 'src/orders.ts:1')).code).toBe(2);
+  });
+});
