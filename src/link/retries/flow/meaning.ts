@@ -1,9 +1,11 @@
 /** What the events and tests of one function mean for failing and waiting. */
 import type { BindingId, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
+import { calleeName } from '../../calls/name.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
+import { wordIn } from '../../values/word.ts';
 import { statusCompared } from '../tried/failure-test.ts';
 import { contains } from '../turns/turn.ts';
 import { neverFails } from '../tried/bears-failures.ts';
@@ -31,7 +33,7 @@ export function meaningOf(scope: Scope): Meaning {
     mayWait: (value) => waitsForEvent(program, unit, value) || mayWait(program, unit, value),
     waitsForEvent: (value) => waitsForEvent(program, unit, value),
     goesOut: (value) => goesOut(program, unit, value),
-    called: (call) => (blocks(scope, call) ? 'wait' : neverReturns(scope, call) ? 'throws' : callFails(scope, call) ? 'attempt' : 'nothing'),
+    called: (call) => calledKind(scope, call),
     assume: (path, test, truth) => assume(scope, path, test, truth),
     inCase: (path, subject, test) => (test === undefined ? path : inCase(scope, path, subject, test)),
     written: (path, node) => written(scope, flags, path, node),
@@ -129,6 +131,13 @@ const silent: Omit<Meaning, 'assume'> = {
   turns: () => false,
   swallowing: () => undefined,
 };
+
+function calledKind(scope: Scope, call: CallEvent): ReturnType<Meaning['called']> {
+  if (blocks(scope, call)) return 'wait';
+  if (neverReturns(scope, call)) return 'throws';
+  if (wordIn(scope.unit.facts, call.callee) === 'exit' && calleeName(scope.unit, call) === 'process.exit') return 'exits';
+  return callFails(scope, call) ? 'attempt' : 'nothing';
+}
 
 /** `Atomics.wait(cell, 0, 0, ms)`: everything waits. */
 function blocks({ program, unit }: Scope, call: CallEvent): boolean {

@@ -12,7 +12,7 @@ export interface Meaning {
   readonly waitsForEvent: (value: ValueId) => boolean;
   /** Whether what is awaited goes out to another service. */
   readonly goesOut: (value: ValueId) => boolean;
-  readonly called: (call: CallEvent) => 'attempt' | 'wait' | 'throws' | 'nothing';
+  readonly called: (call: CallEvent) => 'attempt' | 'wait' | 'throws' | 'exits' | 'nothing';
   /** The path where the test has come out so; undefined: it cannot. */
   readonly assume: (path: Path, test: ValueId, truth: boolean) => Path | undefined;
   /** The path where this case of a switch is entered; without `test` its default. */
@@ -126,6 +126,7 @@ export class PathWalk {
     if (known === undefined) this.reaching.set(call.id, [...paths]);
     else known.push(...paths);
     const what = this.meaning.called(call);
+    if (what === 'exits') return [];
     if (what === 'throws') return this.thrown(paths);
     if (what === 'attempt') this.fail(paths);
     return what === 'wait' ? paths.map((path) => waiting(path, call.result)) : paths;

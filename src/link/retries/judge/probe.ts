@@ -22,8 +22,14 @@ function isPassedOver({ failure }: Path): boolean {
 
 function asksIfUp(program: Program, unit: FileUnit, call: CallEvent, expected: boolean): boolean {
   const asked = endOf(unit, call.arguments[0]?.value ?? -1);
-  if (/^\s*select 1\b(?! from)/i.test(asked) || /^(ping|health[cC]heck|checkHealth)$/.test(calledName(unit, call) ?? '')) return true;
+  if (/^\s*select 1\b(?! from)/i.test(asked) || isPing(unit, call)) return true;
   return (expected || probed.test(asked)) && callees(program, { unit, call }).some((callee) => callee.is === 'operation' && effectOf(program, { unit, call }, callee) === 'read');
+}
+
+/** With nobody to authenticate, `database.authenticate()` tries the connection. */
+function isPing(unit: FileUnit, call: CallEvent): boolean {
+  const name = calledName(unit, call) ?? '';
+  return /^(ping|health[cC]heck|checkHealth)$/.test(name) || (name === 'authenticate' && call.arguments.length === 0);
 }
 
 function endOf(unit: FileUnit, id: ValueId): string {

@@ -51,7 +51,7 @@ function isRunInPlace(unit: FileUnit, form: RetryConstruct['form'], offset: numb
   return form === 'loop' || form === 'recursion' || form === 'timer';
 }
 
-const starting = /^#?\$?(main|boot|bootstrap\w*|launch\w*|onModuleInit|onApplicationBootstrap|start(Up|up)?|start(The)?(Server|App|Application|Service|Services|Worker|Workers|Process|Consumer|Consumers)|(init|initiali[sz]e|set[uU]p)(Server|App|Application|Services|D[bB]|Database)?)$/;
+const starting = /^#?\$?(main|boot|bootstrap\w*|launch\w*|onModuleInit|onApplicationBootstrap|start|(\w*S|s)tart(Up|up)|start(The)?(Server|App|Application|Service|Services|Worker|Workers|Process|Consumer|Consumers)|(init|initiali[sz]e|set[uU]p)(Server|App|Application|Services|D[bB]|Database)?)$/;
 
 function whenRun(program: Program, unit: FileUnit, inner: FunctionId, seen: Map<string, When>): When {
   const id = holderOf(program, unit, inner);

@@ -6,7 +6,8 @@ import { walk } from '../../tree/walk.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { isRefuted } from '../flow/assume.ts';
 import { meaningOf } from '../flow/meaning.ts';
-import { distinct, start, type Path } from '../flow/path.ts';
+import { distinct, start, testsOf, type Path } from '../flow/path.ts';
+import { sameValue } from '../flow/same-value.ts';
 import { PathWalk } from '../flow/walk-paths.ts';
 import { isLastTurn } from '../judge/attempts.ts';
 import { failureOf } from '../tried/failure-test.ts';
@@ -88,7 +89,7 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
   const body = walked.block(region.body, entered);
   const ended = [...body, ...walked.take('continue', [undefined, region.label])];
   const updated = walked.block(region.update, region.form === 'do' ? walked.block(region.head, ended) : ended);
-  const again = updated.map(passes).filter((path) => path !== undefined).filter((path) => !isLastTurn(program, loop.turn, { unit }, path, region));
+  const again = updated.map(passes).filter((path) => path !== undefined).filter((path) => !isLastTurn(program, loop.turn, { unit }, path, region) && !hasSeenEnd(loop, path));
   const told = distinct(again.map((path) => (isRefuted(scope, path) ? { ...path, failure: undefined } : path)));
   const back = region.over === undefined ? withPresumed(program, { unit, function: loop.function, body: [...region.head, ...region.body] }, told) : told;
   const stopped = updated.filter((path) => passes(path) === undefined);
@@ -98,6 +99,11 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
     clean: back.filter(({ failure }) => failure === undefined),
     leaves: exits.some(({ failure }) => failure === undefined) || endsOnSuccess(program, loop),
   };
+}
+
+/** `while (!signal.aborted) { … if (!signal.aborted) await pause(); }`: what the head asks was last seen to come out the other way. */
+function hasSeenEnd({ unit, region: { test } }: Loop, path: Path): boolean {
+  return test !== undefined && atomsOf(unit.facts, test, true).some((atom) => testsOf(path).findLast(({ value }) => sameValue(unit, value, atom.value))?.truth === !atom.truth);
 }
 
 /** `while (!response.ok)`: what makes it go round is a failure, so that a success ends it. */

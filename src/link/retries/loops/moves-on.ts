@@ -4,6 +4,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import { partsOf } from '../../values/heights.ts';
+import { testsOf, type Path } from '../flow/path.ts';
 import { calledName } from '../judge/names.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { contains } from '../turns/turn.ts';
@@ -13,7 +14,7 @@ import { leaves } from '../../tree/guards-of-call.ts';
 /** `paced`: it counts attempts and waits after failures; that makes a retry of it, unless it is a loop within that waits. */
 export function movesOn(loop: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[], paced: boolean): boolean {
   if (paced && failing.some(({ waits }) => waits.some((id) => isOwnWait(loop, id)))) return false;
-  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || choosesNext(loop, tried) || strikesOff(loop, tried);
+  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || tried.some((call) => mapsFoundItems(loop, call)) || choosesNext(loop, tried) || strikesOff(loop, tried);
 }
 
 const striking = /^(remove|evict|exclude|deregister|unregister)(Worker|Node|Host|Server|Peer|Replica|Instance|Endpoint|Backend)?$|^mark(As)?(Down|Dead|Unhealthy)$/;
@@ -44,6 +45,18 @@ function isOwnWait({ unit, region }: Loop, id: ValueId): boolean {
 /** `for (const row of await nextBatch())`, within the turn: what has failed is one item, and the next turn finds its own. */
 function isForFoundItem(loop: Loop, call: CallEvent): boolean {
   return enclosing(loop.unit, call).some(({ region }) => region.kind === 'loop' && region !== loop.region && isAnswerInTurn(loop, region.over ?? (region.form === 'for' ? region.test : undefined) ?? -1));
+}
+
+/** `Promise.allSettled(rows.map(send))`, of rows that this turn has found. */
+function mapsFoundItems(loop: Loop, call: CallEvent): boolean {
+  return calledName(loop.unit, call) === 'allSettled' && call.arguments.some(({ value }) => isAnswerInTurn(loop, value));
+}
+
+/** What comes of the call decides nothing, and a success is followed by the same tests and waits as a failure: it counts rounds, and no attempts. */
+export function goesOnAlike({ unit }: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[]): boolean {
+  const wayOf = ({ tests, waits }: Path): string => `${tests.join()} ${waits.join()}`;
+  const asksOutcome = (id: ValueId): boolean => unit.facts.values[id]?.kind === 'variable' || callsBehind(unit, id).some((call) => tried.includes(call));
+  return failing.every((path) => !testsOf(path).some(({ value }) => asksOutcome(value)) && clean.some((other) => wayOf(other) === wayOf(path)));
 }
 
 /** `for (const detailed of [true, false])`: one request in two forms, of which the second is a fallback. */

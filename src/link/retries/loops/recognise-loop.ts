@@ -21,12 +21,13 @@ import { asksPerson } from '../tried/asks-person.ts';
 import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
 import { connects, isPollName } from '../judge/names.ts';
-import { movesOn, triesVariants } from './moves-on.ts';
+import { goesOnAlike, movesOn, triesVariants } from './moves-on.ts';
 import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
+import { contains } from '../turns/turn.ts';
 import { pausesAnyway } from './pauses-anyway.ts';
 
 export interface RetryLoop {
@@ -43,7 +44,7 @@ function retryLoop(program: Program, loop: Loop): RetryLoop | undefined {
   const paths = withoutRepairs(program, loop, pathsOf(program, loop));
   if (paths.failing.length === 0) return undefined;
   const tried = triedCalls(program, loop.unit, paths.failing);
-  return tried.length > 0 && isRetry(program, loop, paths, tried) ? { loop, paths, tried } : undefined;
+  return tried.some(({ span }) => contains(loop.region.span, span)) && isRetry(program, loop, paths, tried) ? { loop, paths, tried } : undefined;
 }
 
 function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPaths {
@@ -74,7 +75,7 @@ function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly 
 /** It goes round without a failure too. */
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
-  if (paths.leaves && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
+  if (paths.leaves && !goesOnAlike(loop, paths, tried) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
   if (isHeldUp(loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));

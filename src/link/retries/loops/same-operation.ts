@@ -226,15 +226,18 @@ function countsTurns(unit: FileUnit, value: Extract<Value, { kind: 'parameter' }
   return name === undefined || counters.test(name);
 }
 
-/** A part of something, or what a call gives: `rest.slice(1)`, `node.next`. */
+/** A part of something, what a call gives, or a text: `rest.slice(1)`, `node.next`, `'failed'`. */
 function isAnother(unit: FileUnit, id: ValueId, own: Extract<Value, { kind: 'parameter' }>, depth: number): boolean {
   const value = unit.facts.values[id];
   if (value === undefined || depth > 4) return false;
   if (value.kind === 'default') return isAnother(unit, value.value, own, depth + 1);
   if (value.kind === 'parameter') return value.function === own.function && value.index !== own.index;
+  if (value.kind === 'variable') return isReplacedByHandler(unit, value.binding);
   if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && !isCredential(member) && isNewObject(unit, member.value));
-  return value.kind === 'member' || value.kind === 'result' || value.kind === 'element' || value.kind === 'template' || value.kind === 'awaited';
+  return value.kind === 'constant' ? typeof value.value === 'string' : others.has(value.kind);
 }
+
+const others: ReadonlySet<Value['kind']> = new Set(['member', 'result', 'element', 'template', 'awaited']);
 
 /** An object that is written out anew and takes nothing over. */
 function isNewObject(unit: FileUnit, id: ValueId): boolean {
@@ -252,7 +255,7 @@ function isCounted(facts: FileUnit['facts'], id: ValueId): boolean {
 /** Another candidate, chosen where the last one failed: `catch { code = draw(); }`, and after it: `name = `${base}-${draw()}``. */
 function isChosenAnew(program: Program, loop: Again, binding: number): boolean {
   const { facts } = loop.unit;
-  if (loop.region === undefined) return false;
+  if (loop.region === undefined) return isReplacedByHandler(loop.unit, binding);
   const { span: whole } = loop.region;
   const catches: Span[] = [];
   walk([loop.region], (node) => {
@@ -265,6 +268,12 @@ function isChosenAnew(program: Program, loop: Again, binding: number): boolean {
     if (kind === 'template' && contains(whole, write.span)) return true;
     return catches.some((span) => contains(span, write.span)) && kind !== 'constant' && kind !== 'undefined' && kind !== 'caught' && !isCounted(facts, write.value);
   }) ?? false;
+}
+
+/** `.catch(() => { url = secured(url); return load(url); })`. */
+function isReplacedByHandler({ facts }: FileUnit, binding: number): boolean {
+  const { kind, function: own, writes = [] } = facts.bindings[binding] ?? {};
+  return kind === 'parameter' && writes.some((write) => write.function !== own && /^(result|template)$/.test(facts.values[write.value]?.kind ?? ''));
 }
 
 /** `catch { port++ }`: a number that only a failure moves on, and that by its name does not count the turns, is the next candidate. */

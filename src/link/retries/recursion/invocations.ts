@@ -123,12 +123,13 @@ function isResponseInterceptor({ facts: { values } }: FileUnit, id: ValueId): bo
   return interceptors?.kind === 'member' && interceptors.property === 'interceptors';
 }
 
-/** `error.config`, or what is spread of it. */
+/** `error.config`, or what is spread of it and goes to the same address. */
 function isRequestOfError({ facts }: FileUnit, id: ValueId, depth: number): boolean {
   const value = facts.values[id];
   if (value === undefined || depth > 3) return false;
   if (value.kind === 'member') return value.property === 'config' && facts.values[value.object]?.kind === 'parameter';
-  return value.kind === 'object' && value.members.some((member) => member.kind === 'spread' && isRequestOfError({ facts } as FileUnit, member.value, depth + 1));
+  if (value.kind !== 'object' || value.members.some((member) => member.kind === 'property' && member.key === 'url')) return false;
+  return value.members.some((member) => member.kind === 'spread' && isRequestOfError({ facts } as FileUnit, member.value, depth + 1));
 }
 
 /** By the client that is intercepted, whose answer then stands for the first one; all else is told of the request, or keeps it. */

@@ -18,6 +18,7 @@ import { leavesOut } from '../judge/left-out.ts';
 import { makesMissing } from '../judge/made-good.ts';
 import { isNotThereYet } from '../judge/not-yet.ts';
 import { isOneAtATime } from '../judge/one-at-a-time.ts';
+import { isProbe } from '../judge/probe.ts';
 import { errorsRetried, isOvertaken, isPutRight, purposeOf, whetherRolledBack } from '../judge/purpose.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
 import { sameness } from '../loops/same-operation.ts';
@@ -120,7 +121,7 @@ function retryOf(program: Program, unit: FileUnit, circle: Circle, failing: read
   const turn = turnOf(unit, circle);
   const tried = triedRound(program, unit, circle, failing);
   if (tried.length === 0 || (sameness(program, { unit, turn }, tried) === 'differs' && !isPaced(program, { unit, circle, failing, turn, tried }))) return undefined;
-  if (isNotThereYet(program, unit, failing, tried) || asksPerson(program, unit, callsWithin(unit, circle.start))) return undefined;
+  if ([isNotThereYet, isProbe].some((is) => is(program, unit, failing, tried)) || asksPerson(program, unit, callsWithin(unit, circle.start))) return undefined;
   const retry = { unit, circle, failing, turn: { ...turn, ...beforeTrying(unit, circle, tried) }, tried };
   return circle.closing.how === 'call' && beginsAfresh(program, unit, failing, tried) && !isCounted(program, retry) ? undefined : retry;
 }

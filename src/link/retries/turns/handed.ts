@@ -3,6 +3,7 @@ import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { Ref } from '../../values/abstract.ts';
 import { sameValue } from '../flow/same-value.ts';
+import { isAboutError } from '../judge/about-error.ts';
 import { givenTo, nextOfProperty } from './carried.ts';
 import { compareNumbers } from './compare.ts';
 import { parameterKey, type Turn } from './turn.ts';
@@ -13,7 +14,14 @@ export function endsByFlag(program: Program, ref: Ref, truth: boolean, turn: Tur
   const next = nextOf(ref, turn);
   if (next === undefined) return false;
   const given = program.evaluate(next);
-  return given.is === 'undefined' ? truth : given.is === 'constant' && Boolean(given.value) !== truth;
+  if (given.is === 'constant') return Boolean(given.value) !== truth;
+  return given.is === 'undefined' ? truth : !truth && isError(next);
+}
+
+/** `next(error)`, of a function that begins with `if (error) return done(error)`. */
+function isError({ unit, id }: Ref): boolean {
+  const kind = unit.facts.values[id]?.kind;
+  return (kind === 'caught' || kind === 'parameter') && isAboutError(unit, id, 0);
 }
 
 /** `if (attempt >= most) throw error; return load(id, most)`: one more, and no other. */
@@ -49,8 +57,8 @@ function nextOf(ref: Ref, turn: Turn, depth = 0): Ref | undefined {
   }
 }
 
-/** What is written out is something. */
-const made: ReadonlySet<Value['kind'] | undefined> = new Set(['constant', 'bigint', 'object', 'array', 'template', 'function']);
+/** What is written out is something, and so is what is computed in order to be handed on. */
+const made: ReadonlySet<Value['kind'] | undefined> = new Set(['constant', 'bigint', 'object', 'array', 'template', 'function', 'binary', 'result']);
 
 /** How the comparison comes out with what the next turn is given; undefined: that is not in sight. */
 function comparison(program: Program, operator: string, left: Ref, right: Ref): boolean | undefined {

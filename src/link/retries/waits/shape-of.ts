@@ -89,7 +89,7 @@ function carriedShape(reading: Reading, ref: Ref, binding: number): Shape | unde
 }
 
 function joined(reading: Reading, ref: Ref, value: Extract<Value, { kind: 'merge' | 'variable' }>): Shape {
-  const ids = value.kind === 'merge' ? value.values : (ref.unit.facts.bindings[value.binding]?.writes ?? []).map((write) => write.value);
+  const ids = value.kind === 'merge' ? value.values : heldBy(ref.unit, value.binding);
   const useful = ids.filter((id) => !reading.open({ ...ref, id }) && ref.unit.facts.values[id]?.kind !== 'undefined');
   if (useful.length === 0) return steady;
   const shapes = useful.map((id) => ({ id, shape: reading.read({ ...ref, id }) }));
@@ -97,6 +97,13 @@ function joined(reading: Reading, ref: Ref, value: Extract<Value, { kind: 'merge
   // A first step, or a cap, that is set where the attempt says so, or before the first of them.
   const counted = grows ? shapes.filter(({ id, shape }) => shape.growth !== 'same' || !(isSetByTurn(reading, ref, value.binding, id) || isOnlyFirst(reading, ref, value.binding, id))) : shapes;
   return shapeByOption(reading, ref, value.binding, counted) ?? eitherShape(counted.map(({ shape }) => shape));
+}
+
+/** Of a parameter that the function overwrites on every way, `ms = ms + spread()`, what was given is only a part. */
+function heldBy({ facts }: Ref['unit'], binding: number): readonly ValueId[] {
+  const { kind, function: id = -1, writes = [] } = facts.bindings[binding] ?? {};
+  const always = kind === 'parameter' && facts.functions[id]?.body.some((node) => node.kind === 'write' && node.target.kind === 'binding' && node.target.binding === binding && node.value !== writes[0]?.value) === true;
+  return writes.slice(always ? 1 : 0).map((write) => write.value);
 }
 
 function isOnlyFirst({ turn: { unit, body } }: Reading, ref: Ref, binding: number, id: ValueId): boolean {
