@@ -79,7 +79,7 @@ export function isServerOnly(specifier: string): boolean {
 }
 
 /** Packages that show spinners and bars, or ask questions, where somebody sits before a screen. */
-const terminal = 'ora|listr2?|log-update|enquirer|inquirer|@inquirer\\/\\w{1,30}|@clack\\/prompts|prompts|promptly|cli-progress|nanospinner|yocto-spinner';
+const terminal = 'ora|listr2?|log-update|enquirer|inquirer|@inquirer\\/\\w{1,30}|@clack\\/prompts|prompts|promptly|readline-sync|cli-progress|nanospinner|yocto-spinner';
 /** Packages by which infrastructure is described. */
 const infrastructure = 'aws-cdk-lib|@aws-cdk\\/core|@pulumi\\/pulumi|cdktf';
 

@@ -3,7 +3,7 @@ import type { Package } from './packages.ts';
 import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
 const DIRECTORY =
-  /^(__(tests?|mocks?|fixtures?|snapshots|testfixtures|specs?|stories|e2e)__|_?(tests?|specs?|e2e|fixtures?|mocks?|stubs|stub[-_]api|fakes|testdata|testing|testers?)|(unit|integration|functional|acceptance|smoke|load|perf|performance|api|system|contract|browser|regression)[-_]?(tests?|testing|specs?)|tests?[-_](unit|integration|e2e|data|utils?|utilities|helpers?|support|fixtures|setup|lib|plugins?|packages?|apps?|cases|files|env|harness|server)|e2e[-_].*|.*[-_]e2e(-tests?)?|(?!a-?b[-_])[\w-]+[-_](test-?suite|(int|integration|e2e)[-_]tests?([-_][a-z]{1,12})?)|mock[-_]?(data|server|service|api)s?|bats|step[-_]?definitions|storybook|\.storybook)$/i;
+  /^(__(tests?|mocks?|fixtures?|snapshots|testfixtures|specs?|stories|e2e)__|_?(tests?|specs?|e2e|fixtures?|mocks?|stubs|stub[-_]api|fakes|testdata|testing|testers?)|(unit|integration|functional|acceptance|smoke|load|perf|performance|api|system|contract|browser|regression)[-_]?(tests?|testing|specs?)|tests?[-_](unit|integration|e2e|data|utils?|utilities|helpers?|support|fixtures|setup|lib|plugins?|packages?|apps?|cases|files|env|harness|server)|e2e[-_].*|.*[-_]e2e(-tests?)?|(?!a-?b[-_])[\w-]+[-_](test-?suite|(int|integration|e2e)[-_]tests?([-_][a-z]{1,12})?)|mock[-_]?(data|server|service|api)s?|([a-z]+-)?mock-[a-z-]{0,30}server|bats|step[-_]?definitions|storybook|\.storybook)$/i;
 /** A service may be about these: they hold tests at the top of its sources at the deepest. */
 const SUBJECT = /^_?(evals|stories)$/i;
 /** `browser-tests` beside the sources; `penetration-tests` among them is what the service sells. */
@@ -12,7 +12,7 @@ const KIND_OF_TESTS = /^(?!a-?b[-_])[\w-]+[-_]tests$/i;
 const TOP_DIRECTORY = /^(cypress|playwright|acceptance)$/i;
 
 const NAME =
-  /([._-](tests?|specs?|evals?|e2e[\w-]*|cy|pw|mocks?|mock\.(module|service|controller)|stories|story|fixtures?|stub|test-d)|^(tests?|specs?|e2e|mocks?|set-?up[-.]?tests?|global-?(set-?up|teardown)([-.]?tests?)?|tests?[-_.]?(set-?up|utils?|helpers?|data|env|environment|fixtures?|server|db|database|app|globals?)(\.[\w-]+)?|(jest|vitest|mocha|karma|cypress|playwright|ava)[-_.](config|conf|setup|workspace|preset|global|env|base|resolver|transform|projects?|e2e|unit|int).*))\.[cm]?[jt]sx?$/i;
+  /([._-](tests?|specs?|evals?|e2e[\w-]*|integ|cy|pw|mocks?|mock\.(module|service|controller)|stories|story|fixtures?|stub|test-d)|^(tests?|specs?|e2e|mocks?|set-?up[-.]?tests?|global-?(set-?up|teardown)([-.]?tests?)?|tests?[-_.]?(set-?up|utils?|helpers?|data|env|environment|fixtures?|server|db|database|app|globals?)(\.[\w-]+)?|(jest|vitest|mocha|karma|cypress|playwright|ava)[-_.](config|conf|setup|workspace|preset|global|env|base|resolver|transform|projects?|e2e|unit|int).*))\.[cm]?[jt]sx?$/i;
 
 /** Scenarios, their steps and what supports them, at the top of a package. */
 const FEATURES = /^features?([-_]\w{1,30})?$/;
@@ -45,7 +45,7 @@ function isForCucumber([top = '']: readonly string[], { cucumber }: Package): bo
 const QUICK = /['"](vitest|@vitest|@jest|bun:test|node:test|@playwright|cypress|@testing-library|supertest|sinon|chai|mocha|ava|tape|nock|msw|jest-|ts-mockito|ts-jest|@nestjs\/testing|testcontainers|@testcontainers|@storybook|k6|aws-sdk-client-mock|mongodb-memory-server|ioredis-mock|mock-fs|fast-check|rosie|fishery|factory-girl|@?cucumber)/;
 
 /** The runner gives these without an import. */
-const GROUP = /^describe(\.\w{1,10})?\(\s{0,10}['"`]/m;
+const GROUP = /^describe(?:\.\w{1,10}\(|\(\s{0,10}['"`])/m;
 const CASE = /^\s{1,40}(it|test)(\.\w{1,10})?\(\s{0,10}['"`]/m;
 
 /** What prepares the cases of other files, and is loaded by the runner's configuration: `setupFilesAfterEnv: ['./src/start-database.js']`. */

@@ -23,6 +23,8 @@ export function readText(text: string): TextSignals {
 
 const HOOK_CALL = /\buse[A-Z]\w*\s*(<[^()\n]*>)?\(/;
 const REACT_HOOK = /\b(useState|useEffect|useLayoutEffect|useReducer|useRef|useCallback|useContext|useSyncExternalStore|useTransition|createContext)\b/;
+const QUERIES = /^(?:@tanstack\/react-query|react-query|swr)$/;
+const QUERY_HOOK = /\b(?:use(?:Infinite)?Query|useMutation|useSWR)[<(]/;
 const EVENT_HANDLER = /\son[A-Z]\w*=\{/;
 const BROWSER_GLOBAL =
   /(?<![.\w$])(?:window\s*[.[]|(?:local|session)Storage\s*[.[]|navigator\.\w|document\.(?:getElement|querySelector|createElement|body|cookie|addEventListener|documentElement|head|visibilityState|activeElement))/;
@@ -48,9 +50,9 @@ export function isInteractive(signals: TextSignals, jsx: boolean): boolean {
   return usesHooks(signals);
 }
 
-/** True when it imports React and keeps state or effects, which nothing but a component does. */
+/** True when it keeps state, effects or queries by hooks, which nothing but a component does. */
 export function usesHooks(signals: TextSignals): boolean {
-  return REACT_HOOK.test(signals.text) && signals.imports().some((specifier) => /^(preact|react)(\/|$)/.test(specifier));
+  return signals.imports().some((specifier) => (/^(preact|react)(\/|$)/.test(specifier) ? REACT_HOOK : QUERIES.test(specifier) ? QUERY_HOOK : undefined)?.test(signals.text));
 }
 
 const FROM_DRIZZLE = /\bimport\s{0,20}\{([^{}]{0,2000})\}\s{0,20}from\s{0,20}['"]drizzle-orm['"]/;

@@ -26,7 +26,12 @@ function toolOf(manifest: Manifest, directory: string): string | undefined {
   if (isDeployment(manifest)) return 'it deploys, or belongs to a command line';
   if (!manifest.private) return isProgram(manifest) ? 'a program of the command line' : undefined;
   if (isOwnTool(manifest)) return 'a command-line tool of its own developers';
-  if (holdsScripts(manifest)) return 'a collection of scripts';
+  if (holdsScripts(manifest, directory)) return 'a collection of scripts';
+  return documentationOf(manifest, directory);
+}
+
+function documentationOf(manifest: Manifest, directory: string): string | undefined {
+  const { name } = manifest.fields;
   const isCalled = (place: RegExp): boolean => place.test(directory) || place.test(String(name));
   const documentation = isCalled(DOCUMENTATION_PLACE) ? manifest.all.find((one) => DOCUMENTATION.test(one) || (MARKDOWN.test(one) && isCalled(CERTAIN_PLACE))) : undefined;
   return documentation === undefined ? undefined : `a documentation site (${documentation})`;
@@ -40,16 +45,16 @@ function isDeployment({ fields: { name }, production }: Manifest): boolean {
 }
 
 function isOwnTool({ fields: { bin }, all }: Manifest): boolean {
-  return bin !== undefined && all.some((name) => COMMAND_LINE.test(name)) && !all.some((name) => ANSWERS.test(name) || STORES.test(name));
+  return bin !== undefined && all.some((name) => COMMAND_LINE.test(name) || isForTerminal(name)) && !all.some((name) => ANSWERS.test(name) || STORES.test(name));
 }
 
 /** So many scripts that each run a file of their own, and none that starts anything, make a package that serves nobody. */
 const MANY_SCRIPTS = 8;
 
-function holdsScripts({ fields: { scripts } }: Manifest): boolean {
+function holdsScripts({ fields: { scripts } }: Manifest, directory: string): boolean {
   const given = fields(scripts);
   if (Object.keys(given).some((name) => /^(start|dev|serve)\b/.test(name))) return false;
-  return readNpmScripts(given).others.size >= MANY_SCRIPTS;
+  return directory === 'bin' || readNpmScripts(given).others.size >= MANY_SCRIPTS;
 }
 
 const RUNS_FILE = /^(?:\w{1,60}=\S{0,200}\s{1,5})*(?:npx\s{1,5})?(?:node|tsx|ts-node)\s/;

@@ -21,7 +21,7 @@ const GROUP_DIRECTORY = /^(tools?|hack)$/i;
 const CONFIG = /(\.(config|conf|setup)|^(\.\w+|prettier|eslint|babel|stylelint)rc|^(gulp|grunt|jake|plop|danger|cake|make)file|^(codegen|knip|webpack|rollup|vite|babel|lint-staged|eslint-[a-z0-9]+|build|bundle|define_\w+_config)([-_.].*)?|\.pnpmfile)\.[cm]?[jt]s$/i;
 /** Waits until a neighbour has started, before anything else does: `wait-for-db.js`. */
 const WAITS = /^wait[-_]for[-_][\w-]{1,60}\.[cm]?[jt]s$/;
-/** Scripts that fill a database, at the top of a package. */
+/** Scripts that fill a database, at the top of a package or beside Prisma's schema. */
 const SEED = /^seeds?([-_.].*)?\.[cm]?[jt]s$/i;
 /** Settings of tools, wherever they are. */
 const TOOL_CONFIG =
@@ -42,11 +42,15 @@ const MIGRATION_TEXT = /\b(MigrationInterface|QueryRunner|queryInterface|extends
 /** Why a file is tooling by where it is, if it is. */
 export function toolingByPath(place: Place, home: Package): string | undefined {
   if (isToolConfig(place)) return 'configures a tool';
-  if (place.inPackage.length === 0 && SEED.test(place.name)) return 'fills a database';
+  if (isBesideSchema(place) && SEED.test(place.name)) return 'fills a database';
   if (place.inPackage.length === 0 && WAITS.test(place.name)) return 'waits for a neighbour to start';
   if (isRetired(place)) return 'a package that was put aside';
   const directory = home.tooling === undefined ? toolDirectory(place) ?? place.segments.find((segment) => EXAMPLES.test(segment)) : undefined;
   return directory === undefined ? home.tooling : `in ${directory}/`;
+}
+
+function isBesideSchema({ inPackage }: Place): boolean {
+  return inPackage.length === 0 || inPackage.at(-1) === 'prisma';
 }
 
 /** `archive/old-bot/package.json`; a package that is itself called so may well keep archives. */
@@ -79,6 +83,7 @@ const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: s
   ['a migration', isMigration],
   ['a command', isCommand],
   ['commands of a module', isCommandsOfModule],
+  ['asks whether the service is up, and ends', ({ name }, text) => /^(docker-)?health-?check\./i.test(name) && text.includes('process.exit(') && !GIVES.test(text) && !keepsRunning(text)],
   ['tries something out', ({ name }, text) => /smoke[-_]?test/i.test(name) && !GIVES.test(text)],
   ['a script that does its work once', isScript],
   ['talks to somebody at a terminal', (_, text) => talksAtTerminal(text) || asksAtTerminal(text)],
@@ -142,7 +147,8 @@ function explainsItself(text: string): boolean {
 /** A migration among a service's sources is run once, by a deployment. */
 function isMigration({ name, segments }: Place, text: string): boolean {
   const [folder = '', above = ''] = segments.slice(-2).reverse();
-  if (MIGRATIONS.test(above) && /^\d/.test(folder)) return true;
+  // `migrations/20260105-orders/up.ts`, `seeds/demo/20260105_orders.ts`.
+  if (MIGRATIONS.test(above) && (/^\d/.test(folder) || MIGRATION_NAME.test(name))) return true;
   return MIGRATIONS.test(folder) && !name.startsWith('index.') && (MIGRATION_NAME.test(name) || MIGRATION_TEXT.test(text) || !GIVES.test(text));
 }
 
@@ -169,7 +175,7 @@ const TOLD = /\bprocess\.(?:on|once|send)\b|\bparentPort\b|\bworkerData\b/;
 
 /** In a directory of scripts among the sources: it does its work once and gives nothing to others. */
 function isScript({ segments }: Place, text: string): boolean {
-  return segments.some((segment) => /^scripts$/i.test(segment)) && STARTED.test(text) && !GIVES.test(text) && !TOLD.test(text) && !keepsRunning(text);
+  return segments.some((segment) => /^scripts$/i.test(segment)) && (STARTED.test(text) || STARTS_ITSELF.test(text)) && !GIVES.test(text) && !TOLD.test(text) && !keepsRunning(text);
 }
 
 /** A command as yargs takes it from a directory: `command`, `describe`, `builder` and `handler`. */

@@ -221,3 +221,33 @@ describe('tooling', () => {
     expect(contextOf({ 'package.json': manifest({ name: 'api', private: true, dependencies: { express: '5' }, devDependencies: { typedoc: '1' } }) }, 'src/a.ts')).toBe('server');
   });
 });
+
+describe('what lies among the sources and serves nobody', () => {
+  const seeds = "export async function seed(db) { await db('owners').insert([]); }";
+  const probe = "http.get('http://localhost:8080', ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1));";
+  it.each([
+    ['src/database/seeds/demo/20260105120000_owners.ts', seeds, 'tooling'],
+    ['src/garden/seeds/catalog/prices.ts', seeds, 'server'],
+    ['src/prisma/seed.ts', seeds, 'tooling'],
+    ['server/healthcheck.js', probe, 'tooling'],
+    ['server/healthcheck.js', `export const probe = () => { ${probe} };`, 'server'],
+    ['src/scripts/repair/index.ts', '(async () => {\n  await repair();\n})();', 'tooling'],
+    ['src/search.integ.ts', '', 'test'],
+    ['src/search-cases.ts', "describe.skipIf(!online)(\n  'search', () => {\n    it('finds', () => {});\n});", 'test'],
+    ['packages/app-mock-gameserver/src/socket.ts', '', 'test'],
+    ['src/use-notices.ts', "import { useQuery } from '@tanstack/react-query';\nexport const useNotices = () => useQuery<Notice[]>(['notices'], load);", 'browser'],
+    ['src/prefetch.ts', "import { QueryClient } from '@tanstack/react-query';\nexport const client = new QueryClient();", 'server'],
+  ])('%s: %s', (path, text, context) => {
+    expect(contextOf(service, path, text)).toBe(context);
+  });
+
+  it('is a private command that asks whoever runs it', () => {
+    const release = (dependencies: object) => ({ 'release/package.json': manifest({ private: true, bin: 'src/index.js', dependencies }) });
+    expect(contextOf(release({ 'readline-sync': '1' }), 'release/src/notes.js')).toBe('tooling');
+    expect(contextOf(release({ 'readline-sync': '1', pg: '8' }), 'release/src/notes.js')).toBe('server');
+  });
+
+  it('is a private package of the commands of a repository', () => {
+    expect(contextOf({ 'bin/package.json': manifest({ private: true, dependencies: { ws: '8' } }) }, 'bin/profiler/client.ts')).toBe('tooling');
+  });
+});

@@ -83,3 +83,19 @@ it("what a migrator's own script runs is a tool's", async () => {
   expect(await found(files('migrator:up'))).toEqual([]);
   expect(await found(files('start:orders'))).toEqual(['src/db/cli/store.ts']);
 });
+
+it('a program that takes its arguments apart at once is run by hand, unless the service imports it', async () => {
+  const files = {
+    'package.json': manifest({ dependencies: { fastify: '5' } }), 'src/orders.ts': asks,
+    'src/scripts/import/program.ts': "import { orders } from '../../orders';\nexport default { parse: orders };\n",
+    'src/scripts/import/index.ts': "import program from './program';\nprogram.parse(process.argv);\n",
+  };
+  expect(await found(files)).toEqual([]);
+  expect(await found({ ...files, 'src/main.ts': "import fastify from 'fastify';\nimport './scripts/import';\n" })).toEqual(['src/orders.ts']);
+});
+
+it("the connection that TypeORM's command line takes is a tool's, unless the service imports it", async () => {
+  const files = { 'package.json': manifest({ dependencies: { typeorm: '0.3' } }), 'src/data-source.ts': "import { DataSource } from 'typeorm';\nexport default new DataSource({ type: 'postgres', host: 'db' });\n" };
+  expect(await found(files)).toEqual([]);
+  expect(await found({ ...files, 'src/main.ts': "import source from './data-source';\nawait source.initialize();\nawait source.query('SELECT 1');\n" })).toEqual(['src/data-source.ts']);
+});

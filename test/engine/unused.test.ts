@@ -21,6 +21,15 @@ describe('what nobody uses', () => {
     expect(await places({ ...service, 'src/clients/tracking.ts': ask('track') + ask('trackAll'), 'src/jobs.ts': "import { trackAll } from './clients/tracking';\nawait trackAll('all');\n" })).toEqual([...used, 'src/clients/tracking.ts:5']);
   });
 
+  it('is a member of an object that is only ever asked by name', async () => {
+    const object = `${ask('cancel').replace('export ', '')}export const couriers = {\n  cancel,\n  async order() { return fetch('https://couriers.acme.dev'); },\n  price: () => 1,\n};\n`;
+    const by = (use: string): Promise<readonly string[]> => places({ ...service, 'src/couriers.ts': object, 'src/jobs.ts': `import { couriers } from './couriers';\n${use};\n` });
+    expect(await by('couriers.price()')).toEqual(used);
+    expect(await by('couriers.cancel()')).toEqual([...used, 'src/couriers.ts:2']);
+    expect(await by('couriers?.order()')).toEqual([...used, 'src/couriers.ts:6']);
+    for (const whole of ['register(couriers)', 'couriers[process.argv[2]]()']) expect(await by(whole)).toEqual([...used, 'src/couriers.ts:2', 'src/couriers.ts:6']);
+  });
+
   it('is no function that has a name and is given on where it stands', async () => {
     const by = (text: string): Promise<readonly string[]> => places({ ...service, 'src/guard.ts': `${ask('verify').replace('export ', '')}export default function guard() {\n  ${text}\n}\n`, 'src/jobs.ts': "import guard from './guard';\nguard();\n" });
     expect(await by('return function guarding(id) { return verify(id); };')).toEqual([...used, 'src/guard.ts:2']);

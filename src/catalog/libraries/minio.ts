@@ -47,7 +47,15 @@ export default {
         kind: 'none',
         evidence: [{ kind: 'proven', result: 'lab/results/minio.json#deadlines.client.byDefault' }],
       },
-      options: [],
+      options: [
+        {
+          path: 'transport.request',
+          at: 'client',
+          form: 'function',
+          coverage: 'attempt',
+          evidence: [{ kind: 'types', version: '8.0.7', says: 'transport takes the place of node:http, with a request of its own' }],
+        },
+      ],
       fix: 'a race with a timer around the call: it takes no timeout',
     },
   },

@@ -13,7 +13,12 @@ export default {
   exports: { '.': 'createClient', default: 'createClient' },
   kinds: {
     createClient: { call: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
-    client: { members: { GET: read, HEAD: read, OPTIONS: read, PUT: idempotent, DELETE: idempotent, POST: write, PATCH: write } },
+    client: {
+      members: {
+        GET: read, HEAD: read, OPTIONS: read, PUT: idempotent, DELETE: idempotent, POST: write, PATCH: write,
+        use: { is: 'setter', argument: 0, option: '', transforms: true, hook: 'onRequest' },
+      },
+    },
   },
   deadlines: {
     client: {

@@ -28,6 +28,7 @@ export default {
         from: { is: 'value', returns: 'table' },
         schema: { is: 'value', returns: 'client' },
         rpc: { ...query, effect: 'unknown' },
+        channel: { is: 'remote-call', effect: 'read', judged: 'client', stream: true },
         auth: { kind: 'auth' },
         storage: { kind: 'storage' },
         functions: { kind: 'functions' },

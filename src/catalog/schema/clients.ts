@@ -113,4 +113,6 @@ export interface SetterOperation extends OperationBase {
   readonly option: string;
   /** The argument is a function over the options object: what it writes there or returns holds (interceptors). */
   readonly transforms?: boolean;
+  /** The argument is an object, and that function this member of it (middleware). */
+  readonly hook?: string;
 }

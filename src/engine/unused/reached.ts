@@ -146,8 +146,8 @@ function namesIn(file: UserFile, { name, method }: Thing): readonly string[] {
   return method === true ? [name] : [name, ...otherNamesOf(file, name)];
 }
 
-function keyOf({ path, name, span }: Thing): string {
-  return `${path} ${name} ${String(span[0])}`;
+function keyOf({ path, name, span, method }: Thing): string {
+  return `${path} ${method === true ? '.' : ''}${name} ${String(span[0])}`;
 }
 
 /** In itself, or where it is declared: `const save: Save = async () => {}`. */

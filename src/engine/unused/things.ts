@@ -1,8 +1,10 @@
-/** What has to be named by whoever uses it: declared functions, what is exported, and methods of classes that stand alone or keep contracts of the program. */
+/** What has to be named by whoever uses it: declared functions, what is exported, members of exported objects, and methods of classes that stand alone or keep contracts of the program. */
 import type { BindingFacts, ClassFacts, ClassId, FileFacts, FunctionFacts, Span, ValueId } from '../../extract/index.ts';
+import type { SourceFile } from '../facts-cache.ts';
 import type { World } from '../world.ts';
 import { isAddition } from './additions.ts';
 import { keepsOwnContracts } from './contracts.ts';
+import { memberAround } from './members.ts';
 import type { Modules } from './modules.ts';
 
 export interface Thing {
@@ -26,10 +28,19 @@ const HIDDEN = /\b(?:private|protected)\b/;
 export function thingsAround(world: World, modules: Modules, path: string, offset: number): readonly Thing[] {
   const file = world.sources.file(path);
   if (file === undefined) return [];
-  const { facts, text } = file;
+  const { facts } = file;
   const isAround = ([start, end]: Span): boolean => start <= offset && offset < end;
   const around = facts.functions.filter(({ kind, span }) => kind !== 'module' && isAround(span)).reverse();
-  if (around.length === 0) return facts.exports.flatMap((one) => (one.kind === 'value' && one.name !== 'default' && isAround(spanOf(facts, one.value)) ? [{ path, name: one.name, span: spanOf(facts, one.value), given: true }] : []));
+  const member = memberAround(modules, path, facts, offset);
+  const members = member === undefined || HOOK.test(member.name) ? [] : [{ path, ...member, given: true, method: true as const }];
+  return around.length === 0 ? [...members, ...exportsAround(path, facts, isAround)] : [...functionsOf(world, modules, { path, ...file }, around), ...members];
+}
+
+function exportsAround(path: string, facts: FileFacts, isAround: (span: Span) => boolean): readonly Thing[] {
+  return facts.exports.flatMap((one) => (one.kind === 'value' && one.name !== 'default' && isAround(spanOf(facts, one.value)) ? [{ path, name: one.name, span: spanOf(facts, one.value), given: true }] : []));
+}
+
+function functionsOf(world: World, modules: Modules, { path, text, facts }: SourceFile & { readonly path: string }, around: readonly FunctionFacts[]): readonly Thing[] {
   const given = exportedNames(facts);
   return around.flatMap((fn) => {
     const owner = fn.class === undefined ? undefined : facts.classes[fn.class];

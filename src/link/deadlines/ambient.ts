@@ -96,8 +96,9 @@ function settersOutcome(program: Program, value: LibraryValue, facts: DeadlineFa
     .filter((one) => reaches(program, one, value, call) && sameClient(one.callee.on, value))
     .map(({ unit, call: setter, callee }) => {
       const given = argument(program, { unit, call: setter }, callee.operation.argument) ?? { is: 'undefined' };
-      if (callee.operation.transforms === true) return interceptorOutcome(program, given, facts, call, value);
-      return optionOutcome(program, facts, callee.operation.option, { value, call, given });
+      const { transforms, hook, option } = callee.operation;
+      if (transforms === true) return interceptorOutcome(program, hook === undefined ? given : program.property(given, hook), facts, call, value);
+      return optionOutcome(program, facts, option, { value, call, given });
     });
 }
 

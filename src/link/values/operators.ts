@@ -84,6 +84,7 @@ function fold(operator: string, left: Constant, right: Constant): Constant | und
 export function unaryOf(ref: Ref, value: Of<'unary'>, evaluate: Evaluate): Abstract {
   const operand = evaluate(value.operand);
   if (value.operator === 'void') return absent;
+  if (value.operator === 'typeof' && isEverywhere(ref, value.operand)) return { is: 'constant', value: 'function' };
   const truth = value.operator === '!' ? truthOf(operand) : undefined;
   if (truth !== undefined) return { is: 'constant', value: !truth };
   if (operand.is !== 'constant') return value.operator === '+' ? operand : { is: 'computed', ref };
@@ -92,6 +93,12 @@ export function unaryOf(ref: Ref, value: Of<'unary'>, evaluate: Evaluate): Abstr
     case '+': return { is: 'constant', value: Number(operand.value) };
     default: return { is: 'computed', ref };
   }
+}
+
+/** Globals that old code asks for before it uses them, and that Node has had since version 15. */
+function isEverywhere({ unit }: Ref, id: number): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'global' && (value.name === 'AbortController' || value.name === 'AbortSignal');
 }
 
 export function choiceOf(value: Of<'choice'>, evaluate: Evaluate): Abstract {
