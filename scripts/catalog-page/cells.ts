@@ -1,8 +1,8 @@
 import { duration } from '../../rules/define-rule.ts';
-import type { DeadlineFacts, DeadlineOption, LibraryFacts, LockFacts, RetryFacts } from '../../src/catalog/index.ts';
+import { listTerms, type DeadlineFacts, type DeadlineOption, type LibraryFacts, type LockFacts, type RetryFacts } from '../../src/catalog/index.ts';
 import { code, count, text } from '../../src/report/markdown-text.ts';
 import { linked } from './evidence.ts';
-import { optionStatement } from './statements.ts';
+import { optionStatement, termStatement } from './statements.ts';
 import { COVERAGE, FORMS } from './words.ts';
 
 export const NOTHING = '–';
@@ -110,6 +110,10 @@ export function lockRows(library: LibraryFacts): readonly (readonly string[])[] 
     facts.ownerChecked ? 'yes' : '**no**',
     facts.fencingToken ? 'yes' : '**no**',
   ]);
+}
+
+export function termRows(library: LibraryFacts): readonly (readonly string[])[] {
+  return listTerms(library).map((term) => [text(library.title), term.names.map(code).join(', '), linked(library, termStatement(term), term.says)]);
 }
 
 type Named = DeadlineFacts | RetryFacts;

@@ -1,8 +1,17 @@
-import type { LibraryFacts } from '../../src/catalog/index.ts';
+import { listTerms, type LibraryFacts, type Term } from '../../src/catalog/index.ts';
 import type { Statement } from './evidence.ts';
 
-/** Every statement about behaviour that an entry makes, in the order of its file. */
-export function statementsOf({ deadlines = {}, retries = {}, locks = {}, breakers = {}, idempotency }: LibraryFacts): readonly Statement[] {
+/** Every statement that an entry makes, in the order of its file. */
+export function statementsOf(library: LibraryFacts): readonly Statement[] {
+  return [...behaviourOf(library), ...listTerms(library).map(termStatement)];
+}
+
+export function termStatement({ meaning, evidence }: Term): Statement {
+  return { fact: `terms.${meaning}`, evidence };
+}
+
+/** Those about what it does when the network fails. */
+export function behaviourOf({ deadlines = {}, retries = {}, locks = {}, breakers = {}, idempotency }: LibraryFacts): readonly Statement[] {
   const rows = Object.entries({ retries, locks, breakers }).flatMap(([table, facts]) =>
     Object.entries<{ readonly evidence: Statement['evidence'] }>(facts).map(([name, { evidence }]) => ({ fact: `${table}.${name}`, evidence })),
   );

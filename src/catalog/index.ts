@@ -7,6 +7,9 @@ export { validate } from './validate.ts';
 
 /** What is known of each library; sorted by id. */
 export const catalog: readonly LibraryFacts[] = libraries;
+export { handedIn, type HandedClient } from './handed-in.ts';
+export { listTerms, type Term } from './meanings.ts';
 export { isMemoiser } from './memoisers.ts';
+export { objectHelpers } from './object-helpers.ts';
 export { streams } from './streams.ts';
 export { dispatchers, resolvers, type Dispatcher } from './wiring.ts';

@@ -8,6 +8,7 @@ import type { LockFacts } from './schema/locks.ts';
 import type { BreakerFacts, ConcurrencyFacts, IdempotencyFacts } from './schema/resilience.ts';
 import type { RetryFacts } from './schema/retries.ts';
 import type { RouteFiles } from './schema/routes.ts';
+import type { Meaning, TermFacts } from './schema/terms.ts';
 
 export type * from './schema/answers.ts';
 export type * from './schema/calls.ts';
@@ -22,6 +23,7 @@ export type * from './schema/locks.ts';
 export type * from './schema/resilience.ts';
 export type * from './schema/retries.ts';
 export type * from './schema/routes.ts';
+export type * from './schema/terms.ts';
 export type * from './schema/time.ts';
 
 /**
@@ -49,6 +51,8 @@ export interface LibraryFacts {
   readonly exports: Readonly<Record<string, KindName>>;
   /** Exports of code that its generator writes into the project, where git ignores it: `import { PrismaClient } from '../generated/prisma'`. */
   readonly generated?: readonly string[];
+  /** Id of the entry whose queues it registers and works off: a job that is added through one is handled through either. */
+  readonly wraps?: string;
   /** Global names, `fetch`. */
   readonly globals?: Readonly<Record<string, KindName>>;
   readonly kinds: Readonly<Record<KindName, Kind>>;
@@ -61,6 +65,7 @@ export interface LibraryFacts {
   readonly idempotency?: IdempotencyFacts;
   readonly concurrency?: ConcurrencyFacts;
   readonly routes?: readonly RouteFiles[];
+  readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */
   readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency', Unstated>>>;
   /** What people get wrong about it, one sentence each, for `explain`. */

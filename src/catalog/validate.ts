@@ -99,7 +99,7 @@ function allEvidence(facts: LibraryFacts): (readonly [path: string, found: reado
     [`deadlines.${name}.byDefault`, byDefault.evidence] as const,
     ...options.map((option) => [`deadlines.${name}.options[${option.path}]`, option.evidence] as const),
   ]);
-  const rows = (['retries', 'locks', 'hooks', 'breakers', 'answers'] as const).flatMap((table) =>
+  const rows = (['retries', 'locks', 'hooks', 'breakers', 'answers', 'terms'] as const).flatMap((table) =>
     Object.entries<{ readonly evidence: readonly Evidence[] }>(facts[table] ?? {}).map(([name, row]) => [`${table}.${name}`, row.evidence] as const),
   );
   const routes = (facts.routes ?? []).map((row) => [`routes[${row.below}]`, row.evidence] as const);

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { catalog, validate } from '../../src/catalog/index.ts';
+import { catalog, handedIn, validate } from '../../src/catalog/index.ts';
 
 const files = readdirSync(new URL('../../src/catalog/libraries', import.meta.url)).map((name) => name.replace(/\.ts$/, ''));
 
@@ -15,6 +15,16 @@ describe('the catalog', () => {
 
   it.each(catalog.map((facts) => [facts.id, facts] as const))('%s refers to what exists, uses what it has and proves what it says', (_, facts) => {
     expect(validate(facts)).toEqual([]);
+  });
+
+  it('holds the entries that others wrap', () => {
+    expect(catalog.flatMap(({ wraps }) => wraps ?? []).filter((id) => !files.includes(id))).toEqual([]);
+  });
+
+  it('holds the exports that clients without a type are taken for', () => {
+    const { names, methods, tables } = handedIn;
+    const clients = [...[...names, ...methods].flatMap((row) => row.clients), ...tables.values()];
+    expect(clients.filter(([name, exported]) => !catalog.some(({ packages, exports }) => packages.includes(name) && exported in exports))).toEqual([]);
   });
 });
 

@@ -65,6 +65,13 @@ describe('explain', () => {
     expect(stdout).not.toContain('exports: ');
   });
 
+  it('says which names have a meaning, and by what a client without a type is told', async () => {
+    const { stdout } = await runCli(['explain', 'typeorm']);
+    expect(stdout).toMatch(/Known by name: CreateDateColumn\n {2}decorator of a column: .*\n {4}source: /);
+    expect(stdout).toContain('  handed in without a type: what .getRepository(…) gives\n');
+    expect((await runCli(['explain', 'nestjs-bull'])).stdout).toContain('  its queues are those of: bull\n');
+  });
+
   it('speaks of breakers', async () => {
     expect((await runCli(['explain', 'opossum'])).stdout).toMatch(/Breaker: breaker\n {2}errors that do not count: errorFilter\n/);
   });

@@ -147,6 +147,9 @@ export default {
       suggest: { option: 'timeout', value: 'ms' },
     },
   },
+  terms: {
+    'own-error': { names: ['isAxiosError', 'AxiosError'], evidence: [{ kind: 'types', version: '1.21.1', says: 'isAxiosError is the type guard of the class AxiosError' }] },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/axios.json#unstated.retries' }] },
   },

@@ -9,6 +9,8 @@ export default {
   packages: ['@nestjs/bull'],
   category: 'queue',
   checked: '12.0.0',
+  // Its peer dependency.
+  wraps: bull.id,
   exports: { BullModule: 'BullModule', Process: 'Process' },
   kinds: {
     BullModule: { members: { registerQueue: register, forRoot: register, registerQueueAsync: register, forRootAsync: register } },

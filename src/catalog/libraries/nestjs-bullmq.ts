@@ -9,6 +9,8 @@ export default {
   packages: ['@nestjs/bullmq'],
   category: 'queue',
   checked: '12.0.0',
+  // Its peer dependency.
+  wraps: bullmq.id,
   exports: { BullModule: 'BullModule', Processor: 'Processor' },
   kinds: {
     BullModule: { members: { registerQueue: register, forRoot: register, registerQueueAsync: register, forRootAsync: register } },

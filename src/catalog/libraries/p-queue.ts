@@ -19,4 +19,10 @@ export default {
     queue: { members: { add: { is: 'limit', runs: 0 }, addAll: { is: 'limit', runs: 0 } } },
     unlimited: { members: { add: { is: 'runs', runs: 0 }, addAll: { is: 'runs', runs: 0 } } },
   },
+  terms: {
+    'task-timeout': {
+      names: ['timeout'],
+      evidence: [{ kind: 'types', version: '9.3.5', says: 'a task that has not ended so many ms after its start throws a TimeoutError; the wait in the queue does not count' }],
+    },
+  },
 } as const satisfies LibraryFacts;

@@ -52,6 +52,12 @@ export default {
       fix: 'socket_timeout=10 in the URL, or an adapter with a statement_timeout',
     },
   },
+  terms: {
+    'skips-duplicates': {
+      names: ['skipDuplicates'],
+      evidence: [{ kind: 'documented', address: 'https://www.prisma.io/docs/orm/prisma-client/queries/crud', says: 'with it createMany leaves out records whose unique fields are taken' }],
+    },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '7.10.0', file: 'runtime/client.js', says: 'a write conflict (P2034) is handed to the caller, whom it asks to try again' }] },
   },

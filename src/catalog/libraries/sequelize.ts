@@ -112,6 +112,12 @@ export default {
     save: decorated('save', ['BeforeValidate', 'AfterValidate', 'BeforeCreate', 'AfterCreate', 'BeforeUpdate', 'BeforeSave', 'AfterUpdate', 'AfterSave']),
     destroy: decorated('destroy', ['BeforeDestroy', 'AfterDestroy']),
   },
+  terms: {
+    'skips-duplicates': {
+      names: ['ignoreDuplicates', 'updateOnDuplicate'],
+      evidence: [{ kind: 'types', version: '6.37.8', says: 'where the key is there already, the first leaves the row as it is and the second updates it' }],
+    },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '6.37.8', file: 'lib/sequelize.js', says: 'SQLITE_BUSY alone is tried again, unless retry.match says otherwise' }] },
   },

@@ -160,6 +160,15 @@ export default {
     softRemove: decorated('softRemove', ['BeforeSoftRemove', 'AfterSoftRemove']),
     recover: decorated('recover', ['BeforeRecover', 'AfterRecover']),
   },
+  terms: {
+    'stamped-by-store': {
+      names: ['CreateDateColumn'],
+      evidence: [
+        { kind: 'source', version: '1.1.1', file: 'metadata/ColumnMetadata.js', says: 'unless it is given one, the default of the column is the createDateDefault of the driver' },
+        { kind: 'source', version: '1.1.1', file: 'driver/postgres/PostgresDriver.js', says: 'that is now()' },
+      ],
+    },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '0.3.27', file: 'driver/postgres/PostgresQueryRunner.js', says: 'a query that fails rejects' }] },
   },

@@ -1,6 +1,7 @@
-import type { AnswerFacts, BreakerFacts, HookFacts, IdempotencyFacts, LibraryFacts } from '../../catalog/index.ts';
+import { listTerms, type AnswerFacts, type BreakerFacts, type HookFacts, type IdempotencyFacts, type LibraryFacts, type Term } from '../../catalog/index.ts';
 import { describeDeadline } from './describe-deadline.ts';
 import { because } from './describe-evidence.ts';
+import { describeHandedIn } from './describe-handed-in.ts';
 import { describeLock } from './describe-lock.ts';
 import { describeOperations } from './describe-operations.ts';
 import { describeRetry } from './describe-retry.ts';
@@ -10,7 +11,7 @@ export function describeLibrary(library: LibraryFacts): string {
   const { notes = [] } = library;
   const blocks = [
     heading(library),
-    describeOperations(library),
+    [...describeOperations(library), ...describeHandedIn(library)],
     ...each(library.deadlines, describeDeadline),
     ...each(library.retries, describeRetry),
     ...each(library.locks, describeLock),
@@ -18,6 +19,7 @@ export function describeLibrary(library: LibraryFacts): string {
     ...each(library.breakers, describeBreaker),
     ...each(library.answers, describeAnswer),
     ...(library.idempotency ? [describeIdempotency(library.idempotency)] : []),
+    ...listTerms(library).map(describeTerm),
     ...(notes.length > 0 ? [['Notes', ...notes.map((note) => `  ${note}`)]] : []),
   ];
   return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;
@@ -65,6 +67,10 @@ function describeAnswer(name: string, { given, unit, off = [], then, evidence }:
     `  after that ${THENS[then]}`,
     ...because(evidence),
   ];
+}
+
+function describeTerm({ names, says, evidence }: Term): readonly string[] {
+  return [`Known by name: ${names.join(', ')}`, `  ${says}`, ...because(evidence)];
 }
 
 function describeIdempotency({ automatic, options, headers, evidence }: IdempotencyFacts): readonly string[] {

@@ -18,7 +18,7 @@ const TITLES: Partial<Record<Operation['is'], string>> = {
 const SHOWN = 12;
 
 /** By what calls and constructions are recognised, one line for each thing that they do. */
-export function describeOperations({ exports, globals = {}, kinds, routes = [] }: LibraryFacts): readonly string[] {
+export function describeOperations({ exports, globals = {}, kinds, routes = [], wraps }: LibraryFacts): readonly string[] {
   const names = [...Object.keys(exports), ...Object.keys(globals).map((name) => `${name} (global)`)];
   const found = new Map<string, Set<string>>();
   for (const [name, kind] of Object.entries(kinds)) {
@@ -28,7 +28,7 @@ export function describeOperations({ exports, globals = {}, kinds, routes = [] }
     }
   }
   const does = Object.values(TITLES).flatMap((title) => (found.has(title) ? [`  ${title}: ${first([...(found.get(title) ?? [])])}`] : []));
-  return ['Recognised by', ...(names.length > 0 ? [`  exports: ${first(names)}`] : []), ...does, ...routes.map(describeRoutes)];
+  return ['Recognised by', ...(names.length > 0 ? [`  exports: ${first(names)}`] : []), ...does, ...routes.map(describeRoutes), ...(wraps === undefined ? [] : [`  its queues are those of: ${wraps}`])];
 }
 
 function describeRoutes({ below, files, exports }: RouteFiles): string {

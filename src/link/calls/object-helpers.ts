@@ -1,12 +1,10 @@
 /** Own objects out of others, by the helpers of lodash and its kin: what options pass through on their way. */
+import { objectHelpers } from '../../catalog/index.ts';
 import type { Program } from '../program/program.ts';
 import type { Abstract, CallRef } from '../values/abstract.ts';
 import { argument, argumentsFrom } from './arguments.ts';
 
-const packages = /^(lodash|lodash-es|es-toolkit(\/compat)?|remeda|radash|underscore)$/;
-/** `lodash/omit`, `lodash/omit.js`, `lodash.omit`: the module is the function. */
-const single = /^lodash(?:-es)?[/.]([a-z]+)(?:\.js)?$/i;
-const libraries = new Set(['lodash', 'es-toolkit']);
+const { packages, single, libraries } = objectHelpers;
 
 /** What the call gives; undefined: it calls no such helper. */
 export function helperResult(program: Program, ref: CallRef): Abstract | undefined {

@@ -50,7 +50,7 @@ export function isStampedByClock(program: Program, unit: FileUnit, name: string)
 
 /** An entity declares the column as the time of creation, whose default is the database's `now()`, and the file does not fill it: one clock. */
 export function isStampedByDatabase(program: Program, unit: FileUnit, name: string): boolean {
-  const declares = (one: FileUnit | undefined) => one !== undefined && callsNamed(one, ['CreateDateColumn']).some(({ result }) =>
+  const declares = (one: FileUnit | undefined) => one !== undefined && callsNamed(one, [...program.catalog.terms('stamped-by-store').keys()]).some(({ result }) =>
     one.facts.classes.some(({ fields }) => fields.some((field) => field.name === name && field.decorators.includes(result))));
   if (!isCreation(name) || fills(program, unit, name)) return false;
   return declares(unit) || once(program, 'clocks: stamped by the database', name, false, () => (program.files ?? []).some((path) => declares(program.unit(path))));

@@ -33,5 +33,6 @@ function timedQueuesIn(program: Program, unit: FileUnit): readonly CallRef[] {
 }
 
 function isTimed(program: Program, made: CallRef): boolean {
-  return optionAt(program, creationOptions(program, made), 'timeout').is !== 'undefined';
+  const options = creationOptions(program, made);
+  return [...program.catalog.terms('task-timeout').keys()].some((name) => optionAt(program, options, name).is !== 'undefined');
 }

@@ -19,7 +19,7 @@ export function isSetUp(name: string): boolean {
 
 export function takesConnection({ callee, hops, ref }: Outgoing): boolean {
   const way = [...hops, ref];
-  return callee.library.category === 'database' && !/sqlite|dynamo|firestore/i.test(callee.library.id) && !way.some(({ unit, call }) => batching.test(calleeName(unit, call)));
+  return callee.library.category === 'database' && !way.some(({ unit, call }) => batching.test(calleeName(unit, call)));
 }
 
 /** Within a transaction they share its one connection, and run one after the other. */

@@ -1,4 +1,4 @@
-import type { Kind, KindName, LibraryFacts, Member, Operation } from '../../catalog/schema.ts';
+import type { Kind, KindName, LibraryFacts, Meaning, Member, Operation } from '../../catalog/schema.ts';
 import { versionLiesIn, type PackageVersion } from '../bind/index.ts';
 
 /** The catalog, ready for look-ups by package name and by global name. */
@@ -9,6 +9,8 @@ export interface CatalogIndex {
   readonly global: (name: string) => { readonly library: LibraryFacts; readonly kind: KindName } | undefined;
   /** The package whose generator writes code with an export of this name. */
   readonly generating: (name: string) => string | undefined;
+  /** The names that any library gives this meaning, each with that library. */
+  readonly terms: (meaning: Meaning) => ReadonlyMap<string, LibraryFacts>;
   readonly libraries: readonly LibraryFacts[];
 }
 
@@ -34,6 +36,16 @@ export function createCatalogIndex(libraries: readonly LibraryFacts[]): CatalogI
     library: (name, version) => chooseVersion(candidates(name), version),
     global: (name) => globals.get(name),
     generating: (name) => libraries.find(({ generated }) => generated?.includes(name) === true)?.packages[0],
+    terms: termsOf(libraries),
+  };
+}
+
+function termsOf(libraries: readonly LibraryFacts[]): CatalogIndex['terms'] {
+  const known = new Map<Meaning, ReadonlyMap<string, LibraryFacts>>();
+  return (meaning) => {
+    let found = known.get(meaning);
+    if (found === undefined) known.set(meaning, (found = new Map(libraries.flatMap((library) => (library.terms?.[meaning]?.names ?? []).map((name) => [name, library] as const)))));
+    return found;
   };
 }
 

@@ -109,7 +109,7 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
     return retries === 'nothing-done' || functions.every((one) => isPoll(program, one)) ? undefined : withFactor(attempts, { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'code' });
   };
   const { ways } = helper;
-  const repeats: CodeLayer['repeats'] = (callee) => (callee.library.id === 'axios' || !errorsPicked(program, ref, fn).ofAxios) && (ways === undefined || goesRoundFor(program, ways.unit, ways.failing, callee));
+  const repeats: CodeLayer['repeats'] = (callee) => (errorsPicked(program, ref, fn).only ?? callee.library.id) === callee.library.id && (ways === undefined || goesRoundFor(program, ways.unit, ways.failing, callee));
   const picks = (): boolean => helper.judge(program.frame(fn, ref)).retries === 'some';
   return [{ unit: ref.unit, call: ref.call, tried: [], functions, describe, repeats, picks, delays: () => helper.delays(program.frame(fn, ref)) }];
 }

@@ -1,5 +1,5 @@
 /** Clients that somebody hands in without a type: known by their name, or by how they are asked, where the package depends on their library. */
-import type { Operation } from '../../catalog/schema.ts';
+import { handedIn, type HandedClient, type Operation } from '../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { sqlText } from '../calls/effect.ts';
@@ -13,40 +13,7 @@ import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Abstract, CallRef, LibraryValue } from '../values/abstract.ts';
 
-interface Named {
-  readonly word: RegExp;
-  /** Package and the export whose instance it is; the kind, where it is that export itself. */
-  readonly clients: readonly (readonly [string, string, string?])[];
-}
-
-const clients: readonly Named[] = [
-  { word: /^redis(Client)?$|Redis(Client)?$/, clients: [['ioredis', 'Redis'], ['redis', 'RedisClientType'], ['iovalkey', 'Redis']] },
-  { word: /^prisma(Client)?$/, clients: [['@prisma/client', 'PrismaClient']] },
-  { word: /^knex$/, clients: [['knex', 'Knex']] },
-  { word: /^stripe(Client)?$/, clients: [['stripe', 'Stripe']] },
-  { word: /^octokit$/, clients: [['octokit', 'Octokit'], ['@octokit/rest', 'Octokit']] },
-  { word: /^(es|elastic|elasticsearch|esearch)(Client)?$/i, clients: [['@elastic/elasticsearch', 'Client'], ['@opensearch-project/opensearch', 'Client']] },
-  { word: /^twilio(Client)?$/, clients: [['twilio', 'Twilio']] },
-  { word: /^slack(Client)?$/, clients: [['@slack/web-api', 'WebClient']] },
-  { word: /^temporal(Client)?$/, clients: [['@temporalio/client', 'Client']] },
-  { word: /^openai$/i, clients: [['openai', 'OpenAI']] },
-];
-
-interface Asked {
-  /** Methods that no other library in use has, or that take a statement. */
-  readonly method: RegExp;
-  readonly statement?: true;
-  readonly clients: Named['clients'];
-}
-
-const methods: readonly Asked[] = [
-  { method: /^(findByPk|findAll|findAndCountAll|findOrCreate|bulkCreate)$/, clients: [['sequelize', 'Model', 'model']] },
-  { method: /^(findById|findOneAnd\w+|findByIdAnd\w+|updateOne|updateMany|deleteOne|deleteMany|insertMany|countDocuments)$/, clients: [['mongoose', 'Model', 'model']] },
-  { method: /^(query|execute)$/, statement: true, clients: [['pg', 'Pool'], ['mysql2', 'Pool'], ['mariadb', 'Pool']] },
-];
-
-/** Methods that give one table of a database. */
-const tables = new Map<string, Named['clients'][number]>([['collection', ['mongodb', 'Collection']], ['getRepository', ['typeorm', 'Repository']]]);
+const { names, methods, tables, withModels, extended } = handedIn;
 
 /** How deep a chain of calls is followed. */
 const longest = 16;
@@ -78,15 +45,15 @@ function meant(program: Program, unit: FileUnit, id: ValueId, depth: number): Ab
 
 /** `dataSource.getRepository(Order).extend(orderRepository)`: the methods of that object are called on the repository. */
 function extendedRepository(program: Program, unit: FileUnit): LibraryValue | undefined {
-  return extending(program).has(unit) ? clientOf(program, unit, ['typeorm', 'Repository']) : undefined;
+  return extending(program).has(unit) ? clientOf(program, unit, extended.client) : undefined;
 }
 
 /** The files whose objects are handed to `.extend(…)` of a repository. */
 function extending(program: Program): ReadonlySet<FileUnit> {
   return once(program, 'files that extend repositories', 'program', new Set<FileUnit>(), () => {
     const units = (program.files ?? []).map((path) => program.unit(path)).filter((one) => one !== undefined);
-    return new Set(units.flatMap((unit) => methodCalls(unit, 'extend').flatMap(({ call, object }) => {
-      const given = /repositor/i.test(valueName(unit, object)) ? argument(program, { unit, call }, 0) : undefined;
+    return new Set(units.flatMap((unit) => methodCalls(unit, extended.method).flatMap(({ call, object }) => {
+      const given = extended.word.test(valueName(unit, object)) ? argument(program, { unit, call }, 0) : undefined;
       return given?.is === 'object' ? given.ref.unit : [];
     })));
   });
@@ -104,7 +71,7 @@ function givenBy(program: Program, unit: FileUnit, call: CallEvent | undefined, 
 }
 
 function byName(program: Program, unit: FileUnit, word: string | undefined): LibraryValue | undefined {
-  const named = word === undefined ? undefined : clients.find((one) => one.word.test(word));
+  const named = word === undefined ? undefined : names.find((one) => one.word.test(word));
   return named?.clients.map((client) => clientOf(program, unit, client)).find((one) => one !== undefined);
 }
 
@@ -122,8 +89,8 @@ function byMethod(program: Program, ref: CallRef): Abstract | undefined {
 function byModel(program: Program, { unit, call }: CallRef): Abstract | undefined {
   const callee = unit.facts.values[call.callee];
   const model = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
-  if (callee?.kind !== 'member' || model?.kind !== 'member' || !/^(db|tx|trx)$/.test(wordOf(unit, model.object) ?? '')) return undefined;
-  const client = byName(program, unit, 'prisma');
+  if (callee?.kind !== 'member' || model?.kind !== 'member' || !withModels.word.test(wordOf(unit, model.object) ?? '')) return undefined;
+  const client = clientOf(program, unit, withModels.client);
   return client && program.property(program.property(client, String(model.property)), String(callee.property));
 }
 
@@ -133,7 +100,7 @@ function takesStatement(program: Program, ref: CallRef): boolean {
 }
 
 /** Only where the package depends on the library does its name mean that. */
-function clientOf(program: Program, unit: FileUnit, [name, exported, itself]: Named['clients'][number]): LibraryValue | undefined {
+function clientOf(program: Program, unit: FileUnit, [name, exported, itself]: HandedClient): LibraryValue | undefined {
   const version = program.binder.packageVersion(unit.path, name);
   const library = version && program.catalog.library(name, version)[0];
   const kind = library?.exports[exported];

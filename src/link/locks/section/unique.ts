@@ -11,13 +11,12 @@ import { fieldIn, fieldsOf } from './fields.ts';
 import type { Statement } from './statement.ts';
 
 const merging = /^(onConflict\w*|onDuplicateKey\w*|orIgnore|orUpdate|ignore|merge)$/;
-const skipping = new Set(['skipDuplicates', 'ignoreDuplicates', 'updateOnDuplicate']);
 
 /** Whether a second insert of the same thing is refused or merged, as far as the code shows. */
 export function isUnique(program: Program, ref: CallRef, on: LibraryValue | undefined, { chain, sql }: Statement): boolean {
   if (chain.some((one) => merging.test(methodOf(ref.unit, one) ?? '') || addsOnlyNew(ref.unit, one))) return true;
   if (sql !== undefined && /\bon\s+conflict\b|\bon\s+duplicate\s+key\b|\binsert\s+ignore\b|\bwhere\s+not\s+exists\b/i.test(sql)) return true;
-  if (ref.call.arguments.some(({ value }) => fieldsOf(program, { unit: ref.unit, id: value, frame: ref.frame }).some(({ key }) => skipping.has(key)))) return true;
+  if (ref.call.arguments.some(({ value }) => fieldsOf(program, { unit: ref.unit, id: value, frame: ref.frame }).some(({ key }) => program.catalog.terms('skips-duplicates').has(key)))) return true;
   return expectsDuplicates(ref) || hasUniqueIndex(program, on);
 }
 

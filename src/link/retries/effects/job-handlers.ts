@@ -1,4 +1,5 @@
 /** The functions that work off a queue: by the queue itself, or by its name. */
+import type { LibraryFacts } from '../../../catalog/schema.ts';
 import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import { argument } from '../../calls/arguments.ts';
 import { operationsIn, type FoundCall } from '../../calls/search.ts';
@@ -27,12 +28,12 @@ export function jobHandlers(program: Program, { callee, ref }: Pick<OptionSite, 
   const name = creation === undefined ? injectedName(program, ref) : nameOf(program, creation);
   if (creation === undefined && name === undefined) return [];
   const job = jobName(program, { callee, ref });
-  const found = handlersIn(program, ref.unit).filter((one) => one.library === queueLibrary(callee.library.id) && (one.queue === creation?.call || one.queue === name));
+  const found = handlersIn(program, ref.unit).filter((one) => one.library === queueLibrary(callee.library) && (one.queue === creation?.call || one.queue === name));
   return found.filter((one) => job === undefined || one.job === undefined || one.job === job).map(({ fn }) => fn);
 }
 
-/** A module of NestJS works off the queues of the library that it wraps. */
-const queueLibrary = (id: string): string => id.replace(/^nestjs-/, '');
+/** A module of a framework works off the queues of the library that it wraps. */
+const queueLibrary = ({ id, wraps }: LibraryFacts): string => wraps ?? id;
 
 /** `queue.add('welcome', data)`. */
 export function jobName(program: Program, { callee, ref }: Pick<OptionSite, 'callee' | 'ref'>): string | undefined {
@@ -70,7 +71,7 @@ function jobHandler(program: Program, unit: FileUnit, { call, callee }: FoundCal
   if (operation.entry !== 'job') return [];
   const ref: CallRef = { unit, call };
   const methods = operation.runs === 'decorated' ? unit.facts.functions.filter(({ decorators }) => decorators.includes(call.result)) : [];
-  const library = queueLibrary(callee.library.id);
+  const library = queueLibrary(callee.library);
   if (methods.length > 0) return methods.flatMap((method) => namesOfClass(program, unit, method.class).map((queue) => ({ library, queue, job: oneName(program, ref), fn: { is: 'function', unit, function: method.id } as const })));
   const queue = callee.on?.creation?.call ?? nameOf(program, ref);
   if (queue === undefined) return [];

@@ -1,20 +1,21 @@
 /** `db('stays').insert(rows).onConflict('id').ignore()`: the second time the rows are there, and nothing is added. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calledName } from '../judge/names.ts';
 
 const merging = /^(onConflict\w*|onDuplicateKey\w*|orIgnore|orUpdate)$/;
 
-export function isMerged({ unit, call }: CallRef): boolean {
-  return call.arguments.some(({ value }) => skipsDuplicates(unit, value)) || followed(unit, call.result, 0);
+export function isMerged(program: Program, { unit, call }: CallRef): boolean {
+  return call.arguments.some(({ value }) => skipsDuplicates(program, unit, value)) || followed(unit, call.result, 0);
 }
 
 /** `createMany({ data, skipDuplicates: true })`. */
-function skipsDuplicates({ facts: { values } }: FileUnit, id: ValueId): boolean {
+function skipsDuplicates(program: Program, { facts: { values } }: FileUnit, id: ValueId): boolean {
   const options = values[id];
   return options?.kind === 'object' && options.members.some((member) => {
-    const given = member.kind === 'property' && /^((skip|ignore)Duplicates|updateOnDuplicate)$/.test(member.key) ? values[member.value] : undefined;
+    const given = member.kind === 'property' && program.catalog.terms('skips-duplicates').has(member.key) ? values[member.value] : undefined;
     return given !== undefined && (given.kind !== 'constant' || given.value === true);
   });
 }

@@ -34,7 +34,7 @@ export function secondTime(program: Program, ref: CallRef, callee: OperationCall
 }
 
 function effectOfWrite(program: Program, ref: CallRef, { library: { category } }: OperationCallee, names: Names): PlainEffect {
-  if (category === 'database') return isMerged(ref) || isSkippedWhereListed(program, ref) ? 'idempotent' : 'write';
+  if (category === 'database') return isMerged(program, ref) || isSkippedWhereListed(program, ref) ? 'idempotent' : 'write';
   if (category !== 'http') return 'write';
   return asksOnly(program, ref) || isHarmlessByName(names) ? 'unknown' : (procedureEffect(program, ref) ?? 'write');
 }

@@ -40,7 +40,7 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
   const effects = /transaction/i.test(name) ? withoutRecords(all) : all;
   const { purpose } = { purpose: furthest(run.map((one) => reachOfFunction(program, one))) === 'remote' ? ('remote' as const) : ('unknown' as const) };
   const own = helper.judge(undefined);
-  const { ofAxios, byList } = errorsPicked(program, ref, fn);
+  const { only, byList } = errorsPicked(program, ref, fn);
   const here = forCaller(own, helper.judge(frame), name);
   return {
     location: locate(ref.unit, ref.call.span),
@@ -54,7 +54,7 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
     lifetime: lifetimeOf(ref.unit, ref.call.function, { purpose, shutdown: false, leaves: true }),
     ...effects,
     ...pickedBy(effects, () => isPickedByHelper(program, fn, helper, frame)),
-    ...(ofAxios ? { runs: effects.runs.filter(({ library }) => library.id === 'axios') } : {}),
+    ...(only === undefined ? {} : { runs: effects.runs.filter(({ library }) => library.id === only) }),
     related: [{ location: locate(fn.unit, fn.unit.facts.functions[fn.function]?.nameSpan ?? [0, 0]), message: 'the helper that tries it again' }],
   };
 }

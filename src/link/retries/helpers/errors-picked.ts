@@ -8,8 +8,8 @@ import { wordsOfBody } from '../judge/words.ts';
 import { helpersOf } from './helper.ts';
 
 export interface Picked {
-  /** The predicate asks for errors of axios, and is taken to let no others go round; a negated question is not told apart. */
-  readonly ofAxios: boolean;
+  /** Id of the library whose errors the predicate asks for: it is taken to let no others go round; a negated question is not told apart. */
+  readonly only: string | undefined;
   /** A list that is out of sight says which go round. */
   readonly byList: boolean;
 }
@@ -20,7 +20,7 @@ const deepest = 3;
 export function errorsPicked(program: Program, ref: CallRef, fn: FunctionValue): Picked {
   const words = [...given(program, ref).flatMap((one) => wordsOfBody(program, one.unit, one.function, 0)), ...wordsWithin(program, fn, 0)];
   return {
-    ofAxios: words.some((word) => word === 'isAxiosError' || word === 'AxiosError'),
+    only: [...program.catalog.terms('own-error')].find(([name]) => words.includes(name))?.[1].id,
     byList: words.some((word) => word === 'includes' || word === 'has') && !words.some((word) => code.test(word)),
   };
 }

@@ -1,0 +1,8 @@
+/** Packages whose `omit`, `pick`, `merge`, `defaults` and `clone` make objects out of others, as those of lodash do. */
+export const objectHelpers = {
+  packages: /^(lodash|lodash-es|es-toolkit(\/compat)?|remeda|radash|underscore)$/,
+  /** `lodash/omit`, `lodash/omit.js`, `lodash.omit`: the module is the function. */
+  single: /^lodash(?:-es)?[/.]([a-z]+)(?:\.js)?$/i,
+  /** Ids of the entries whose values have them as members. */
+  libraries: new Set(['lodash', 'es-toolkit']),
+} as const;
