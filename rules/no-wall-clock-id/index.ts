@@ -1,7 +1,7 @@
 import { breaks, defineRule, holds, type SiteVerdict } from '../define-rule.ts';
 import type { ClockDecision } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'clockAlone' | 'repetition' | 'shortSuffix';
+export type MessageId = 'clockAlone' | 'ownRow' | 'repetition' | 'shortSuffix';
 
 export default defineRule<object, MessageId>({
   id: 'no-wall-clock-id',
@@ -16,6 +16,11 @@ export default defineRule<object, MessageId>({
       what: '{subject} is made of the time alone.',
       why: 'Two processes, or two requests, in one millisecond get the same, and one takes the place of the other.',
       fix: 'Use randomUUID(), or let the store hand it out.',
+    },
+    ownRow: {
+      what: 'Whether this call wrote the row is told by {subject}, which holds nothing but the time.',
+      why: 'Two that write in one millisecond both take the row for their own, and both go on as its author.',
+      fix: 'Let the store say whether it inserted the row, or compare a random id that the call has written.',
     },
     repetition: {
       what: '{subject} holds the time.',
@@ -35,10 +40,10 @@ export default defineRule<object, MessageId>({
   judge: ({ clocks }) => clocks.filter(({ decides }) => decides === 'id').map((site) => judgeId(site, clocks)),
 });
 
-function judgeId({ location, entropy = 'none', ofRepetition, subject, readings }: ClockDecision, all: readonly ClockDecision[]): SiteVerdict<MessageId> {
+function judgeId({ location, entropy = 'none', ofRepetition, ofWriter, subject, readings }: ClockDecision, all: readonly ClockDecision[]): SiteVerdict<MessageId> {
   if (entropy === 'enough') return holds(location, 'enough randomness stands beside the time');
   const leases = all.filter(({ decides, readings: others }) => decides === 'lease' && others.some((other) => readings.some((own) => isSame(own.location, other.location))));
-  const alone = entropy === 'short' ? 'shortSuffix' : 'clockAlone';
+  const alone = entropy === 'short' ? 'shortSuffix' : ofWriter === true ? 'ownRow' : 'clockAlone';
   return breaks(location, ofRepetition === true ? 'repetition' : alone, { subject }, {
     related: readings,
     ...(leases.length > 0 && { yieldsTo: { rules: ['no-wall-clock-lease'], at: leases.map((lease) => lease.location) } }),

@@ -37,7 +37,7 @@ export function isOfClaim(program: Program, unit: FileUnit, age: Age): boolean {
   const { column, rows, limits, work } = age;
   const name = work.name ?? '';
   if (say(due, [column]) || say(otherLocks, [column, name, ...rows, ...limits]) || isCached(age) || isHolders(age) || isPromisedToken(age)) return false;
-  if (isMereDeadline(program, unit, age)) return false;
+  if (isMereDeadline(program, unit, age) || isTimeToLock(program, unit, age)) return false;
   if (say(locking, [column])) return !isLockout(program, unit, age);
   return isOfLock(unit, age) || changesHands(program, unit, age) || isOfStuckWork(program, unit, age);
 }
@@ -47,6 +47,17 @@ function isMereDeadline(program: Program, unit: FileUnit, { column, rows, limits
   if (chain !== undefined || rows.length === 0 || say(/ (jobs?|tasks?) /, rows) || say(locking, [...rows, ...limits, work.name ?? '']) || say(ending, limits) || isForLocking(unit, work)) return false;
   const asksWho = unit.facts.values.some((value) => value.kind === 'member' && isWithin(work.span, value.span) && say(holder, [String(value.property)]));
   return / (lock|locked|claim) /.test(spelt(column)) && !asksWho && !writesColumn(program, unit, column);
+}
+
+/** `exam.lockAt < now`: from then on it is closed. A lease that began at some time has a length beside it. */
+function isTimeToLock(program: Program, unit: FileUnit, { column, sides }: Age): boolean {
+  return say(/ locks? (at|on|date) $/, [column]) && sides.length === 2 && sides.every((side) => originOf(program, unit, side)?.shifted === false);
+}
+
+/** `voucher.expiresAt` in `lockVoucher`: the row is what gets locked, and its times are its own. */
+function isWhatIsLocked({ rows, work: { name = '' } }: Age): boolean {
+  const locked = /(?:^| and) lock( .+)$/.exec(spelt(name))?.[1];
+  return locked !== undefined && rows.some((row) => spelt(row) === locked);
 }
 
 /** An entry of a cache; a lock is kept in one, too, and is called so then. */
@@ -96,7 +107,7 @@ function isLockout(program: Program, unit: FileUnit, age: Age): boolean {
 function isOfLock(unit: FileUnit, age: Age): boolean {
   const { column, rows, limits, work: { name = '' } } = age;
   if (!rows.includes(column) && ![ending, beginning, ofWork, claiming, ofHolding].some((words) => say(words, [column]))) return false;
-  return say(locking, [...rows, ...limits]) || say(taking, [name]) || (say(ending, [column, name, ...limits]) && isForLocking(unit, age.work));
+  return say(locking, [...rows, ...limits]) || say(taking, [name]) || (say(ending, [column, name, ...limits]) && isForLocking(unit, age.work) && !isWhatIsLocked(age));
 }
 
 /** `processingUntil`, `claimedAt` against a time-out, `STALE_CLAIM_MS`, `claimStaleJobs`. Of a heartbeat it has to be asked what follows. */

@@ -14,6 +14,7 @@ import { isInMemory } from './in-memory.ts';
 import { isOfChange, isOfEvent, spelt } from './names.ts';
 import { keepsExtreme, onlyPicks, placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
+import { areAtRest } from './read-rows.ts';
 import { isStampedByClock } from './stamps.ts';
 import { membersAt } from './states.ts';
 import { usesOf } from './uses.ts';
@@ -36,7 +37,7 @@ export function newerCompared(program: Program, unit: FileUnit, comparison: Comp
   const changed = sides.find(({ name }) => isOfChange(name));
   if (changed === undefined || keepsExtreme(unit, comparison) || !decides(program, unit, comparison, sides)) return [];
   if (onlyPicks(unit, comparison, sides.flatMap(({ of }) => of ?? []))) return [];
-  return areStampedHere(program, unit, sides) ? [decision(unit, comparison.span, { decides: 'order', subject: changed.name })] : [];
+  return areStampedHere(program, unit, sides) && !areAtRest(program, unit, sides) ? [decision(unit, comparison.span, { decides: 'order', subject: changed.name })] : [];
 }
 
 /** A member that no clock ever fills is a copy of the other, kept to tell whether that has changed: one clock has made both. */

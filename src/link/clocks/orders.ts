@@ -12,13 +12,16 @@ import { callersOf } from './callers.ts';
 import type { Comparison, QueryComparison } from './comparisons.ts';
 import { guards } from './decides-stored.ts';
 import { decision } from './decision.ts';
+import { readingAt } from './handed.ts';
 import { holdingOf } from './holding.ts';
 import { isAsked, isCreation, isNeighbour, isWatermark, speaksOfProgress, speaksOfReading } from './names.ts';
 import type { StampOrigin } from './origin.ts';
+import { areAtRest } from './read-rows.ts';
 import { isSaved, sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { calledName, callOf, receiverOf, wordsOf } from './words.ts';
 import { holdsTime, isStampedByClock, isStampedByDatabase, stampAt, stampsOf } from './stamps.ts';
+import { writesColumn } from './work.ts';
 
 export function orderCompared(program: Program, unit: FileUnit, comparison: Comparison): readonly ClockDecision[] {
   const { left, right, span, difference, equality } = comparison;
@@ -30,7 +33,7 @@ export function orderCompared(program: Program, unit: FileUnit, comparison: Comp
   if ([one, other].some((stamp) => stamp.shifted || !isOthers(unit, stamp)) || keepsExtreme(unit, comparison)) return [];
   const consequence = consequenceOf(program, unit, comparison, one, other);
   if (consequence === undefined || onlyPicks(unit, comparison, [one.of, other.of])) return [];
-  if (![one, other].some(({ name }) => isOwnStamp(program, unit, name))) return [];
+  if (![one, other].some(({ name }) => isOwnStamp(program, unit, name)) || areAtRest(program, unit, [one, other])) return [];
   const clock = stampsOf(program, unit).get(one.name) ?? 'wall';
   return [{ ...decision(unit, span, { decides: consequence, subject: one.name }), clock }];
 }
@@ -127,7 +130,7 @@ function isTested(program: Program, unit: FileUnit, id: ValueId): boolean {
 // ------------------------------------------------------------------------------------------------ queries
 
 const listing = ['order', 'orderBy', 'sort', 'limit', 'take', 'skip', 'offset', 'include', 'attributes'];
-const asking = /^(find|findOne|findFirst|findAll|findMany|count|update|updateOne|updateMany|exists|getOne|findOneAndUpdate)$/;
+const asking = /^(find|findOne|findFirst|findAll|findMany|update|updateOne|updateMany|exists|getOne|findOneAndUpdate)$/;
 
 /** `{ updatedAt: { $gt: comment.createdAt } }`: rows that others stamped, against a stamp of one more. */
 export function orderQueried(program: Program, unit: FileUnit, query: QueryComparison): readonly ClockDecision[] {
@@ -135,7 +138,13 @@ export function orderQueried(program: Program, unit: FileUnit, query: QueryCompa
   const holding = holdingOf(program, unit, query.within);
   if (holding === undefined || listing.some((key) => holding.keys.has(key)) || isBetween(unit, query) || marksReading(unit, holding.call)) return [];
   if (!asking.test(calledName(unit, holding.call) ?? '') || isChained(program, unit, holding.call.result)) return [];
-  return carriedStamp(program, unit, query) && isOwnStamp(program, unit, query.key) ? [decision(unit, query.span, { decides: 'order', subject: query.key })] : [];
+  return carriedStamp(program, unit, query) && isOwnStamp(program, unit, query.key) && !isCopy(program, unit, query, holding.call) ? [decision(unit, query.span, { decides: 'order', subject: query.key })] : [];
+}
+
+/** The statement fills the column itself, with a time of another name that no clock here is seen to make: who fills such columns elsewhere says nothing. */
+function isCopy(program: Program, unit: FileUnit, { key, value }: QueryComparison, call: CallEvent): boolean {
+  const carried = stampAt(program, unit, value);
+  return carried !== undefined && carried.name !== key && writesColumn(program, unit, key, call.span) && readingAt(program, unit, value) === undefined;
 }
 
 /** `updateMany({ where, data: { readAt: now } })`: what a person has read is noted. */

@@ -14,6 +14,8 @@ export interface ClockDecision {
   readonly entropy?: 'none' | 'short' | 'enough';
   /** For 'id': by it a repetition is told, and what is sent again gets another. */
   readonly ofRepetition?: true;
+  /** For 'id': by it a call tells whether the stored row is the one that it wrote. */
+  readonly ofWriter?: true;
   /** Words for the message: `version`, `updatedAt`. */
   readonly subject: string;
   readonly readings: readonly Related[];

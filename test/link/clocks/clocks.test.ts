@@ -91,7 +91,7 @@ describe('identifiers', () => {
   });
 
   it('are a token when a stored stamp must be the one just read', () => {
-    expect(decided("export function f(row: { createdAt: Date }) { const now = new Date(); return row.createdAt.getTime() === now.getTime(); }")).toEqual(['id createdAt']);
+    expect(decided(`${db} export async function f() { const now = new Date(); const row = await db.follow.upsert({ create: { createdAt: now } }); return row.createdAt.getTime() === now.getTime(); }`)).toEqual(['id createdAt']);
   });
 });
 
@@ -128,7 +128,7 @@ describe('order', () => {
   });
 
   it('asked of the store is none where it tells how much a person has not read', () => {
-    const unread = (stamp: string) => `${db} export async function f(id: string) { const user = await db.user.findFirst({ where: { id } }); return db.notice.count({ where: { createdAt: { gt: user.${stamp} } } }); } export const mark = (id: string) => db.user.update({ where: { id }, data: { ${stamp}: new Date() } });`;
+    const unread = (stamp: string) => `${db} export async function f(id: string) { const user = await db.user.findFirst({ where: { id } }); return db.notice.findMany({ where: { createdAt: { gt: user.${stamp} } } }); } export const mark = (id: string) => db.user.update({ where: { id }, data: { ${stamp}: new Date() } });`;
     expect(decided(unread('lastReadNotices'))).toEqual([]);
     expect(decided(unread('noticed'))).toEqual(['order createdAt']);
   });
