@@ -57,7 +57,7 @@ function judgeTwoSteps(lock: TwoStepLock): readonly SiteVerdict<MessageId>[] {
 }
 
 type Site = Pick<LockAcquisition, 'location' | 'what' | 'related'>;
-type Section = Pick<LockAcquisition['section'], 'effects' | 'complete'>;
+type Section = Pick<LockAcquisition['section'], 'effects' | 'complete' | 'looksUp'>;
 
 function judgeSection(lock: Site, ttl: number | undefined, section: Section, lasts: SectionTime): SiteVerdict<MessageId> {
   const judged = ttl === undefined ? judgeAnyLease(lock, lasts) : judgeTime(lock, ttl, lasts);
@@ -65,9 +65,10 @@ function judgeSection(lock: Site, ttl: number | undefined, section: Section, las
   return judged.verdict === 'breaks' && onlyTidies(section) ? unknown(lock.location, { reason: 'two holders at once are not seen to do any harm' }) : judged;
 }
 
-/** It deletes, or changes what is still in the state that it expects: the lock only saves work. */
-function onlyTidies({ effects }: Section): boolean {
-  return effects.length > 0 && effects.every(({ deletes, effect, fence }) => deletes === true || (effect === 'idempotent' && fence === 'version'));
+/** It looks something up, deletes, or changes what is still in the state that it expects: the lock only saves work. */
+function onlyTidies({ effects, looksUp }: Section): boolean {
+  if (effects.length === 0) return looksUp === true;
+  return effects.every(({ deletes, effect, fence }) => deletes === true || (effect === 'idempotent' && fence === 'version'));
 }
 
 /** No peer keeps a call waiting that long: the lock of a daily job. */
@@ -80,9 +81,16 @@ function judgeAnyLease({ location, what, related }: Site, { end, endless, becaus
 }
 
 function judgeTime({ location, what, related }: Site, ttl: number, { ms, end, formula, because = '', endless }: SectionTime): SiteVerdict<MessageId> {
-  const data = { lock: what, ttl: duration(ttl), work: duration(ms), formula: formula === duration(ms) ? '' : `: ${formula}`, because };
-  if (ms > ttl) return breaks(location, 'longer', data, { related: [...(endless ?? []), ...related] });
-  if (end === 'known') return holds(location, `at most ${duration(ms)} of ${duration(ttl)}`);
+  const data = { lock: what, ttl: duration(ttl), work: duration(ms), formula: sumOf(formula, ms), because };
+  // Before any figure: no longer lease mends it.
   if (end === 'unbounded' && endless !== undefined && ttl < HALF_A_DAY) return breaks(location, 'endless', data, { related: [...endless, ...related] });
+  if (ms > ttl) return breaks(location, 'longer', data, { related });
+  if (end === 'known') return holds(location, `at most ${duration(ms)} of ${duration(ttl)}`);
   return unknown(location, { reason: because === '' ? 'how long the work takes is not known' : because });
+}
+
+/** Only a sum that the reader can add up: steps of unknown length are no part of the figure. */
+function sumOf(formula: string, ms: number): string {
+  const known = formula.split(' + ').filter((step) => step !== '?' && step !== '∞').join(' + ');
+  return known === duration(ms) || /[?∞…]/.test(known) ? '' : `: ${known}`;
 }

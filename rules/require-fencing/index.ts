@@ -45,8 +45,7 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const exempt = exemptionOf(lock);
   if (exempt !== undefined) return notApplicable(location, exempt);
   if (section.open === true) return unknown(location, { reason: 'nobody is seen to give it back: it may be a throttle' });
-  const unfenced = section.effects.filter((effect) => doesHarmLate(effect) && effect.fence === 'none');
-  const [first, ...others] = unfenced;
+  const [first, ...others] = unfencedOf(section.effects);
   if (first !== undefined && (outlastsAll(lock) || seldom.test(location.path))) return unknown(location, { reason: 'whether the work outlasts so long a lease is not known' });
   return first ? breaksAt(lock, first, others) : judgeFenced(lock);
 }
@@ -79,13 +78,18 @@ function judgeFenced(lock: LockAcquisition): SiteVerdict<MessageId> {
 }
 
 function judgeTwoSteps({ location, what, looked, effects, complete }: TwoStepLock): SiteVerdict<MessageId> {
-  const unfenced = effects.filter((effect) => doesHarmLate(effect) && effect.fence === 'none');
+  const unfenced = unfencedOf(effects);
   const [first] = unfenced;
   if (first === undefined) return complete ? holds(location, 'what is done under it harms nobody when it is done twice') : unknown(location, { reason: 'the section calls code that could not be followed' });
   return breaks(location, 'twoSteps', { what, effect: first.callee }, {
     severity: unfenced.some(({ effect }) => effect === 'write') ? 'critical' : 'high',
     related: [{ location: looked, message: 'it is looked at here' }, ...unfenced.map((one) => ({ location: one.location, message: `${one.callee} is not fenced` }))],
   });
+}
+
+/** The nearest first: that is what the lock was taken for, and what lies deeper is mostly bookkeeping on the way. */
+function unfencedOf(effects: readonly SectionEffect[]): readonly SectionEffect[] {
+  return effects.filter((effect) => doesHarmLate(effect) && effect.fence === 'none').sort((a, b) => (a.hops ?? 0) - (b.hops ?? 0));
 }
 
 /** Reading, or doing the same thing again, harms nobody; undoing what the next holder did does. */

@@ -20,6 +20,12 @@ describe('no-lease-shorter-than-work', () => {
     expect(judge({ end: 'unbounded', because: 'pool.query has no deadline' }).verdict).toBe('unknown');
   });
 
+  it('gives no figure for work that may never end, and no sum that cannot be added up', () => {
+    expect(judge({ ms: 90_000, end: 'unbounded', endless: [{ location: at(7), message: 'calls fetch' }] })).toMatchObject({ messageId: 'endless' });
+    expect(judge({ ms: 60_000, end: 'unknown', formula: '2 × 30 s + ?' }).message).toContain('may take 60 s: 2 × 30 s.');
+    expect(judge({ ms: 60_000, end: 'unknown', formula: 'n × ? + ? × 60 s' }).message).toContain('may take 60 s.');
+  });
+
   it('holds where it fits, or where somebody looks after the lease', () => {
     expect(judge({ ms: 9000 })).toMatchObject({ verdict: 'holds', reason: 'at most 9 s of 10 s' });
     expect(judge({ ms: 90_000, extended: true }).verdict).toBe('holds');

@@ -77,3 +77,10 @@ describe('require-fencing: what does not', () => {
     expect(judge({ section: section([effect({ fence: 'unknown' }), effect({})], { complete: false }) }).verdict).toBe('breaks');
   });
 });
+
+describe('require-fencing, of several writes', () => {
+  it('names the one that is nearest to the holder', () => {
+    const effects = [effect({ callee: 'tally.insert', hops: 4 }), effect({ callee: 'orders.insert', hops: 1 })];
+    expect(judgeOne(rule, { locks: [lock({ section: { seen: 'here', effects, complete: true } })] }).message).toMatch(/^orders\.insert under/);
+  });
+});

@@ -41,6 +41,8 @@ export interface CriticalSection {
   readonly callersUnseen?: boolean;
   /** Nobody is seen to give the key back: it may be a throttle, which has no section. */
   readonly open?: true;
+  /** It is called a look-up, and is seen to change nothing: the lock saves work. */
+  readonly looksUp?: true;
 }
 
 export interface SectionTime {
@@ -70,6 +72,8 @@ export interface SectionEffect {
    */
   readonly undoesNewer?: boolean;
   readonly deletes?: true;
+  /** How many calls of own functions lie between the holder and it. */
+  readonly hops?: number;
 }
 
 /** A lock whose taking does not fail for the second: it is looked at in an earlier step. */
@@ -79,7 +83,7 @@ export interface TwoStepLock {
   readonly what: string;
   readonly library: LibraryRef;
   readonly looked: Location;
-  /** What gives it back, by the key alone, where every holder stores the same. */
+  /** What gives it back, by the key alone, where it runs out and every holder stores the same. */
   readonly freed?: { readonly location: Location; readonly what: string };
   /** What is done until it is given back. */
   readonly effects: readonly SectionEffect[];

@@ -114,7 +114,7 @@ function lockOf(program: Program, unit: FileUnit, { looked, taken, back }: Steps
     what: calleeName(unit, taken),
     library: { ...libraryRef(program, primitive.library, unit.path), ...(primitive.shaped === true && { title: 'the store of the lock' }) },
     looked: locate(unit, looked.span),
-    ...(storesSame(program, unit, taken) && endsWork(unit, taken, back) && !marksWork({ unit, id: taken.arguments[0]?.value ?? -1 }) && { freed: { location: locate(unit, back.span), what: calleeName(unit, back) } }),
+    ...(ttl !== undefined && storesSame(program, unit, taken) && endsWork(unit, taken, back) && !marksWork({ unit, id: taken.arguments[0]?.value ?? -1 }) && { freed: { location: locate(unit, back.span), what: calleeName(unit, back) } }),
     effects: [...visit.effects.values()],
     complete: visit.complete,
     ...(ttl !== undefined && visit.renews !== true && { lease: { ttl, lasts: lastsBetween(program, ref, back.span[0], within, primitive) } }),

@@ -2,9 +2,11 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsRun } from '../../calls/search.ts';
+import { calledName } from '../../clocks/words.ts';
 import type { Program } from '../../program/program.ts';
 import { locate } from '../../program/unit.ts';
 import type { CriticalSection, SectionTime } from '../../program-facts.ts';
+import { nameAround } from '../../retries/effects/question.ts';
 import { standsApart } from '../../tree/apart.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { answeredAt } from '../continuation.ts';
@@ -19,7 +21,15 @@ import { isLeftOpen } from './left-open.ts';
 import { isWithoutLock } from './not-taken.ts';
 import { newVisit, visitCalls, visitFunction, type Visit } from './visit.ts';
 
+const lookingUp = /^[_#]*(get|list|find|fetch|load|read|look_?up)(?![a-z])(?!\w*(Lock|Create))/;
+
 export function criticalSection(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
+  const section = sectionUnder(program, ref, acquisition);
+  const names = [nameAround(ref.unit, ref.call.function), acquisition.runs && calledName(ref.unit, ref.call)];
+  return section.effects.length === 0 && names.some((name) => lookingUp.test(name ?? '')) ? { ...section, looksUp: true } : section;
+}
+
+function sectionUnder(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
   const { primitive, runs } = acquisition;
   const visit = newVisit(program, primitive);
   if (runs === undefined) return sectionAfter(program, ref, acquisition, visit);

@@ -28,7 +28,7 @@ export function visitWrite(visit: Visit, given: Write): boolean {
   const known = visit.effects.get(key);
   if (effect === 'unknown' && callee.library.category === 'http') visit.openRequests += 1;
   if (known === undefined || (known.effect === 'unknown' && effect === 'write')) {
-    visit.effects.set(key, { location, callee: calleeName(ref.unit, ref.call), effect, fence, ...traitsOf(write, undoesNewer) });
+    visit.effects.set(key, { location, callee: calleeName(ref.unit, ref.call), effect, fence, hops: visit.way.length, ...traitsOf(write, undoesNewer) });
   }
   return stopsLate(program, fence, ref);
 }
