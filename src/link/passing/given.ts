@@ -19,7 +19,7 @@ export interface Given {
 }
 
 const signalName = /^(abort|abortSignal|abort_signal|cancelSignal|cancellationSignal|signal)$/;
-const timeName = /^((request|call|overall|total)?[tT]imeout(Ms|MS|InMs|Millis|Milliseconds|Seconds)?|timeout_ms|deadline(Ms)?)$/;
+export const timeName = /^((request|call|overall|total)?[tT]imeout(Ms|MS|InMs|Millis|Milliseconds|Seconds)?|timeout_ms|deadline(Ms)?)$/;
 
 /** A name that begins with an underscore says that it is left out on purpose. */
 export function givenTo(program: Program, unit: FileUnit, facts: FunctionFacts): readonly Given[] {

@@ -9,6 +9,7 @@ import { boundAround } from '../deadlines/bounded.ts';
 import { callOutcome, ownOutcome } from '../deadlines/call.ts';
 import { clientOf, deadlineFacts } from '../deadlines/client.ts';
 import { isRemote } from '../deadlines/forwarding.ts';
+import { rowsThatMayHold } from '../deadlines/rows.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { DeadlineHandOff } from '../program-facts.ts';
@@ -16,8 +17,9 @@ import { outgoingOf } from '../reach/outgoing.ts';
 import { callsRunNow } from '../reach/run-now.ts';
 import { isWaitedFor } from '../reach/waited.ts';
 import { enclosing } from '../tree/enclosing.ts';
-import type { CallRef } from '../values/abstract.ts';
-import { givenTo, type Given } from './given.ts';
+import { returnsOf } from '../tree/returns.ts';
+import { absent, type CallRef } from '../values/abstract.ts';
+import { givenTo, timeName, type Given } from './given.ts';
 import { Mentions } from './mentions.ts';
 
 export function handOffsOf(program: Program, unit: FileUnit): readonly DeadlineHandOff[] {
@@ -42,7 +44,7 @@ function judged(program: Program, unit: FileUnit, facts: FunctionFacts, given: G
   const dropped = takers.filter(({ passed }) => !passed);
   const [first, ...others] = dropped.length > 0 ? dropped : takers;
   if (first === undefined) return [];
-  const otherwise = dropped.length > 0 && isUsedOtherwise(program, unit, facts, mentions);
+  const otherwise = dropped.length > 0 && (isUsedOtherwise(program, unit, facts, mentions) || isInAnswer(unit, facts, mentions));
   return [{
     location: locate(unit, first.call.span),
     callee: calleeName(unit, first.call),
@@ -93,7 +95,8 @@ function remoteTakes(program: Program, ref: CallRef, callee: Callee, given: Give
   const client = clientOf(program, callee.on);
   const facts = deadlineFacts(callee.library, callee.operation) ?? client?.facts;
   const forms = given.kind === 'signal' ? ['abort-signal'] : ['abort-signal', 'duration', 'absolute'];
-  if (facts?.options.some(({ at, form, ineffective }) => at !== 'client' && forms.includes(form) && ineffective === undefined) !== true) return undefined;
+  const rows = facts === undefined ? [] : rowsThatMayHold(program, facts, { place: 'call', options: absent, call: ref, packageName: callee.library.packages[0] });
+  if (!rows.some(({ form, ineffective }) => forms.includes(form) && ineffective === undefined)) return undefined;
   const own = given.kind === 'signal' ? ownOutcome(program, ref, callee, client) : callOutcome(program, ref, callee);
   return own.kind === 'absent' ? 'none' : own.kind === 'unknown' ? 'unknown' : 'another';
 }
@@ -125,6 +128,12 @@ function isUsedOtherwise(program: Program, unit: FileUnit, { id }: FunctionFacts
       return !(typeof name === 'string' && checks.has(name)) && !isTakenBy(program, unit, call);
     }),
   );
+}
+
+/** `return { token, timeout }`: it is the time of whoever gets the answer. */
+function isInAnswer(unit: FileUnit, { body }: FunctionFacts, mentions: Mentions): boolean {
+  const answers = returnsOf(body).map(({ value }) => unit.facts.values[value ?? -1]);
+  return answers.some((one) => one?.kind === 'object' && one.members.some((member) => member.kind === 'property' && timeName.test(member.key) && mentions.in(member.value)));
 }
 
 /** A remote call, or a function that waits: those are handed it, and others are not. */
