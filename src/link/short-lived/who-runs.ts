@@ -1,5 +1,6 @@
 /** From where a call is run: an entry point, the program's start, or out of sight. */
 import type { FunctionFacts } from '../../extract/file-facts.ts';
+import { deployedFrom } from '../entries/deployed-functions.ts';
 import { entriesIn } from '../entries/entries.ts';
 import { isSeldom } from '../entries/seldom.ts';
 import { once, type Program } from '../program/program.ts';
@@ -55,10 +56,16 @@ type Handlers = ReadonlyMap<FunctionFacts, Extract<Runs, { kind: 'entry' }>>;
 function handlers(program: Program, unit: FileUnit): Handlers {
   return once<Handlers>(program, 'handlers', program.files === undefined ? unit : 'program', new Map(), () => {
     const units = program.files === undefined ? [unit] : program.files.map((path) => program.unit(path)).filter((one) => one !== undefined);
-    return new Map(units.flatMap((one) => entriesIn(program, one).filter((entry) => !isSeldom(entry)).flatMap((entry) => entry.handlers.flatMap((handler) => {
+    return new Map(units.filter((one) => !isDeployedForFew(program, one)).flatMap((one) => entriesIn(program, one).filter((entry) => !isSeldom(entry)).flatMap((entry) => entry.handlers.flatMap((handler) => {
       const facts = handler.unit.facts.functions[handler.function];
       const what = [entry.what, entry.paths[0]].filter((part) => part !== undefined).join(' ');
       return facts === undefined ? [] : [[facts, { kind: 'entry', what, location: locate(one, entry.span) }] as const];
     }))));
   });
+}
+
+/** Its manifest names neither requests nor messages that make it run: a schedule does, or an operator. */
+function isDeployedForFew(program: Program, { path }: FileUnit): boolean {
+  const deployed = deployedFrom(program, path);
+  return deployed.length > 0 && deployed.every(({ by }) => by !== 'request' && by !== 'message');
 }
