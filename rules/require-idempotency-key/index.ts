@@ -43,20 +43,21 @@ export default defineRule<Options, MessageId>({
     defaults: { libraryDefaults: false },
     strict: { libraryDefaults: true },
   },
-  judge: ({ retries, resent, unasked }, { libraryDefaults }) => [...[...retries, ...resent].map(judgeRetry), ...(libraryDefaults ? unasked.map(judgeUnasked) : [])],
+  judge: ({ retries, resent, unasked }, { libraryDefaults }) => [...[...retries, ...resent].map((retry) => judgeRetry(retry, libraryDefaults)), ...(libraryDefaults ? unasked.map(judgeUnasked) : [])],
 });
 
-function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
+function judgeRetry(retry: RetryConstruct, libraryDefaults: boolean): SiteVerdict<MessageId> {
   const { location, attempts, purpose, retries, runs } = retry;
   if (attempts.kind === 'finite' && attempts.count !== undefined && attempts.count <= 1) return notApplicable(location, 'it is done once');
   if (purpose === 'contention') return notApplicable(location, 'it waits for a lock: nothing has been done');
   if (retries === 'nothing-done' || purpose === 'credentials') return holds(location, 'only failures that prove that nothing was done are tried again');
   const harmful = runs.filter(({ effect, key, presumed }) => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt'));
   const [first] = harmful;
-  return first === undefined ? judgeHarmless(retry) : judgeHarmful(retry, first, harmful);
+  return first === undefined ? judgeHarmless(retry) : judgeHarmful(retry, first, harmful, libraryDefaults);
 }
 
-function judgeHarmful(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[]): SiteVerdict<MessageId> {
+function judgeHarmful(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[], libraryDefaults: boolean): SiteVerdict<MessageId> {
+  if (retry.asUnasked === true && !libraryDefaults) return unknown(retry.location, { reason: 'it asks for no more attempts than the library makes by itself' });
   if (retry.leftAtOnce === true) return unknown(retry.location, { reason: 'no caller is known to ask for more than one attempt' });
   if (retry.picked === true) return unknown(retry.location, { reason: 'none of the failures that are tried again is known to leave the work done' });
   return retry.retries === 'listed' ? unknown(retry.location, { reason: 'a list that is out of sight says which failures are tried again' }) : breaksAt(retry, first, harmful);

@@ -19,7 +19,11 @@ export default {
       attempts: { paths: [], counts: 'retries', byDefault: 3 },
       delay: { byDefault: 'growing', baseMs: 50 },
       jitter: { byDefault: false },
-      evidence: [{ kind: 'proven', result: 'lab/results/retry-axios.json#retries.requests' }],
+      methods: { apart: 'httpMethodsToRetry', byDefault: ['GET', 'PUT', 'HEAD', 'OPTIONS', 'DELETE'] },
+      evidence: [
+        { kind: 'proven', result: 'lab/results/retry-axios.json#retries.requests' },
+        { kind: 'types', version: '4.0.1', says: 'httpMethodsToRetry defaults to GET, PUT, HEAD, OPTIONS and DELETE' },
+      ],
     },
   },
 } as const satisfies LibraryFacts;

@@ -66,7 +66,8 @@ export interface RetryFacts {
   };
   /** HTTP methods that it sends again, unless others are listed at the path, where there is one. Absent: all. */
   /** `named`: its functions that change something by PUT or DELETE, where their names alone do not tell. */
-  readonly methods?: { readonly path?: string; readonly byDefault: readonly string[]; readonly named?: readonly string[] };
+  /** `apart`: the name of the list, where it is written on another object than the options of the call. */
+  readonly methods?: { readonly path?: string; readonly apart?: string; readonly byDefault: readonly string[]; readonly named?: readonly string[] };
   /** HTTP statuses: no other answer, and no lost connection, is followed by another attempt. */
   readonly answers?: readonly number[];
   /** Path of the function that decides what is retried. */

@@ -30,6 +30,8 @@ export interface RetryConstruct {
   readonly picked?: true;
   /** One attempt is the default, and no caller is seen to ask for more. */
   readonly leftAtOnce?: true;
+  /** The library tries again unasked, and the options are not seen to ask for more attempts than that. */
+  readonly asUnasked?: true;
   /** The helper's own body decides that, for all its callers alike: it is judged there. */
   readonly decidedIn?: string;
   /** The call of a library that would choose by itself, and that a function of this code overrules. */

@@ -11,7 +11,7 @@ const making = new Set([
 const keptNowhere = /^(fees?|estimates?|history|status(es)?|quotes?|previews?|costs?|rates?|summary|totals?|count|details|info|by|sort|results|stats|query|queries|embeddings?|completions?|transcriptions?|translations?|moderations?|classifications?|prompts?|tokens?|credentials|sessions?|logins?|signatures?|urls?|index|indexes|indices|heartbeats?|pings?|streams?|metrics?|telemetry)$/;
 
 /** Words of a function that sends whatever it is told. */
-const ofTransport = /^(send|post|axios|got|ky|do|run|make|try|attempt|once|with|retry|retries|backoff|timeout|json|data|body|payload|form|raw|internal|rpc|command|chunk|to|fn|work|task|operation|action|handler)$/;
+const ofTransport = /^(send|post|axios|got|ky|do|run|make|try|attempt|once|with|retry|retries|backoff|timeout|json|data|body|payload|form|file|raw|internal|rpc|command|chunk|to|fn|work|task|operation|action|handler)$/;
 
 const delivered = /^(webhooks?|hooks|notifications?|sms)$/;
 
@@ -22,11 +22,14 @@ export function wordsIn(name: string): readonly string[] {
 /** `postJson`, `sendWithRetry`. */
 export const isTransport = (name: string): boolean => wordsIn(name).every((word) => ofTransport.test(word));
 
-/** `createOrder`, `getOrCreateCustomer`; and not `transferFee` or `createUploadSession`. */
+/** What a thing has once, however often it is added. */
+const intoSet = /^add(Label|Tag|Role|Assignee|Reviewer|Collaborator|Reaction)s?(To[A-Z]\w*)?$/i;
+
+/** `createOrder`, `getOrCreateCustomer`; and not `transferFee`, `createUploadSession` or `addLabels`. */
 export function namesDeed(name: string): boolean {
   const words = wordsIn(name);
   const verbs = words.filter((_, index) => index === 0 || /^(or|and|batch|bulk)$/.test(words[index - 1] ?? ''));
-  return verbs.some((verb) => making.has(verb)) && !isKeptNowhere(name);
+  return verbs.some((verb) => making.has(verb)) && !isKeptNowhere(name) && !intoSet.test(name);
 }
 
 export const isKeptNowhere = (name: string): boolean => keptNowhere.test(wordsIn(name).at(-1) ?? '');

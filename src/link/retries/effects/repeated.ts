@@ -123,8 +123,8 @@ function allowed(program: Program, site: OptionSite, effects: Effects): Effects 
   return decidesAlone(program, site) || repeatsWrites(program, site) ? effects : { ...effects, runs: effects.runs.filter(({ effect }) => effect !== 'write') };
 }
 
-function repeatsWrites(program: Program, { facts, options }: OptionSite): boolean {
-  const names = methodsRepeated(program, facts, options);
+function repeatsWrites(program: Program, { facts, options, ref }: OptionSite): boolean {
+  const names = listedApart(program, ref.unit, facts.methods?.apart) ?? methodsRepeated(program, facts, options);
   return facts.writes === undefined && (names === undefined || names.some((name) => name === 'POST' || name === 'PATCH'));
 }
 
@@ -132,10 +132,19 @@ function repeatsWrites(program: Program, { facts, options }: OptionSite): boolea
 export function methodsRepeated(program: Program, { methods }: RetryFacts, options: Abstract): readonly string[] | undefined {
   if (methods === undefined) return undefined;
   if (methods.path === undefined) return methods.byDefault;
-  const found = writtenAt(program, options, methods.path);
-  const list = found.written.map(({ value }) => value).find((value) => value.is === 'array');
+  return methodsIn(program, writtenAt(program, options, methods.path).written.map(({ value }) => value)) ?? methods.byDefault;
+}
+
+/** By its name, anywhere in the file. */
+function listedApart(program: Program, unit: FileUnit, name: string | undefined): readonly string[] | undefined {
+  const members = name === undefined ? [] : unit.facts.values.flatMap((value) => (value.kind === 'object' ? value.members : []));
+  return methodsIn(program, members.flatMap((member) => (member.kind === 'property' && member.key === name ? [program.evaluate({ unit, id: member.value })] : [])));
+}
+
+function methodsIn(program: Program, written: readonly Abstract[]): readonly string[] | undefined {
+  const list = written.find((value) => value.is === 'array');
   const array = list?.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;
-  if (list?.is !== 'array' || array?.kind !== 'array') return methods.byDefault;
+  if (list?.is !== 'array' || array?.kind !== 'array') return undefined;
   return array.elements.map((element) => program.evaluate({ ...list.ref, id: element.value })).map((one) => (one.is === 'constant' ? String(one.value).toUpperCase() : ''));
 }
 

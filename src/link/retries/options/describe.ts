@@ -59,8 +59,17 @@ export function describe(program: Program, unit: FileUnit, span: Span, site: Opt
     ...notified,
     ...((notified ?? construct).attempts.kind === 'endless' ? endedStream(site.ref) : {}),
     ...repeatedBy(program, site),
+    ...(addsNoAttempt(site, construct) ? { asUnasked: true } : {}),
     ...(overrules(program, site) ? { overrules: { location: locate(site.ref.unit, site.ref.call.span), callee: calleeName(site.ref.unit, site.ref.call) } } : {}),
   };
+}
+
+/** Where the library sends some methods only, options that name others ask for something new. */
+function addsNoAttempt({ explicit, facts }: OptionSite, { attempts }: RetryConstruct): boolean {
+  const { byDefault, counts } = facts.attempts;
+  if (explicit || facts.form !== 'operation' || facts.methods !== undefined || typeof byDefault !== 'number' || attempts.kind === 'endless') return false;
+  const unasked = byDefault + (counts === 'retries' ? 1 : 0);
+  return unasked > 1 && (attempts.kind !== 'finite' || (attempts.count ?? 0) <= unasked);
 }
 
 export interface Described {
