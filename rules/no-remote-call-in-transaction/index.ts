@@ -19,7 +19,7 @@ export default defineRule<Options, MessageId>({
   messages: {
     waits: {
       what: '{callee} waits for {library}{through} while the transaction of {what} is open.',
-      why: 'A slow answer keeps its rows locked and its connection taken, and a rollback does not undo what the other side has done.',
+      why: 'A slow answer keeps its connection taken, with whatever it has locked by then, and a rollback does not undo what the other side has done.',
       fix: 'Call before the transaction or after its commit, and store what was asked for so that it can be tried again.',
     },
     unused: {
@@ -78,10 +78,10 @@ function judgeTransaction(site: TransactionSite): readonly SiteVerdict<MessageId
 }
 
 function breaksAt({ what, opened, unused = false }: TransactionSite, call: LeavingCall): SiteVerdict<MessageId> {
-  const { location, delivers, path } = call;
+  const { location, delivers, path, beside = [] } = call;
   const data = { ...wordsOf(call), what, ...(delivers === undefined ? {} : { delivers }) };
   return breaks(location, delivers !== undefined ? 'sends' : unused ? 'unused' : 'waits', data, {
-    related: [{ location: opened, message: `${what} opens the transaction` }, ...path],
+    related: [{ location: opened, message: `${what} opens the transaction` }, ...path, ...beside],
   });
 }
 

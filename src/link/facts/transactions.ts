@@ -34,4 +34,6 @@ export interface LeavingCall {
   readonly delivers?: 'message' | 'mail' | 'job';
   /** The calls on the way, from the statement on, the remote call last. */
   readonly path: readonly Related[];
+  /** Other such calls of the same statement. */
+  readonly beside?: readonly Related[];
 }

@@ -15,6 +15,7 @@ import { optionsOf, type CallRef, type ParameterValue } from '../values/abstract
 import { needsNone } from './asked-for.ts';
 import { isAwaitedInside } from './awaited-inside.ts';
 import type { Body } from './body.ts';
+import { byStatement } from './by-statement.ts';
 import { lockedAloneUntil } from './for-a-lock.ts';
 import { bodiesIn, doesMore, parametersCalled } from './runners.ts';
 
@@ -38,7 +39,7 @@ function siteOf(program: Program, unit: FileUnit, body: Body, told: Set<CallEven
     location: locate(unit, at.span),
     what: opening.what,
     opened: locate(opening.ref.unit, opening.ref.call.span),
-    calls: calls.map(({ call, reached }) => leavingCall(program, unit, call, reached)),
+    calls: byStatement(body.calls, calls.map(({ call, reached }) => ({ call, told: leavingCall(program, unit, call, reached) }))),
     complete: found.length > 0 || statements.every((call) => reachOfCall(program, { unit, call }).complete),
     ...(calls.length === 0 && excused !== undefined ? { excused } : {}),
     ...(opening.unused === true ? { unused: true } : {}),
