@@ -17,6 +17,7 @@ import { isAllOfAudience, isRawRead } from './of-an-audience.ts';
 import { isNarrowed } from './narrowing.ts';
 import { hasLimitInPiece } from './pieced-together.ts';
 import { bounded, ofOneAnswer, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
+import { asksForStep } from './states.ts';
 import { wholeOf } from './whole.ts';
 
 /** A page of more than this is no bound for calls that start at once. */
@@ -63,9 +64,9 @@ function isBuiltApart(unit: FileUnit, call: CallEvent): boolean {
   return unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|range|eq|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
 }
 
-/** `lists.build(Order, { where, page }).getMany()`: an own function has made a query of its options. */
+/** `lists.build(Order, { where, page }).getMany()`, `filtered(query, filters).execute()`: an own function has made a query of what it was given. */
 function isBegunElsewhere(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'object') && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
+  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => /^(object|result|merge|variable)$/.test(unit.facts.values[value]?.kind ?? '')) && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
 }
 
 /** The same query by what a caller writes for it; undefined: nothing there makes it less than all. */
@@ -86,7 +87,7 @@ function withoutLimit(program: Program, unit: FileUnit, call: CallEvent, given: 
   const why = `${name} has no limit`;
   if (isBuiltApart(unit, call) || isBegunElsewhere(program, unit, call) || given.some((id) => hasLimitInPiece(unit, id))) return unknownSize('what else the query was told');
   if (/^list(Collections|Indexes|Databases)$/.test(name) || isGrouped(program, unit, call, given)) return unknownSize('how many groups there are');
-  const isAll = !isNarrowed(program, unit, call, given) || isAllOfTenant(program, unit, call, given) || isAllOfAudience(unit, call, given);
+  const isAll = !(isNarrowed(program, unit, call, given) || asksForStep(unit, call)) || isAllOfTenant(program, unit, call, given) || isAllOfAudience(unit, call, given);
   return isAll ? unbounded(why) : perhapsLong(why);
 }
 

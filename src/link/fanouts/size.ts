@@ -17,6 +17,7 @@ import { narrowedBy, queriedSize } from './queried.ts';
 import { inPayload, readsPayload, requestedSize } from './requested.ts';
 import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { pathThrough, shapeOfCall } from './shape-of-call.ts';
+import { keepsStep } from './states.ts';
 
 /** The call that a function was entered by, so that its parameters are what was given. */
 interface Entered {
@@ -218,7 +219,7 @@ export class Sizes {
   private ofResult(place: Place, callId: number, path: readonly string[]): Size {
     const call = place.unit.facts.calls[callId];
     if (call === undefined) return unknownSize('no such call');
-    if (keepsOfOne(place.unit, call)) return unknownSize('how many one thing has');
+    if (keepsOfOne(place.unit, call) || keepsStep(place.unit, call)) return unknownSize('how many the filter leaves');
     if (boundTo(place.unit, call.result).some(isOfFew) || keepsAdministrators(place.unit, call)) return unknownSize('how many administrate it');
     if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
     if (readsPayload(place.unit, call)) return requestedSize(this.program, path);
