@@ -6,6 +6,10 @@ import { reachOf, type ReachedCall } from '../calls/reach.ts';
 import { sqlText } from '../calls/effect.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { callersOf } from '../reach/callers.ts';
+import { enclosing } from '../tree/enclosing.ts';
+import { nodesIn } from '../tree/nodes.ts';
+import type { CallRef } from '../values/abstract.ts';
 
 const cleanups = /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|dispose|drop|h?del|unlink)/i;
 const removal = /^(h?del(ete)?|unlink)(?![a-z])/;
@@ -39,4 +43,15 @@ function isToRemove(program: Program, unit: FileUnit, within: FunctionFacts, cal
   if (!removing.test(name) || leftOver.test(name) || calls.every(({ callee }) => callee.library.category === 'cache')) return false;
   const here = new Set(calls.map(({ ref }) => ref.call));
   return reachOf(program, unit, within.id).calls.every(({ ref }) => here.has(ref.call));
+}
+
+/** Only handlers and `finally` call it: the failure before is what is heard of. */
+export function isOnlyAfterFailure(program: Program, unit: FileUnit, within: FunctionFacts): boolean {
+  const callers = callersOf(program, { is: 'function', unit, function: within.id });
+  return callers.length > 0 && callers.every(isOnTheWayOut);
+}
+
+/** A handler that throws nothing may have called it for another way to the answer. */
+function isOnTheWayOut({ unit, call }: CallRef): boolean {
+  return enclosing(unit, call).some(({ region, block }) => region.kind === 'try' && (block === region.finally || (block === region.catch?.body && nodesIn(block).some(({ kind }) => kind === 'throw'))));
 }

@@ -57,9 +57,9 @@ function goesOnWithout(program: Program, body: HandlerBody): boolean {
 
 const making = /^create(Collection|Table|Index|Indexes|Queue|Topics?|Bucket|Database|Schema|Stream|Group|ConsumerGroup|Container|Exchange)$|^ensureIndex(es)?$|^xgroup/i;
 
-/** What is made at every start is there from the second one on: `createCollection`, rows under `ordered: false`. */
+/** What is made at every start is there from the second one on: `createCollection`, rows under `ordered: false`. Before the first, asking for its indexes fails. */
 function isThereAlready({ ref: { unit, call }, callee }: ReachedCall): boolean {
-  return making.test(callee.name) || (callee.name === 'insertMany' && call.arguments.some(({ value }) => isUnordered(unit, value)));
+  return making.test(callee.name) || /^(listIndexes|indexes)$/.test(callee.name) || (callee.name === 'insertMany' && call.arguments.some(({ value }) => isUnordered(unit, value)));
 }
 
 /** Asked whether it is there, ahead of making it: in an outage the making fails, too, and says so. */

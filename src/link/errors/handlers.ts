@@ -11,6 +11,7 @@ import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
 import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
+import { isOnlyAfterFailure } from './cleaning-up.ts';
 import { errorFirstIn, type ErrorFirst } from './error-first.ts';
 import { uncaught } from './escaping.ts';
 import { isExcused } from './excused.ts';
@@ -130,6 +131,7 @@ function handler(program: Program, unit: FileUnit, span: readonly [number, numbe
   const shown = [...calls].sort((a, b) => Number(isOfCache(a)) - Number(isOfCache(b))).slice(0, 3).map((one) => calledAt(program, one));
   const silent = outcome.outcome === 'dropped' || outcome.outcome === 'indistinguishable';
   if (silent && (isToldAfter(program, unit, body.within, body.gives) || isToldBefore(program, unit, body.within, body.answers))) return [{ location: locate(unit, span), calls: shown, outcome: 'logged' }];
+  if (silent && isOnlyAfterFailure(program, unit, body.within)) return [{ location: locate(unit, span), calls: shown, outcome: 'cleanup' }];
   const judged = silent && (ownErrors || told || guessed === true || isReason(body.remark) || isExcused(program, body, calls, outcome.gives) || (outcome.gives === 'false' && isRefusedByCallers(program, body))) ? { outcome: 'unknown' as const } : outcome;
   return [{ location: locate(unit, span), calls: shown, ...judged }];
 }

@@ -64,6 +64,9 @@ function isAnswerOrMark(property: string | ValueId): boolean {
 }
 
 function isAny(unit: FileUnit, { operator, left, right }: Extract<Value, { kind: 'binary' }>): boolean {
+  const compared = unit.facts.values[right];
+  // `error instanceof Stopped === false`.
+  if (compared?.kind === 'constant' && compared.value === false) return true;
   const asked = operator === 'in' ? unit.facts.values[left] : undefined;
   if (asked?.kind === 'constant' && everywhere.test(String(asked.value))) return true;
   return operator === 'instanceof' && anyFailure.test(valueName(unit, right).split('.').at(-1) ?? '');
