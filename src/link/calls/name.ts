@@ -1,5 +1,5 @@
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { boundTo } from '../clocks/words.ts';
+import { boundTo } from './words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 /** The callee as written, near enough for a message: `axios.post`, `new Redis`, `this.http.get`. */

@@ -9,7 +9,7 @@ import { handedFor, readingAt, type Reading } from './handed.ts';
 import { isTime, isTimeColumn } from './names.ts';
 import { originOf, type StampOrigin } from './origin.ts';
 import { memberAt } from './states.ts';
-import { boundTo, calledName, callOf, textOf, wordOf, wordsOf, wordsWithin } from './words.ts';
+import { boundTo, calledName, callOf, textOf, wordOf, wordsOf, wordsWithin } from '../calls/words.ts';
 import { isWithin, workAt } from './work.ts';
 
 export interface Age {

@@ -8,7 +8,7 @@ import { conversionOf } from './conversions.ts';
 import { isLowerBound, picksLater } from './lower-bounds.ts';
 import { carriesOn } from './margins.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 
 const most = 300;
 

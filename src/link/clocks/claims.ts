@@ -9,7 +9,7 @@ import { hour, marginOf } from './margins.ts';
 import { isUnderWay, speaksOfDeath, speaksOfPeople, spelt } from './names.ts';
 import { originOf } from './origin.ts';
 import { membersAt, stateOf } from './states.ts';
-import { calledName, textOf, wordOf } from './words.ts';
+import { calledName, textOf, wordOf } from '../calls/words.ts';
 import { isWithin, writesColumn, writtenWithin } from './work.ts';
 
 const locking = / (locks?|locked|leases?|leased|leader(ship)?|mutex) /;

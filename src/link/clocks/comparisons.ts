@@ -3,7 +3,7 @@ import type { CallEvent, FunctionId, ObjectMember, Span, ValueId } from '../../e
 import { callsNamed } from '../calls/search.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { memberAt } from './states.ts';
-import { calledName, callOf, receiverOf } from './words.ts';
+import { calledName, callOf, receiverOf } from '../calls/words.ts';
 
 export interface Comparison {
   readonly span: Span;

@@ -8,7 +8,7 @@ import { lastOf, queryComparisonsIn, type QueryComparison } from './comparisons.
 import { holdingOf } from './holding.ts';
 import { isTimeColumn } from './names.ts';
 import { memberAt, membersAt, type Member } from './states.ts';
-import { calledName, callOf, receiverOf, textOf, wordOf } from './words.ts';
+import { calledName, callOf, receiverOf, textOf, wordOf } from '../calls/words.ts';
 
 export interface Condition extends QueryComparison {
   /** Of a condition in a text: all of it, with `?` for what is filled in. */

@@ -1,7 +1,7 @@
 /** Calls that give a time for a time: the same in another form, or one that is moved. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName, receiverOf } from './words.ts';
+import { calledName, receiverOf } from '../calls/words.ts';
 
 export interface Conversion {
   /** What it may be made of, the likeliest first. */

@@ -14,7 +14,7 @@ import type { ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { neighboursOf, readsOf } from './watermarks.ts';
-import { boundTo, calledName, wordOf } from './words.ts';
+import { boundTo, calledName, wordOf } from '../calls/words.ts';
 import { workAt } from './work.ts';
 
 /** `redis.set(LAST, new Date().toISOString())` after `{ createdAt: { gt: await redis.get(LAST) } }`; or by functions that say so, `saveLastSync(new Date())`. */

@@ -9,7 +9,7 @@ import { walk } from '../tree/walk.ts';
 import { callersOf } from './callers.ts';
 import type { Comparison } from './comparisons.ts';
 import { usesOf } from './uses.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 
 const deepest = 2;
 

@@ -3,7 +3,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName, callOf, receiverOf } from './words.ts';
+import { calledName, callOf, receiverOf } from '../calls/words.ts';
 
 export type Entropy = 'none' | 'short' | 'enough';
 

@@ -10,7 +10,7 @@ import { isStamp } from './names.ts';
 import { placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
 import { isRemote, sinksOf } from './sinks.ts';
-import { calledName, callOf } from './words.ts';
+import { calledName, callOf } from '../calls/words.ts';
 
 /** `if (row.updatedAt > at) return; await update({ state, updatedAt: at })`; the same with a key of a cache. */
 export function writeGuarded(program: Program, unit: FileUnit, { left, right, span, difference, equality, value, function: id }: Comparison): readonly ClockDecision[] {

@@ -7,7 +7,7 @@ import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
 import { isExpiry, isSchedule } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 
 type Harmless = NonNullable<ClockDecision['harmless']>;
 

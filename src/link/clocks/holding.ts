@@ -4,7 +4,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from './callers.ts';
 import { usesOf } from './uses.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 
 export interface Holding {
   readonly call: CallEvent;

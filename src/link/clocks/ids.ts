@@ -14,7 +14,7 @@ import { sinksOf, type Sink } from './sinks.ts';
 import { memberAt } from './states.ts';
 import { composed, type Text } from './texts.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 import { membersWritten } from './writes.ts';
 
 export function idsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {

@@ -1,7 +1,7 @@
 /** What no other machine sees: the process's own objects, and the files of its host. */
 import type { BindingId, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName, callOf, receiverOf, wordsWithin } from './words.ts';
+import { calledName, callOf, receiverOf, wordsWithin } from '../calls/words.ts';
 
 const deepest = 8;
 

@@ -8,7 +8,7 @@ import { parameterOf } from './handed.ts';
 import { isMovedFar, stepsOf } from './margins.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { memberAt } from './states.ts';
-import { wordsOf } from './words.ts';
+import { wordsOf } from '../calls/words.ts';
 
 const most = 40;
 

@@ -5,7 +5,7 @@ import { sqlText } from '../calls/effect.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { usesOf } from './uses.ts';
-import { callOf, wordOf } from './words.ts';
+import { callOf, wordOf } from '../calls/words.ts';
 
 const selected = /\bfrom\s+["`]?\w*(locks?|leases?)\b/i;
 const named = /^(\w+_)?(locks?|leases?)$/i;

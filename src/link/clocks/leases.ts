@@ -18,7 +18,7 @@ import { isManaged } from './names.ts';
 import { isOnlyTold } from './only-told.ts';
 import { placesOf } from './orders.ts';
 import { originOf } from './origin.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 import { changesSomething, isWithin, workAt, writesColumn } from './work.ts';
 
 /** How far up the callers may be who act on the answer. */

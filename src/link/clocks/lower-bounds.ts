@@ -8,7 +8,7 @@ import { holdingOf } from './holding.ts';
 import { isOfEvent, spelt } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName, wordOf, wordsOf } from './words.ts';
+import { calledName, wordOf, wordsOf } from '../calls/words.ts';
 
 /** `since`, `updated_after`, `startDate`, `minTimestamp`, `created[gte]`. */
 const from = /^ (since|after|oldest|newer than|(date|time) from|(start|from|min|begin|since|after) (date|time|timestamp|ts|date time|updated|modified|created)( at)?|(\w+ )?(updated|modified|changed|created|edited|received)( at| on| date| time)? (since|after|from|min|start|gte?)) $/;

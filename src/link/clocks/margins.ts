@@ -4,7 +4,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { conversionOf, madeOf } from './conversions.ts';
 import { spelt } from './names.ts';
-import { calledName, callOf, wordsWithin } from './words.ts';
+import { calledName, callOf, wordsWithin } from '../calls/words.ts';
 
 export const hour = 3_600_000;
 const long = / (hours?|days?|weeks?|months?|years?|start of|end of|h|d) /;

@@ -18,7 +18,7 @@ import { areAtRest } from './read-rows.ts';
 import { isStampedByClock } from './stamps.ts';
 import { membersAt } from './states.ts';
 import { usesOf } from './uses.ts';
-import { boundTo, calledName, wordOf, wordsOf } from './words.ts';
+import { boundTo, calledName, wordOf, wordsOf } from '../calls/words.ts';
 import { changesSomething, workAt, writtenWithin } from './work.ts';
 
 interface Side {

@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { holdingOf } from './holding.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName, wordsOf } from './words.ts';
+import { calledName, wordsOf } from '../calls/words.ts';
 
 const uploading = /^(upload\w*|putObject|getBlockBlobClient)$/;
 const store = /bucket|storage|s3|minio|blob|gcs|r2|oss|container/i;

@@ -19,7 +19,7 @@ import type { StampOrigin } from './origin.ts';
 import { areAtRest } from './read-rows.ts';
 import { isSaved, sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
-import { calledName, callOf, receiverOf, wordsOf } from './words.ts';
+import { calledName, callOf, receiverOf, wordsOf } from '../calls/words.ts';
 import { holdsTime, isStampedByClock, isStampedByDatabase, stampAt, stampsOf } from './stamps.ts';
 import { writesColumn } from './work.ts';
 

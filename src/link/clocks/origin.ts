@@ -6,7 +6,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { walk } from '../tree/walk.ts';
 import { conversionOf } from './conversions.ts';
 import { isSpan } from './names.ts';
-import { calledName, receiverOf, wordOf } from './words.ts';
+import { calledName, receiverOf, wordOf } from '../calls/words.ts';
 
 export type Origin = ClockOrigin | StampOrigin;
 

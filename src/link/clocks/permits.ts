@@ -8,7 +8,7 @@ import type { ClockDecision } from '../program-facts.ts';
 import { isForLocking } from './claims.ts';
 import { decision } from './decision.ts';
 import { originOf } from './origin.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 import { workAt } from './work.ts';
 
 /** `zremrangebyscore(holders, '-inf', Date.now() - ttl)`, also within a script. The window of a rate limit is written alike: the names tell them apart. */

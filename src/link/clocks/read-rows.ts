@@ -4,7 +4,7 @@ import { reachOf, reachOfCall, type Reach } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { isManaged } from './names.ts';
-import { calledName, callOf, receiverOf } from './words.ts';
+import { calledName, callOf, receiverOf } from '../calls/words.ts';
 
 const deepest = 10;
 

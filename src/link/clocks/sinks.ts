@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName, receiverOf } from './words.ts';
+import { calledName, receiverOf } from '../calls/words.ts';
 
 export interface Sink {
   readonly unit: FileUnit;

@@ -11,7 +11,7 @@ import { decision } from './decision.ts';
 import { isCreation } from './names.ts';
 import { stampAt } from './stamps.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return callsNamed(unit, ['sort', 'toSorted']).flatMap((call) => {

@@ -11,7 +11,7 @@ import { readingAt } from './handed.ts';
 import { isOfChange, isStamp, speaksOfLocks } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf } from './uses.ts';
-import { boundTo, callOf, calledName, wordOf } from './words.ts';
+import { boundTo, callOf, calledName, wordOf } from '../calls/words.ts';
 
 /** `if (latest.createdAt <= startedAt)`, `Number(await cache.get(invalidated)) < startedAt`, where something stored is kept or thrown away by it. */
 export function startCompared(program: Program, unit: FileUnit, { function: id, left, right, span, value, difference, equality }: Comparison): readonly ClockDecision[] {

@@ -2,7 +2,7 @@
 import type { ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { wordOf } from './words.ts';
+import { wordOf } from '../calls/words.ts';
 
 export interface Member {
   readonly key: string;

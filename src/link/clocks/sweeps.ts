@@ -6,7 +6,7 @@ import { chainOf, type Condition } from './conditions.ts';
 import { decision } from './decision.ts';
 import { isStamp } from './names.ts';
 import { originOf } from './origin.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 import { usesOf } from './uses.ts';
 import { workAt, writtenWithin } from './work.ts';
 

@@ -9,7 +9,7 @@ import { holdingOf } from './holding.ts';
 import { isInMemory } from './in-memory.ts';
 import { latestReading } from './latest.ts';
 import { isWatermark } from './names.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 import { isWithin, workAt } from './work.ts';
 
 const given = /^(server_?(time(stamp)?|now)|sync_?(token|time(stamp)?|cursor)|next_?(since|cursor|sync_?token)|synced_?at|cursor|checkpoint|as_?of|timestamp)$/i;

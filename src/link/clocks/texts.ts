@@ -8,7 +8,7 @@ import { entropyOf, greatest, type Entropy } from './entropy.ts';
 import { isCategory, isIdentifier } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf } from './uses.ts';
-import { calledName, callOf, textOf, wordsOf } from './words.ts';
+import { calledName, callOf, textOf, wordsOf } from '../calls/words.ts';
 
 export interface Text {
   readonly unit: FileUnit;

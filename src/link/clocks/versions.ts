@@ -13,7 +13,7 @@ import { stepsOf } from './margins.ts';
 import { isOwnVersion, isSequence, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
-import { boundTo, calledName, wordOf, wordsWithin } from './words.ts';
+import { boundTo, calledName, wordOf, wordsWithin } from '../calls/words.ts';
 import { membersWritten } from './writes.ts';
 
 export function versionsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {

@@ -17,7 +17,7 @@ import { isStamp, isWatermark, speaksOfProgress, spelt } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { isRemote, sinksOf } from './sinks.ts';
 import { membersAt } from './states.ts';
-import { calledName, wordsOf } from './words.ts';
+import { calledName, wordsOf } from '../calls/words.ts';
 import { isWithin, workAt } from './work.ts';
 
 interface Kept {

@@ -10,7 +10,7 @@ import { callersOf } from './callers.ts';
 import { lastOf } from './comparisons.ts';
 import { membersAt, type Member } from './states.ts';
 import { usesOf } from './uses.ts';
-import { calledName, textOf } from './words.ts';
+import { calledName, textOf } from '../calls/words.ts';
 
 export const isWithin = ([from, to]: Span, span: Span): boolean => from <= span[0] && span[1] <= to;
 

@@ -3,7 +3,7 @@ import type { Block, Span, ValueId } from '../../extract/file-facts.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { walk } from '../tree/walk.ts';
-import { calledName } from './words.ts';
+import { calledName } from '../calls/words.ts';
 
 export interface MemberWritten {
   readonly property: string;

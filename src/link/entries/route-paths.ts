@@ -1,6 +1,7 @@
 /** The paths that a registration answers. */
 import type { HandlerOperation } from '../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { ValueId } from '../../extract/file-facts.ts';
+import { callOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { optionsOf, type CallRef } from '../values/abstract.ts';
@@ -45,11 +46,6 @@ function controllerPaths(program: Program, unit: FileUnit, decorator: ValueId): 
   if (first === undefined || first.spread) return [];
   const texts = textsOf(program, unit, first.value);
   return texts.length > 0 ? texts : pathsInOptions(program, unit, first.value);
-}
-
-function callOf(unit: FileUnit, id: ValueId): CallEvent | undefined {
-  const value = unit.facts.values[id];
-  return value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
 }
 
 function joined(...parts: readonly string[]): string {

@@ -4,7 +4,7 @@ import type { Block, CallEvent, FunctionFacts, FunctionId, ValueId } from '../..
 import { callees, type Callee } from '../calls/callee.ts';
 import { firstOf, type ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
-import { callOf } from '../clocks/words.ts';
+import { callOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { askedByWords } from '../reach/by-words.ts';

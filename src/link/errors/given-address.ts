@@ -1,7 +1,7 @@
 /** Requests to an address that somebody hands in: of a site that cannot be reached, nothing is known, and that is the answer. */
 import type { ValueId } from '../../extract/file-facts.ts';
 import type { ReachedCall } from '../calls/reach.ts';
-import { wordOf } from '../clocks/words.ts';
+import { wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { HandlerBody } from './outcome.ts';
 

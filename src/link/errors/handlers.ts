@@ -5,7 +5,7 @@ import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
 import type { ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
-import { callOf, wordOf } from '../clocks/words.ts';
+import { callOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';

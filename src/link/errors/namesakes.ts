@@ -2,7 +2,7 @@
 import type { FunctionFacts } from '../../extract/file-facts.ts';
 import type { Callee } from '../calls/callee.ts';
 import { methodCalls } from '../calls/search.ts';
-import { receiverOf, wordOf } from '../clocks/words.ts';
+import { receiverOf, wordOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';

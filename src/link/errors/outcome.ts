@@ -2,7 +2,7 @@
 import type { Block, CallEvent, FunctionFacts, Node, Span, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import type { ReachedCall } from '../calls/reach.ts';
-import { wordOf } from '../clocks/words.ts';
+import { wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';

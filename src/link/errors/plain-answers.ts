@@ -1,7 +1,7 @@
 /** Answers that say nothing of a failure: `[]`, `0`, `{}`, and objects that are as empty. */
 import type { ReturnEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
-import { callOf } from '../clocks/words.ts';
+import { callOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { isOfStreams } from './of-streams.ts';

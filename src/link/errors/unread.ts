@@ -1,7 +1,7 @@
 /** What a handler gives in place of an answer, where no caller looks at it: `await saveSession(session);`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { usesOf } from '../clocks/uses.ts';
-import { callOf } from '../clocks/words.ts';
+import { callOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';

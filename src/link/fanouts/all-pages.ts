@@ -1,6 +1,6 @@
 /** What is asked for again and again, `while (next)`, or read to its end, comes to all that there is, however short one answer may be. */
 import type { LoopRegion, ValueId } from '../../extract/file-facts.ts';
-import { callOf, receiverOf, wordOf } from '../clocks/words.ts';
+import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { nodesIn } from '../tree/nodes.ts';
 import { either, unbounded, type Size } from './sizes.ts';

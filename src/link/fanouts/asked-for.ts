@@ -1,6 +1,6 @@
 /** Queries for the rows of a list: `{ where: { id: { in: ids } } }`, `{ _id: { $in: ids } }`, `inArray(users.id, ids)`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callOf, textOf, wordOf } from '../clocks/words.ts';
+import { callOf, textOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { linksBefore } from './links.ts';
 

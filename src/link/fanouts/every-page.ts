@@ -1,6 +1,6 @@
 /** Numbers that say how many pages a peer has: `totalPages`, `Math.ceil(total / pageSize)`. */
 import type { ValueId } from '../../extract/file-facts.ts';
-import { wordOf } from '../clocks/words.ts';
+import { wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { unbounded } from './sizes.ts';
 

@@ -1,7 +1,7 @@
 /** Queries that give a row for each value of a column: currencies, states, countries. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { sqlText } from '../calls/effect.ts';
-import { boundTo, wordOf } from '../clocks/words.ts';
+import { boundTo, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { returnsOf } from '../tree/returns.ts';

@@ -1,6 +1,6 @@
 /** The calls that a call hangs on: `db.select()`, `.from(users)` and `.where(…)` of `db.select().from(users).where(…).execute()`. */
 import type { CallEvent, Value } from '../../extract/file-facts.ts';
-import { receiverOf, textOf, wordOf } from '../clocks/words.ts';
+import { receiverOf, textOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 const longest = 16;

@@ -2,7 +2,7 @@
 import type { CallEvent, ObjectMember, Value, ValueId } from '../../extract/file-facts.ts';
 import { sqlText } from '../calls/effect.ts';
 import { callsWithin } from '../calls/search.ts';
-import { receiverOf, wordOf } from '../clocks/words.ts';
+import { receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { linksBefore } from './links.ts';

@@ -1,6 +1,6 @@
 /** Queries for those who follow something: it is one post or one channel, and they are as many as come. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { textOf, wordOf } from '../clocks/words.ts';
+import { textOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { tableOf } from './links.ts';
 

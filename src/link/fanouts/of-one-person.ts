@@ -1,6 +1,6 @@
 /** What belongs to one person: seldom many. Not a customer: that may be a company, and what it orders grows for as long as it stays. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callOf, textOf, wordOf } from '../clocks/words.ts';
+import { callOf, textOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { returnsOf } from '../tree/returns.ts';
 

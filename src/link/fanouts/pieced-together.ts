@@ -1,6 +1,6 @@
 /** Statements that are put together from several texts: `sql += ' LIMIT $1'`, `WITH page AS (${inner}) …`. */
 import type { ValueId } from '../../extract/file-facts.ts';
-import { textOf } from '../clocks/words.ts';
+import { textOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 /** One of the texts has a limit; whether it is always added, and to which part, is not known. */

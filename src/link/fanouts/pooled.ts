@@ -1,7 +1,7 @@
 /** Queries that are started together: each takes a connection of the pool, and whoever else needs one waits behind them all. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
-import { callOf, wordOf } from '../clocks/words.ts';
+import { callOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Outgoing } from '../reach/outgoing.ts';
 

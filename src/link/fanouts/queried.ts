@@ -3,7 +3,7 @@ import type { Category } from '../../catalog/schema.ts';
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { effectOf, mostAnswered, sqlText } from '../calls/effect.ts';
-import { receiverOf, wordOf } from '../clocks/words.ts';
+import { receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';

@@ -1,7 +1,7 @@
 /** Lists that come with a request, `req.body.ids`: whoever sends it says how long they are, unless a schema or a check sets a most. */
 import type { CallEvent, FunctionFacts, Span, Value } from '../../extract/file-facts.ts';
 import { callsNamed } from '../calls/search.ts';
-import { callOf, receiverOf, wordOf } from '../clocks/words.ts';
+import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { linksBefore } from './links.ts';

@@ -1,6 +1,6 @@
 /** What a call makes of a list, by the names that the language and the usual libraries have for it. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { wordOf } from '../clocks/words.ts';
+import { wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { countsPages, lengthIn } from './every-page.ts';
 import { makesGroups } from './grouped.ts';

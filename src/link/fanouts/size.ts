@@ -3,7 +3,7 @@ import type { CallEvent, LoopRegion, Value, ValueId } from '../../extract/file-f
 import { callees } from '../calls/callee.ts';
 import { returnsOf } from '../calls/result.ts';
 import { callersOf } from '../clocks/callers.ts';
-import { boundTo, wordOf, wordsOf } from '../clocks/words.ts';
+import { boundTo, wordOf, wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';

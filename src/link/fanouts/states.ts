@@ -1,6 +1,6 @@
 /** Rows in a state that is named. Many are known to gather only where they stay, or wait for their turn: any other state is a step that few are at. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { textOf, wordOf } from '../clocks/words.ts';
+import { textOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 const state = /^(status|state)$|[a-z](Status|State)$|_(status|state)$/;

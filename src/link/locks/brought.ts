@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName, wordOf } from '../clocks/words.ts';
+import { calledName, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef, ParameterValue, Ref } from '../values/abstract.ts';

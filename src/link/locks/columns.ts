@@ -4,7 +4,7 @@ import { callees, type Callee } from '../calls/callee.ts';
 import { comparisonsIn, queryComparisonsIn } from '../clocks/comparisons.ts';
 import { isLeaseColumn, speaksOfLocks, speaksOfPeople } from '../clocks/names.ts';
 import { originOf } from '../clocks/origin.ts';
-import { wordsOf } from '../clocks/words.ts';
+import { wordsOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';

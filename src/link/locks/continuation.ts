@@ -1,7 +1,7 @@
 /** Code in the style of callbacks: what comes after a call stands in its last argument. */
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { callsWithin } from '../calls/search.ts';
-import { wordOf } from '../clocks/words.ts';
+import { wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 /** `take(key, (error, taken) => …)`. */

@@ -1,7 +1,7 @@
 /** Locks of commands that are there for something else: who counts to one, or is the first to set a field, has it. */
 import { callees } from '../calls/callee.ts';
 import { comparisonsIn } from '../clocks/comparisons.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { comesFrom } from './flow.ts';

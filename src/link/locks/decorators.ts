@@ -1,7 +1,7 @@
 /** Decorators of one's own that run their method under a lock: `descriptor.value = async function () { take(); original.apply(this); }`. */
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { callsNamed, callsRun, functionsWithin } from '../calls/search.ts';
-import { receiverOf } from '../clocks/words.ts';
+import { receiverOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef, FunctionValue, Ref } from '../values/abstract.ts';

@@ -1,6 +1,6 @@
 /** Where in a file the key of a lock is deleted, through whatever cache of the program's own. */
 import type { CallEvent } from '../../extract/file-facts.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';

@@ -3,7 +3,7 @@ import { callees, type Callee } from '../calls/callee.ts';
 import { frameOfCall } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
-import { calledName, wordOf } from '../clocks/words.ts';
+import { calledName, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import { nameAround } from '../retries/effects/question.ts';
 import { classAround } from '../tree/class-around.ts';

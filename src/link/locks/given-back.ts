@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
-import { calledName, receiverOf, wordOf } from '../clocks/words.ts';
+import { calledName, receiverOf, wordOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';

@@ -1,5 +1,5 @@
 /** What the value of a time to live says. */
-import { textOf } from '../clocks/words.ts';
+import { textOf } from '../calls/words.ts';
 import type { LockAcquisition } from '../program-facts.ts';
 import { optionsOf, type Abstract } from '../values/abstract.ts';
 

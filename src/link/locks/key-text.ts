@@ -3,7 +3,7 @@ import type { Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { frameOf, frameOfCall } from '../calls/frames.ts';
 import { returnsOf } from '../calls/result.ts';
-import { boundTo, calledName, receiverOf, wordOf } from '../clocks/words.ts';
+import { boundTo, calledName, receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 

@@ -1,7 +1,7 @@
 /** Locks that are held to be somebody: whether they were taken is kept, and decides from then on who works. */
 import type { BindingFacts, CallEvent, FunctionId, Node, ValueId } from '../../extract/file-facts.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';

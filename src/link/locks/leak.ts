@@ -2,7 +2,7 @@
 import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import { standsApart } from '../tree/apart.ts';
 import { enclosing } from '../tree/enclosing.ts';

@@ -4,7 +4,7 @@ import { argumentsFrom } from '../calls/arguments.ts';
 import { callees } from '../calls/callee.ts';
 import { callsRun } from '../calls/search.ts';
 import { comparisonsIn } from '../clocks/comparisons.ts';
-import { boundTo, calledName, callOf, wordOf } from '../clocks/words.ts';
+import { boundTo, calledName, callOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { LockAcquisition } from '../program-facts.ts';

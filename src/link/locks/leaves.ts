@@ -3,7 +3,7 @@ import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts
 import { callees } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
 import { usesOf } from '../clocks/uses.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';

@@ -1,6 +1,6 @@
 /** Locks that stay taken although the function that asked for them has given up. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { wordsOf } from '../clocks/words.ts';
+import { wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { Location, LockAcquisition } from '../program-facts.ts';

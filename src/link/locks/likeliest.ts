@@ -1,7 +1,7 @@
 /** Which of several calls to name where a failure of any would leave the function. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { reachOfCall } from '../calls/reach.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import { failingCall } from '../errors/failing.ts';
 import { isLog } from '../errors/log.ts';
 import type { Program } from '../program/program.ts';

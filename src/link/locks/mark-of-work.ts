@@ -1,7 +1,7 @@
 /** Keys that say what has been done: set once so that it is not done again, and deleted so that it can be. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
-import { boundTo } from '../clocks/words.ts';
+import { boundTo } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { Ref } from '../values/abstract.ts';

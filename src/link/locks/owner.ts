@@ -3,7 +3,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { callees } from '../calls/callee.ts';
 import { comparisonsIn } from '../clocks/comparisons.ts';
-import { calledName, wordOf } from '../clocks/words.ts';
+import { calledName, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';

@@ -3,7 +3,7 @@ import type { LibraryFacts, LockFacts, Operation } from '../../catalog/schema.ts
 import { argument, argumentRef } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { isReached } from '../calls/reached.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import type { CallRef, FunctionValue, LibraryValue, Ref } from '../values/abstract.ts';

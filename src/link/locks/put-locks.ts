@@ -4,7 +4,7 @@
  */
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { callsRun, callsWithin, functionsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';

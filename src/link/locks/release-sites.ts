@@ -4,7 +4,7 @@ import { callees } from '../calls/callee.ts';
 import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName, wordOf } from '../clocks/words.ts';
+import { calledName, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';

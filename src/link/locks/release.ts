@@ -6,7 +6,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf, type CallRef } from '../values/abstract.ts';
-import { boundTo } from '../clocks/words.ts';
+import { boundTo } from '../calls/words.ts';
 import { classAround } from '../tree/class-around.ts';
 import { clearsColumn } from './columns.ts';
 import { comesFrom } from './flow.ts';

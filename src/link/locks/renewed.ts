@@ -1,7 +1,7 @@
 /** Leases that are made longer while the work goes on. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Acquisition } from './roles.ts';
 

@@ -4,7 +4,7 @@ import { callees } from '../calls/callee.ts';
 import { frameOfCall, outermostFrame } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Abstract, CallRef, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';

@@ -2,7 +2,7 @@
 import { callees, type Callee } from '../calls/callee.ts';
 import { argument, argumentsFrom } from '../calls/arguments.ts';
 import { reachOfCall } from '../calls/reach.ts';
-import { calledName, wordsOf } from '../clocks/words.ts';
+import { calledName, wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';
 import { registers } from '../reach/run-now.ts';

@@ -4,7 +4,7 @@ import { memoryPackages } from '../../catalog/index.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { effectOf } from '../calls/effect.ts';
 import { callsRun } from '../calls/search.ts';
-import { calledName, wordsOf } from '../clocks/words.ts';
+import { calledName, wordsOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import { isTaken } from '../reach/waited.ts';
 import type { CallRef, FunctionValue } from '../values/abstract.ts';

@@ -1,7 +1,7 @@
 /** Tables and collections of locks, where a row is the lock: it is inserted to take it and deleted to give it back. */
 import type { LockFacts } from '../../catalog/schema.ts';
 import { callees, type Callee } from '../calls/callee.ts';
-import { wordsOf } from '../clocks/words.ts';
+import { wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
 import { nameAround } from '../retries/effects/question.ts';

@@ -1,6 +1,6 @@
 /** What calls are told: all the values that their arguments are made of, and the words among them. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { boundTo, textOf, wordOf } from '../clocks/words.ts';
+import { boundTo, textOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { partsOf } from '../values/heights.ts';

@@ -3,7 +3,7 @@ import type { LockTtl } from '../../catalog/schema.ts';
 import { argument, optionsArgument } from '../calls/arguments.ts';
 import { holds } from '../calls/callee.ts';
 import { callsWithin } from '../calls/search.ts';
-import { calledName } from '../clocks/words.ts';
+import { calledName } from '../calls/words.ts';
 import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition } from '../program-facts.ts';

@@ -6,7 +6,7 @@ import { calleeName } from '../calls/name.ts';
 import { reachOfCall, type ReachedCall } from '../calls/reach.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
 import { originOf } from '../clocks/origin.ts';
-import { calledName, receiverOf } from '../clocks/words.ts';
+import { calledName, receiverOf } from '../calls/words.ts';
 import { usesOf } from '../clocks/uses.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { Program } from '../program/program.ts';

@@ -1,7 +1,7 @@
 /** Lock helpers whose code is not in sight: of a package of the company, or injected by a token. A time to live shows that it is no mutex of this process. */
 import { callees } from '../calls/callee.ts';
 import { isSpan } from '../clocks/names.ts';
-import { boundTo, calledName, receiverOf, wordOf, wordsOf } from '../clocks/words.ts';
+import { boundTo, calledName, receiverOf, wordOf, wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 import { continuationOf } from './continuation.ts';

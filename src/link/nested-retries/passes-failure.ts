@@ -1,9 +1,9 @@
 /** Whether somebody further out learns that a call has failed: what is caught for good is not tried again. */
 import type { Block, CallEvent, Node, TryRegion } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName } from '../retries/judge/names.ts';
 import { throwsIn } from '../retries/tried/throws.ts';
 import { callsIn } from '../retries/tried/tried-calls.ts';
 import { enclosing } from '../tree/enclosing.ts';

@@ -1,6 +1,7 @@
 /** Promises that a host is given to see to: `waitUntil(send())` and `after(send())` go on at once. */
 import type { CallEvent, CallId, ValueId } from '../../extract/file-facts.ts';
 import { callsNamed } from '../calls/search.ts';
+import { calledName } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 
 const background = new Set(['waitUntil', 'after']);
@@ -17,16 +18,9 @@ export function isInBackground(unit: FileUnit, { id }: CallEvent): boolean {
 function callsInBackground(unit: FileUnit): ReadonlySet<CallId> {
   const found = new Set<CallId>();
   for (const call of callsNamed(unit, [...background])) {
-    if (call.used === 'dropped' && background.has(calledName(unit, call.callee))) for (const { value } of call.arguments) collect(unit, value, found, 0);
+    if (call.used === 'dropped' && background.has(calledName(unit, call) ?? '')) for (const { value } of call.arguments) collect(unit, value, found, 0);
   }
   return found;
-}
-
-/** The last part of what is called: `waitUntil` of `context.waitUntil(…)`. */
-export function calledName(unit: FileUnit, callee: ValueId): string {
-  const value = unit.facts.values[callee];
-  const name = value?.kind === 'global' || value?.kind === 'import' ? value.name : value?.kind === 'member' ? value.property : undefined;
-  return typeof name === 'string' ? name : '';
 }
 
 /** The calls of its chain, and of what is joined there. */
@@ -39,5 +33,5 @@ function collect(unit: FileUnit, id: ValueId, found: Set<CallId>, depth: number)
   found.add(call.id);
   const callee = unit.facts.values[call.callee];
   if (callee?.kind === 'member') collect(unit, callee.object, found, depth + 1);
-  if (joining.has(calledName(unit, call.callee))) for (const argument of call.arguments) collect(unit, argument.value, found, depth + 1);
+  if (joining.has(calledName(unit, call) ?? '')) for (const argument of call.arguments) collect(unit, argument.value, found, depth + 1);
 }

@@ -4,7 +4,7 @@ import { localPackages, processPackages } from '../../catalog/index.ts';
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { ValueId } from '../../extract/file-facts.ts';
 import type { Callee } from '../calls/callee.ts';
-import { wordsOf } from '../clocks/words.ts';
+import { wordsOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { wordIn } from '../values/word.ts';

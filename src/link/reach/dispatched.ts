@@ -2,7 +2,7 @@
 import { dispatchers, type Dispatcher } from '../../catalog/index.ts';
 import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
-import { callOf } from '../clocks/words.ts';
+import { callOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Abstract, CallRef, FunctionValue } from '../values/abstract.ts';

@@ -7,7 +7,7 @@ import { holds, type Callee } from '../calls/callee.ts';
 import { valueName } from '../calls/name.ts';
 import type { ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
-import { wordOf } from '../clocks/words.ts';
+import { wordOf } from '../calls/words.ts';
 import { instanceKind } from '../library/catalog-index.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';

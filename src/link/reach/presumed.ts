@@ -1,9 +1,9 @@
 /** Calls that cannot be followed, and of which something else tells that they leave the process. */
 import { callees, type Callee } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef } from '../values/abstract.ts';
-import { calledName } from './background.ts';
 import { askedOfClient } from './handed-in.ts';
 import { outgoingOf } from './outgoing.ts';
 import { sentByPackage } from './sent-by-package.ts';
@@ -27,5 +27,5 @@ const harmless = /Or[A-Z]|IfNot|Stream|Query|Request|embedding|completion|transc
 /** Of what it does, its name alone tells: the transport that it was made with does not. */
 function sentByClient(program: Program, ref: CallRef): OperationCallee | undefined {
   const sent = sentOutOfSight(program, ref, (fn) => outgoingOf(program, fn.unit, fn.function, 'peers')[0]?.callee);
-  return sent && { ...sent, operation: { is: 'remote-call', judged: 'client', effect: making.test(calledName(ref.unit, ref.call.callee)) && !harmless.test(calleeName(ref.unit, ref.call)) ? 'write' : 'unknown' } };
+  return sent && { ...sent, operation: { is: 'remote-call', judged: 'client', effect: making.test(calledName(ref.unit, ref.call) ?? '') && !harmless.test(calleeName(ref.unit, ref.call)) ? 'write' : 'unknown' } };
 }

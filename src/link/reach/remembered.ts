@@ -2,7 +2,7 @@
 import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { valueName } from '../calls/name.ts';
 import { methodCalls } from '../calls/search.ts';
-import { callOf, receiverOf, wordOf } from '../clocks/words.ts';
+import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { guardsUpTo } from '../tree/guards-of-call.ts';
 import { nodesIn } from '../tree/nodes.ts';

@@ -1,7 +1,8 @@
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { callsRun } from '../calls/search.ts';
+import { calledName } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName, isInBackground } from './background.ts';
+import { isInBackground } from './background.ts';
 
 /** Calls made while the function runs: its own and those of callbacks, but for those that are only registered. */
 export function callsRunNow(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
@@ -23,7 +24,7 @@ const registering = /^(on|once|off|addListener|addEventListener|prependListener|
 const keeping = /^(use|hook|register\w*|on[A-Z]\w*|(add|set)\w*(Hook|Handler|Listener|Callback|Interceptor|Middleware))$/;
 
 export function registers(unit: FileUnit, call: CallEvent): boolean {
-  const name = calledName(unit, call.callee);
+  const name = calledName(unit, call) ?? '';
   return registering.test(name) || (call.used === 'dropped' && keeping.test(name));
 }
 

@@ -3,11 +3,11 @@ import type { LibraryFacts, Operation } from '../../catalog/schema.ts';
 import type { ValueId } from '../../extract/file-facts.ts';
 import type { Callee } from '../calls/callee.ts';
 import { calleeName, valueName } from '../calls/name.ts';
+import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { optionsOf, type Abstract, type CallRef, type FunctionValue, type InstanceValue, type LibraryValue } from '../values/abstract.ts';
 import { lineage } from '../values/parent.ts';
-import { calledName } from './background.ts';
 
 export type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
@@ -18,7 +18,7 @@ type Sends = (fn: FunctionValue) => OperationCallee | undefined;
 export function sentOutOfSight(program: Program, ref: CallRef, sends: Sends): OperationCallee | undefined {
   const { unit, call, frame } = ref;
   // What is taken as it comes, without being awaited, was there already: `const token = tokens.sign(id)`.
-  if (call.construct || call.used === 'kept' || unit.facts.values[call.callee]?.kind !== 'member' || local.test(calledName(unit, call.callee))) return undefined;
+  if (call.construct || call.used === 'kept' || unit.facts.values[call.callee]?.kind !== 'member' || local.test(calledName(unit, call) ?? '')) return undefined;
   for (const value of optionsOf(program.evaluate({ unit, id: call.callee, frame }))) {
     const found = value.is === 'unknown' && value.made !== undefined ? madeWith(program, value.made, sends) : undefined;
     if (found !== undefined) return found;
@@ -87,7 +87,7 @@ const adapter: LibraryFacts = { id: 'mail', title: 'the configured adapter', pac
 
 /** `email.sendEmail(message)` of an adapter that is chosen elsewhere: nobody sends a mail without asking another machine. */
 export function mailedOutOfSight({ unit, call }: CallRef, called: readonly Callee[]): OperationCallee | undefined {
-  const name = calledName(unit, call.callee);
+  const name = calledName(unit, call) ?? '';
   const isUnseen = call.used !== 'kept' && !later.test(calleeName(unit, call)) && called.some(({ is }) => is === 'builtin' || is === 'unknown' || is === 'parameter' || is === 'external');
   return isUnseen && mailing.test(name) ? { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write', delivers: 'mail' }, library: adapter, name } : undefined;
 }

@@ -1,8 +1,9 @@
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { Mentions } from '../passing/mentions.ts';
+import { calledName } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';
-import { calledName, isInBackground } from './background.ts';
+import { isInBackground } from './background.ts';
 
 type Waited = Pick<CallRef, 'unit' | 'call'>;
 
@@ -15,7 +16,7 @@ export function isWaitedFor(ref: Waited): boolean {
 export function isLeftRunning({ unit, call }: Waited, root: FunctionId): boolean {
   for (let at = unit.facts.functions[call.function]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
     const host = at.async ? unit.index.passedTo.get(at.id)?.call : undefined;
-    if (host !== undefined && !collecting.test(calledName(unit, host.callee)) && !isTaken({ unit, call: host }) && !isInPromise(unit, host, root)) return true;
+    if (host !== undefined && !collecting.test(calledName(unit, host) ?? '') && !isTaken({ unit, call: host }) && !isInPromise(unit, host, root)) return true;
   }
   return false;
 }
@@ -52,7 +53,7 @@ const listening = /^(on|once|addListener|addEventListener)$/;
 function listeningOn(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   const object = rootOf(unit, call);
   if (object === undefined) return [];
-  return (unit.index.callsOf.get(call.function) ?? []).filter((one) => one !== call && listening.test(calledName(unit, one.callee)) && rootOf(unit, one) === object);
+  return (unit.index.callsOf.get(call.function) ?? []).filter((one) => one !== call && listening.test(calledName(unit, one) ?? '') && rootOf(unit, one) === object);
 }
 
 /** What a chain of calls begins with. */

@@ -1,7 +1,7 @@
 /** Promises that are begun in a transaction and kept: `deletions.push(files.remove(key))`, to be waited for after the commit. */
 import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { callsNamed, functionsWithin } from '../calls/search.ts';
-import { receiverOf } from '../clocks/words.ts';
+import { receiverOf } from '../calls/words.ts';
 import { Mentions } from '../passing/mentions.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { nodesIn } from '../tree/nodes.ts';

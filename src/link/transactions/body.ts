@@ -3,10 +3,9 @@ import type { TransactionOperation } from '../../catalog/schema.ts';
 import type { Block, CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
-import { callOf, receiverOf } from '../clocks/words.ts';
+import { calledName, callOf, receiverOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName } from '../reach/background.ts';
 import { callsRunNow } from '../reach/run-now.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
@@ -56,9 +55,9 @@ const running = /^(\$?transaction|transactional|transact|tx(If)?|(with|run|use|(
 const tracing = /sentry|apm|newrelic|trac(e|ing)/i;
 
 export function isNamedRunner({ unit, call }: CallRef): boolean {
-  const name = calledName(unit, call.callee);
   // `db.transaction().execute(work)`.
-  const said = name === 'execute' ? calledName(unit, callOf(unit, receiverOf(unit, call) ?? -1)?.callee ?? -1) : name;
+  const before = calledName(unit, call) === 'execute' ? callOf(unit, receiverOf(unit, call) ?? -1) : call;
+  const said = (before && calledName(unit, before)) ?? '';
   return !call.construct && running.test(said) && !tracing.test(calleeName(unit, call));
 }
 

@@ -6,9 +6,9 @@ import { callees } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsRun } from '../calls/search.ts';
 import { sqlOf } from '../locks/sql-text.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName } from '../reach/background.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../values/abstract.ts';
 
 export interface Control {
@@ -55,7 +55,7 @@ const finishes = /^\s*(commit|rollback|end)\b(?!\s+(to|prepared))/i;
 const control = /^\s*(begin|start|commit|rollback|end)\b/i;
 
 function bySql(program: Program, ref: CallRef): Controls | undefined {
-  if (!isSql(ref) || !(/^(query|execute|raw)$/.test(calledName(ref.unit, ref.call.callee)) || callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database'))) return undefined;
+  if (!isSql(ref) || !(/^(query|execute|raw)$/.test(calledName(ref.unit, ref.call) ?? '') || callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database'))) return undefined;
   const sql = sqlOf(program, ref) ?? '';
   if (begins.test(sql)) return { does: 'begin', what: 'BEGIN' };
   return finishes.test(sql) ? { does: 'end', what: 'COMMIT' } : undefined;
@@ -100,7 +100,7 @@ const ending = /^(commit|rollback)(Transaction)?$|^abortTransaction$/;
 
 /** Of what is not in sight the usual names are believed, one by the other: nothing else is both begun and committed. */
 function byName(program: Program, ref: CallRef): Controls | undefined {
-  const name = calledName(ref.unit, ref.call.callee);
+  const name = calledName(ref.unit, ref.call) ?? '';
   if (ending.test(name)) return { does: 'end', what: name };
   const begins = beginning.test(name) || (handing.test(name) && isCommitted(ref));
   return begins && isOutOfSight(program, ref) ? { does: 'begin', what: calleeName(ref.unit, ref.call) } : undefined;

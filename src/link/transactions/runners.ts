@@ -4,9 +4,9 @@ import { callees, type Callee } from '../calls/callee.ts';
 import { isRuledOut } from '../calls/reached.ts';
 import { callsTo, callsWithin } from '../calls/search.ts';
 import { sqlOf } from '../locks/sql-text.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { calledName } from '../reach/background.ts';
 import { optionsOf, type CallRef, type FunctionValue, type ParameterValue, type Ref } from '../values/abstract.ts';
 import { isForWantOfOne } from './asked-for.ts';
 import { bodyOf, isNamedRunner, namedBody, openedIn, type Body, type Opening } from './body.ts';
@@ -53,7 +53,7 @@ export function parametersCalled(program: Program, ref: CallRef): readonly Param
 
 /** `storage.run(tx, work)`: what keeps a context for the work runs it at once. */
 function parametersGivenOn(program: Program, ref: CallRef): readonly ParameterValue[] {
-  if (!calledName(ref.unit, ref.call.callee).startsWith('run') || !isOutOfSight(program, ref)) return [];
+  if (!(calledName(ref.unit, ref.call) ?? '').startsWith('run') || !isOutOfSight(program, ref)) return [];
   return ref.call.arguments.flatMap(({ value, spread }) => (spread ? [] : optionsOf(program.evaluate({ unit: ref.unit, id: value })).filter(isParameter))).filter(({ path }) => path.length === 0);
 }
 
@@ -91,7 +91,7 @@ function isTransactionByName(program: Program, ref: CallRef, { unit, function: i
   if (!isNamedRunner(ref)) return false;
   const within = callsWithin(unit, id);
   const isSeen = bodiesIn(program, unit).some(({ calls }) => calls.some((call) => within.includes(call) && parametersCalled(program, { unit, call }).some((one) => one.function === id && one.path.length === 0)));
-  return !isSeen && within.some((call) => /transaction|^(begin|commit|tx)$/i.test(calledName(unit, call.callee)));
+  return !isSeen && within.some((call) => /transaction|^(begin|commit|tx)$/i.test(calledName(unit, call) ?? ''));
 }
 
 /** Not where the function opens one on request, `if (options.atomic) …`, and this caller does not ask. */

@@ -2,7 +2,7 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsRun } from '../../calls/search.ts';
-import { calledName } from '../../clocks/words.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import { locate } from '../../program/unit.ts';
 import type { CriticalSection, SectionTime } from '../../program-facts.ts';

@@ -1,7 +1,7 @@
 /** Keys that a helper takes and nobody is seen to give back: one helper serves locks and throttles alike. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
-import { calledName } from '../../clocks/words.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';

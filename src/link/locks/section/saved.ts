@@ -1,6 +1,6 @@
 /** Entities that are read, changed and saved: `wallet.balance -= amount; await wallet.save()`. */
 import type { ValueId } from '../../../extract/file-facts.ts';
-import { calledName, callOf, receiverOf } from '../../clocks/words.ts';
+import { calledName, callOf, receiverOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { MemberWrite } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';

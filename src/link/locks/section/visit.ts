@@ -3,7 +3,7 @@ import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
 import { isOtherCase } from '../../calls/reached.ts';
 import { callsRun } from '../../calls/search.ts';
-import { calledName } from '../../clocks/words.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { SectionEffect } from '../../program-facts.ts';

@@ -1,9 +1,9 @@
 /** The calls of own functions that lead from the holder of a lock to a write. */
 import type { Callee } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
+import { wordOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
-import { calledName } from '../../reach/background.ts';
 import { isDeed, isPassing } from '../../retries/effects/deed.ts';
 import { countsByOne, isTaking } from '../../retries/effects/in-passing.ts';
 import { asksOnly, nameAround } from '../../retries/effects/question.ts';
@@ -36,7 +36,7 @@ export function effectAt(program: Program, way: Way, ref: CallRef, callee: Opera
 function isReadBefore({ unit, call }: CallRef): boolean {
   const key = call.arguments[0]?.value;
   return (unit.index.callsOf.get(call.function) ?? []).some(({ span, arguments: [first], callee }) => {
-    return span[1] <= call.span[0] && key !== undefined && first !== undefined && /^h?get$/i.test(calledName(unit, callee)) && writtenAlike(unit, first.value, key);
+    return span[1] <= call.span[0] && key !== undefined && first !== undefined && /^h?get$/i.test(wordOf(unit, callee) ?? '') && writtenAlike(unit, first.value, key);
   });
 }
 

@@ -5,7 +5,7 @@
 import type { Callee } from '../../calls/callee.ts';
 import { commandName } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
-import { wordsWithin } from '../../clocks/words.ts';
+import { wordsWithin } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { isKeptNowhere, isPlaceOfDeed, isTransport, namesDeed, namesDelivery } from './deed-words.ts';

@@ -4,7 +4,7 @@ import { optionsArgument } from '../../calls/arguments.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { isKeyed } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
-import { callOf, wordsOf } from '../../clocks/words.ts';
+import { callOf, wordsOf } from '../../calls/words.ts';
 import { optionAt } from '../../library/option-path.ts';
 import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';

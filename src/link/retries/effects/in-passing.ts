@@ -1,8 +1,8 @@
 /** Writes that are not what the work is for: a tally, and what is taken from a list of things to do. */
 import { argument } from '../../calls/arguments.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 
 const counting = /^[hz]?(incr|decr)(by(float)?)?$/i;
 

@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../../../catalog/schema.ts';
 import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import { argument } from '../../calls/arguments.ts';
 import { operationsIn, type FoundCall } from '../../calls/search.ts';
-import { callOf } from '../../clocks/words.ts';
+import { callOf } from '../../calls/words.ts';
 import { optionAt } from '../../library/option-path.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';

@@ -1,9 +1,9 @@
 /** `db('stays').insert(rows).onConflict('id').ignore()`: the second time the rows are there, and nothing is added. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 
 const merging = /^(onConflict\w*|onDuplicateKey\w*|orIgnore|orUpdate)$/;
 

@@ -4,7 +4,7 @@
  */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
-import { callOf, receiverOf } from '../../clocks/words.ts';
+import { calledName, callOf, receiverOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { optionsOf, type Frame, type FunctionValue, type Ref } from '../../values/abstract.ts';
@@ -12,7 +12,6 @@ import { wordIn } from '../../values/word.ts';
 import type { Atom } from '../flow/atoms.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { isAboutError } from '../judge/about-error.ts';
-import { calledName } from '../judge/names.ts';
 import { wordsIn } from '../judge/words.ts';
 import { stepsIn } from './ways.ts';
 

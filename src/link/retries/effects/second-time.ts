@@ -1,10 +1,10 @@
 /** What one remote call does when it is made a second time. */
 import type { Callee } from '../../calls/callee.ts';
 import { effectOf, isPatch } from '../../calls/effect.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 import type { Attempt } from './attempt.ts';
 import { isDeed } from './deed.ts';
 import { isCounter, isTaking } from './in-passing.ts';

@@ -1,12 +1,11 @@
 /** What nobody waits for cannot fail the attempt: it is done again only where something that is done after it fails. */
 import type { Block, CallEvent, Node } from '../../../extract/file-facts.ts';
-import { callOf } from '../../clocks/words.ts';
+import { calledName, callOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { wordIn } from '../../values/word.ts';
-import { calledName } from '../judge/names.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { arePicked } from './picked.ts';
 import { stepsIn } from './ways.ts';

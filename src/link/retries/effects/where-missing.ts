@@ -1,10 +1,9 @@
 /** What is made only where it was looked for in vain: the second attempt finds what the first has made. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { callOf, receiverOf, textOf, wordsWithin } from '../../clocks/words.ts';
+import { calledName, callOf, receiverOf, textOf, wordsWithin } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 import { isDenial } from '../judge/words.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind } from '../tried/tried-calls.ts';

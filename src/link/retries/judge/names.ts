@@ -1,5 +1,6 @@
 /** What names say where nothing else tells a poll from a retry, or a connection from another call. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 
 const polls = /^(wait|await)(?=[A-Z_]|$)|^poll|Poll|^until(?=[A-Z]|$)|(Ready|Readiness|Healthy)$/;
@@ -33,11 +34,4 @@ const restarting = /re_?(start|connect|open|join|establish|subscribe|listen)(?![
 /** `scheduleRestart`: what has ended is begun again. */
 export function isRestarting(unit: FileUnit, id: FunctionId): boolean {
   return restarting.test(unit.facts.functions[id]?.name ?? '');
-}
-
-export function calledName(unit: FileUnit, call: CallEvent): string | undefined {
-  const callee = unit.facts.values[call.callee];
-  if (callee?.kind === 'member') return typeof callee.property === 'string' ? callee.property : undefined;
-  if (callee?.kind === 'function') return unit.facts.functions[callee.function]?.name;
-  return callee?.kind === 'import' || callee?.kind === 'global' ? callee.name : undefined;
 }

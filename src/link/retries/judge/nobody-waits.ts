@@ -1,5 +1,6 @@
 /** Whether every way to a function begins with something that nobody waits for: a signal, an event, a timer, a call that is left to itself. */
 import type { FunctionId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
@@ -7,7 +8,6 @@ import { callersOf } from '../../reach/callers.ts';
 import { isWaitedFor } from '../../reach/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { functionAt, isWithin, runsInCourse } from './handed-on.ts';
-import { calledName } from './names.ts';
 
 /** Functions on the ways to it. */
 const most = 24;

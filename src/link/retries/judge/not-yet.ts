@@ -2,10 +2,10 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { testsOf, type Path } from '../flow/path.ts';
-import { calledName } from './names.ts';
 import { conflicts, wordsIn, wordsOf } from './words.ts';
 import { endsInNotYet } from '../tried/asks-whether.ts';
 import { notYetText, textsOf } from './in-words.ts';

@@ -2,12 +2,12 @@
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { effectOf } from '../../calls/effect.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import { partsOf } from '../../values/heights.ts';
 import type { Path } from '../flow/path.ts';
-import { calledName } from './names.ts';
 
 const probed = /\/_?(status|health|healthz|healthcheck|ready|readyz|livez|ping)\/?$/;
 

@@ -1,11 +1,11 @@
 /** Loops that go on to something else whatever comes of a turn: the next page, the next batch, another provider. */
 import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import { partsOf } from '../../values/heights.ts';
 import { testsOf, type Path } from '../flow/path.ts';
-import { calledName } from '../judge/names.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';

@@ -1,10 +1,10 @@
 /** Streams that something ends from outside, whatever is tried again in them: `feed.pipe(retry({ delay }), takeUntil(stopped))`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
 import { methodCalls } from '../../calls/search.ts';
+import { callOf, calledName } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 import { contains } from '../turns/turn.ts';
 
 /** Operators that end what stands before them, and how. */
@@ -27,9 +27,4 @@ function isUnsubscribed(unit: FileUnit, { result }: CallEvent): boolean {
     const value = unit.facts.values[object];
     return subscriptions.includes(object) || (value?.kind === 'member' && writes.some(({ property }) => property === value.property));
   });
-}
-
-function callOf({ facts }: FileUnit, id: ValueId): CallEvent | undefined {
-  const value = facts.values[id];
-  return value?.kind === 'result' ? facts.calls[value.call] : undefined;
 }

@@ -1,10 +1,10 @@
 /** Retries whose delay and end are built of operators: `retryWhen((errors) => errors.pipe(delay(1000), take(3)))`. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 import { delayFrom } from '../judge/delay.ts';
 import { computedDelay } from './computed-delay.ts';
 import type { Turn } from '../turns/turn.ts';

@@ -4,10 +4,10 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsTo } from '../../calls/search.ts';
 import { optionAt } from '../../library/option-path.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { unknown, type Abstract, type CallRef } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 
 interface Registration {
   /** Absent: for all queues. */

@@ -3,11 +3,11 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/fil
 import { calleeOf } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { callsNamed, callsWithin } from '../../calls/search.ts';
-import { receiverOf } from '../../clocks/words.ts';
+import { calledName, receiverOf } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { sameValue } from '../flow/same-value.ts';
-import { calledName, connects, isConnecting } from '../judge/names.ts';
+import { connects, isConnecting } from '../judge/names.ts';
 import { deciderOf, isLeftToOthers, type Decider } from './handed-over.ts';
 import { delayedRun } from './own-timers.ts';
 

@@ -1,10 +1,10 @@
 /** `if (!(await isConfirmed(id))) throw new Error('not yet')`: a function that fails because the answer is no. To run it again is to poll, or to try the next name. */
 import type { Block, ValueId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
 import { atomsOf } from '../flow/atoms.ts';
-import { calledName } from '../judge/names.ts';
 import { notYetText, textsOf } from '../judge/in-words.ts';
 
 const question = /^(is|has|exists)(?![a-z])|Exists$/;

@@ -1,10 +1,10 @@
 /** Tests of an answer that say that the question failed: `!response.ok`, `status >= 500`, `result instanceof Error`. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 import { compareNumbers } from '../turns/compare.ts';
 import { answerOf, isAwaited, isOfAnswer, statuses } from './answers.ts';
 import { predicateBehind } from './asks-whether-to-retry.ts';

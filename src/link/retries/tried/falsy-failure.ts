@@ -1,7 +1,7 @@
 /** Functions that answer a failure with false or nothing, and with nothing else: `catch { return false }`. */
 import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
-import { callOf } from '../../clocks/words.ts';
+import { callOf } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';

@@ -2,8 +2,8 @@
 import { socketPackages } from '../../../catalog/index.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
-import { calledName } from '../judge/names.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 
 export function opensLocalSocket(program: Program, { unit, function: id, frame }: FunctionValue): boolean {

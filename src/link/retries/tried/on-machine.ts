@@ -1,11 +1,11 @@
 /** Work that stays on the machine: nobody else is asked for anything, however often it is done. */
 import { processPackages } from '../../../catalog/index.ts';
 import { callees } from '../../calls/callee.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { reachOfCall, reachOfFunction } from './reach.ts';
 import { callsIn } from './tried-calls.ts';
-import { calledName } from '../judge/names.ts';
 
 /** Files alone, or a command beside which nothing is known to go out. */
 export function staysOnMachine(program: Program, fn: FunctionValue): boolean {

@@ -3,12 +3,12 @@
  * question tells whether it had failed, a lock was taken, or something was not there yet.
  */
 import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { wordIn } from '../../values/word.ts';
 import { testsOf, type Failure, type Path } from '../flow/path.ts';
 import { notYetText, textsOf } from '../judge/in-words.ts';
-import { calledName } from '../judge/names.ts';
 import { isDenial, wordsIn } from '../judge/words.ts';
 import { waitsOf } from '../waits/wait.ts';
 import { takesLock } from './lock.ts';

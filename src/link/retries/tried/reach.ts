@@ -3,10 +3,9 @@ import { localPackages, processPackages } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
-import { callOf } from '../../clocks/words.ts';
+import { calledName, callOf } from '../../calls/words.ts';
 import { onceFor, type Program } from '../../program/program.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
-import { calledName } from '../judge/names.ts';
 import { opensLocalSocket, takesPort } from './local-socket.ts';
 
 export type Reach = 'remote' | 'unknown' | 'local';

@@ -1,9 +1,10 @@
 /** Tests that a turn must pass to go round, and that it cannot pass for ever. */
-import type { FileFacts, Span, Value, ValueId } from '../../../extract/file-facts.ts';
+import type { Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { Program } from '../../program/program.ts';
 import type { Ref } from '../../values/abstract.ts';
+import { wordIn } from '../../values/word.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { endlessNumber } from './endless.ts';
@@ -217,12 +218,6 @@ function holdsCounter(program: Program, ref: Ref, id: ValueId, turn: Turn): bool
 }
 
 function namedCall(ref: Ref, id: number, truth: boolean): Bound | undefined {
-  const name = calledName(ref.unit.facts, id);
+  const name = wordIn(ref.unit.facts, ref.unit.facts.calls[id]?.callee ?? -1);
   return name === undefined ? undefined : nameBound(name, truth);
-}
-
-function calledName(facts: FileFacts, id: number): string | undefined {
-  const callee = facts.values[facts.calls[id]?.callee ?? -1];
-  if (callee?.kind === 'member') return typeof callee.property === 'string' ? callee.property : undefined;
-  return callee?.kind === 'function' ? facts.functions[callee.function]?.name : undefined;
 }

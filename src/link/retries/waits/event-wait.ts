@@ -2,9 +2,9 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
-import { calledName } from '../judge/names.ts';
 import { reachOfFunction } from '../tried/reach.ts';
 import { argumentAt, awaitedIn, resolves } from './wait.ts';
 

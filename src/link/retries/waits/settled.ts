@@ -1,7 +1,7 @@
 /** What is the same in every turn, whatever it is: it was there before the first one, or is read from settings. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { calleeName } from '../../calls/name.ts';
-import { callOf } from '../../clocks/words.ts';
+import { callOf } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Ref } from '../../values/abstract.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';

@@ -1,4 +1,4 @@
-/** The last word of a callee or of a value, by syntax alone. */
+/** The words of calls and values, and what they are made of, by syntax alone. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { wordIn } from '../values/word.ts';
