@@ -16,6 +16,8 @@ const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'ben
 
 export default defineConfig({
   test: {
+    // By itself it leaves one core to its own process, which is idle once the sources are transformed.
+    maxWorkers: os.availableParallelism(),
     projects: [
       {
         resolve: { alias: { 'ts-morph': compiler } },

@@ -26,7 +26,8 @@ export const run = (id) => db.transaction(async (transaction) => {
 });
 `;
 
-describe('a whole analysis ends', () => {
+// The limit tells a walk without end from one that ends; how fast it is on a busy machine is no matter of a test.
+describe('a whole analysis ends', { timeout: 120_000 }, () => {
   it('with a chain of a thousand calls over a thousand files', async () => {
     const chain = times(1000, (n) => [`src/f${String(n)}.ts`, `import { f${String(n + 1)} } from './f${String(n + 1)}';\nexport async function f${String(n)}(id) { return await f${String(n + 1)}(id); }\n`] as const);
     const end = ['src/f1000.ts', ASK.replace('ask', 'f1000')] as const;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { marked, type Token, type Tokens } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { catalogPage } from '../../scripts/catalog-page/page.ts';
+import { catalog, listTermsPage } from '../../scripts/catalog-page/page.ts';
 import { catalog, type LibraryFacts } from '../../src/catalog/index.ts';
 
 const docs = path.resolve(import.meta.dirname, '../../docs');
@@ -82,7 +82,7 @@ describe('the page of the catalog', () => {
   it('holds every entry', () => {
     const titles = tokens(page).filter((token): token is Tokens.Table => token.type === 'table' && (token as Tokens.Table).header[0]?.text === 'Library').flatMap(({ rows }) => rows);
     const stated = catalog.filter(({ deadlines, retries, locks, breakers, idempotency }) => [deadlines, retries, locks, breakers, idempotency].some((facts) => facts !== undefined));
-    expect(titles).toHaveLength(stated.length);
+    expect(titles).toHaveLength(stated.length + catalog.flatMap(listTerms).length);
   });
 
   it('leads nowhere else than to what is there', () => {

@@ -1,6 +1,6 @@
 /** Loops that go on to something else whatever comes of a turn: the next page, the next batch, another provider. */
 import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { calledName } from '../../calls/words.ts';
+import { boundTo, calledName, wordsOf, wordsWithin } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
@@ -53,10 +53,17 @@ function mapsFoundItems(loop: Loop, call: CallEvent): boolean {
 }
 
 /** What comes of the call decides nothing, and a success is followed by the same tests and waits as a failure: it counts rounds, and no attempts. */
-export function goesOnAlike({ unit }: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[]): boolean {
+export function goesOnAlike(loop: Loop, { failing, clean }: LoopPaths): boolean {
   const wayOf = ({ tests, waits }: Path): string => `${tests.join()} ${waits.join()}`;
-  const asksOutcome = (id: ValueId): boolean => unit.facts.values[id]?.kind === 'variable' || callsBehind(unit, id).some((call) => tried.includes(call));
-  return failing.every((path) => !testsOf(path).some(({ value }) => asksOutcome(value)) && clean.some((other) => wayOf(other) === wayOf(path)));
+  return failing.every((path) => clean.some((other) => wayOf(other) === wayOf(path)) && !mayAskOutcome(loop, path));
+}
+
+/** A test on the way speaks of something that the `try` speaks of as well, or that is only a part of the turn. */
+function mayAskOutcome({ unit, region }: Loop, path: Path): boolean {
+  if (path.failure?.by !== 'catch' || !region.body.includes(path.failure.region)) return true;
+  const { span, catch: handler } = path.failure.region;
+  const tried = new Set(unit.facts.values.flatMap((value, id) => (contains([span[0], handler?.span[0] ?? span[1]], value.span) ? [...wordsOf(unit, id), ...boundTo(unit, id)] : [])));
+  return testsOf(path).some(({ value }) => wordsWithin(unit, value).some((word) => tried.has(word)));
 }
 
 /** `for (const detailed of [true, false])`: one request in two forms, of which the second is a fallback. */

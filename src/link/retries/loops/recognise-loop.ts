@@ -75,7 +75,7 @@ function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly 
 /** It goes round without a failure too. */
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
-  if (paths.leaves && !goesOnAlike(loop, paths, tried) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
+  if (paths.leaves && !goesOnAlike(loop, paths) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
   if (isHeldUp(loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));

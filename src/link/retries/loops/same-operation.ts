@@ -226,7 +226,7 @@ function countsTurns(unit: FileUnit, value: Extract<Value, { kind: 'parameter' }
   return name === undefined || counters.test(name);
 }
 
-/** A part of something, what a call gives, or a text: `rest.slice(1)`, `node.next`, `'failed'`. */
+/** A part of something, what a call gives, or the error: `rest.slice(1)`, `node.next`, `announce('failed', error)`. */
 function isAnother(unit: FileUnit, id: ValueId, own: Extract<Value, { kind: 'parameter' }>, depth: number): boolean {
   const value = unit.facts.values[id];
   if (value === undefined || depth > 4) return false;
@@ -234,10 +234,10 @@ function isAnother(unit: FileUnit, id: ValueId, own: Extract<Value, { kind: 'par
   if (value.kind === 'parameter') return value.function === own.function && value.index !== own.index;
   if (value.kind === 'variable') return isReplacedByHandler(unit, value.binding);
   if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && !isCredential(member) && isNewObject(unit, member.value));
-  return value.kind === 'constant' ? typeof value.value === 'string' : others.has(value.kind);
+  return others.has(value.kind);
 }
 
-const others: ReadonlySet<Value['kind']> = new Set(['member', 'result', 'element', 'template', 'awaited']);
+const others: ReadonlySet<Value['kind']> = new Set(['member', 'result', 'element', 'template', 'awaited', 'caught']);
 
 /** An object that is written out anew and takes nothing over. */
 function isNewObject(unit: FileUnit, id: ValueId): boolean {
