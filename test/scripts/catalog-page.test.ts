@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { marked, type Token, type Tokens } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { catalog, listTermsPage } from '../../scripts/catalog-page/page.ts';
-import { catalog, type LibraryFacts } from '../../src/catalog/index.ts';
+import { catalogPage } from '../../scripts/catalog-page/page.ts';
+import { catalog, listTerms, type LibraryFacts } from '../../src/catalog/index.ts';
 
 const docs = path.resolve(import.meta.dirname, '../../docs');
 const page = catalogPage(catalog);
