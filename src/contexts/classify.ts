@@ -17,7 +17,7 @@ import { byDirectory, servedFolder } from './side-directories.ts';
 import { testByPath, testByText } from './tests.ts';
 import { actsOnPage, fetchesPath, isInteractive, livesOnWindow, queriesTables, readText, usesBrowser, usesExtension, usesHooks } from './text-signals.ts';
 import type { TextSignals } from './text-signals.ts';
-import { toolingByPath, toolingByText } from './tooling.ts';
+import { toolingByPath, toolingByPlace, toolingByText } from './tooling.ts';
 import { isLeftBehind } from './unpublished.ts';
 
 /** Tells the context of a file from its path and text; `signals` are what was read of the text already. */
@@ -45,10 +45,19 @@ function leftOut(place: Place, home: Package, signals: TextSignals): Classificat
   if (generated !== undefined) return certainly('generated', generated);
   const test = testByPath(place, home) ?? testByText(signals.text, () => signals.imports());
   if (test !== undefined) return certainly('test', test);
-  const tooling = toolingByPath(place, home) ?? toolingByText(place, signals.text, home) ?? runByHand(place, home.scripts, signals.text);
-  if (tooling !== undefined) return certainly('tooling', tooling);
-  const { publishes } = home;
-  return publishes !== undefined && isLeftBehind(place, publishes, signals.text) ? certainly('tooling', 'a script beside a package, and no part of it') : undefined;
+  return ofTools(place, home, signals);
+}
+
+function ofTools(place: Place, home: Package, signals: TextSignals): Classification | undefined {
+  const placed = toolingByPlace(place, home);
+  const tooling = toolingByPath(place) ?? toolingByText(place, signals.text, home) ?? runByHand(place, home.scripts, signals.text);
+  if (tooling !== undefined) return certainly('tooling', placed ?? tooling);
+  if (placed !== undefined) return { ...certainly('tooling', placed), byPlace: true };
+  return besidePackage(place, home, signals);
+}
+
+function besidePackage(place: Place, { publishes }: Package, { text }: TextSignals): Classification | undefined {
+  return publishes !== undefined && isLeftBehind(place, publishes, text) ? certainly('tooling', 'a script beside a package, and no part of it') : undefined;
 }
 
 /** The side that the file itself tells. */

@@ -21,7 +21,7 @@ function toolByName(name: string, hasCommand: boolean): string | undefined {
 
 function toolOf(manifest: Manifest, directory: string): string | undefined {
   const { name, bin } = manifest.fields;
-  const called = typeof name === 'string' ? toolByName(name, bin !== undefined) : undefined;
+  const called = typeof name === 'string' && !manifest.production.some((one) => ANSWERS.test(one)) ? toolByName(name, bin !== undefined) : undefined;
   if (called !== undefined) return called;
   if (isDeployment(manifest)) return 'it deploys, or belongs to a command line';
   if (!manifest.private) return isProgram(manifest) ? 'a program of the command line' : undefined;
@@ -37,10 +37,11 @@ function documentationOf(manifest: Manifest, directory: string): string | undefi
   return documentation === undefined ? undefined : `a documentation site (${documentation})`;
 }
 
-/** By its name, and by what it asks for: a service may lie beside its own stack in one package. */
+/** By its name, and by what it asks for: a service may lie beside its own stack in one package, and `shop-infra-billing` be that. */
 function isDeployment({ fields: { name }, production }: Manifest): boolean {
   const words = String(name).split(/[^a-z]+/i);
-  if (words.some((word) => /^(pulumi|cdk|cdktf|infra|infrastructure)$/.test(word)) && production.some(isForInfrastructure)) return true;
+  const deploys = words.some((word) => /^(pulumi|cdk|cdktf)$/.test(word)) || /^infra(structure)?$/.test(words.at(-1) ?? '');
+  if (deploys && production.some(isForInfrastructure)) return true;
   return words.includes('cli') && production.some((one) => isForTerminal(one) || COMMAND_LINE.test(one));
 }
 

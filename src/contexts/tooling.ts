@@ -39,12 +39,18 @@ const MIGRATIONS = /^(data-?)?(migrations?|seeders?|seeds?)([-_]?scripts?)?$/i;
 const MIGRATION_NAME = /^(\d{8,}|V\d+|Migration\d+)|[-_.]migration\.[cm]?[jt]s$/i;
 const MIGRATION_TEXT = /\b(MigrationInterface|QueryRunner|queryInterface|extends Migration\b|addSql|knex|pgm\.|exports\.up\b|export (const|async function|function) up\b|up\s*[:(=])/;
 
-/** Why a file is tooling by where it is, if it is. */
-export function toolingByPath(place: Place, home: Package): string | undefined {
+/** Why a file is tooling by its path, whoever imports it, if it is. */
+export function toolingByPath(place: Place): string | undefined {
   if (isToolConfig(place)) return 'configures a tool';
   if (isBesideSchema(place) && SEED.test(place.name)) return 'fills a database';
   if (place.inPackage.length === 0 && WAITS.test(place.name)) return 'waits for a neighbour to start';
   if (isRetired(place)) return 'a package that was put aside';
+  const directory = toolDirectory(place);
+  return directory !== undefined && /migration|seed/i.test(directory) ? `in ${directory}/` : undefined;
+}
+
+/** The same by the directory or package around it, where a service may keep a part of itself as well. */
+export function toolingByPlace(place: Place, home: Package): string | undefined {
   const directory = home.tooling === undefined ? toolDirectory(place) ?? place.segments.find((segment) => EXAMPLES.test(segment)) : undefined;
   return directory === undefined ? home.tooling : `in ${directory}/`;
 }

@@ -1,10 +1,11 @@
 import type { Classification } from '../contexts/index.ts';
 
-/** Where a file goes that by itself would count as the server's, and why. */
+/** Where a file goes that by itself would count as something else, and why. */
 export type Move = Pick<Classification, 'context' | 'because'>;
 
 /** What only the whole repository shows. */
 export const MOVES = {
+  ofServer: { context: 'server', because: 'the server imports it' },
   ofTools: { context: 'tooling', because: 'nothing but commands, scripts and migrations imports it' },
   command: { context: 'tooling', because: 'a command that nobody imports' },
   unrouted: { context: 'tooling', because: 'it lies among routes, is none, and nobody imports it' },

@@ -1,7 +1,8 @@
 import type { InputWarning } from '../engine-result.ts';
 import type { FileContext } from '../../rules/finding.ts';
-import { readText, type TextSignals } from '../contexts/index.ts';
+import { readText, type Classification, type TextSignals } from '../contexts/index.ts';
 import type { ModuleBinder } from '../link/index.ts';
+import { importedByServer, mayBeOfServer } from './imported-by-server.ts';
 import { importedByAnotherAlone, isEndToEnd, type SideOfFile } from './importers.ts';
 import { readWarning } from './input-warnings.ts';
 import { MOVES, type Move } from './moves.ts';
@@ -32,10 +33,8 @@ export interface Survey {
 }
 
 /** Reads every file and tells its context, by what imports it where the file itself does not tell; texts of the wanted contexts are kept. */
-export function surveyFiles({ host, classify }: Repository, paths: readonly string[], wanted: ReadonlySet<FileContext>, binder: Pick<ModuleBinder, 'resolve' | 'packageOf'>, onText?: (path: string, text: string) => void): Survey {
-  const files: SurveyedFile[] = [];
-  const sides: SideOfFile[] = [];
-  const unparsed = new Map<string, string>();
+export function surveyFiles({ host, classify }: Repository, paths: readonly string[], wanted: ReadonlySet<FileContext>, binder: Binder, onText?: (path: string, text: string) => void): Survey {
+  const read: Read[] = [];
   const warnings: InputWarning[] = [];
   for (const path of paths) {
     const { text, warning } = host.readSource(path);
@@ -43,16 +42,41 @@ export function surveyFiles({ host, classify }: Repository, paths: readonly stri
     if (text === undefined) continue;
     onText?.(path, text);
     const signals = readText(text);
-    const { context, certain, because, byPlace } = classify(path, text, signals);
-    files.push({ path, context, contextCertain: certain, contextReason: because, lines: countLines(text), ...(wanted.has(context) && { text, signals }) });
-    if (!wanted.has(context) && context !== 'test') unparsed.set(path, text);
-    const side = sideOf(context, path);
-    if (side !== undefined) sides.push({ path, context: side, told: byPlace !== true, movable: side === 'server' && !isPackageEntry(host, path), text, signals });
+    read.push({ path, text, signals, ...classify(path, text, signals) });
   }
-  const moves = new Map([...importedByAnotherAlone(sides, binder), ...inPackagesOfPages(sides, binder).map((path) => [path, MOVES.amongPages] as const)]);
-  const settled = files.map((file) => moved(file, moves.get(file.path), wanted));
-  const behind = new Set(behindPages(host, settled));
-  return { files: settled.map((file) => moved(file, behind.has(file.path) ? MOVES.behindPages : undefined, wanted)), unparsed, warnings };
+  const moves = movesOf(host, read, binder);
+  const unparsed = new Map<string, string>();
+  const files = read.map((file): SurveyedFile => {
+    const { path, text, signals, certain } = file;
+    const { context, because } = moves.get(path) ?? file;
+    if (!wanted.has(context) && context !== 'test') unparsed.set(path, text);
+    return { path, context, contextCertain: certain || moves.has(path), contextReason: because, lines: countLines(text), ...(wanted.has(context) && { text, signals }) };
+  });
+  return { files, unparsed, warnings };
+}
+
+type Binder = Pick<ModuleBinder, 'resolve' | 'packageOf'>;
+
+/** A file with what it tells by itself. */
+interface Read extends Classification {
+  readonly path: string;
+  readonly text: string;
+  readonly signals: TextSignals;
+}
+
+/** First what is the server's for want of better leaves it, then what the rest imports joins it. */
+function movesOf(host: Repository['host'], read: readonly Read[], binder: Binder): ReadonlyMap<string, Move> {
+  const sides = read.flatMap(({ path, text, signals, context, byPlace }): readonly SideOfFile[] => {
+    const side = sideOf(context, path);
+    return side === undefined ? [] : [{ path, context: side, told: byPlace !== true, movable: side === 'server' && !isPackageEntry(host, path), text, signals }];
+  });
+  const moves = new Map(importedByAnotherAlone(sides, binder));
+  for (const path of inPackagesOfPages(sides, binder)) moves.set(path, MOVES.amongPages);
+  for (const path of behindPages(host, read.map(({ path, context }) => ({ path, context: moves.get(path)?.context ?? context })))) moves.set(path, MOVES.behindPages);
+  const servers = read.filter(({ path, context, certain }) => context === 'server' && certain && !moves.has(path));
+  const placed = read.filter(({ path, context, byPlace }) => context !== 'server' && byPlace === true && mayBeOfServer(path));
+  for (const path of importedByServer(host, servers, new Map(placed.map((file) => [file.path, file])), binder)) moves.set(path, MOVES.ofServer);
+  return moves;
 }
 
 /** An entry is imported by a name that its path does not show. */
@@ -65,13 +89,6 @@ function sideOf(context: FileContext, path: string): SideOfFile['context'] | und
   if (context === 'server' || context === 'browser') return context;
   if (context === 'tooling') return isUseOfTool(path) ? 'tool' : undefined;
   return context === 'test' && isEndToEnd(path) ? 'end-to-end' : undefined;
-}
-
-function moved(file: SurveyedFile, move: Move | undefined, wanted: ReadonlySet<FileContext>): SurveyedFile {
-  if (move === undefined) return file;
-  const { path, lines, text, signals } = file;
-  const { context, because } = move;
-  return { path, context, contextCertain: true, contextReason: because, lines, ...(text !== undefined && wanted.has(context) && { text, ...(signals && { signals }) }) };
 }
 
 function countLines(text: string): number {

@@ -247,6 +247,14 @@ describe('what lies among the sources and serves nobody', () => {
     expect(contextOf(release({ 'readline-sync': '1', pg: '8' }), 'release/src/notes.js')).toBe('server');
   });
 
+  it('is no service whose name has a tool among its words', () => {
+    const named = (name: string, dependencies: object) => contextOf({ 'part/package.json': manifest({ name, private: true, dependencies }) }, 'part/src/orders.ts');
+    expect(named('@acme/shop-infra', { 'aws-cdk-lib': '2' })).toBe('tooling');
+    expect(named('@acme/shop-infra-billing', { 'aws-cdk-lib': '2', '@aws-sdk/client-dynamodb': '3' })).toBe('server');
+    expect(named('@acme/remark-pages', { unified: '11' })).toBe('tooling');
+    expect(named('@acme/remark-pages', { express: '5' })).toBe('server');
+  });
+
   it('is a private package of the commands of a repository', () => {
     expect(contextOf({ 'bin/package.json': manifest({ private: true, dependencies: { ws: '8' } }) }, 'bin/profiler/client.ts')).toBe('tooling');
   });

@@ -99,3 +99,32 @@ it("the connection that TypeORM's command line takes is a tool's, unless the ser
   expect(await found(files)).toEqual([]);
   expect(await found({ ...files, 'src/main.ts': "import source from './data-source';\nawait source.initialize();\nawait source.query('SELECT 1');\n" })).toEqual(['src/data-source.ts']);
 });
+
+describe('what the server imports', () => {
+  const service = { 'package.json': manifest({ workspaces: ['*'] }), 'api/package.json': manifest({ name: '@acme/api', dependencies: { fastify: '5' } }) };
+  const importing = (specifier: string) => ({ 'api/src/main.ts': `import fastify from 'fastify';\nimport { orders } from '${specifier}';\nfastify().get('/', orders);\n` });
+
+  it('runs on it, though its package draws', async () => {
+    const kit = {
+      'kit/package.json': manifest({ name: '@acme/kit', main: 'src/index.ts', dependencies: { 'react-dom': '19' } }),
+      'kit/src/index.ts': "export * from './orders';\nexport * from './badge';\n", 'kit/src/orders.ts': asks, 'kit/src/unused.ts': asks,
+      'kit/src/badge.ts': `import { useEffect } from 'react';\n${asks}useEffect(orders);\n`,
+    };
+    expect(await found({ ...service, ...kit })).toEqual([]);
+    expect(await found({ ...service, ...kit, ...importing('@acme/kit') })).toEqual(['kit/src/orders.ts']);
+  });
+
+  it('runs on it, though it lies in a directory of tools', async () => {
+    expect(await found({ ...service, 'api/documentation/orders.ts': asks })).toEqual([]);
+    expect(await found({ ...service, 'api/documentation/orders.ts': asks, ...importing('../documentation/orders') })).toEqual(['api/documentation/orders.ts']);
+  });
+
+  it.each(['migrations', 'examples'])('is still one of the %s', async (directory) => {
+    expect(await found({ ...service, [`api/${directory}/orders.ts`]: asks, ...importing(`../${directory}/orders`) })).toEqual([]);
+  });
+
+  it('is not what the build of a page imports', async () => {
+    const page = { 'page/package.json': manifest({ dependencies: { 'react-dom': '19' } }), 'page/src/orders.ts': asks, 'page/src/paths.ts': "import 'node:fs';\nimport './orders';\n" };
+    expect(await found({ ...service, ...page })).toEqual([]);
+  });
+});

@@ -24,10 +24,10 @@ describe('what nobody uses', () => {
   it('is a member of an object that is only ever asked by name', async () => {
     const object = `${ask('cancel').replace('export ', '')}export const couriers = {\n  cancel,\n  async order() { return fetch('https://couriers.acme.dev'); },\n  price: () => 1,\n};\n`;
     const by = (use: string): Promise<readonly string[]> => places({ ...service, 'src/couriers.ts': object, 'src/jobs.ts': `import { couriers } from './couriers';\n${use};\n` });
-    expect(await by('couriers.price()')).toEqual(used);
+    expect(await by("couriers\n  .price(); console.log('no couriers today')")).toEqual(used);
     expect(await by('couriers.cancel()')).toEqual([...used, 'src/couriers.ts:2']);
     expect(await by('couriers?.order()')).toEqual([...used, 'src/couriers.ts:6']);
-    for (const whole of ['register(couriers)', 'couriers[process.argv[2]]()']) expect(await by(whole)).toEqual([...used, 'src/couriers.ts:2', 'src/couriers.ts:6']);
+    for (const whole of ['register(couriers)', 'let own = couriers\nregister(own)', 'couriers[process.argv[2]]()']) expect(await by(whole)).toEqual([...used, 'src/couriers.ts:2', 'src/couriers.ts:6']);
   });
 
   it('is no function that has a name and is given on where it stands', async () => {

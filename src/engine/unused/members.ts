@@ -36,16 +36,16 @@ function isAskedByNameAlone(modules: Modules, path: string, name: string): boole
   const key = `${path} ${name}`;
   let answer = answers.get(key);
   if (answer === undefined) {
-    const naming = modules.all.filter(({ text }) => text.includes(name));
+    const naming = modules.users.filter(({ text }) => text.includes(name));
     answer = naming.some((file) => file.path !== path && usesOf(file, name).length > 0) && !naming.some((file) => takesWhole(file, name));
     known.set(modules, answers.set(key, answer));
   }
   return answer;
 }
 
-/** A member follows, or it is declared. */
-const NOT_WHOLE = /^(?:\s{0,40}\??\.[\w$]|(?:: [^=\n]{1,200})? = (?:Object\.freeze\()?\{)/;
+/** What follows a name that stands for the object itself; neither a member nor the next word of a sentence does. */
+const WHOLE = /^!?(?:\s{0,40}(?:[,)}\];[|&]|\?(?!\.[\w$])|$)|[ \t]{0,40}\r?\n(?!\s{0,40}\??\.)| (?::|as |satisfies ))/;
 
 function takesWhole(file: UserFile, name: string): boolean {
-  return otherNamesOf(file, name).length > 0 || file.text.includes(`${name} as `) || usesOf(file, name).some((at) => !NOT_WHOLE.test(file.text.slice(at + name.length, at + name.length + 250)));
+  return otherNamesOf(file, name).length > 0 || file.text.includes(`${name} as `) || usesOf(file, name).some((at) => WHOLE.test(file.text.slice(at + name.length, at + name.length + 100)));
 }

@@ -133,7 +133,7 @@ export class Modules {
     });
   }
 
-  /** Of files that moved to another context after their texts were let go, these are read once more, and only once. */
+  /** What the survey has not kept is read once more, and only once. */
   #textOf({ path, text }: Pick<SurveyedFile, 'path' | 'text'>): string {
     if (text !== undefined) return text;
     let read = this.#read.get(path);
