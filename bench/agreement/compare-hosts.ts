@@ -1,5 +1,6 @@
 import type { ESLint } from 'eslint';
 import type { Analysis, AnalysisOptions } from '../../src/engine-result.ts';
+import { MOVES } from '../../src/engine/index.ts';
 import type { Judgement } from '../../rules/finding.ts';
 import { Explainer, type Place, type Reason } from './explain.ts';
 import { lint, type Shown } from './lint.ts';
@@ -27,11 +28,15 @@ export interface Hosts {
   readonly plugin: ESLint.Plugin;
 }
 
+const BY_IMPORTERS = { cli: 'only-from-importers', eslint: 'importer-exempts' } as const;
+
 /** Runs all rules of the preset `all` in both hosts over the server code of a repository. */
 export async function compareHosts(root: string, { analyse, plugin }: Hosts): Promise<Comparison> {
   const analysis = await analyse({ root, contexts: ['server'], preset: 'all' });
   const paths = analysis.files.filter(({ judged }) => judged).map(({ path }) => path);
-  const linted = lint(root, paths, plugin, Object.fromEntries(analysis.rules.map((rule) => [`fallacies/${rule}`, 'error'])));
+  // ESLint tells the context of these by the file alone, and so comes to another.
+  const moved = new Set(analysis.files.filter(({ contextReason }) => Object.values(MOVES).some(({ because }) => because === contextReason)).map(({ path }) => path));
+  const linted = lint(root, [...new Set([...paths, ...moved])], plugin, Object.fromEntries(analysis.rules.map((rule) => [`fallacies/${rule}`, 'error'])));
   const refused = linted.filter(({ rule }) => rule === 'syntax').map(({ path }) => path);
   const eslint = linted.filter(({ rule }) => rule !== 'syntax');
   const cli = analysis.findings
@@ -43,7 +48,7 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts): Pr
   const open = groupByPlace(judgeOpen(root, [...new Set(cli.map(({ path }) => path))], analysis.rules));
   const explainer = new Explainer(root, paths, analysis.rules);
   const difference = (only: Difference['only'], shown: Shown, said: Judgement | undefined): Difference => {
-    const reason = said?.seen ?? explainer.reasonFor(placed(shown), only);
+    const reason = said?.seen ?? (moved.has(shown.path) ? BY_IMPORTERS[only] : undefined) ?? explainer.reasonFor(placed(shown), only);
     return { ...shown, only, ...(reason && { reason }), ...(said && { other: `${said.verdict}: ${said.reason ?? said.message ?? ''}` }) };
   };
   return {

@@ -78,6 +78,7 @@ const MESSAGE_OF_BLOCKING: Readonly<Record<NonNullable<DeadlineSite['blocking']>
   shared: 'sharedConnection',
   alike: 'madeAlike',
   inherited: 'takenOver',
+  perhaps: 'perhapsShared',
 };
 
 function messageOf({ subject, blocking, letGo }: DeadlineSite, { cause }: NoDeadline): MessageId {

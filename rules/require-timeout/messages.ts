@@ -1,7 +1,7 @@
 import type { Message } from '../define-rule.ts';
 
 export type MessageId =
-  | 'call' | 'letGo' | 'client' | 'wrapper' | 'disabled' | 'connectOnly' | 'signalWithoutTimer' | 'noEffect' | 'sharedConnection' | 'madeAlike' | 'takenOver' | 'partial' | 'tooLong';
+  | 'call' | 'letGo' | 'client' | 'wrapper' | 'disabled' | 'connectOnly' | 'signalWithoutTimer' | 'noEffect' | 'sharedConnection' | 'madeAlike' | 'takenOver' | 'perhapsShared' | 'partial' | 'tooLong';
 
 export const messages: Readonly<Record<MessageId, Message>> = {
   call: {
@@ -58,6 +58,11 @@ export const messages: Readonly<Record<MessageId, Message>> = {
     what: '{callee} gives its calls no deadline.',
     why: 'A peer that is slow or gone holds every caller of this client: {otherwise}.',
     fix: 'Write {fix}, and take it off the connection that is made from this one to wait, which has the same options.',
+  },
+  perhapsShared: {
+    what: '{callee} gives its calls no deadline.',
+    why: 'A peer that is slow or gone holds every caller of this client: {otherwise}.',
+    fix: 'Write {fix}; if workers wait on it, as its options suggest, give them a connection of their own first.',
   },
   partial: {
     what: '{callee} is bounded only {bounded} ({how}).',

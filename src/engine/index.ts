@@ -7,6 +7,7 @@ export { judgeFile } from './judge-file.ts';
 export { readLinked, writeLinked, type LinkedFacts } from './linked/facts.ts';
 export { gatherFacts, Inputs } from './linked/gather.ts';
 export { languageOf } from './language.ts';
+export { MOVES } from './moves.ts';
 export { compare } from './order.ts';
 export { mapTelling } from './progress.ts';
 export { openRepository, validateSettings, type Repository } from './repository.ts';

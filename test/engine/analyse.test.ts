@@ -245,3 +245,12 @@ describe('the result', () => {
     expect(told).toEqual(['reading 3/3', 'judging 3/3']);
   });
 });
+
+it('offers no deadline for all commands of a connection that is made as workers want it', async () => {
+  const made = async (options: string) => {
+    const text = `import Redis from 'ioredis';\nconst redis = new Redis({ host: 'cache', ${options} });\nexport const price = (id) => redis.get(id);\nexport const connection = () => redis;\n`;
+    return (await run({ 'a.ts': text })).findings.filter(({ rule }) => rule === 'require-timeout');
+  };
+  expect(await made('')).toMatchObject([{ messageId: 'client', edits: [{}] }]);
+  expect(await made('maxRetriesPerRequest: null')).toMatchObject([{ messageId: 'perhapsShared', edits: [] }]);
+});

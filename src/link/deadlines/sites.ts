@@ -156,7 +156,7 @@ function clientSite(program: Program, ref: CallRef, callee: OperationCallee, cli
   if (deadline.kind === 'none' && carrierOf(program, client) !== undefined) return undefined;
   return {
     ...site,
-    ...(isShared(uses) && forShared(uses, site.remedy)),
+    ...(isShared(uses) ? forShared(uses, site.remedy) : mayServeWorkers(program, client, uses) && { blocking: 'perhaps', remedy: { fix: site.remedy.fix } }),
     subject: 'client',
     deadline,
     effect: 'unknown',
@@ -231,9 +231,17 @@ function byUses(program: Program, uses: readonly ClientUse[]): Deadline | undefi
 }
 
 /** All that is seen of it is whether the server is there; its options say what it is for. */
-function isForWorkers(program: Program, { creation, operation }: Client, uses: readonly ClientUse[]): boolean {
-  if (operation.is !== 'client' || operation.blockingWhere === undefined) return false;
-  return uses.length > 0 && uses.every(({ probes }) => probes) && holds(program, creation, operation, operation.blockingWhere);
+function isForWorkers(program: Program, client: Client, uses: readonly ClientUse[]): boolean {
+  return uses.length > 0 && uses.every(({ probes }) => probes) && isMadeForWorkers(program, client);
+}
+
+/** It is handed about in ways that are not followed; where a worker is seen to get it, nothing is left to guess. */
+function mayServeWorkers(program: Program, client: Client, uses: readonly ClientUse[]): boolean {
+  return !uses.some(({ occupies }) => occupies) && isMadeForWorkers(program, client);
+}
+
+function isMadeForWorkers(program: Program, { creation, operation }: Client): boolean {
+  return operation.is === 'client' && operation.blockingWhere !== undefined && holds(program, creation, operation, operation.blockingWhere);
 }
 
 /** A client that another one is built on is used by the calls of that: a link by the queries of its Apollo client. */

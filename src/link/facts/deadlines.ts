@@ -20,8 +20,8 @@ export interface DeadlineSite {
   readonly ineffective: readonly string[];
   /** Where those options are written: the locations of their `IneffectiveOption`. */
   readonly ineffectiveAt?: readonly Location[];
-  /** 'shared': a connection that runs blocking commands and others too, so that a deadline for all would cut the wait; 'alike': several, that are all made here; 'inherited': the others have a connection that takes over the options of this one. */
-  readonly blocking?: 'shared' | 'alike' | 'inherited';
+  /** 'shared': a connection that runs blocking commands and others too, so that a deadline for all would cut the wait; 'alike': several, that are all made here; 'inherited': the others have a connection that takes over the options of this one; 'perhaps': it has the options that a worker asks for, and none is seen to get it. */
+  readonly blocking?: 'shared' | 'alike' | 'inherited' | 'perhaps';
   /** Nobody waits for its answer. */
   readonly letGo?: true;
   /** What still ends a call whose deadline is switched off; absent: nothing. */
