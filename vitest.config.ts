@@ -12,6 +12,9 @@ writeCompiler(compiler);
 // What a check leaves behind stays out of the user's cache.
 const env = { XDG_CACHE_HOME: mkdtempSync(path.join(os.tmpdir(), 'fallacies-cache-')) };
 
+// Syntax trees die young, if there is room to wait for it.
+const execArgv = ['--max-semi-space-size=128'];
+
 const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**'];
 
 export default defineConfig({
@@ -28,6 +31,7 @@ export default defineConfig({
           exclude: [...never, 'test/e2e/**'],
           // Loading the sources anew for each of 150 files took three quarters of the time: no module of them keeps what a test could see.
           isolate: false,
+          execArgv,
           testTimeout: 20_000,
           // Cruising the whole tree takes seconds, and more on a busy machine.
           hookTimeout: 60_000,
@@ -38,6 +42,7 @@ export default defineConfig({
           // Drives the built hosts in dist: run `npm run build` first.
           name: 'e2e',
           env,
+          execArgv,
           include: ['test/e2e/**/*.test.ts'],
           exclude: never,
           testTimeout: 120_000,

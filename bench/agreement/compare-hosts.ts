@@ -44,8 +44,11 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts): Pr
     .map(({ rule, message, location: { path, start, end } }): Shown => ({ path, rule, message, span: `${start.line}:${start.column}-${end.line}:${end.column}` }));
   const inCli = new Set(cli.map(keyOf));
   const inEslint = new Set(eslint.map(keyOf));
+  const cliOnly = cli.filter((shown) => !inEslint.has(keyOf(shown)));
+  const eslintOnly = eslint.filter((shown) => !inCli.has(keyOf(shown)));
+  if (cliOnly.length + eslintOnly.length === 0) return { cli, eslint, refused, differences: [] };
   const closed = groupByPlace(analysis.judgements);
-  const open = groupByPlace(judgeOpen(root, [...new Set(cli.map(({ path }) => path))], analysis.rules));
+  const open = groupByPlace(judgeOpen(root, [...new Set(cliOnly.map(({ path }) => path))], analysis.rules));
   const explainer = new Explainer(root, paths, analysis.rules);
   const difference = (only: Difference['only'], shown: Shown, said: Judgement | undefined): Difference => {
     const reason = said?.seen ?? (moved.has(shown.path) ? BY_IMPORTERS[only] : undefined) ?? explainer.reasonFor(placed(shown), only);
@@ -54,8 +57,8 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts): Pr
   return {
     cli, eslint, refused,
     differences: [
-      ...cli.filter((shown) => !inEslint.has(keyOf(shown))).map((shown) => difference('cli', shown, open.get(placeOf(shown)))),
-      ...eslint.filter((shown) => !inCli.has(keyOf(shown))).map((shown) => difference('eslint', shown, closed.get(placeOf(shown)))),
+      ...cliOnly.map((shown) => difference('cli', shown, open.get(placeOf(shown)))),
+      ...eslintOnly.map((shown) => difference('eslint', shown, closed.get(placeOf(shown)))),
     ],
   };
 }
