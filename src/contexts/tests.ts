@@ -3,7 +3,7 @@ import type { Package } from './packages.ts';
 import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
 const DIRECTORY =
-  /^(__(tests?|mocks?|fixtures?|snapshots|testfixtures|specs?|stories|e2e)__|_?(tests?|specs?|e2e|fixtures?|mocks?|stubs|stub[-_]api|fakes|testdata|testing|testers?)|(unit|integration|functional|acceptance|smoke|load|perf|performance|api|system|contract|browser|regression)[-_]?(tests?|testing|specs?)|tests?[-_](unit|integration|e2e|data|utils?|utilities|helpers?|support|fixtures|setup|lib|plugins?|packages?|apps?|cases|files|env|harness|server)|e2e[-_].*|.*[-_]e2e(-tests?)?|(?!a-?b[-_])[\w-]+[-_](test-?suite|(int|integration|e2e)[-_]tests?([-_][a-z]{1,12})?)|mock[-_]?(data|server|service|api)s?|([a-z]+-)?mock-[a-z-]{0,30}server|bats|step[-_]?definitions|storybook|\.storybook)$/i;
+  /^(__(tests?|mocks?|fixtures?|snapshots|testfixtures|specs?|stories|e2e)__|_?(tests?|specs?|e2e|fixtures?|mocks?|stubs|stub[-_]api|fakes|testdata|testing|testers?)|(mocha|jest|unit|integration|functional|acceptance|smoke|load|perf|performance|api|system|contract|browser|regression)[-_]?(tests?|testing|specs?)|tests?[-_](unit|integration|e2e|data|utils?|utilities|helpers?|support|fixtures|setup|lib|plugins?|packages?|apps?|cases|files|env|harness|server)|e2e[-_].*|.*[-_]e2e(-tests?)?|(?!a-?b[-_])[\w-]+[-_](test-?suite|(int|integration|e2e)[-_]tests?([-_][a-z]{1,12})?)|mock[-_]?(data|server|service|api)s?|([a-z]+-)?mock-[a-z-]{0,30}server|bats|step[-_]?definitions|storybook|\.storybook)$/i;
 /** A service may be about these: they hold tests at the top of its sources at the deepest. */
 const SUBJECT = /^_?(evals|stories)$/i;
 /** `browser-tests` beside the sources; `penetration-tests` among them is what the service sells. */

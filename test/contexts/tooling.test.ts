@@ -232,6 +232,7 @@ describe('what lies among the sources and serves nobody', () => {
     ['server/healthcheck.js', probe, 'tooling'],
     ['server/healthcheck.js', `export const probe = () => { ${probe} };`, 'server'],
     ['src/scripts/repair/index.ts', '(async () => {\n  await repair();\n})();', 'tooling'],
+    ['mocha_spec/triggers/start.js', '', 'test'],
     ['src/search.integ.ts', '', 'test'],
     ['src/search-cases.ts', "describe.skipIf(!online)(\n  'search', () => {\n    it('finds', () => {});\n});", 'test'],
     ['packages/app-mock-gameserver/src/socket.ts', '', 'test'],

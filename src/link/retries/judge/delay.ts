@@ -11,6 +11,7 @@ import type { Turn } from '../turns/turn.ts';
 import { shapeOf } from '../waits/shape-of.ts';
 import { constantShape, eitherShape, sumOf, topOf, unknownShape, type Shape } from '../waits/shape.ts';
 import { isInSeconds } from '../waits/in-seconds.ts';
+import { unlessMadeOfTurn } from '../waits/made-of-turn.ts';
 import { waitsOf } from '../waits/wait.ts';
 import { waitingAsTold } from './told-not-to-wait.ts';
 
@@ -101,16 +102,16 @@ export function timesOfShape(shape: Shape): DelayTimes {
 }
 
 function timedWay(program: Program, turn: Turn, place: Place, path: Path, { duration, at }: Timer): Way {
-  const own = duration === undefined ? constantShape(0) : shapeOf(program, duration, turn);
+  const own = duration === undefined ? constantShape(0) : unlessMadeOfTurn(program, duration, turn, shapeOf(program, duration, turn));
   const shape = path.waits.map((id) => shapeOfWait(program, turn, place, id)).reduce((a, b) => sumOf(a, b), own);
   return { delay: delayFrom(shape), random: shape.random, opaque: shape.opaque, at };
 }
 
 function shapeOfWait(program: Program, turn: Turn, place: Place, id: ValueId): Shape {
-  return eitherShape(waitsOf(program, { ...place, id }).map(({ duration, unit: scale }) => {
+  return unlessMadeOfTurn(program, { ...place, id }, turn, eitherShape(waitsOf(program, { ...place, id }).map(({ duration, unit: scale }) => {
     const shape = duration === undefined ? unknownShape('the delay is not known here') : shapeOf(program, duration, turn);
     return scale === 's' ? sumOf(shape, constantShape(1000), (a, b) => a * b) : shape;
-  }));
+  })));
 }
 
 export function delayFrom(shape: Shape): Delay {

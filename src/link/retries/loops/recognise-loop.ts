@@ -77,8 +77,8 @@ function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, 
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
   if (paths.leaves && !goesOnAlike(loop, paths) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
   if (isHeldUp(loop, paths)) return true;
-  // A worker's main loop goes round either way; one that connects keeps something alive. An iterator gives the next item.
-  return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call));
+  // A worker's main loop goes round either way; one that connects, and counts no turns, keeps something alive. An iterator gives the next item.
+  return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call)) && !countsInHead(program, loop.turn, loop, loop.region);
 }
 
 /** `waitTurn`, which asks for a lock, waits too, but for somebody else to let go: that is tried again like a failure. */

@@ -7,6 +7,7 @@ import { throwsIn } from '../tried/throws.ts';
 import { parameterKey, type Turn } from '../turns/turn.ts';
 import { shapeOf } from '../waits/shape-of.ts';
 import { byTurn, constantShape, eitherShape, sumOf, unknownShape, type Shape } from '../waits/shape.ts';
+import { unlessMadeOfTurn } from '../waits/made-of-turn.ts';
 import { waitsOf } from '../waits/wait.ts';
 import type { Value } from '../../../extract/file-facts.ts';
 
@@ -24,7 +25,7 @@ export function computedDelay(program: Program, fn: FunctionValue): ComputedDela
   const times = returned.filter((ref) => ref !== undefined && !isStop(program, ref)) as readonly Ref[];
   const stops = times.length < returned.length || throwsIn(fn);
   if (times.length === 0) return { shape: unknownShape('it gives no time'), stops };
-  const shapes = times.map((ref) => timeOf(program, ref, turn));
+  const shapes = times.map((ref) => unlessMadeOfTurn(program, ref, turn, timeOf(program, ref, turn)));
   // Which return is taken depends on the attempt, as nothing else is handed in.
   return { shape: shapes.length > 1 ? byTurn(shapes) : eitherShape(shapes), stops };
 }

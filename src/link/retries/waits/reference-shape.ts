@@ -59,6 +59,8 @@ function indexed(reading: Reading, ref: Ref, object: ValueId, key: ValueId): Sha
 /** `({ attemptCount }) => …`: a member of the parameter that counts. */
 function objectParameter(reading: Reading, ref: Ref, value: Of<'member'>): Shape | undefined {
   const object = ref.unit.facts.values[value.object];
+  // `({ options }) => options.retry`: what is left of the attempts, for all that is known.
+  if (object?.kind === 'member') return objectParameter(reading, ref, object) && unknownShape('it is given by the library');
   if (object?.kind !== 'parameter' || typeof value.property !== 'string') return undefined;
   const frame = frameOf(ref.frame, ref.unit, object.function);
   if (frame !== undefined) return undefined;
