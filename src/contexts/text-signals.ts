@@ -16,22 +16,9 @@ export function readText(text: string): TextSignals {
   let imports: readonly string[] | undefined;
   return {
     text,
-    imports: () => (imports ??= [...text.matchAll(IMPORT)].flatMap((found) => {
-      const [whole, typeOnly, from, dynamic, required] = found;
-      return typeOnly === undefined && !isRemark(text, found.index + whole.length) ? (from ?? dynamic ?? required ?? []) : [];
-    })),
+    imports: () => (imports ??= [...text.matchAll(IMPORT)].flatMap(([, typeOnly, from, dynamic, required]) => (typeOnly === undefined ? (from ?? dynamic ?? required ?? []) : []))),
     directive: () => (text.includes('use client') || text.includes('use server') ? (DIRECTIVE.exec(text)?.[1] as 'client' | 'server' | undefined) : undefined),
   };
-}
-
-/** Characters before a specifier in which its line may begin; a minified file has one line for all. */
-const LINE = 300;
-
-/** The line that the place lies in begins as a comment. */
-function isRemark(text: string, at: number): boolean {
-  const before = text.slice(Math.max(0, at - LINE), at);
-  const start = before.lastIndexOf('\n') + 1;
-  return (start > 0 || at <= LINE) && before.slice(start).trimStart().startsWith('//');
 }
 
 const HOOK_CALL = /\buse[A-Z]\w*\s*(<[^()\n]*>)?\(/;

@@ -30,12 +30,6 @@ describe('what nobody uses', () => {
     for (const whole of ['register(couriers)', 'let own = couriers\nregister(own)', 'couriers[process.argv[2]]()']) expect(await by(whole)).toEqual([...used, 'src/couriers.ts:2', 'src/couriers.ts:6']);
   });
 
-  it('is a file whose import is commented out', async () => {
-    const by = (line: string): Promise<readonly string[]> => places({ ...service, 'src/clients/customs.ts': ask('declare').replace('export', 'export default'), 'src/jobs.ts': `// Jobs import what they need\n${line}\n` });
-    expect(await by("// import './clients/customs';")).toEqual(used);
-    expect(await by("import './clients/customs';")).toEqual(['src/clients/customs.ts:2', ...used]);
-  });
-
   it('is no function that has a name and is given on where it stands', async () => {
     const by = (text: string): Promise<readonly string[]> => places({ ...service, 'src/guard.ts': `${ask('verify').replace('export ', '')}export default function guard() {\n  ${text}\n}\n`, 'src/jobs.ts': "import guard from './guard';\nguard();\n" });
     expect(await by('return function guarding(id) { return verify(id); };')).toEqual([...used, 'src/guard.ts:2']);

@@ -1,11 +1,13 @@
 /** That a delay never changes is a claim, and reading it may have lost what it is made of: `Duration.millis(500 * tries).sleep()`. */
 import type { Value } from '../../../extract/file-facts.ts';
+import { callOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { Ref } from '../../values/abstract.ts';
 import { partsOf } from '../../values/heights.ts';
 import { changeOf } from '../turns/carried.ts';
 import type { Turn } from '../turns/turn.ts';
-import type { Shape } from './shape.ts';
+import { shapeOf } from './shape-of.ts';
+import { steady, type Shape } from './shape.ts';
 
 /** More than any delay has that somebody wrote. */
 const mostParts = 100;
@@ -13,19 +15,23 @@ const mostParts = 100;
 /** Where its figure was computed, a factor of 1 or a low cap is seen to keep it the same. */
 export function unlessMadeOfTurn(program: Program, ref: Ref, turn: Turn, shape: Shape): Shape {
   const isClaimed = shape.growth === 'same' && shape.first === undefined && shape.unknown === undefined && !shape.server;
-  return isClaimed && isMadeOfTurn(program, ref, turn) ? { ...shape, unknown: 'it is made of something that changes with each attempt' } : shape;
+  const parts = isClaimed ? partsWithin(program, ref) : [];
+  if (!parts.some((part) => changeOf(program, part, turn) !== undefined)) return shape;
+  const given = parts.flatMap((part) => callOf(part.unit, part.id)?.arguments ?? []).map(({ value }) => shapeOf(program, { ...ref, id: value }, turn));
+  const growing = given.find(({ growth }) => growth !== 'same');
+  // What is handed in shows how it grows and whether it is drawn, though not in which unit.
+  if (growing !== undefined) return { ...steady, growth: 'other', random: shape.random || growing.random, ...(growing.opaque !== undefined && { opaque: growing.opaque }) };
+  return { ...shape, unknown: 'it is made of something that changes with each attempt' };
 }
 
-function isMadeOfTurn(program: Program, ref: Ref, turn: Turn): boolean {
+function partsWithin(program: Program, ref: Ref): readonly Ref[] {
   const { values, calls } = ref.unit.facts;
   const parts = new Set([ref.id]);
   for (const id of parts) {
     const value = values[id];
-    if (value === undefined || parts.size > mostParts || isPowerOfOne(program, ref, value)) continue;
-    if (changeOf(program, { ...ref, id }, turn) !== undefined) return true;
-    for (const part of partsOf(value, calls)) parts.add(part);
+    if (value !== undefined && parts.size <= mostParts && !isPowerOfOne(program, ref, value)) for (const part of partsOf(value, calls)) parts.add(part);
   }
-  return false;
+  return [...parts].map((id) => ({ ...ref, id }));
 }
 
 function isPowerOfOne(program: Program, ref: Ref, value: Value): boolean {
