@@ -1,5 +1,6 @@
 import type { ESLint } from 'eslint';
 import type { Analysis, AnalysisOptions } from '../../src/engine-result.ts';
+import { MOVES } from '../../src/engine/index.ts';
 import type { Judgement } from '../../rules/finding.ts';
 import { Explainer, type Place, type Reason } from './explain.ts';
 import { lint, type Shown } from './lint.ts';
@@ -27,11 +28,15 @@ export interface Hosts {
   readonly plugin: ESLint.Plugin;
 }
 
+const BY_IMPORTERS = { cli: 'only-from-importers', eslint: 'importer-exempts' } as const;
+
 /** Runs all rules of the preset `all` in both hosts over the server code of a repository. */
 export async function compareHosts(root: string, { analyse, plugin }: Hosts): Promise<Comparison> {
   const analysis = await analyse({ root, contexts: ['server'], preset: 'all' });
   const paths = analysis.files.filter(({ judged }) => judged).map(({ path }) => path);
-  const linted = lint(root, paths, plugin, Object.fromEntries(analysis.rules.map((rule) => [`fallacies/${rule}`, 'error'])));
+  // ESLint tells the context of these by the file alone, and so comes to another.
+  const moved = new Set(analysis.files.filter(({ contextReason }) => Object.values(MOVES).some(({ because }) => because === contextReason)).map(({ path }) => path));
+  const linted = lint(root, [...new Set([...paths, ...moved])], plugin, Object.fromEntries(analysis.rules.map((rule) => [`fallacies/${rule}`, 'error'])));
   const refused = linted.filter(({ rule }) => rule === 'syntax').map(({ path }) => path);
   const eslint = linted.filter(({ rule }) => rule !== 'syntax');
   const cli = analysis.findings
@@ -39,18 +44,21 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts): Pr
     .map(({ rule, message, location: { path, start, end } }): Shown => ({ path, rule, message, span: `${start.line}:${start.column}-${end.line}:${end.column}` }));
   const inCli = new Set(cli.map(keyOf));
   const inEslint = new Set(eslint.map(keyOf));
+  const cliOnly = cli.filter((shown) => !inEslint.has(keyOf(shown)));
+  const eslintOnly = eslint.filter((shown) => !inCli.has(keyOf(shown)));
+  if (cliOnly.length + eslintOnly.length === 0) return { cli, eslint, refused, differences: [] };
   const closed = groupByPlace(analysis.judgements);
-  const open = groupByPlace(judgeOpen(root, [...new Set(cli.map(({ path }) => path))], analysis.rules));
+  const open = groupByPlace(judgeOpen(root, [...new Set(cliOnly.map(({ path }) => path))], analysis.rules));
   const explainer = new Explainer(root, paths, analysis.rules);
   const difference = (only: Difference['only'], shown: Shown, said: Judgement | undefined): Difference => {
-    const reason = said?.seen ?? explainer.reasonFor(placed(shown), only);
+    const reason = said?.seen ?? (moved.has(shown.path) ? BY_IMPORTERS[only] : undefined) ?? explainer.reasonFor(placed(shown), only);
     return { ...shown, only, ...(reason && { reason }), ...(said && { other: `${said.verdict}: ${said.reason ?? said.message ?? ''}` }) };
   };
   return {
     cli, eslint, refused,
     differences: [
-      ...cli.filter((shown) => !inEslint.has(keyOf(shown))).map((shown) => difference('cli', shown, open.get(placeOf(shown)))),
-      ...eslint.filter((shown) => !inCli.has(keyOf(shown))).map((shown) => difference('eslint', shown, closed.get(placeOf(shown)))),
+      ...cliOnly.map((shown) => difference('cli', shown, open.get(placeOf(shown)))),
+      ...eslintOnly.map((shown) => difference('eslint', shown, closed.get(placeOf(shown)))),
     ],
   };
 }

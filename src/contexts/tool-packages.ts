@@ -21,35 +21,41 @@ function toolByName(name: string, hasCommand: boolean): string | undefined {
 
 function toolOf(manifest: Manifest, directory: string): string | undefined {
   const { name, bin } = manifest.fields;
-  const called = typeof name === 'string' ? toolByName(name, bin !== undefined) : undefined;
+  const called = typeof name === 'string' && !manifest.production.some((one) => ANSWERS.test(one)) ? toolByName(name, bin !== undefined) : undefined;
   if (called !== undefined) return called;
   if (isDeployment(manifest)) return 'it deploys, or belongs to a command line';
   if (!manifest.private) return isProgram(manifest) ? 'a program of the command line' : undefined;
   if (isOwnTool(manifest)) return 'a command-line tool of its own developers';
-  if (holdsScripts(manifest)) return 'a collection of scripts';
+  if (holdsScripts(manifest, directory)) return 'a collection of scripts';
+  return documentationOf(manifest, directory);
+}
+
+function documentationOf(manifest: Manifest, directory: string): string | undefined {
+  const { name } = manifest.fields;
   const isCalled = (place: RegExp): boolean => place.test(directory) || place.test(String(name));
   const documentation = isCalled(DOCUMENTATION_PLACE) ? manifest.all.find((one) => DOCUMENTATION.test(one) || (MARKDOWN.test(one) && isCalled(CERTAIN_PLACE))) : undefined;
   return documentation === undefined ? undefined : `a documentation site (${documentation})`;
 }
 
-/** By its name, and by what it asks for: a service may lie beside its own stack in one package. */
+/** By its name, and by what it asks for: a service may lie beside its own stack in one package, and `shop-infra-billing` be that. */
 function isDeployment({ fields: { name }, production }: Manifest): boolean {
   const words = String(name).split(/[^a-z]+/i);
-  if (words.some((word) => /^(pulumi|cdk|cdktf|infra|infrastructure)$/.test(word)) && production.some(isForInfrastructure)) return true;
+  const deploys = words.some((word) => /^(pulumi|cdk|cdktf)$/.test(word)) || /^infra(structure)?$/.test(words.at(-1) ?? '');
+  if (deploys && production.some(isForInfrastructure)) return true;
   return words.includes('cli') && production.some((one) => isForTerminal(one) || COMMAND_LINE.test(one));
 }
 
 function isOwnTool({ fields: { bin }, all }: Manifest): boolean {
-  return bin !== undefined && all.some((name) => COMMAND_LINE.test(name)) && !all.some((name) => ANSWERS.test(name) || STORES.test(name));
+  return bin !== undefined && all.some((name) => COMMAND_LINE.test(name) || isForTerminal(name)) && !all.some((name) => ANSWERS.test(name) || STORES.test(name));
 }
 
 /** So many scripts that each run a file of their own, and none that starts anything, make a package that serves nobody. */
 const MANY_SCRIPTS = 8;
 
-function holdsScripts({ fields: { scripts } }: Manifest): boolean {
+function holdsScripts({ fields: { scripts } }: Manifest, directory: string): boolean {
   const given = fields(scripts);
   if (Object.keys(given).some((name) => /^(start|dev|serve)\b/.test(name))) return false;
-  return readNpmScripts(given).others.size >= MANY_SCRIPTS;
+  return directory === 'bin' || readNpmScripts(given).others.size >= MANY_SCRIPTS;
 }
 
 const RUNS_FILE = /^(?:\w{1,60}=\S{0,200}\s{1,5})*(?:npx\s{1,5})?(?:node|tsx|ts-node)\s/;

@@ -236,7 +236,7 @@ describe('the result', () => {
   });
 
   it('says how many lines there are, and what the context is', async () => {
-    expect((await run(files)).files[0]).toEqual({ path: 'a.ts', context: 'server', contextCertain: false, judged: true, lines: 2 });
+    expect((await run(files)).files[0]).toEqual({ path: 'a.ts', context: 'server', contextCertain: false, contextReason: 'nothing tells', judged: true, lines: 2 });
   });
 
   it('is told of on the way', async () => {
@@ -244,4 +244,13 @@ describe('the result', () => {
     await run(files, { onProgress: ({ step, done, total }) => told.push(`${step} ${done}/${total}`) });
     expect(told).toEqual(['reading 3/3', 'judging 3/3']);
   });
+});
+
+it('offers no deadline for all commands of a connection that is made as workers want it', async () => {
+  const made = async (options: string) => {
+    const text = `import Redis from 'ioredis';\nconst redis = new Redis({ host: 'cache', ${options} });\nexport const price = (id) => redis.get(id);\nexport const connection = () => redis;\n`;
+    return (await run({ 'a.ts': text })).findings.filter(({ rule }) => rule === 'require-timeout');
+  };
+  expect(await made('')).toMatchObject([{ messageId: 'client', edits: [{}] }]);
+  expect(await made('maxRetriesPerRequest: null')).toMatchObject([{ messageId: 'perhapsShared', edits: [] }]);
 });

@@ -1,7 +1,7 @@
 /** Queries that are started together: each takes a connection of the pool, and whoever else needs one waits behind them all. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
-import { callOf, wordOf } from '../clocks/words.ts';
+import { callOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Outgoing } from '../reach/outgoing.ts';
 
@@ -19,7 +19,7 @@ export function isSetUp(name: string): boolean {
 
 export function takesConnection({ callee, hops, ref }: Outgoing): boolean {
   const way = [...hops, ref];
-  return callee.library.category === 'database' && !/sqlite|dynamo|firestore/i.test(callee.library.id) && !way.some(({ unit, call }) => batching.test(calleeName(unit, call)));
+  return callee.library.category === 'database' && !way.some(({ unit, call }) => batching.test(calleeName(unit, call)));
 }
 
 /** Within a transaction they share its one connection, and run one after the other. */

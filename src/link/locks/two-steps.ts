@@ -6,7 +6,7 @@ import { calleeName } from '../calls/name.ts';
 import { reachOfCall, type ReachedCall } from '../calls/reach.ts';
 import { callsRun, callsWithin } from '../calls/search.ts';
 import { originOf } from '../clocks/origin.ts';
-import { calledName, receiverOf } from '../clocks/words.ts';
+import { calledName, receiverOf } from '../calls/words.ts';
 import { usesOf } from '../clocks/uses.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { Program } from '../program/program.ts';
@@ -114,7 +114,7 @@ function lockOf(program: Program, unit: FileUnit, { looked, taken, back }: Steps
     what: calleeName(unit, taken),
     library: { ...libraryRef(program, primitive.library, unit.path), ...(primitive.shaped === true && { title: 'the store of the lock' }) },
     looked: locate(unit, looked.span),
-    ...(storesSame(program, unit, taken) && endsWork(unit, taken, back) && !marksWork({ unit, id: taken.arguments[0]?.value ?? -1 }) && { freed: { location: locate(unit, back.span), what: calleeName(unit, back) } }),
+    ...(ttl !== undefined && storesSame(program, unit, taken) && endsWork(unit, taken, back) && !marksWork({ unit, id: taken.arguments[0]?.value ?? -1 }) && { freed: { location: locate(unit, back.span), what: calleeName(unit, back) } }),
     effects: [...visit.effects.values()],
     complete: visit.complete,
     ...(ttl !== undefined && visit.renews !== true && { lease: { ttl, lasts: lastsBetween(program, ref, back.span[0], within, primitive) } }),

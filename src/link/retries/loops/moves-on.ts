@@ -1,10 +1,11 @@
 /** Loops that go on to something else whatever comes of a turn: the next page, the next batch, another provider. */
 import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { boundTo, calledName, wordsOf, wordsWithin } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import { partsOf } from '../../values/heights.ts';
-import { calledName } from '../judge/names.ts';
+import { testsOf, type Path } from '../flow/path.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';
@@ -13,7 +14,7 @@ import { leaves } from '../../tree/guards-of-call.ts';
 /** `paced`: it counts attempts and waits after failures; that makes a retry of it, unless it is a loop within that waits. */
 export function movesOn(loop: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[], paced: boolean): boolean {
   if (paced && failing.some(({ waits }) => waits.some((id) => isOwnWait(loop, id)))) return false;
-  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || choosesNext(loop, tried) || strikesOff(loop, tried);
+  return (clean.length > 0 && tried.every((call) => isForFoundItem(loop, call))) || tried.some((call) => mapsFoundItems(loop, call)) || choosesNext(loop, tried) || strikesOff(loop, tried);
 }
 
 const striking = /^(remove|evict|exclude|deregister|unregister)(Worker|Node|Host|Server|Peer|Replica|Instance|Endpoint|Backend)?$|^mark(As)?(Down|Dead|Unhealthy)$/;
@@ -44,6 +45,25 @@ function isOwnWait({ unit, region }: Loop, id: ValueId): boolean {
 /** `for (const row of await nextBatch())`, within the turn: what has failed is one item, and the next turn finds its own. */
 function isForFoundItem(loop: Loop, call: CallEvent): boolean {
   return enclosing(loop.unit, call).some(({ region }) => region.kind === 'loop' && region !== loop.region && isAnswerInTurn(loop, region.over ?? (region.form === 'for' ? region.test : undefined) ?? -1));
+}
+
+/** `Promise.allSettled(rows.map(send))`, of rows that this turn has found. */
+function mapsFoundItems(loop: Loop, call: CallEvent): boolean {
+  return calledName(loop.unit, call) === 'allSettled' && call.arguments.some(({ value }) => isAnswerInTurn(loop, value));
+}
+
+/** What comes of the call decides nothing, and a success is followed by the same tests and waits as a failure: it counts rounds, and no attempts. */
+export function goesOnAlike(loop: Loop, { failing, clean }: LoopPaths): boolean {
+  const wayOf = ({ tests, waits }: Path): string => `${tests.join()} ${waits.join()}`;
+  return failing.every((path) => clean.some((other) => wayOf(other) === wayOf(path)) && !mayAskOutcome(loop, path));
+}
+
+/** A test on the way speaks of something that the `try` speaks of as well, or that is only a part of the turn. */
+function mayAskOutcome({ unit, region }: Loop, path: Path): boolean {
+  if (path.failure?.by !== 'catch' || !region.body.includes(path.failure.region)) return true;
+  const { span, catch: handler } = path.failure.region;
+  const tried = new Set(unit.facts.values.flatMap((value, id) => (contains([span[0], handler?.span[0] ?? span[1]], value.span) ? [...wordsOf(unit, id), ...boundTo(unit, id)] : [])));
+  return testsOf(path).some(({ value }) => wordsWithin(unit, value).some((word) => tried.has(word)));
 }
 
 /** `for (const detailed of [true, false])`: one request in two forms, of which the second is a fallback. */

@@ -3,11 +3,11 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/fil
 import { calleeOf } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { callsNamed, callsWithin } from '../../calls/search.ts';
-import { receiverOf } from '../../clocks/words.ts';
+import { calledName, receiverOf } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { sameValue } from '../flow/same-value.ts';
-import { calledName, connects, isConnecting } from '../judge/names.ts';
+import { connects, isConnecting } from '../judge/names.ts';
 import { deciderOf, isLeftToOthers, type Decider } from './handed-over.ts';
 import { delayedRun } from './own-timers.ts';
 
@@ -123,12 +123,13 @@ function isResponseInterceptor({ facts: { values } }: FileUnit, id: ValueId): bo
   return interceptors?.kind === 'member' && interceptors.property === 'interceptors';
 }
 
-/** `error.config`, or what is spread of it. */
+/** `error.config`, or what is spread of it and goes to the same address. */
 function isRequestOfError({ facts }: FileUnit, id: ValueId, depth: number): boolean {
   const value = facts.values[id];
   if (value === undefined || depth > 3) return false;
   if (value.kind === 'member') return value.property === 'config' && facts.values[value.object]?.kind === 'parameter';
-  return value.kind === 'object' && value.members.some((member) => member.kind === 'spread' && isRequestOfError({ facts } as FileUnit, member.value, depth + 1));
+  if (value.kind !== 'object' || value.members.some((member) => member.kind === 'property' && member.key === 'url')) return false;
+  return value.members.some((member) => member.kind === 'spread' && isRequestOfError({ facts } as FileUnit, member.value, depth + 1));
 }
 
 /** By the client that is intercepted, whose answer then stands for the first one; all else is told of the request, or keeps it. */
