@@ -16,6 +16,8 @@ const explained = (path: string, ...more: readonly string[]) => runCli(['explain
     'package.json': JSON.stringify({ private: true, dependencies: { express: '5' } }),
     'notes.txt': '',
     'scripts/recount.ts': "import { recount } from '../src/recount';\nrecount();\n",
+    'src/broken.ts': 'export const sum = 1;\nconst = ;\n',
+    'src/image.ts': '\0'.repeat(20),
     'src/orders.ts': orders,
     'src/recount.ts': "export const recount = () => fetch('https://orders.acme.dev');\n",
     'src/sum\u001B[31m.ts': 'export const sum = 1 + 2;\n',
@@ -46,13 +48,19 @@ describe('explain --file', () => {
     expect(stdout).not.toContain('\u001B');
   });
 
-  it.each([['src', 'no source file'], ['notes.txt', 'notes.txt'], ['src/gone.ts', 'there is no such path']])('refuses %s', async (path, message) => {
+  it.each([['src', 'no source file'], ['src/image.ts', 'src/image.ts: left out: it is a binary file'], ['notes.txt', 'notes.txt'], ['src/gone.ts', 'there is no such path']])('refuses %s', async (path, message) => {
     const { code, stderr } = await explained(path);
     expect(code).toBe(2);
     expect(stderr).toContain(message);
   });
 
-  it('does not go with --finding', async () => {
+  it('tells of a syntax error in the file, and of none in others', async () => {
+    expect((await explained('src/broken.ts')).stderr).toMatch(/^warning: src\/broken.ts:2:/);
+    expect((await explained('src/orders.ts')).stderr).toBe('');
+  });
+
+  it('goes neither with a name nor with --finding', async () => {
+    expect(await explained('src/orders.ts', 'require-timeout')).toMatchObject({ code: 2, stdout: '' });
     expect((await explained('src/orders.ts', '--finding', 'src/orders.ts:1')).code).toBe(2);
   });
 });

@@ -20,6 +20,7 @@ export function addExplain(program: Command, session: Session): void {
     .addHelpText('after', HELP)
     .action(async (name: string | undefined, { finding, file }: { readonly finding?: string; readonly file?: string }) => {
       if (file !== undefined) {
+        if (name !== undefined) throw new InputError(`explain either '${name}' or --file ${file}`);
         const { explainFile } = await import('../explain/explain-file.ts');
         await explainFile(file, session);
         return;

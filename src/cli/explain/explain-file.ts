@@ -1,5 +1,5 @@
 import { InputError } from '../../input-error.ts';
-import { toFileVerdicts } from '../../report/index.ts';
+import { toFileVerdicts, toWarnings } from '../../report/index.ts';
 import { wantsColours } from '../colours.ts';
 import { progressTo } from '../progress.ts';
 import { selectPaths } from '../select-paths.ts';
@@ -10,9 +10,10 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
   const { root, paths } = selectPaths([given], io.cwd);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  const { files, judgements, findings } = await analyse({ root, paths, contexts: ['server'], preset: 'all', onProgress: progress.tell });
+  const { files, judgements, findings, warnings } = await analyse({ root, paths, contexts: ['server'], preset: 'all', onProgress: progress.tell });
   await progress.clear();
+  await io.stderr.write(toWarnings(warnings.filter(({ path }) => path === paths[0]), []));
   const file = files.find(({ path }) => path === paths[0]);
-  if (file === undefined) throw new InputError(`${given} is no source file that is read: give one file that neither .gitignore nor the settings leave out`);
+  if (file === undefined) throw new InputError(`${given} is no source file that is read: give one file of source text that neither .gitignore nor the settings leave out`);
   await io.stdout.write(toFileVerdicts({ file, judgements, findings }, { colours: wantsColours(io) }));
 }
