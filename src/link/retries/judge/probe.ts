@@ -8,6 +8,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import { partsOf } from '../../values/heights.ts';
 import type { Path } from '../flow/path.ts';
+import { connects } from './names.ts';
 
 const probed = /\/_?(status|health|healthz|healthcheck|ready|readyz|livez|ping)\/?$/;
 
@@ -22,14 +23,13 @@ function isPassedOver({ failure }: Path): boolean {
 
 function asksIfUp(program: Program, unit: FileUnit, call: CallEvent, expected: boolean): boolean {
   const asked = endOf(unit, call.arguments[0]?.value ?? -1);
-  if (/^\s*select 1\b(?! from)/i.test(asked) || isPing(unit, call)) return true;
-  return (expected || probed.test(asked)) && callees(program, { unit, call }).some((callee) => callee.is === 'operation' && effectOf(program, { unit, call }, callee) === 'read');
-}
-
-/** With nobody to authenticate, `database.authenticate()` tries the connection. */
-function isPing(unit: FileUnit, call: CallEvent): boolean {
-  const name = calledName(unit, call) ?? '';
-  return /^(ping|health[cC]heck|checkHealth)$/.test(name) || (name === 'authenticate' && call.arguments.length === 0);
+  if (/^\s*select 1\b(?! from)/i.test(asked) || /^(ping|health[cC]heck|checkHealth)$/.test(calledName(unit, call) ?? '')) return true;
+  return callees(program, { unit, call }).some((callee) => {
+    if (callee.is !== 'operation') return false;
+    // A database that is asked for nothing in particular is asked whether it answers.
+    const isBare = callee.library.category === 'database' && call.arguments.length === 0 && !connects(unit, call);
+    return (expected || isBare || probed.test(asked)) && effectOf(program, { unit, call }, callee) === 'read';
+  });
 }
 
 function endOf(unit: FileUnit, id: ValueId): string {
