@@ -1,11 +1,9 @@
 /** What the events and tests of one function mean for failing and waiting. */
 import type { BindingId, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
-import { calleeName } from '../../calls/name.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
-import { wordIn } from '../../values/word.ts';
 import { statusCompared } from '../tried/failure-test.ts';
 import { contains } from '../turns/turn.ts';
 import { neverFails } from '../tried/bears-failures.ts';
@@ -135,7 +133,7 @@ const silent: Omit<Meaning, 'assume'> = {
 function calledKind(scope: Scope, call: CallEvent): ReturnType<Meaning['called']> {
   if (blocks(scope, call)) return 'wait';
   if (neverReturns(scope, call)) return 'throws';
-  if (wordIn(scope.unit.facts, call.callee) === 'exit' && calleeName(scope.unit, call) === 'process.exit') return 'exits';
+  if (callees(scope.program, { unit: scope.unit, call }).some((callee) => callee.is === 'builtin' && callee.name === 'process.exit')) return 'exits';
   return callFails(scope, call) ? 'attempt' : 'nothing';
 }
 
