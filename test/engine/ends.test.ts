@@ -67,6 +67,16 @@ ${times(6, (m) => `  await m${String((n + m * m + 1) % count)}(id, m${String((n 
     expect(findings.filter((one) => /^src\/m\d+\.ts:\d+ require-timeout$/.test(one))).toHaveLength(count);
   });
 
+  it('with retry helpers that hand their work to each other', async () => {
+    const helper = (n: number): string => `async function h${String(n)}(work) {
+  const isLate = (error) => error.code === 'ETIMEDOUT';
+  for (let turn = 0; turn < 9; turn++) { try { return await work(); } catch (error) { if (!isLate(error)) throw error; } }
+${times(6, () => `  await h${String((n + 1) % 3)}(work);\n`).join('')}}
+`;
+    const use = "export const run = () => h0(() => fetch('https://peer.example/'));\n";
+    expect(await found([['src/helpers.js', use + times(3, helper).join('')]])).toContain('src/helpers.js:4 require-backoff');
+  });
+
   it('with a list that forty functions hand to each other before they fan out over it', async () => {
     const others = (n: number): string => times(6, (m) => `  await f${String((n + m * m + 1) % 40)}(ids);\n`).join('');
     const text = times(40, (n) => `export async function f${String(n)}(ids) {\n${others(n)}  await Promise.all(ids.map((id) => fetch('https://peer.example/' + id)));\n}\n`).join('');

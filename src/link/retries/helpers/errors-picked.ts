@@ -14,11 +14,8 @@ export interface Picked {
   readonly byList: boolean;
 }
 
-/** Helpers that hand on to helpers. */
-const deepest = 3;
-
 export function errorsPicked(program: Program, ref: CallRef, fn: FunctionValue): Picked {
-  const words = [...given(program, ref).flatMap((one) => wordsOfBody(program, one.unit, one.function, 0)), ...wordsWithin(program, fn, 0)];
+  const words = [...given(program, ref).flatMap((one) => wordsOfBody(program, one.unit, one.function, 0)), ...wordsAsked(program, fn)];
   return {
     only: [...program.catalog.terms('own-error')].find(([name]) => words.includes(name))?.[1].id,
     byList: words.some((word) => word === 'includes' || word === 'has') && !words.some((word) => code.test(word)),
@@ -27,13 +24,13 @@ export function errorsPicked(program: Program, ref: CallRef, fn: FunctionValue):
 
 const code = /^(?:\d{3}|E[A-Z]{4,}|UND_ERR\w+)$/;
 
-function wordsWithin(program: Program, fn: FunctionValue, depth: number): readonly string[] {
+/** Of the helper and those that it hands on to. Each once and in order: helpers that call each other would hand the same ones round, more with each turn. */
+function wordsAsked(program: Program, fn: FunctionValue): readonly string[] {
   return onceFor<readonly string[]>(program, 'retries: errors picked', fn, [], () => {
     const { unit, function: id } = fn;
     const own = unit.facts.functions.filter((one) => one.parent === id && (takesError(one) || one.parameters[0]?.name === 'bail')).flatMap((one) => wordsOfBody(program, unit, one.id, 0));
-    if (depth >= deepest) return own;
     const inner = callsWithin(unit, id).flatMap((call) => callees(program, { unit, call })).flatMap((callee) => (callee.is === 'function' && callee.fn.function !== id && helpersOf(program, callee.fn).length > 0 ? [callee.fn] : []));
-    return [...own, ...inner.flatMap((one) => wordsWithin(program, one, depth + 1))];
+    return [...new Set([...own, ...inner.flatMap((one) => wordsAsked(program, one))])].sort();
   });
 }
 
