@@ -77,6 +77,12 @@ ${times(6, () => `  await h${String((n + 1) % 3)}(work);\n`).join('')}}
     expect(await found([['src/helpers.js', use + times(3, helper).join('')]])).toContain('src/helpers.js:4 require-backoff');
   });
 
+  it('with functions that run their work in a transaction, or hand it to each other', async () => {
+    const runner = (n: number): string => `async function r${String(n)}(work) {\n${times(6, () => `  await r${String((n + 1) % 3)}(work);\n`).join('')}  return db.transaction(work);\n}\n`;
+    const text = TRANSACTION('./ask', 'ask').replace('db.transaction(', 'r0(') + times(3, runner).join('');
+    expect(await found([['src/ask.ts', ASK], ['src/main.ts', text]])).toContain('src/main.ts:6 no-remote-call-in-transaction');
+  });
+
   it('with a list that forty functions hand to each other before they fan out over it', async () => {
     const others = (n: number): string => times(6, (m) => `  await f${String((n + m * m + 1) % 40)}(ids);\n`).join('');
     const text = times(40, (n) => `export async function f${String(n)}(ids) {\n${others(n)}  await Promise.all(ids.map((id) => fetch('https://peer.example/' + id)));\n}\n`).join('');

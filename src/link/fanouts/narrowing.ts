@@ -13,8 +13,8 @@ const telling = /^(select|include|attributes|relations|populate|projection|colum
 /** A range, and all but some, leave as many as there are; so do times. A list of what is wanted is measured by itself. */
 const leavingMany = /^(\$?(lte?|gte?|ne|neq|nin|not|notIn|between|before|after|since|until|in)|(Less|More)Than\w*|Between|Not|In|notInArray|inArray|(and)?[wW]here(In|Not\w*|Between|Null)|[iI]s(Not)?Null|asc|desc|Date|now|dayjs|moment|(sub|add)([A-Z]\w+s|tract)?|(start|end)Of\w*)$/;
 const ranging = /^([<>]=?|!=|<>|in|not in|is not)$/i;
-/** What is filled into a statement, with what stands before it: `valid_until <= $1`, `id IN (:ids)`. */
-const filledIn = /(\S{0,12}?)\s{0,3}(?:\$\d|\?|(?<![:\w]):[a-z.]|@[a-z]|\{\w+:)/gi;
+/** What is filled into a statement, with what stands before it: `valid_until <= $1`, `id IN (:ids)`, `seller = $/seller/`. */
+const filledIn = /(\S{0,12}?)\s{0,3}(?:\$[\d/({<[]|\?|(?<![:\w]):[a-z.]|@[a-z]|\{\w+:)/gi;
 const beforeRange = /(?:(?<![@-])[<>]=?|!=|[-+]|\b(?:between|interval|offset|from|join))['"(]?$/i;
 /** Those who have a role are a few of all. */
 const fewOf = /(^|\.)(roles?|is_?(super_?)?admin|admin)$/i;

@@ -19,8 +19,8 @@ export class Effort {
     this.#most = most;
   }
 
-  step(): void {
-    if ((this.#left -= 1) < 0) throw new Exhausted();
+  step(steps = 1): void {
+    if ((this.#left -= steps) < 0) throw new Exhausted();
   }
 
   /** What the work gives; undefined: it was given up. */

@@ -15,6 +15,8 @@ const deep = 150;
 const mostPutOff = 20;
 /** Questions on the stack at which an answer is done without. */
 const deepest = 450;
+/** Lists that are made of each other grow in few steps until the process dies: the effort has to run out before the memory does. */
+const stepsOfElement = 20;
 
 interface Entry {
   readonly meanwhile: unknown;
@@ -62,7 +64,9 @@ export function once<V>({ questions, effort }: Program, question: string, key: o
   if (known?.state === 'final') return known.value as V;
   const entry = known ?? { meanwhile, value: meanwhile, state: 'new', low: 0 };
   if (known === undefined) table.set(key, entry);
-  return (remembered(questions, entry) ? entry.value : settled(questions, entry, answer)) as V;
+  const value = remembered(questions, entry) ? entry.value : settled(questions, entry, answer);
+  if (Array.isArray(value)) effort.step(value.length * stepsOfElement);
+  return value as V;
 }
 
 /** The same about a function of the program, seen from the calls that made it. */

@@ -25,7 +25,12 @@ export interface HeldParameter {
 export function heldParameters(program: Program, fn: FunctionValue): readonly HeldParameter[] {
   const facts = fn.unit.facts.functions[fn.function];
   if (facts === undefined || facts.parameters.length === 0) return [];
-  return once<readonly HeldParameter[]>(program, 'transactions: held parameters', facts, [], () => find(program, fn.unit, facts));
+  return once<readonly HeldParameter[]>(program, 'transactions: held parameters', facts, [], () => eachOnce(find(program, fn.unit, facts)));
+}
+
+/** With the first opening that it leads to: functions that call each other would hand the same ones round, more with each turn. */
+function eachOnce(all: readonly HeldParameter[]): readonly HeldParameter[] {
+  return all.filter((one, place) => all.findIndex(({ at, index, path }) => at === one.at && index === one.index && path.join('.') === one.path.join('.')) === place);
 }
 
 function find(program: Program, unit: FileUnit, facts: FunctionFacts): readonly HeldParameter[] {

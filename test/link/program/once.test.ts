@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Program } from '../../../src/link/program/program.ts';
+import { createProgram } from '../../../src/link/program/create.ts';
 import { once } from '../../../src/link/program/once.ts';
 import { programOf } from '../../support/program.ts';
 
@@ -49,6 +50,12 @@ describe('the work is bounded', () => {
     const program = programOf({});
     const count = (): number => once(program, 'count', 'x', 0, () => 1 + count());
     expect(count()).toBeGreaterThan(0);
+  });
+
+  test('where a list is made of three times itself', () => {
+    const program = createProgram({ ...programOf({}), steps: 100_000 });
+    const list = (): readonly number[] => once<readonly number[]>(program, 'list', 'x', [], () => [1, ...list(), ...list(), ...list()]);
+    expect(program.effort.within('lists', () => list().length)).toBeUndefined();
   });
 });
 
