@@ -1,6 +1,6 @@
 /** Whether something is done while a process starts, and never again: nobody is served yet. */
 import type { FunctionId, LoopRegion } from '../../../extract/file-facts.ts';
-import type { Program } from '../../program/program.ts';
+import { once, type Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { callersOf } from '../../reach/callers.ts';
@@ -78,8 +78,10 @@ function whenCalled(program: Program, { unit, call }: CallRef, seen: Map<string,
 function endsOnceDone(program: Program, unit: FileUnit, region: LoopRegion): boolean {
   const loop = loopsIn(unit).find((one) => one.region === region);
   if (loop === undefined) return false;
-  const { clean, failing, leaves } = pathsOf(program, loop);
-  return (clean.length === 0 && failing.length > 0 && leaves) || retryLoopsIn(program, unit).some((retry) => retry.loop.region === region);
+  return once(program, 'retries: ends once done', region, false, () => {
+    const { clean, failing, leaves } = pathsOf(program, loop);
+    return (clean.length === 0 && failing.length > 0 && leaves) || retryLoopsIn(program, unit).some((retry) => retry.loop.region === region);
+  });
 }
 
 const stopping = /stop|shut|abort|cancel|exit|clos|quit|kill|terminat|destroy|end/i;
