@@ -52,12 +52,13 @@ export default {
         schema: { kind: 'schema' },
         fn: { kind: 'functions' },
         transaction: { is: 'transaction', runs: 0, handle: 0, returns: 'transaction' },
-        transactionProvider: builder,
+        transactionProvider: { is: 'value', returns: 'provider' },
         batchInsert: { ...write },
         ref: builder,
       },
       notMembers: ['destroy', 'initialize', 'on', 'client', 'migrate', 'seed', 'context'],
     },
+    provider: { call: { is: 'transaction', returns: 'transaction' } },
     functions: { members: { now: builder, uuid: builder } },
     schema: {
       members: {

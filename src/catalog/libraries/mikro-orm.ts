@@ -24,10 +24,11 @@ export default {
   checked: '6.6.16',
   exports: {
     MikroORM: 'MikroORM', EntityManager: 'EntityManager', SqlEntityManager: 'EntityManager', EntityRepository: 'EntityRepository',
-    SqlEntityRepository: 'EntityRepository', 'default.MikroORM': 'MikroORM',
+    SqlEntityRepository: 'EntityRepository', 'default.MikroORM': 'MikroORM', Transactional: 'decorator',
   },
   kinds: {
     MikroORM: { construct: init, members: { init, initSync: init }, instance: 'orm' },
+    decorator: { call: { is: 'transaction', runs: 'decorated' } },
     EntityManager: { instance: 'em' },
     EntityRepository: { instance: 'repository' },
     orm: { members: { em: { kind: 'em' }, connect: read } },

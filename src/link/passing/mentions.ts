@@ -55,3 +55,10 @@ export class Mentions {
     }
   }
 }
+
+/** A variable that is written more than once has a value for each place where it is read. */
+export function readingsOf({ facts: { values } }: FileUnit, held: ValueId): readonly ValueId[] {
+  const value = values[held];
+  if (value?.kind !== 'variable' && value?.kind !== 'merge') return [held];
+  return values.flatMap((one, id) => ((one.kind === 'variable' || one.kind === 'merge') && one.binding === value.binding ? [id] : []));
+}

@@ -11,6 +11,11 @@ export function handedByName(program: Program, ref: CallRef, callee: Callee): re
   return ranBy(program, callee).flatMap((run) => optionsOf(givenAs(program, ref, run)).filter((one) => one.is === 'function' && (run.path.length > 0 || !isWrittenInto(ref, one))) as readonly FunctionValue[]);
 }
 
+/** The arguments that it calls. */
+export function argumentsRun(program: Program, ref: CallRef, callee: Callee): readonly Abstract[] {
+  return ranBy(program, callee).map((run) => givenAs(program, ref, run));
+}
+
 export interface HandedOperation {
   /** The call within the function that it is handed to. */
   readonly ref: CallRef;

@@ -3,6 +3,7 @@ import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { valueName } from '../calls/name.ts';
 import { methodCalls } from '../calls/search.ts';
 import { callOf, receiverOf, wordOf } from '../calls/words.ts';
+import { Mentions, readingsOf } from '../passing/mentions.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { guardsUpTo } from '../tree/guards-of-call.ts';
 import { nodesIn } from '../tree/nodes.ts';
@@ -44,8 +45,9 @@ function isFilledBy(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   return value?.kind === 'member' && unit.facts.values[value.object]?.kind === 'this' && written.some((target) => target.kind === 'member' && target.property === value.property);
 }
 
-/** The function gives it, or a member of it: a mark that something was done already is no answer. */
+/** The function gives it, a member of it, or what it makes of such a variable: a mark that something was done already is no answer. */
 function isAnswer(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   const name = valueName(unit, id);
-  return returnsOf(unit.facts.functions[within]?.body ?? []).some(({ value }) => value !== undefined && `${valueName(unit, value)}.`.startsWith(`${name}.`));
+  const uses = unit.facts.values[id]?.kind === 'variable' ? new Mentions(unit, readingsOf(unit, id), undefined) : undefined;
+  return returnsOf(unit.facts.functions[within]?.body ?? []).some(({ value }) => value !== undefined && (`${valueName(unit, value)}.`.startsWith(`${name}.`) || uses?.in(value) === true));
 }

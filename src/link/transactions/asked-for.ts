@@ -16,8 +16,16 @@ export function needsNone(program: Program, { unit, call, frame }: Step): boolea
 }
 
 /** `if (!trx) trx = await db.transaction()`: who is spared the opening has brought a transaction. */
-export function isForWantOfOne(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
-  return guardsUpTo(unit, call, root).some(({ test, wanted }) => asksForNone(unit, test, wanted));
+export function isForWantOfOne(program: Program, unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
+  return guardsUpTo(unit, call, root).some(({ test, wanted }) => asksForNone(unit, test, wanted) || lacksHandle(program, unit, test, wanted));
+}
+
+/** `manager ? work(manager) : source.transaction(work)`: whatever it is called, it is declared to be of a database's library. */
+function lacksHandle(program: Program, unit: FileUnit, test: ValueId, wanted: boolean): boolean {
+  const written = unit.facts.values[test];
+  if (written?.kind === 'unary' && written.operator === '!') return lacksHandle(program, unit, written.operand, !wanted);
+  const value = wanted ? undefined : program.evaluate({ unit, id: test });
+  return value?.is === 'library' && value.injected && value.library.category === 'database';
 }
 
 function asksForNone(unit: FileUnit, test: ValueId, wanted: boolean): boolean {

@@ -1,8 +1,8 @@
 /** Promises that are begun in a transaction and kept: `deletions.push(files.remove(key))`, to be waited for after the commit. */
-import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import { callsNamed, functionsWithin } from '../calls/search.ts';
 import { receiverOf } from '../calls/words.ts';
-import { Mentions } from '../passing/mentions.ts';
+import { Mentions, readingsOf } from '../passing/mentions.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { nodesIn } from '../tree/nodes.ts';
 
@@ -20,11 +20,4 @@ export function isAwaitedInside(unit: FileUnit, call: CallEvent, { function: roo
 export interface Extent {
   readonly function: number;
   readonly span: Span;
-}
-
-/** A variable that is written more than once has a value for each place where it is read. */
-function readingsOf({ facts: { values } }: FileUnit, list: ValueId): readonly ValueId[] {
-  const value = values[list];
-  if (value?.kind !== 'variable' && value?.kind !== 'merge') return [list];
-  return values.flatMap((one, id) => ((one.kind === 'variable' || one.kind === 'merge') && one.binding === value.binding ? [id] : []));
 }

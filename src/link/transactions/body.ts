@@ -1,6 +1,6 @@
 /** The calls that are made while a transaction is open. */
 import type { TransactionOperation } from '../../catalog/schema.ts';
-import type { Block, CallEvent, FunctionId } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
 import { calledName, callOf, receiverOf } from '../calls/words.ts';
@@ -55,10 +55,15 @@ const running = /^(\$?transaction|transactional|transact|tx(If)?|(with|run|use|(
 const tracing = /sentry|apm|newrelic|trac(e|ing)/i;
 
 export function isNamedRunner({ unit, call }: CallRef): boolean {
-  // `db.transaction().execute(work)`.
-  const before = calledName(unit, call) === 'execute' ? callOf(unit, receiverOf(unit, call) ?? -1) : call;
+  const before = calledName(unit, call) === 'execute' ? builderOf(unit, call) : call;
   const said = (before && calledName(unit, before)) ?? '';
   return !call.construct && running.test(said) && !tracing.test(calleeName(unit, call));
+}
+
+/** `db.transaction()` of `db.transaction().setIsolationLevel(level).execute(work)`. */
+function builderOf(unit: FileUnit, call: CallEvent): CallEvent | undefined {
+  const before = callOf(unit, receiverOf(unit, call) ?? -1);
+  return before !== undefined && calledName(unit, before)?.startsWith('set') === true ? builderOf(unit, before) : before;
 }
 
 /** `this.db.transaction(async (tx) => …)` on what is not in sight: the name says it, and that it is handed work to wait for. */
@@ -68,8 +73,15 @@ function namedBodies(program: Program, unit: FileUnit): readonly Body[] {
 
 export function namedBody(program: Program, ref: CallRef): readonly Body[] {
   const { unit, call } = ref;
-  const runs = call.arguments.find(({ value }) => unit.facts.values[value]?.kind === 'function');
+  const runs = call.arguments.find(({ value }) => unit.facts.values[value]?.kind === 'function') ?? call.arguments.find(({ value }) => isWork(unit, value));
   return runs === undefined ? [] : [bodyOf(program, { ref, what: calleeName(unit, call) }, ref, { unit, id: runs.value })];
+}
+
+/** A parameter that is handed on, `(work) => db.transaction(work)`, and that is no options. */
+function isWork({ facts }: FileUnit, id: ValueId): boolean {
+  const value = facts.values[id];
+  const parameter = value?.kind === 'parameter' ? facts.functions[value.function]?.parameters[value.index] : undefined;
+  return parameter?.type?.returns !== undefined || /^(fn|func|cb|callback|work|handler)$/.test(parameter?.name ?? '');
 }
 
 /** `@Transactional()` over a method. */
@@ -99,7 +111,7 @@ function workOf(unit: FileUnit, id: FunctionId): FunctionId {
   return work?.parent === undefined || unit.facts.functions[work.parent]?.kind === 'module' ? id : work.id;
 }
 
-function codeOf(unit: FileUnit, id: FunctionId): Pick<Body, 'calls' | 'extent'> {
+export function codeOf(unit: FileUnit, id: FunctionId): Pick<Body, 'calls' | 'extent'> {
   return { calls: callsRunNow(unit, id), extent: { function: id, span: unit.facts.functions[id]?.span ?? [0, 0] } };
 }
 
@@ -115,11 +127,17 @@ function controlledBodies(program: Program, unit: FileUnit): readonly Body[] {
 /** Where the function itself ends what it begins; a handle that is given away is held nobody knows how long. */
 function between(unit: FileUnit, opening: Opening, ends: readonly CallEvent[]): readonly Body[] {
   const { call } = opening.ref;
-  const own = ends.filter((end) => end.span[0] >= call.span[1] && end.function === call.function);
+  const own = ends.filter((end) => end.span[0] >= call.span[1] && (end.function === call.function || isChainedIn(unit, end, call.function)));
   const last = Math.max(...own.map((end) => end.span[0]));
   if (own.length === 0) return [];
   const inside = callsRunNow(unit, call.function).filter((one) => one.span[0] >= call.span[1] && one.span[1] <= last && !own.includes(one) && !isAfter(unit, one, call, own));
   return [{ opening, at: call, calls: inside, extent: { function: call.function, span: [call.span[1], endOf(unit, call, own)] } }];
+}
+
+/** `work(client).then(() => client.query('COMMIT'))`. */
+function isChainedIn(unit: FileUnit, end: CallEvent, id: FunctionId): boolean {
+  const host = unit.index.passedTo.get(end.function)?.call;
+  return host?.function === id && calledName(unit, host) === 'then';
 }
 
 /** The last end that no handler holds: a rollback in a `catch` stands behind what is done after the commit. */
@@ -132,8 +150,18 @@ function endOf(unit: FileUnit, opening: CallEvent, ends: readonly CallEvent[]): 
 /** A commit or rollback comes before it in the same block, or in one around it; or in that of the opening, so that nothing behind its branch is inside. */
 function isAfter(unit: FileUnit, call: CallEvent, opening: CallEvent, ends: readonly CallEvent[]): boolean {
   const passed = [call, opening].map((one) => new Set(blocksAround(unit, one)));
-  return ends.some((end) => end.span[1] <= call.span[0] && passed.some((around) => blocksAround(unit, end).every((block) => around.has(block))));
+  return ends.some((end) => end.span[1] <= call.span[0] && (passed.some((around) => blocksAround(unit, end).every((block) => around.has(block))) || mayHaveEnded(unit, end, call)));
 }
+
+/** `if (!outer) await tx.commit();`, and on it goes: that one is still open behind the branch is not known. */
+function mayHaveEnded(unit: FileUnit, end: CallEvent, call: CallEvent): boolean {
+  const { region, block } = enclosing(unit, end).at(-1) ?? {};
+  if (region?.kind !== 'branch' || region.span[1] > call.span[0] || leaving.has(block?.at(-1)?.kind ?? '')) return false;
+  const around = blocksAround(unit, call);
+  return blocksAround(unit, end).every((one) => one === block || around.includes(one));
+}
+
+const leaving = new Set(['return', 'throw', 'break', 'continue']);
 
 function blocksAround(unit: FileUnit, call: CallEvent): readonly Block[] {
   return enclosing(unit, call).filter(({ region, block }) => region.kind !== 'try' || block !== region.block).map(({ block }) => block);

@@ -1,13 +1,12 @@
 /** Calls that begin or end a transaction and leave its code where it stands: those of a library, `client.query('BEGIN')`, and own functions that do no more than one of the two. */
 import type { TransactionOperation } from '../../catalog/schema.ts';
-import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { argumentRef } from '../calls/arguments.ts';
 import { callees } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsRun } from '../calls/search.ts';
-import { sqlOf } from '../locks/sql-text.ts';
-import { calledName } from '../calls/words.ts';
-import { once, type Program } from '../program/program.ts';
+import { calledName, callOf, textOf } from '../calls/words.ts';
+import { once, onceFor, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../values/abstract.ts';
 
@@ -52,20 +51,29 @@ export function callbackOf(program: Program, ref: CallRef, { runs }: Transaction
 
 const begins = /^\s*(begin|start\s+transaction)\b/i;
 const finishes = /^\s*(commit|rollback|end)\b(?!\s+(to|prepared))/i;
-const control = /^\s*(begin|start|commit|rollback|end)\b/i;
+const sending = /^(query|exec|execute|raw|unsafe)$/;
 
 function bySql(program: Program, ref: CallRef): Controls | undefined {
-  if (!isSql(ref) || !(/^(query|execute|raw)$/.test(calledName(ref.unit, ref.call) ?? '') || callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database'))) return undefined;
-  const sql = sqlOf(program, ref) ?? '';
-  if (begins.test(sql)) return { does: 'begin', what: 'BEGIN' };
-  return finishes.test(sql) ? { does: 'end', what: 'COMMIT' } : undefined;
+  const [first] = ref.call.arguments;
+  const sql = first && startOfText(ref.unit, first.value, 0);
+  if (sql === undefined || !(begins.test(sql) || finishes.test(sql))) return undefined;
+  if (!sending.test(calledName(ref.unit, ref.call) ?? '') && !callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database')) return undefined;
+  return begins.test(sql) ? { does: 'begin', what: 'BEGIN' } : { does: 'end', what: 'COMMIT' };
 }
 
-/** By the text alone: most calls are asked no further. */
-function isSql({ unit, call: { arguments: [first] } }: CallRef): boolean {
-  const value = first && unit.facts.values[first.value];
-  const text = value?.kind === 'constant' ? value.value : value?.kind === 'template' ? value.quasis[0] : undefined;
-  return typeof text === 'string' && control.test(text);
+/** By syntax alone, for every call is asked: `'BEGIN ' + mode`, `done ? 'COMMIT' : 'ROLLBACK'`, `{ text: 'BEGIN' }`, `` sql`BEGIN` ``. */
+function startOfText(unit: FileUnit, id: ValueId, depth: number): string | undefined {
+  const inner = depth < 4 ? leadingPart(unit, id) : undefined;
+  return inner === undefined ? textOf(unit.facts.values[id]) : startOfText(unit, inner, depth + 1);
+}
+
+function leadingPart(unit: FileUnit, id: ValueId): ValueId | undefined {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'binary') return value.left;
+  if (value?.kind === 'choice') return value.options[1];
+  if (value?.kind === 'object') return value.members.find((one) => one.kind === 'property' && (one.key === 'text' || one.key === 'sql'))?.value;
+  const call = callOf(unit, id);
+  return call?.tagged === true ? call.arguments[0]?.value : undefined;
 }
 
 // ------------------------------------------------------------------------------------------------ own functions
@@ -79,15 +87,22 @@ function byOwn(program: Program, ref: CallRef): Controls | undefined {
   return undefined;
 }
 
-/** What a function leaves open or closed behind it; one that begins and ends a transaction leaves none. */
-function roleOf(program: Program, { unit, function: id }: FunctionValue): Control['does'] | undefined {
-  const facts: FunctionFacts | undefined = unit.facts.functions[id];
-  if (facts === undefined || facts.kind === 'module') return undefined;
-  return once<Control['does'] | undefined>(program, 'transactions: role', facts, undefined, () => {
-    const found = new Set(callsRun(unit, id).map((call) => controlOf(program, { unit, call })?.does));
+/** What a function leaves open or closed behind it; one that begins and ends a transaction leaves none. Of `guarded(open)` it is what `open` does. */
+function roleOf(program: Program, fn: FunctionValue): Control['does'] | undefined {
+  const { unit, function: id } = fn;
+  if (unit.facts.functions[id]?.kind === 'module') return undefined;
+  const frame = fn.frame !== undefined && callsWhatItWasMadeWith(unit, id) ? fn.frame : undefined;
+  return onceFor<Control['does'] | undefined>(program, 'transactions: role', frame === fn.frame ? fn : { ...fn, frame }, undefined, () => {
+    const found = new Set(callsRun(unit, id).map((call) => controlOf(program, { unit, call, frame })?.does));
     if (found.has('begin')) return found.has('end') ? undefined : 'begin';
     return found.has('end') ? 'end' : undefined;
   });
+}
+
+/** It calls a parameter of the function around it. Other functions are the same whoever has made them, and are asked once. */
+function callsWhatItWasMadeWith(unit: FileUnit, id: FunctionId): boolean {
+  const given = unit.facts.functions[unit.facts.functions[id]?.parent ?? -1]?.parameters ?? [];
+  return given.length > 0 && callsRun(unit, id).some(({ callee }) => given.some(({ value }) => value === callee));
 }
 
 // ------------------------------------------------------------------------------------------------ names
@@ -102,7 +117,7 @@ const ending = /^(commit|rollback)(Transaction)?$|^abortTransaction$/;
 function byName(program: Program, ref: CallRef): Controls | undefined {
   const name = calledName(ref.unit, ref.call) ?? '';
   if (ending.test(name)) return { does: 'end', what: name };
-  const begins = beginning.test(name) || (handing.test(name) && isCommitted(ref));
+  const begins = beginning.test(name) || (handing.test(name) && (isCommitted(ref) || isHandedOut(ref, name)));
   return begins && isOutOfSight(program, ref) ? { does: 'begin', what: calleeName(ref.unit, ref.call) } : undefined;
 }
 
@@ -112,6 +127,11 @@ function isCommitted({ unit, call }: CallRef): boolean {
     const callee = unit.facts.values[id];
     return callee?.kind === 'member' && callee.property === 'commit' && isFrom(unit, callee.object, call.result, 0);
   });
+}
+
+/** `return options.sequelize.transaction()`: it is the callers that commit. */
+function isHandedOut({ call }: CallRef, name: string): boolean {
+  return name === 'transaction' && call.used === 'returned' && call.arguments.length === 0;
 }
 
 /** The value itself, waited for, kept in a variable, or taken where none was handed over. */

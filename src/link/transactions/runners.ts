@@ -7,10 +7,12 @@ import { sqlOf } from '../locks/sql-text.ts';
 import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { argumentsRun } from '../reach/handed.ts';
 import { optionsOf, type CallRef, type FunctionValue, type ParameterValue, type Ref } from '../values/abstract.ts';
 import { isForWantOfOne } from './asked-for.ts';
 import { bodyOf, isNamedRunner, namedBody, openedIn, type Body, type Opening } from './body.ts';
 import { isOutOfSight } from './controls.ts';
+import { inherited } from './inherited.ts';
 
 export interface HeldParameter {
   readonly index: number;
@@ -51,10 +53,13 @@ export function parametersCalled(program: Program, ref: CallRef): readonly Param
   return callees(program, ref).flatMap((callee: Callee) => (callee.is === 'parameter' ? [callee.value] : []));
 }
 
-/** `storage.run(tx, work)`: what keeps a context for the work runs it at once. */
+/** `timed(work)`, and `storage.run(tx, work)`: what keeps a context for the work runs it at once. */
 function parametersGivenOn(program: Program, ref: CallRef): readonly ParameterValue[] {
-  if (!(calledName(ref.unit, ref.call) ?? '').startsWith('run') || !isOutOfSight(program, ref)) return [];
-  return ref.call.arguments.flatMap(({ value, spread }) => (spread ? [] : optionsOf(program.evaluate({ unit: ref.unit, id: value })).filter(isParameter))).filter(({ path }) => path.length === 0);
+  const keepsContext = (calledName(ref.unit, ref.call) ?? '').startsWith('run') && isOutOfSight(program, ref);
+  const given = keepsContext
+    ? ref.call.arguments.flatMap(({ value, spread }) => (spread ? [] : [program.evaluate({ unit: ref.unit, id: value })]))
+    : callees(program, ref).flatMap((callee) => argumentsRun(program, ref, callee));
+  return given.flatMap(optionsOf).filter(isParameter).filter(({ path }) => path.length === 0);
 }
 
 function isParameter(value: ReturnType<typeof optionsOf>[number]): value is ParameterValue {
@@ -68,6 +73,7 @@ export function bodiesIn(program: Program, unit: FileUnit): readonly Body[] {
     ...callsTo(program, unit, 'function').flatMap((call) => handedOver(program, { unit, call })),
     ...unit.facts.calls.flatMap((call) => behindMiddleware(program, { unit, call })),
     ...decorated(program, unit),
+    ...inherited(program, unit, bodiesIn),
   ]);
 }
 
@@ -80,7 +86,7 @@ function handedOver(program: Program, ref: CallRef): readonly Body[] {
     if (known.length === 0) return isTransactionByName(program, ref, callee.fn) ? namedBody(program, ref) : [];
     return known.filter((held) => isAskedFor(program, ref, callee.fn, held)).flatMap(({ index, path, opening }) => {
       const given = ref.call.arguments[index];
-      const runs = given === undefined || given.spread ? undefined : memberAt(ref.unit, given.value, path);
+      const runs = given === undefined || given.spread ? undefined : memberAt(ref.unit, given.value, calledAt(path));
       return runs === undefined ? [] : [bodyOf(program, opening, ref, { unit: ref.unit, id: runs, frame: ref.frame })];
     });
   });
@@ -97,7 +103,12 @@ function isTransactionByName(program: Program, ref: CallRef, { unit, function: i
 /** Not where the function opens one on request, `if (options.atomic) …`, and this caller does not ask. */
 function isAskedFor(program: Program, ref: CallRef, fn: FunctionValue, { at }: HeldParameter): boolean {
   const frame = program.frame(fn, ref);
-  return frame === undefined || isForWantOfOne(fn.unit, at, fn.function) || !isRuledOut(program, { unit: fn.unit, call: at }, frame, fn.function);
+  return frame === undefined || isForWantOfOne(program, fn.unit, at, fn.function) || !isRuledOut(program, { unit: fn.unit, call: at }, frame, fn.function);
+}
+
+/** `work.call(this, tx)` calls `work`. */
+function calledAt(path: readonly string[]): readonly string[] {
+  return path.at(-1) === 'call' || path.at(-1) === 'apply' ? path.slice(0, -1) : path;
 }
 
 /** `work` of `inTransaction({ work: async (tx) => …, isolation })`. */

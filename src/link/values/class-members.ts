@@ -1,5 +1,5 @@
 /** What a member of an instance, or of a class itself, is. */
-import type { ClassFacts, FieldFacts, MethodFacts } from '../../extract/file-facts.ts';
+import type { ClassFacts, FieldFacts, FunctionId, MethodFacts } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import { choose, optionsOf, unknown, type Abstract, type Frame, type InstanceValue } from './abstract.ts';
 import { addedMethod } from './added-methods.ts';
@@ -40,11 +40,17 @@ function filledIn(program: Program, { unit, class: id }: InstanceValue, name: st
 /** A method without a body, seen from a class that nobody can make an instance of: one of those that its subclasses have. */
 function methodValue(program: Program, instance: InstanceValue, at: InstanceValue, { name, function: id, kind }: MethodFacts): Abstract {
   const own = instance.unit.facts.classes[instance.class];
-  if (own?.abstract === true && at.unit.facts.functions[id]?.body.length === 0) {
+  if (own?.abstract === true && isLeftToHeirs(at, id)) {
     return choose(implementations(program, instance.unit, own.value).map((one) => program.property(one, name)));
   }
   const method = { is: 'function', unit: at.unit, function: id, receiver: instance } as const;
   return kind === 'getter' ? program.returns(method, undefined) : method;
+}
+
+/** It has no body, or one that only throws: `throw new Error('not implemented')`. */
+function isLeftToHeirs({ unit }: InstanceValue, id: FunctionId): boolean {
+  const body = unit.facts.functions[id]?.body ?? [];
+  return body.length === 0 || (body.at(-1)?.kind === 'throw' && body.slice(0, -1).every((node) => node.kind === 'call' && node.construct));
 }
 
 /** What was assigned to it; where that is not to be seen, what its type says. */
