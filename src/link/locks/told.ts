@@ -1,6 +1,7 @@
 /** What calls are told: all the values that their arguments are made of, and the words among them. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { boundTo, textOf, wordOf } from '../calls/words.ts';
+import { callees } from '../calls/callee.ts';
+import { boundTo, callOf, textOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { partsOf } from '../values/heights.ts';
@@ -27,9 +28,20 @@ function heldIn(value: Value): readonly ValueId[] {
 
 /** Of the whole statement: `db('locks').where({ name }).delete()`. */
 export function toldTo(program: Program, unit: FileUnit, call: CallEvent): readonly ValueId[] {
-  const given = chainOf(program, unit, call).flatMap((one) => one.arguments.map(({ value }) => value));
+  const chain = chainOf(program, unit, call).filter((one) => one === call || !makesClient(program, unit, one));
+  const given = chain.flatMap((one) => one.arguments.map(({ value }) => value));
   const made = unit.facts.values[call.callee];
-  return madeOf(unit, given.length === 0 && made?.kind === 'member' ? [made.object] : given);
+  const told = madeOf(unit, given.length === 0 && made?.kind === 'member' ? [made.object] : given);
+  const settings = new Set(told.flatMap((id) => {
+    const one = callOf(unit, id);
+    return one !== undefined && makesClient(program, unit, one) ? madeOf(unit, one.arguments.map(({ value }) => value)) : [];
+  }));
+  return told.filter((id) => !settings.has(id));
+}
+
+/** `new Redis({ commandTimeout })`: what a client is made with is about its connection, and no part of a statement. */
+function makesClient(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'client');
 }
 
 /** What it is called, what it says, and the keys of an object. */
