@@ -22,7 +22,7 @@ export function deletedHere(program: Program, ref: CallRef, acquisition: Acquisi
   if (key === undefined) return [];
   const own = releaseCalls(program, ref, acquisition).filter((one) => one.span[0] > call.span[0]).flatMap((one) => deletionsBy(program, ref, one, acquisition.primitive));
   const takers = [ref, acquisition.primitive.ref].flatMap((one) => (one.unit === unit ? [rootOf(unit, one.call.function)] : []));
-  const others = deletionsIn(program, unit).filter(({ site, keys }) => !takers.includes(rootOf(unit, site.call.function)) && keys.some((one) => isOfSort(one, key, site, ref)));
+  const others = deletionsIn(program, unit).filter(({ site, keys }) => !takers.includes(rootOf(unit, site.call.function)) && keys.some((one) => isOfSort(one, key, site, ref)) && !removesAllOfIt(site));
   // Beside the taking, the helper's own delete is marked already.
   const found = [...own, ...others].filter((one) => one.untold !== true || one.ref.unit !== acquisition.primitive.ref.unit);
   return found.filter(({ site, scripted }) => site.unit === unit && !scripted && !isForced(site) && !takesOver(program, site));
@@ -39,10 +39,13 @@ function deleting(unit: FileUnit): readonly CallEvent[] {
 
 /** The text of both says that it is a lock; or it says nothing, and the one function is there for taking and the other for giving back. */
 function isOfSort(one: KeyText, key: KeyText, site: CallRef, taken: CallRef): boolean {
-  if (one.pattern !== key.pattern) return false;
+  if (!isOfPattern(one, key)) return false;
   if (speaksOfLock(key.pattern) || ((one.exact === key.exact || /[a-z]/i.test(key.pattern)) && speaksOfLock(one.words) && speaksOfLock(key.words))) return true;
   return givesBack(functionOf(site)) && isForLocking(functionOf(taken)) && classOf(site) === classOf(taken) && speaksOfLock(`${functionOf(site)} ${classOf(site)} ${one.words}`);
 }
+
+/** Of `locks:` a script makes the whole key. */
+const isOfPattern = (one: KeyText, { pattern }: KeyText) => one.pattern === pattern || (pattern.endsWith(':') && one.pattern === `${pattern}*`);
 
 const functionOf = ({ unit, call }: CallRef) => nameAround(unit, call.function) ?? '';
 const classOf = ({ unit, call }: CallRef) => unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? '';
@@ -50,6 +53,12 @@ const classOf = ({ unit, call }: CallRef) => unit.facts.classes[classAround(unit
 /** What is deleted right before it is taken has been found run out. */
 function takesOver(program: Program, { unit, call }: CallRef): boolean {
   return (unit.index.callsOf.get(call.function) ?? []).some((one) => one.span[0] > call.span[1] && primitiveAt(program, { unit, call: one }) !== undefined);
+}
+
+/** `deleteJob` removes the job with all its keys, its lock among them: nobody is done with the lock there. */
+function removesAllOfIt(site: CallRef): boolean {
+  const name = functionOf(site);
+  return /^(delete|remove|destroy|purge)/.test(name) && !speaksOfLock(`${name} ${classOf(site)}`) && deleting(site.unit).some((one) => one !== site.call && one.function === site.call.function);
 }
 
 /** `forceUnlock`, `clearStaleLocks`: it is meant to remove the lock of somebody else. */

@@ -3,7 +3,7 @@ import type { Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { frameOf, frameOfCall } from '../calls/frames.ts';
 import { returnsOf } from '../calls/result.ts';
-import { boundTo, calledName, receiverOf, wordOf } from '../calls/words.ts';
+import { boundTo, calledName, receiverOf, textOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 
@@ -24,6 +24,14 @@ export function keyText(program: Program, ref: Ref, depth = 0): KeyText {
   const names = [wordOf(ref.unit, ref.id) ?? '', ...boundTo(ref.unit, ref.id)].join(' ');
   const { exact, pattern, words } = found ?? unread(program, ref, depth + 1);
   return { exact, pattern, words: `${words} ${names}` };
+}
+
+/** What is written out of two keys says that they are never the same: by how they begin. */
+export function areApart(one: KeyText, other: KeyText): boolean {
+  const [a, b] = [one.pattern.split('*'), other.pattern.split('*')];
+  const fits = (x: readonly string[], y: readonly string[]) => (x[0] ?? '').startsWith(y[0] ?? '');
+  if (a.length > 1 && b.length > 1) return !fits(a, b) && !fits(b, a);
+  return a.length === b.length ? one.pattern !== other.pattern : !(a.length === 1 ? fits(a, b) : fits(b, a));
 }
 
 const written = (text: string): KeyText => ({ exact: text, pattern: text, words: text });
@@ -50,7 +58,7 @@ function read(program: Program, ref: Ref, value: Value, depth: number): KeyText 
     case 'template':
       return joined(value.quasis.flatMap((text, index) => [written(text), ...value.parts.slice(index, index + 1).map(into)]));
     case 'binary':
-      return joined([into(value.left), into(value.right)]);
+      return isSum(ref, value) ? (constantAt(program, ref) ?? open([into(value.left).exact, into(value.right).exact].join(value.operator))) : joined([into(value.left), into(value.right)]);
     case 'result': {
       const call = ref.unit.facts.calls[value.call];
       return call && made(program, { unit: ref.unit, call, frame: ref.frame }, depth);
@@ -58,6 +66,12 @@ function read(program: Program, ref: Ref, value: Value, depth: number): KeyText 
     default:
       return constantAt(program, ref) ?? named(value, into);
   }
+}
+
+/** `(count - 1) % 1024`, `shard + 1`: it is worked out, and its figures are no part of the text. */
+function isSum({ unit }: Ref, { operator, left, right }: Extract<Value, { kind: 'binary' }>): boolean {
+  const [from, added] = [left, right].map((id) => unit.facts.values[id]);
+  return operator !== '+' || (added?.kind === 'constant' && typeof added.value === 'number' && textOf(from) === undefined);
 }
 
 function constantAt(program: Program, ref: Ref): KeyText | undefined {

@@ -1,7 +1,7 @@
 /** Keys that say what has been done: set once so that it is not done again, and deleted so that it can be. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
-import { boundTo } from '../calls/words.ts';
+import { boundTo, textOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { Ref } from '../values/abstract.ts';
@@ -17,7 +17,14 @@ export function namesLock(ref: Ref): boolean {
 /** `SET delivered:42 1 NX`: a memory, and no lock. */
 export function marksWork(ref: Ref): boolean {
   const words = wordsAt(ref);
-  return done.test(words) && !/lock|mutex|lease|leader/.test(words);
+  return done.test(words) && !/lock|mutex|lease|leader/.test(words) && !endsAsBusy(ref);
+}
+
+/** `${dedupeKey}:processing`: the key beside the mark, which is held while the work is done. */
+function endsAsBusy({ unit, id }: Ref): boolean {
+  const value = unit.facts.values[id];
+  const last = value?.kind === 'binary' ? unit.facts.values[value.right] : value;
+  return /(^|[^a-z])(busy|running|processing|in[_-]?(progress|flight))[^a-z]*$/i.test(textOf(last) ?? '');
 }
 
 /** `claimIdempotencyKey`. */

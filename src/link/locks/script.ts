@@ -51,10 +51,19 @@ function readLock(program: Program, ref: CallRef): ScriptLock | undefined {
   const script = scriptAt(program, ref);
   if (script === undefined || script.text.length > longest || !takesLock(script.text)) return undefined;
   const { text, keys, argv } = script;
+  const resource = keySet(text, { KEYS: keys, ARGV: argv }) ?? keys[0];
   const position = ttlArgument(text);
   const ttl = position === undefined ? undefined : argv[position - 1];
-  if (ttl === undefined && /['"](p?expire(at)?|[ep]x)['"]/i.test(text)) return { facts: lockFacts, resource: keys[0], owner: argv[0], ttl: 'unread' };
-  return { facts: lockFacts, resource: keys[0], owner: argv[0], ttl: ttl && { ref: ttl, unit: /['"]ex['"]/i.test(text) ? 's' : 'ms' } };
+  if (ttl === undefined && /['"](p?expire(at)?|[ep]x)['"]/i.test(text)) return { facts: lockFacts, resource, owner: argv[0], ttl: 'unread' };
+  return { facts: lockFacts, resource, owner: argv[0], ttl: ttl && { ref: ttl, unit: /['"]ex['"]/i.test(text) ? 's' : 'ms' } };
+}
+
+/** The key that is set with NX, `KEYS[2]`; of one that the script puts together, `local key = ARGV[3] .. id`, what it begins with. */
+function keySet(text: string, given: Readonly<Record<string, readonly Ref[]>>): Ref | undefined {
+  const [, written = ''] = /['"]set['"]\s*,\s*([\w[\]]+)[^\n]{0,200}?['"]nx['"]/i.exec(text) ?? [];
+  const local = [...text.matchAll(/\blocal\s+(\w+)\s*=\s*([\w[\]]+)/g)].find(([, name]) => name === written);
+  const [, list = '', position] = /^(KEYS|ARGV)\[(\d+)\]$/.exec(local?.[2] ?? written) ?? [];
+  return given[list]?.[Number(position) - 1];
 }
 
 const looking = new Set(['get', 'mget', 'exists', 'ttl', 'pttl', 'hget', 'hgetall', 'expire', 'pexpire', 'strlen', 'llen', 'zcard', 'scard', 'type', 'time']);

@@ -18,7 +18,7 @@ const setting = /^(redis|cache)?set(in)?(async|key|value|item|cache|redis|string
 export function shapedTtl(program: Program, ref: CallRef, isStore = isOfNobody): LockAcquisition['ttl'] | undefined {
   const name = calledName(ref.unit, ref.call) ?? '';
   if (ref.call.arguments.length < 2) return undefined;
-  if (only.test(name) || addsLock(ref, name)) return isStore(program, ref) ? { kind: 'unknown', reason: 'how long the store keeps it is not seen' } : undefined;
+  if (only.test(name) || addsLock(ref, name)) return [isStore, isAddedToClient].some((is) => is(program, ref)) ? { kind: 'unknown', reason: 'how long the store keeps it is not seen' } : undefined;
   if (!setting.test(name) || ref.call.arguments.length < 3) return undefined;
   const given = argumentsFrom(program, ref, 2);
   return given.some((one) => asksForNone(program, one)) && isStore(program, ref) ? ttlIn(program, ref, given) : undefined;
@@ -32,6 +32,12 @@ function addsLock({ unit, call }: CallRef, name: string): boolean {
 /** No code of the program, and no library that the catalog knows. */
 function isOfNobody(program: Program, ref: CallRef): boolean {
   return callees(program, ref).every(isUnseen);
+}
+
+/** `redis.setNxFor(key, owner, 30)`: a method that the program has put on the client of a cache. */
+function isAddedToClient(program: Program, ref: CallRef): boolean {
+  const found = callees(program, ref);
+  return found.every(({ is }) => is !== 'function') && found.some((callee) => callee.is === 'operation' && callee.library.category === 'cache');
 }
 
 /** An own function that leads to a cache, and that does what it is told in a way that cannot be followed: `if (options.nx) words.push('NX')`. */
