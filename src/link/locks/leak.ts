@@ -15,6 +15,7 @@ import { givesBack } from './given-back.ts';
 import { doneWhileHeld } from './held.ts';
 import { speaksOfLock } from './lock-words.ts';
 import type { Primitive } from './primitive.ts';
+import { isWithoutLock } from './section/not-taken.ts';
 
 /** Whether the event that stands there is reached with the lock. */
 export type IsHeld = (span: Span) => boolean;
@@ -40,6 +41,12 @@ export function isOnlyUndone(program: Program, { unit, call: taken }: CallRef, b
   const later = back.filter((one) => one.span[0] > taken.span[0] && !standsApart(unit, taken, reachedIn(unit, one, taken.function)));
   return later.every((one) => isInCatch(unit, one) || isOtherWork(program, { unit, call: one }) || enclosing(unit, one).some(({ region, block }) =>
     region.kind === 'branch' && region.span[0] > taken.span[1] && (leaves(block) || block.at(-1)?.kind === 'continue') && !asksForLock(unit, region.test, taken)));
+}
+
+/** `if (await take(key)) { if (await take(other)) work(); else free(key); }`: it is given back only where a second key is refused, and stays after the work. */
+export function isOnlyRefused({ unit, call: taken }: CallRef, back: readonly CallEvent[]): boolean {
+  const further = (unit.index.callsNamed.get(calledName(unit, taken) ?? '') ?? []).filter((one) => one.function === taken.function && one.span[0] > taken.span[1]);
+  return further.some((call) => back.every((one) => isWithoutLock({ unit, call }, one, false)));
 }
 
 /** An own function that is not there for deleting, and may do so among other things. */

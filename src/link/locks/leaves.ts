@@ -120,7 +120,15 @@ export function returnsIt(unit: FileUnit, call: CallEvent): boolean {
   walk(unit.facts.functions[call.function]?.body ?? [], (node) => {
     if (node.kind === 'return' && node.value !== undefined) found ||= leadsTo(unit, node.value, results, 0);
   });
-  return found;
+  return found || answersWhether(unit, call, results);
+}
+
+/** `if (!taken) return false; return true;`, and no work between. */
+function answersWhether(unit: FileUnit, call: CallEvent, results: ReadonlySet<ValueId>): boolean {
+  const [asked, last] = unit.facts.functions[call.function]?.body.filter(({ kind, span }) => (kind === 'branch' || kind === 'return') && span[1] > call.span[1]) ?? [];
+  if (asked?.kind !== 'branch' || !leadsTo(unit, asked.test, results, 0) || worksAfter(unit, call)) return false;
+  const answers = [asked.then.at(-1), asked.else.at(-1) ?? last].map((node) => (node?.kind === 'return' ? unit.facts.values[node.value ?? -1] : undefined));
+  return [true, false].every((truth) => answers.some((answer) => answer?.kind === 'constant' && answer.value === truth));
 }
 
 /** The connection that holds the lock is what the function gives: `await client.query('SELECT pg_advisory_lock(1)'); return client`. */

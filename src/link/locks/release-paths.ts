@@ -17,7 +17,7 @@ import { releaseCalls } from './given-back.ts';
 import { callsAfter, resultsOf, returnsIt } from './leaves.ts';
 import { isInCatch, reachedIn } from './flow.ts';
 import { goneRelease } from './gone.ts';
-import { heldIn, isOnlyUndone, type IsHeld } from './leak.ts';
+import { heldIn, isOnlyRefused, isOnlyUndone, type IsHeld } from './leak.ts';
 import { leftBehind, leftBehindWithin } from './left-behind.ts';
 import { failsRemotely, likeliestToFail } from './likeliest.ts';
 import { isKeptToItself } from './own-object.ts';
@@ -152,11 +152,11 @@ function leavesBetween(unit: FileUnit, call: CallEvent, until: number, isHeld: I
 
 // ------------------------------------------------------------------------------------------------ catch, and without
 
-/** In the catch, and after the try as well; or after a failure alone, of a key that is left to expire. */
+/** In the catch, and after the try as well; or after a failure or a refusal alone, of a key that is left to expire. */
 function throughCatch({ unit, call }: CallRef, back: readonly CallEvent[], { primitive }: Acquisition, ttl: LockAcquisition['ttl']): Release | undefined {
   const caught = back.filter((one) => one.function === call.function && isInCatch(unit, one));
-  if (caught.length === 0) return undefined;
-  if (caught.length < back.length) return { kind: 'every-path' };
+  if (caught.length === 0 && !isOnlyRefused({ unit, call }, back)) return undefined;
+  if (caught.length > 0 && caught.length < back.length) return { kind: 'every-path' };
   return ttl.kind === 'finite' && primitive.operation.is === 'remote-call' ? { kind: 'never' } : undefined;
 }
 

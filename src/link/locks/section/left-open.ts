@@ -5,15 +5,23 @@ import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import { deletionsAt, keyOfLock } from '../deletions.ts';
+import { areApart } from '../key-text.ts';
 import { returnsIt } from '../leaves.ts';
 import { releaseSites } from '../release-sites.ts';
 import type { Acquisition } from '../roles.ts';
 
 /** Of a lock whose function does not give it back. A token or a handle is meant to be given back; a mere yes is not. */
 export function isLeftOpen(program: Program, ref: CallRef, acquisition: Acquisition): boolean {
-  const { through, primitive: { facts, row, column } } = acquisition;
+  const { facts, row, column } = acquisition.primitive;
+  const through = helperOf(acquisition);
   if (through === undefined || facts.scope !== 'lease' || row !== undefined || column !== undefined || !answersYesOrNo(program, through.fn)) return false;
-  return !returnsIt(ref.unit, ref.call) && !speaksOfRelease(ref.unit) && releaseSites(program, ref, acquisition).length === 0;
+  return !returnsIt(ref.unit, ref.call) && !mayBeReleasedIn(program, ref.unit, acquisition) && releaseSites(program, ref, acquisition).length === 0;
+}
+
+/** Behind the functions that are written around the call: `limit(async () => { if (await take(key)) … })`. */
+function helperOf({ through }: Acquisition): Acquisition['through'] {
+  return through?.written === true && through.role.inner !== undefined ? helperOf(through.role.inner) : through;
 }
 
 function answersYesOrNo(program: Program, { unit, function: id }: Pick<FunctionValue, 'unit' | 'function'>): boolean {
@@ -29,6 +37,12 @@ function isTruth(unit: FileUnit, id: ValueId): boolean {
   return value?.kind === 'binary' || value?.kind === 'unary' || (value?.kind === 'constant' && typeof value.value === 'boolean');
 }
 
-function speaksOfRelease(unit: FileUnit): boolean {
-  return unit.facts.calls.some((one) => /release|unlock/i.test(calledName(unit, one) ?? ''));
+/** By any release of the file that is not seen to be that of another key. */
+function mayBeReleasedIn(program: Program, unit: FileUnit, { primitive }: Acquisition): boolean {
+  const key = keyOfLock(program, primitive);
+  return unit.facts.calls.some((call) => {
+    if (!/release|unlock/i.test(calledName(unit, call) ?? '')) return false;
+    const deleted = deletionsAt(program, { unit, call }).flatMap(({ keys }) => keys);
+    return key === undefined || deleted.length === 0 || !deleted.every((one) => areApart(one, key));
+  });
 }
