@@ -50,6 +50,11 @@ export function ownOutcome(program: Program, ref: CallRef, callee: RemoteCallee,
   return strongest([answersFirst ? untilBody(written) : written, ...chainedOutcomes(program, ref, callee, facts)]);
 }
 
+/** A client that was made with options of its own is the site, and not each call that adds nothing. */
+export function leavesItToClient(program: Program, ref: CallRef, callee: RemoteCallee, client: Client | undefined): boolean {
+  return client?.operation.is === 'value' && ownOutcome(program, ref, callee, client).kind === 'absent';
+}
+
 function asTold(ref: CallRef, outcome: Outcome): Outcome {
   return outcome.kind === 'partial' && isAsTold(ref) ? { kind: 'unknown', reason: 'it is left out where its time says so' } : outcome;
 }

@@ -13,7 +13,7 @@ import { implicitRetry } from '../retries/index.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { joinAlternatives } from './alternatives.ts';
 import { isToldToCallers } from './bare-branch.ts';
-import { callOutcome, defaultDeadline, ownOutcome, type RemoteCallee } from './call.ts';
+import { callOutcome, defaultDeadline, leavesItToClient, type RemoteCallee } from './call.ts';
 import { carriedByUses, writesTime } from './carried.ts';
 import { carrierOf, clientOf, clientOutcome, deadlineFacts, type Client } from './client.ts';
 import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
@@ -123,11 +123,6 @@ function unlessFurtherOut(program: Program, ref: CallRef, deadline: Deadline): D
 }
 
 const neverTaken: Deadline = { kind: 'unknown', reason: 'none of its callers takes the way to it', seen: 'importer-exempts' };
-
-/** A client that was made with options of its own is the site, and not each call that adds nothing. */
-function leavesItToClient(program: Program, ref: CallRef, callee: RemoteCallee, client: Client | undefined): boolean {
-  return client?.operation.is === 'value' && ownOutcome(program, ref, callee, client).kind === 'absent';
-}
 
 function common(program: Program, ref: CallRef, callee: OperationCallee, facts: DeadlineFacts, ineffective: readonly IneffectiveOption[]) {
   const retry = implicitRetry(program, ref);

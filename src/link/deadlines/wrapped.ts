@@ -3,7 +3,7 @@ import type { DeadlineFacts } from '../../catalog/schema.ts';
 import { argument } from '../calls/arguments.ts';
 import { once, type Program } from '../program/program.ts';
 import { optionsOf, type CallRef, type FunctionValue, type ParameterValue } from '../values/abstract.ts';
-import { ownOutcome } from './call.ts';
+import { leavesItToClient, ownOutcome } from './call.ts';
 import { clientOf, deadlineFacts } from './client.ts';
 import { forwardedBy, isRemote, madeHere, outcomeAt, type Forwarded, type Left, type OperationCallee } from './forwarding.ts';
 import type { Outcome } from './outcome.ts';
@@ -28,7 +28,7 @@ export function wrappedAt(program: Program, ref: CallRef, fn: FunctionValue): re
     all.flatMap((forwarded) => {
       const found = outcomeAt(program, ref, fn, forwarded);
       const facts = found && factsAt(program, found.ref, found.callee);
-      return found === undefined || facts === undefined || !isOwnSite(found.callee) ? [] : [{ ...found, facts, by: forwarded.by, fixed: isFixed(program, forwarded, found) }];
+      return found === undefined || facts === undefined || !isOwnSite(program, found) ? [] : [{ ...found, facts, by: forwarded.by, fixed: isFixed(program, forwarded, found) }];
     }),
   );
 }
@@ -54,7 +54,9 @@ function factsAt(program: Program, ref: CallRef, callee: OperationCallee): Deadl
   return deadlineFacts(callee.library, callee.operation) ?? clientOf(program, callee.on)?.facts;
 }
 
-/** A call of a client's method is answered for where the client is made. */
-function isOwnSite({ operation }: OperationCallee): boolean {
-  return operation.is !== 'remote-call' || (operation.stream !== true && operation.judged === 'call');
+/** A call of a client's method is answered for where the client is made; so is one without a deadline on what `.defaults()` gave. */
+function isOwnSite(program: Program, { ref, callee, outcome }: Left): boolean {
+  if (!isRemote(callee)) return true;
+  if (callee.operation.stream === true || callee.operation.judged !== 'call') return false;
+  return outcome.kind !== 'absent' || !leavesItToClient(program, ref, callee, clientOf(program, callee.on));
 }
