@@ -63,8 +63,8 @@ export interface ClientOperation extends OperationBase {
   readonly resends?: string;
   /** Name in `retries`, beside that of its jobs: how the connection that it makes comes back. */
   readonly reconnects?: string;
-  /** The argument or option that holds a connection URL, and whether the URL can carry a timeout. Neither: the URL stands in a file that is no code. */
-  readonly url?: { readonly argument?: number; readonly option?: string; readonly carriesOptions: boolean };
+  /** The argument or option that holds a connection URL, and whether the URL can carry a timeout. Neither: the URL stands in a file that is no code. Of more arguments than `amongAtMost` none is a URL. */
+  readonly url?: { readonly argument?: number; readonly option?: string; readonly amongAtMost?: number; readonly carriesOptions: boolean };
   /** Built on another client (an argument or option): that one owns the socket and is judged instead. */
   readonly adopts?: { readonly argument?: number; readonly option?: string };
   /** Its requests go out through another client, and its deadline bounds them: where that one is judged, it answers for what is not set here. */

@@ -129,7 +129,7 @@ function rootOf(value: LibraryValue): LibraryValue {
 /** A connection URL may carry a timeout where the library reads its query. */
 function urlOutcome(program: Program, client: Client): readonly Outcome[] {
   const url = client.operation.is === 'client' ? client.operation.url : undefined;
-  if (url?.carriesOptions !== true) return [];
+  if (url?.carriesOptions !== true || client.creation.call.arguments.length > (url.amongAtMost ?? Infinity)) return [];
   if (url.argument === undefined && url.option === undefined) return [{ kind: 'unknown', reason: 'the connection URL, which is not in the code, may carry a timeout' }];
   const value = urlValue(program, client.creation, url);
   const open = value !== undefined && optionsOf(value).some(({ is }) => is === 'environment' || is === 'unknown' || is === 'parameter' || is === 'template' || is === 'external' || is === 'computed');
