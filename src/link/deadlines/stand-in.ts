@@ -28,7 +28,7 @@ const EMULATOR = /emulator|localstack/i;
 function whereabouts(program: Program, { unit, call, frame }: CallRef): 'here' | 'by-default' | 'elsewhere' {
   if (enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && block === region.then && isForDevelopment(unit, region.test))) return 'here';
   const texts = call.arguments.flatMap(({ value: id }) => textsIn({ unit, id, frame }));
-  if (texts.some((one) => EMULATOR.test(nameOf(one)))) return 'here';
+  if (texts.some(namesEmulator)) return 'here';
   const given = texts.map((one) => optionsOf(program.evaluate(one)).map((text) => MACHINE.test(beginning(program, text))));
   if (given.some((all) => all.every(Boolean))) return 'here';
   return given.some((all) => all.some(Boolean)) ? 'by-default' : 'elsewhere';
@@ -36,15 +36,19 @@ function whereabouts(program: Program, { unit, call, frame }: CallRef): 'here' |
 
 const STAGE = /^(?:dev|development|local|localhost)$/i;
 
-/** `STAGE === 'DEV'`, alone or as one part of the test. */
+/** `STAGE === 'DEV'` or `process.env.LOCALSTACK_HOST`, alone or as one part of the test. */
 function isForDevelopment(unit: FileUnit, id: ValueId, depth = 0): boolean {
   const value = unit.facts.values[id];
   if (value === undefined || depth > 6) return false;
   if (value.kind === 'binary' && /^===?$/.test(value.operator)) return [value.left, value.right].some((side) => isStage(unit.facts.values[side]));
   if (value.kind === 'choice' && value.operator === '&&') return value.options.some((one) => isForDevelopment(unit, one, depth + 1));
-  if (value.kind !== 'variable') return false;
+  if (value.kind !== 'variable') return namesEmulator({ unit, id });
   const [write, ...others] = unit.facts.bindings[value.binding]?.writes ?? [];
   return write !== undefined && others.length === 0 && isForDevelopment(unit, write.value, depth + 1);
+}
+
+function namesEmulator(ref: Ref): boolean {
+  return EMULATOR.test(nameOf(ref));
 }
 
 function isStage(value: Value | undefined): boolean {
