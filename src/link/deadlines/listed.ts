@@ -14,6 +14,7 @@ import { defaultDeadline, type RemoteCallee } from './call.ts';
 import { carried, carriedByUses } from './carried.ts';
 import { deadlineFacts } from './client.ts';
 import { withCallers } from './given-by-callers.ts';
+import { isIdle, type ClassValue } from './idle-providers.ts';
 
 interface Listed {
   readonly library: LibraryFacts;
@@ -65,8 +66,8 @@ function listedSite(program: Program, unit: FileUnit, listed: Listed): readonly 
   if (facts === undefined) return [];
   const uses = usesInModule(program, unit, listed);
   if (uses === 'nobody') return [];
-  const own = uses === 'unclear' ? unclear : carriedByUses(uses.map(({ ref, callee }) => withCallers(program, { ref, ...carried(program, ref, callee, undefined), blocking: false })));
-  const seen = uses === 'unclear' ? [] : uses;
+  const own = typeof uses === 'string' ? open[uses] : carriedByUses(uses.map(({ ref, callee }) => withCallers(program, { ref, ...carried(program, ref, callee, undefined), blocking: false })));
+  const seen = typeof uses === 'string' ? [] : uses;
   return [
     {
       location: locate(unit, span),
@@ -84,13 +85,17 @@ function listedSite(program: Program, unit: FileUnit, listed: Listed): readonly 
   ];
 }
 
-const unclear: Deadline = { kind: 'unknown', reason: 'whether anything that the module makes asks for the client is not known here' };
+const open = {
+  unclear: { kind: 'unknown', reason: 'whether anything that the module makes asks for the client is not known here' },
+  idle: { kind: 'unknown', reason: 'what would use the client is injected nowhere in this module', seen: 'importer-exempts' },
+} as const satisfies Record<string, Deadline>;
 
 /**
  * A module gives its client to the classes that it makes, and one that exports it to anybody: other modules have to import it
- * themselves. 'nobody': all that it makes is in sight, and asks for no client; 'unclear': some of it is not.
+ * themselves. 'nobody': all that it makes is in sight, and asks for no client; 'unclear': some of it is not;
+ * 'idle': those that ask for one are given to nobody.
  */
-function usesInModule(program: Program, unit: FileUnit, { library, operation, members }: Listed): readonly InjectedUse[] | 'nobody' | 'unclear' {
+function usesInModule(program: Program, unit: FileUnit, { library, operation, members }: Listed): readonly InjectedUse[] | 'nobody' | keyof typeof open {
   if (operation.provides === undefined) return [];
   const kind = instanceKind(library, library.exports[operation.provides] ?? operation.provides);
   const exported = elementsOf(program, unit, members, 'exports');
@@ -98,7 +103,9 @@ function usesInModule(program: Program, unit: FileUnit, { library, operation, me
   const listed = ['providers', 'controllers'].flatMap((key) => elementsOf(program, unit, members, key)).flatMap((element) => providedBy(program, element));
   const made = [...listed, ...applied(program, unit), ...listed.flatMap((element) => guarding(program, element))].flatMap((element) => withParents(program, element));
   const own = [...usesInFile(program, unit, library, kind), ...made.flatMap((element) => (element.is === 'class' ? usesByClass(program, element, library, kind) : []))];
-  if (own.length > 0) return own;
+  const isUnasked = ({ ref }: InjectedUse): boolean => made.some((one) => one.is === 'class' && isIn(ref, one) && isIdle(program, unit, one, made, exported));
+  // Without a controller its providers are all that the module is for, however they are reached.
+  if (own.length > 0) return elementsOf(program, unit, members, 'controllers').length > 0 && own.every(isUnasked) ? 'idle' : own;
   return [...made, ...exported].every((element) => element.is === 'class' || asksForOwn(element)) ? 'nobody' : 'unclear';
 }
 
@@ -138,10 +145,12 @@ function asksForOwn(element: Abstract): boolean {
   return element.is === 'external' && !element.package.startsWith('@nestjs/');
 }
 
-type ClassValue = Extract<Abstract, { is: 'class' }>;
+function usesByClass(program: Program, owner: ClassValue, library: LibraryFacts, kind: string): readonly InjectedUse[] {
+  return usesInFile(program, owner.unit, library, kind).filter(({ ref }) => isIn(ref, owner));
+}
 
-function usesByClass(program: Program, { unit, class: id }: ClassValue, library: LibraryFacts, kind: string): readonly InjectedUse[] {
-  return usesInFile(program, unit, library, kind).filter(({ ref }) => classAround(unit, ref.call.function) === id);
+function isIn({ unit, call }: CallRef, owner: ClassValue): boolean {
+  return unit === owner.unit && classAround(unit, call.function) === owner.class;
 }
 
 /** A class of the program may use the client for those that extend it; one of a library does not. */
