@@ -100,7 +100,7 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
     frameworks,
     serverComponents: frameworks.has('next') && hasApp,
     published,
-    library: published && isForOthers(manifest.fields),
+    library: published && isForOthers(manifest.fields) && !isPackedServer(manifest, host.isFile(inside('index.js'))),
     scripts: readNpmScripts({ ...fields(manifest.fields.scripts), ...buildSteps(host.readText(inside('Dockerfile'))), ...(directory === '' && readPipelines(host)) }),
     ...(publishes && { publishes }),
     ...(tooling !== undefined && { tooling }),
@@ -118,6 +118,12 @@ function startsOnDesktops(scripts: unknown): boolean {
 function isForOthers(manifest: Readonly<Record<string, unknown>>): boolean {
   const has = (field: string): boolean => manifest[field] !== undefined;
   return FOR_OTHERS.some(has) || (TYPES.some(has) && !String(manifest.name).startsWith('@'));
+}
+
+/** It answers requests and has no entry: its `files` say what is deployed, and nobody is told how to import it. */
+function isPackedServer({ fields: manifest, production }: Manifest, hasIndex: boolean): boolean {
+  const hasEntry = hasIndex || ['main', 'exports', 'module', 'publishConfig', ...TYPES].some((field) => manifest[field] !== undefined);
+  return !hasEntry && production.some((name) => ANSWERS.test(name));
 }
 
 function marksOf(manifest: Manifest, has: (file: string) => boolean): Pick<Package, 'answers' | 'cucumber' | 'holdsPackages' | 'device' | 'starts'> {

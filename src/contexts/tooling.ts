@@ -89,7 +89,7 @@ const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: s
   ['a migration', isMigration],
   ['a command', isCommand],
   ['commands of a module', isCommandsOfModule],
-  ['asks whether the service is up, and ends', ({ name }, text) => /^(docker-)?health-?check\./i.test(name) && text.includes('process.exit(') && !GIVES.test(text) && !keepsRunning(text)],
+  ['asks whether the service is up, and ends', ({ name }, text) => /health[-_]?check\.[cm]?[jt]s$/i.test(name) && text.includes('process.exit(') && !GIVES.test(text) && !keepsRunning(text)],
   ['tries something out', ({ name }, text) => /smoke[-_]?test/i.test(name) && !GIVES.test(text)],
   ['a script that does its work once', isScript],
   ['talks to somebody at a terminal', (_, text) => talksAtTerminal(text) || asksAtTerminal(text)],

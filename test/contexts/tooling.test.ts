@@ -230,6 +230,8 @@ describe('what lies among the sources and serves nobody', () => {
     ['src/garden/seeds/catalog/prices.ts', seeds, 'server'],
     ['src/prisma/seed.ts', seeds, 'tooling'],
     ['server/healthcheck.js', probe, 'tooling'],
+    ['docker/shopHealthCheck.js', probe, 'tooling'],
+    ['docker/shopHealthCheck.js', `${probe} setInterval(again, 1000);`, 'server'],
     ['server/healthcheck.js', `export const probe = () => { ${probe} };`, 'server'],
     ['src/scripts/repair/index.ts', '(async () => {\n  await repair();\n})();', 'tooling'],
     ['mocha_spec/triggers/start.js', '', 'test'],

@@ -1,4 +1,5 @@
 import { mayBeLoaded } from './loaded.ts';
+import { isMigratorsAlone, TOLD } from './migrators.ts';
 import type { Modules } from './modules.ts';
 import { namesModule, namesPath, startsModule } from './texts.ts';
 import { isUnlisted } from './unlisted.ts';
@@ -22,12 +23,13 @@ const ACTS = /\.(?:listen|bindAsync|start|run|launch|process|schedule|consume)\(
 /** dotenv's `config();` reads settings, and starts nothing. */
 const SETTINGS = /^config\(\);?$/m;
 
-/** `typeorm migration:run -d src/data-source.ts`: the connection of a tool. */
-const TOLD = /\b(?:typeorm|knex|sequelize|drizzle-kit|mikro-orm)\b[^"\n]{0,300}?\s(?:-d|--(?:dataSource|datasource|knexfile|config))[ =][^\s"]{1,300}/g;
-
 /** Nobody imports the file or names it, though its neighbours are imported, and it does nothing by itself; or who imports it is left behind. */
 export function isLeftBehind(modules: Modules, path: string, text: string, isLeft: (path: string) => boolean): boolean {
   if (modules.packageOf(path).library) return false;
+  return (isMigratorsAlone(modules, path, text) && !runsByItself(text.replace(SETTINGS, ''))) || isUnimported(modules, path, text, isLeft);
+}
+
+function isUnimported(modules: Modules, path: string, text: string, isLeft: (path: string) => boolean): boolean {
   const importers = modules.importersOf(path);
   if (importers.length > 0) return importers.every(isLeft) && !hasOtherWayIn(modules, path, text);
   const stem = /([^/]+?)(?:\.[cm]?[jt]sx?)$/.exec(path)?.[1] ?? path;

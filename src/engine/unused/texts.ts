@@ -100,12 +100,17 @@ export function startsModule(text: string, stem: string): boolean {
 /** Lines that are comments: what they name they do not start. */
 const REMARKS = /^[ \t]*(?:\*|\/\/|\/\*)[^\n]*/gm;
 
-/** Whether code names a module other than by importing it: `new Worker('./orders.js')`. One word of a sentence, or a variable, is no name of it. */
-export function namesModule(text: string, stem: string): boolean {
-  return text.includes(stem) && new RegExp(`(?:(?<![\\w-])${escaped(stem)}(?:\\.[\\w.]{1,20})?['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b|/${escaped(stem)}(?:[\\s,]|$))`, 'm').test(text.replace(REMARKS, ''));
+const IMPORTED = /\b(?:from|import|import\(|require\()\s{0,5}['"][^'"\n]{1,500}['"]/g;
+
+/** `from './orders.types'` leads to another file than `orders`. */
+function withoutImportsBeside(text: string, stem: string): string {
+  return text.includes(`${stem}.`) ? text.replace(IMPORTED, (one) => (nameOf(one.slice(0, -1)).startsWith(`${stem}.`) ? '' : one)) : text;
 }
 
-const IMPORTED = /\b(?:from|import|import\(|require\()\s{0,5}['"][^'"\n]{1,500}['"]/g;
+/** Whether code names a module other than by importing it: `new Worker('./orders.js')`. One word of a sentence, or a variable, is no name of it. */
+export function namesModule(text: string, stem: string): boolean {
+  return text.includes(stem) && new RegExp(`(?:(?<![\\w-])${escaped(stem)}(?:\\.[\\w.]{1,20})?['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b|/${escaped(stem)}(?:[\\s,]|$))`, 'm').test(withoutImportsBeside(text, stem).replace(REMARKS, ''));
+}
 
 /** The same by its path alone: `./orders`, `jobs/orders` or `orders.js`; `/orders` may be an address, and who imports it was asked before. */
 export function namesPath(text: string, path: string): boolean {

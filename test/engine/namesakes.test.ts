@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine.ts';
+import { scratch } from '../support/scratch.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const ASK = "fetch('https://parcels.acme.dev/due')";
+const many = Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`src/steps/step-${String(at)}.ts`, `export const step${String(at)} = ${String(at)};\n`]));
+const manifest = (scripts: object = {}): string => JSON.stringify({ name: 'parcels', private: true, scripts, dependencies: { express: '5', pg: '8', typeorm: '0.3.20' } });
+
+/** Files with findings, beside the one that starts the service. */
+async function reported(start: string, files: Files): Promise<readonly string[]> {
+  const main = `import express from 'express';\n${start}\nexpress().get('/', () => ${ASK}).listen(80);\n`;
+  const { findings } = await analyse({ root: scratch({ ...many, 'package.json': manifest(), 'src/main.ts': main, ...files }), contexts: ['server'], rules: ['require-timeout'] });
+  const paths = findings.map(({ location }) => location.path);
+  expect(paths).toContain('src/main.ts');
+  return paths.filter((path) => path !== 'src/main.ts');
+}
+
+describe('what has the same name, and is no use', () => {
+  it('is a field of a class', async () => {
+    const by = (field: string) => reported("import { zone } from './rates';\nimport { Desk } from './desk';\nzone(new Desk());", {
+      'src/rates.ts': `export const zone = () => 1;\nexport const quote = async () => ${ASK};\n`,
+      'src/desk.ts': `import * as rates from './rates';\nexport class Desk {\n  private quote = ${field};\n}\n`,
+    });
+    expect(await by('async () => 1')).toEqual([]);
+    expect(await by('rates.quote')).toEqual(['src/rates.ts']);
+  });
+
+  it('is the import of a file whose name goes on', async () => {
+    const beside = ['one', 'two', 'three'];
+    const by = (line: string) => reported(`${beside.map((name) => `import './clients/${name}';\n`).join('')}import './clients/rates.types';\n${line}`, {
+      ...Object.fromEntries([...beside, 'rates.types'].map((name) => [`src/clients/${name}.ts`, 'export const some = 1;\n'])),
+      'src/clients/rates.ts': `export default async () => ${ASK};\n`,
+    });
+    expect(await by('')).toEqual([]);
+    expect(await by("deploy({ entry: 'clients/rates.default' });")).toEqual(['src/clients/rates.ts']);
+    expect(await by("import rates from '#unknown/rates';")).toEqual(['src/clients/rates.ts']);
+  });
+});
+
+describe('a server whose manifest lists its files', () => {
+  const by = (more: object) => reported("import { zone } from './rates';\nzone();", {
+    'package.json': JSON.stringify({ name: 'parcels', files: ['dist'], dependencies: { express: '5' }, ...more }),
+    'src/rates.ts': `export const zone = () => 1;\nexport class Rates {\n  quote() {\n    return ${ASK};\n  }\n}\nexport const rates = new Rates();\nzone(rates);\n`,
+  });
+
+  it('is no library until it names an entry', async () => {
+    expect(await by({})).toEqual([]);
+    expect(await by({ main: 'dist/rates.js' })).toEqual(['src/rates.ts']);
+  });
+});
+
+describe('the connection that a migrator is told', () => {
+  const source = (given: string): string => `import { DataSource } from 'typeorm';\nexport ${given} new DataSource({ type: 'postgres', host: 'db.parcels' });\n`;
+  const told = { 'package.json': manifest({ up: 'ts-node node_modules/typeorm/cli.js migration:run -d ./src/db/cli.ts', tool: 'ts-node node_modules/typeorm/cli.js' }) };
+
+  it('is dead though the tool is called like it', async () => {
+    const files = { ...told, 'src/db/cli.ts': source('const tables =') };
+    expect(await reported('const tables = 1;', files)).toEqual([]);
+    expect(await reported("import { tables } from './db/cli';\nawait tables.initialize();", files)).toEqual(['src/db/cli.ts']);
+  });
+
+  it('is not given on by `export *`, where it is the default', async () => {
+    const files = (given: string) => ({ ...told, 'src/db/cli.ts': source(given), 'src/db/index.ts': "export * from './cli';\n" });
+    expect(await reported("import './db';", files('default'))).toEqual([]);
+    expect(await reported("import { tables } from './db';\nawait tables.initialize();", files('const tables ='))).toEqual(['src/db/cli.ts']);
+  });
+});
