@@ -336,6 +336,7 @@ import slackWebhook_ from './libraries/slack-webhook.ts';
 import slonik_ from './libraries/slonik.ts';
 import smartsheet_ from './libraries/smartsheet.ts';
 import smithyNodeHttpHandler_ from './libraries/smithy-node-http-handler.ts';
+import smithyUtilRetry_ from './libraries/smithy-util-retry.ts';
 import soap_ from './libraries/soap.ts';
 import socketIoClient_ from './libraries/socket-io-client.ts';
 import socketIoRedisAdapter_ from './libraries/socket-io-redis-adapter.ts';
@@ -739,6 +740,7 @@ export const libraries: readonly LibraryFacts[] = [
   slonik_,
   smartsheet_,
   smithyNodeHttpHandler_,
+  smithyUtilRetry_,
   soap_,
   socketIoClient_,
   socketIoRedisAdapter_,

@@ -1,6 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const onInstance = { is: 'remote-call', judged: 'client' } as const;
+// lib/core/settle.js rejects what validateStatus refuses, by default all but 2xx; an interceptor may make an answer of that.
+const onInstance = { is: 'remote-call', judged: 'client', rejectsUnless: ['validateStatus', 'interceptors'] } as const;
 const read = { ...onInstance, effect: 'read', options: [1] } as const;
 const remove = { ...onInstance, effect: 'idempotent', options: [1] } as const;
 const put = { ...onInstance, effect: 'idempotent', options: [2], body: 1 } as const;

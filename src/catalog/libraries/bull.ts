@@ -67,11 +67,14 @@ export default {
       form: 'redelivery',
       attempts: { paths: ['attempts'], counts: 'attempts', byDefault: 1 },
       delay: {
-        byDefault: 'none', base: 'backoff.delay', constant: 'backoff', shape: { path: 'backoff.type', growing: ['exponential'], constant: ['fixed'] },
+        byDefault: 'none', base: 'backoff.delay', constant: 'backoff', shape: { path: 'backoff.type', growing: ['exponential'], constant: ['fixed'], needsBase: true },
       },
       jitter: { byDefault: false, alone: 'repeat' },
       inherits: 'queue',
-      evidence: [{ kind: 'proven', result: 'lab/results/bull.json#retries.job' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/bull.json#retries.job' },
+        { kind: 'source', version: '4.16.5', file: 'lib/backoffs.js', says: 'backoff.delay has no default: without it the strategies give no number, and the job is tried again at once' },
+      ],
     },
     queue: {
       asked: 'option',
@@ -79,7 +82,7 @@ export default {
       attempts: { paths: ['defaultJobOptions.attempts'], counts: 'attempts', byDefault: 1, leftToOthers: true },
       delay: {
         byDefault: 'none', base: 'defaultJobOptions.backoff.delay', constant: 'defaultJobOptions.backoff',
-        shape: { path: 'defaultJobOptions.backoff.type', growing: ['exponential'], constant: ['fixed'] },
+        shape: { path: 'defaultJobOptions.backoff.type', growing: ['exponential'], constant: ['fixed'], needsBase: true },
       },
       jitter: { byDefault: false },
       evidence: [{ kind: 'proven', result: 'lab/results/bull.json#retries.queue' }],

@@ -91,11 +91,14 @@ export default {
       attempts: { paths: ['attempts'], counts: 'attempts', byDefault: 1 },
       delay: {
         byDefault: 'none', base: 'backoff.delay', constant: 'backoff',
-        shape: { path: 'backoff.type', growing: ['exponential'], constant: ['fixed'] },
+        shape: { path: 'backoff.type', growing: ['exponential'], constant: ['fixed'], needsBase: true },
       },
       jitter: { byDefault: false, path: 'backoff.jitter', since, amount: 0.5, alone: 'repeat' },
       inherits: 'queue',
-      evidence: [{ kind: 'proven', result: 'lab/results/bullmq.json#retries.job' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/bullmq.json#retries.job' },
+        { kind: 'source', version: '5.81.6', file: 'dist/esm/classes/backoffs.js', says: 'backoff.delay has no default: without it the strategies give no number, and the job is tried again at once' },
+      ],
     },
     queue: {
       asked: 'option',
@@ -103,7 +106,7 @@ export default {
       attempts: { paths: ['defaultJobOptions.attempts'], counts: 'attempts', byDefault: 1, leftToOthers: true },
       delay: {
         byDefault: 'none', base: 'defaultJobOptions.backoff.delay', constant: 'defaultJobOptions.backoff',
-        shape: { path: 'defaultJobOptions.backoff.type', growing: ['exponential'], constant: ['fixed'] },
+        shape: { path: 'defaultJobOptions.backoff.type', growing: ['exponential'], constant: ['fixed'], needsBase: true },
       },
       jitter: { byDefault: false, path: 'defaultJobOptions.backoff.jitter', since, amount: 0.5 },
       evidence: [{ kind: 'proven', result: 'lab/results/bullmq.json#retries.queue' }],
@@ -114,7 +117,7 @@ export default {
       attempts: { paths: ['opts.attempts'], counts: 'attempts', byDefault: 1 },
       delay: {
         byDefault: 'none', base: 'opts.backoff.delay', constant: 'opts.backoff',
-        shape: { path: 'opts.backoff.type', growing: ['exponential'], constant: ['fixed'] },
+        shape: { path: 'opts.backoff.type', growing: ['exponential'], constant: ['fixed'], needsBase: true },
       },
       jitter: { byDefault: false, path: 'opts.backoff.jitter', since, amount: 0.5, alone: 'opts.repeat' },
       evidence: [{ kind: 'proven', result: 'lab/results/bullmq.json#retries.flow' }],

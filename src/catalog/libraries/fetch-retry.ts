@@ -32,6 +32,8 @@ export default {
       delay: { byDefault: 'constant', baseMs: 1000, constant: 'retryDelay', computed: 'retryDelay' },
       jitter: { byDefault: false },
       predicate: 'retryOn',
+      inherits: 'fetchRetry',
+      optionByOption: true,
       evidence: [{ kind: 'source', version: '6.0.0', file: 'index.js', says: 'retries, retryDelay and retryOn of the request win over those of the wrapper' }],
     },
   },

@@ -23,7 +23,11 @@ export default {
       elapsed: 'maxRetryTime',
       delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeout', factor: { path: 'factor', byDefault: 2 }, cap: 'maxTimeout' },
       jitter: { byDefault: false, path: 'randomize' },
-      evidence: [{ kind: 'proven', result: 'lab/results/promise-retry.json#retries.promiseRetry' }],
+      askedBy: 0,
+      evidence: [
+        { kind: 'proven', result: 'lab/results/promise-retry.json#retries.promiseRetry' },
+        { kind: 'source', version: '2.0.1', file: 'index.js', says: 'only the error that the first parameter throws leads to another attempt' },
+      ],
     },
   },
   notes: ['It retries only when the function calls retry(error); an error that is merely thrown ends it.'],

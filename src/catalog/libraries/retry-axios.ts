@@ -20,6 +20,7 @@ export default {
       delay: { byDefault: 'growing', baseMs: 50 },
       jitter: { byDefault: false },
       methods: { apart: 'httpMethodsToRetry', byDefault: ['GET', 'PUT', 'HEAD', 'OPTIONS', 'DELETE'] },
+      predicate: 'shouldRetry',
       evidence: [
         { kind: 'proven', result: 'lab/results/retry-axios.json#retries.requests' },
         { kind: 'types', version: '4.0.1', says: 'httpMethodsToRetry defaults to GET, PUT, HEAD, OPTIONS and DELETE' },

@@ -34,6 +34,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly unanswered?: true;
   /** It resolves on 4xx and 5xx too: the members of the answer that tell (`ok`, `status`). */
   readonly failureIn?: readonly string[];
+  /** It rejects on every status from 300 on, unless one of these names is written: an option, or a property of the client. */
+  readonly rejectsUnless?: readonly string[];
   /** The argument with the address; without a host only a browser knows what it means. */
   readonly url?: number;
   /** What stands before an address without a host: an option of the call, and a property that is written for all calls. */

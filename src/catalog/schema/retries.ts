@@ -9,6 +9,8 @@ export interface RetryFacts {
   readonly form: 'operation' | 'connection' | 'redelivery' | 'contention';
   readonly attempts: {
     readonly paths: readonly string[];
+    /** Position of the number, where it is an argument beside the options. */
+    readonly argument?: number;
     /** 'retries' come on top of the first attempt. */
     readonly counts: 'retries' | 'attempts';
     /** 'bounded': it ends, and nobody says after how many. */
@@ -36,7 +38,8 @@ export interface RetryFacts {
     /** Path of the cap, ms. */
     readonly cap?: string;
     /** Path whose string, boolean, or kind in this entry (`new ExponentialBackoff()`), names the shape. */
-    readonly shape?: { readonly path: string; readonly growing: readonly (string | boolean)[]; readonly constant: readonly (string | boolean)[]; readonly none?: readonly (string | boolean)[] };
+    /** `needsBase`: without a first delay it does not wait at all, whatever is named. */
+    readonly shape?: { readonly path: string; readonly growing: readonly (string | boolean)[]; readonly constant: readonly (string | boolean)[]; readonly none?: readonly (string | boolean)[]; readonly needsBase?: true };
     /** Path of a function that computes the delay; its body is judged. */
     readonly computed?: string;
     /** Member of what that function is given which holds the library's own delay, jitter and predicate; a function that does not look at it decides alone. */
@@ -78,6 +81,8 @@ export interface RetryFacts {
   readonly writes?: 'never' | 'recognised';
   /** Position of a function that is asked before each further attempt: where it returns false there is none. */
   readonly asks?: number;
+  /** Position of the parameter that the function must call to be run again: what it merely throws ends it. */
+  readonly askedBy?: number;
   /** It does nothing of the kind where this option is so. */
   readonly unless?: { readonly path: string; readonly equals: string | number | boolean };
   /** Name in `retries` of the client's own options, which fill in what is left out here (a queue's default job options). */

@@ -10,7 +10,7 @@ import { jobHandlers } from '../retries/effects/job-handlers.ts';
 import { isPoll } from '../retries/effects/repeated.ts';
 import { isPresumed, type Path } from '../retries/flow/path.ts';
 import { errorsPicked } from '../retries/helpers/errors-picked.ts';
-import { callbackAt, helpersAt, type Helper } from '../retries/helpers/helper.ts';
+import { callbackAt, helpersAt, waitsForLock, type Helper } from '../retries/helpers/helper.ts';
 import { attemptsOf } from '../retries/judge/attempts.ts';
 import { delayTimesOf } from '../retries/judge/delay.ts';
 import { isConnecting } from '../retries/judge/names.ts';
@@ -19,6 +19,7 @@ import { retryLoopsIn, type RetryLoop } from '../retries/loops/recognise-loop.ts
 import { attemptsAsked, delayTimesAsked } from '../retries/options/facts-judged.ts';
 import { askingOption, callSpan, isIn } from '../retries/options/place.ts';
 import { askedOf, isUse, optionSites, type OptionSite } from '../retries/options/site.ts';
+import { answersAlone } from '../retries/options/asked-by-hand.ts';
 import { recursiveRetries, timerOf, type RecursiveRetry } from '../retries/recursion/recognise.ts';
 import { optionsOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { factorOf, type CodeLayer } from './layer.ts';
@@ -106,7 +107,7 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
   if (functions.length === 0) return [];
   const describe = (): RetryLayer | undefined => {
     const { attempts, retries } = helper.judge(program.frame(fn, ref));
-    return retries === 'nothing-done' || functions.every((one) => isPoll(program, one)) ? undefined : withFactor(attempts, { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'code' });
+    return retries === 'nothing-done' || waitsForLock(helper) || functions.every((one) => isPoll(program, one)) ? undefined : withFactor(attempts, { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'code' });
   };
   const { ways } = helper;
   const repeats: CodeLayer['repeats'] = (callee) => (errorsPicked(program, ref, fn).only ?? callee.library.id) === callee.library.id && (ways === undefined || goesRoundFor(program, ways.unit, ways.failing, callee));
@@ -138,7 +139,7 @@ function asked(program: Program, site: OptionSite, used: CallRef | undefined, fu
   const { unit, call } = site.ref;
   const describe = (): RetryLayer | undefined => {
     const options = askedOf(program, site);
-    if (site.facts.form !== 'operation' || errorsByPredicate(options).conflict || functions.every((one) => isPoll(program, one))) return undefined;
+    if (site.facts.form !== 'operation' || errorsByPredicate(options).conflict || functions.every((one) => isPoll(program, one) || answersAlone(site.facts, one) !== undefined)) return undefined;
     return withFactor(attemptsAsked(options), { location: locate(unit, callSpan(site.ref)), what: calleeName(unit, call), by: 'code' });
   };
   return { unit: used?.unit ?? unit, ...(used === undefined ? {} : { call: used.call }), tried: [], functions, describe, delays: () => delayTimesAsked(askedOf(program, site)) };

@@ -9,7 +9,7 @@ import type { RetryFacts } from '../../catalog/schema.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RetryLayer } from '../program-facts.ts';
-import { methodsRepeated } from '../retries/effects/repeated.ts';
+import { isSentOnce, methodsRepeated } from '../retries/effects/repeated.ts';
 import type { Asked } from '../retries/options/asked.ts';
 import { attemptsAsked } from '../retries/options/facts-judged.ts';
 import { writtenAt } from '../retries/options/written.ts';
@@ -27,7 +27,7 @@ const failingOver = new Set(['database', 'cache']);
 
 export function libraryLayer(program: Program, ref: CallRef, callee: OperationCallee): RetryLayer | undefined {
   const configured = configuredBy(program, callee.on, ref.unit);
-  if (configured !== undefined) return writtenLayer(program, configured);
+  if (configured !== undefined) return isSentOnce(program, configured, ref) ? undefined : writtenLayer(program, configured);
   const facts = factsOf(program, callee);
   if (facts?.form !== 'operation' || failingOver.has(callee.library.category)) return undefined;
   const place = placesOf(program, ref, callee).find(({ options }) => says(program, facts, options));

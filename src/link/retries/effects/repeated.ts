@@ -5,10 +5,12 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { argument } from '../../calls/arguments.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsTo } from '../../calls/search.ts';
+import { usesOf } from '../../deadlines/uses.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
 import { optionsOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
+import { pollsByHand } from '../options/asked-by-hand.ts';
 import { readsMember } from '../options/facts-judged.ts';
 import type { OptionSite } from '../options/site.ts';
 import { writtenAt } from '../options/written.ts';
@@ -58,9 +60,9 @@ export function staysHere(program: Program, { callee: { operation }, ref }: Opti
 }
 
 /** Whether a library is given a question to run again that fails until enough is there: nothing else has failed. */
-export function pollsBy(program: Program, { callee: { operation }, ref }: OptionSite): boolean {
+export function pollsBy(program: Program, { callee: { operation }, ref, facts }: OptionSite): boolean {
   const run = operation.is === 'retry' && operation.runs !== undefined ? callbacksAt(program, ref, operation.runs) : [];
-  return run.length > 0 && run.every((fn) => isPoll(program, fn));
+  return run.length > 0 && run.every((fn) => isPoll(program, fn) || pollsByHand(program, facts, fn));
 }
 
 export function isPoll(program: Program, fn: FunctionValue): boolean {
@@ -128,6 +130,22 @@ function repeatsWrites(program: Program, { facts, options, ref }: OptionSite): b
   return facts.writes === undefined && (names === undefined || names.some((name) => name === 'POST' || name === 'PATCH'));
 }
 
+/** A plugin that sends no POST again, on a client that sends nothing else. */
+export function repeatsNone(program: Program, site: OptionSite): boolean {
+  const { callee: { operation }, ref, facts } = site;
+  const client = operation.is === 'retry' && operation.configures !== undefined && facts.methods?.apart !== undefined ? argument(program, ref, operation.configures) : undefined;
+  const creations = client === undefined ? [] : optionsOf(client).flatMap((one) => (one.is === 'library' ? (one.creation ?? []) : []));
+  const uses = creations.flatMap(({ unit, call }) => usesOf(program, unit, call)).filter(({ local }) => !local);
+  return uses.length > 0 && uses.every((use) => isSentOnce(program, site, use.ref));
+}
+
+/** By the list of methods that stands apart from its options; a function beside that list decides in its place. */
+export function isSentOnce(program: Program, site: OptionSite, sent: CallRef): boolean {
+  const { methods, predicate } = site.facts;
+  if (methods?.apart === undefined || membersNamed(site.ref.unit, predicate).length > 0 || repeatsWrites(program, site)) return false;
+  return callees(program, sent).every((one) => one.is === 'operation' && one.operation.is === 'remote-call' && one.operation.effect === 'write');
+}
+
 /** The HTTP methods that a library sends again; undefined: all. */
 export function methodsRepeated(program: Program, { methods }: RetryFacts, options: Abstract): readonly string[] | undefined {
   if (methods === undefined) return undefined;
@@ -137,8 +155,12 @@ export function methodsRepeated(program: Program, { methods }: RetryFacts, optio
 
 /** By its name, anywhere in the file. */
 function listedApart(program: Program, unit: FileUnit, name: string | undefined): readonly string[] | undefined {
+  return methodsIn(program, membersNamed(unit, name).map((id) => program.evaluate({ unit, id })));
+}
+
+function membersNamed(unit: FileUnit, name: string | undefined): readonly number[] {
   const members = name === undefined ? [] : unit.facts.values.flatMap((value) => (value.kind === 'object' ? value.members : []));
-  return methodsIn(program, members.flatMap((member) => (member.kind === 'property' && member.key === name ? [program.evaluate({ unit, id: member.value })] : [])));
+  return members.flatMap((member) => (member.kind === 'property' && member.key === name ? [member.value] : []));
 }
 
 function methodsIn(program: Program, written: readonly Abstract[]): readonly string[] | undefined {

@@ -5,6 +5,7 @@ import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { isDenial } from '../judge/words.ts';
+import { awaitedCall } from '../tried/answers.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { holdsAt } from './ways.ts';
@@ -12,9 +13,20 @@ import { holdsAt } from './ways.ts';
 const making = /^#?_?(create|insert|add|register|make|save|provision)/i;
 
 export function isMadeWhereMissing(program: Program, { unit, call }: CallRef): boolean {
-  return making.test(calledName(unit, call) ?? '') && holdsAt(unit, call).some(({ value, truth }) => {
+  const makes = making.test(calledName(unit, call) ?? '');
+  return holdsAt(unit, call).some(({ value, truth }) => {
     const asked = missing(unit, value, truth);
-    return asked !== undefined && callsBehind(unit, asked).some((one) => one.used !== 'dropped' && reachOfCall(program, { unit, call: one }) !== 'local');
+    return asked !== undefined && (makes || isMadeBefore(unit, asked, call)) && callsBehind(unit, asked).some((one) => one.used !== 'dropped' && reachOfCall(program, { unit, call: one }) !== 'local');
+  });
+}
+
+/** `if (!row) { row = await create(); await announce(row); }`: what follows the making is passed by with it. */
+function isMadeBefore(unit: FileUnit, asked: ValueId, call: CallEvent): boolean {
+  const { values, bindings } = unit.facts;
+  const writes = values[asked]?.kind === 'awaited' ? (bindings.find((one) => one.writes[0]?.value === asked)?.writes ?? []) : [];
+  return writes.slice(1).some(({ value, span }) => {
+    const made = span[1] <= call.span[0] ? awaitedCall(unit, value) : undefined;
+    return made !== undefined && (making.test(calledName(unit, made) ?? '') || /^\s*insert\s/i.test(textOf(values[made.arguments[0]?.value ?? -1]) ?? ''));
   });
 }
 

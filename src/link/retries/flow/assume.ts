@@ -2,6 +2,7 @@
 import type { BindingId, Node, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { failureOf } from '../tried/failure-test.ts';
+import { isNeverAnswered } from '../tried/never-answered.ts';
 import { compareNumbers } from '../turns/compare.ts';
 import { contains } from '../turns/turn.ts';
 import { atomsOf, type Atom } from './atoms.ts';
@@ -83,6 +84,7 @@ function holdsError({ unit: { facts: { values } } }: Scope, id: ValueId): boolea
 
 /** `status === 429` after `status < 400`: no number is both. */
 function contradicts(scope: Scope, path: Path, atom: Atom): boolean {
+  if (isNeverAnswered(scope.program, scope.unit, atom.value, atom.truth)) return true;
   const mine = comparisonOf(scope, atom);
   if (mine === undefined) return false;
   const others = testsOf(path).map((test) => comparisonOf(scope, test)).filter((one) => one !== undefined && sameValue(scope.unit, one.left, mine.left));

@@ -13,7 +13,7 @@ import { reachOfFunction, furthest } from '../tried/reach.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
 import { isToldRefusals, tellsRefusals } from './told-statuses.ts';
 import { errorsPicked } from './errors-picked.ts';
-import { callbackAt, helpersAt, type Helper, type Judgement } from './helper.ts';
+import { callbackAt, helpersAt, waitsForLock, type Helper, type Judgement } from './helper.ts';
 import { asksWhether } from '../tried/asks-whether.ts';
 
 export function callersIn(program: Program, unit: FileUnit): readonly RetryConstruct[] {
@@ -33,12 +33,13 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
   const given = callbackAt(program, ref, helper);
   const run = given.filter((one) => one.is === 'function');
   // A function that hands on its own parameter is a helper itself.
-  if (frame === undefined || given.some((one) => one.is === 'parameter') || (run.length > 0 && run.every(asksWhether))) return undefined;
+  if (frame === undefined || given.some((one) => one.is === 'parameter')) return undefined;
+  const purpose = purposeOfRun(program, helper, run);
+  if (purpose === undefined) return undefined;
   const all = run.map((one) => effectsOfFunction(program, one)).reduce(joinEffects, { runs: [], runsKnown: run.length > 0 });
   const name = fn.unit.facts.functions[fn.function]?.name ?? 'the helper';
   // What an attempt that failed has written is rolled back.
   const effects = /transaction/i.test(name) ? withoutRecords(all) : all;
-  const { purpose } = { purpose: furthest(run.map((one) => reachOfFunction(program, one))) === 'remote' ? ('remote' as const) : ('unknown' as const) };
   const own = helper.judge(undefined);
   const { only, byList } = errorsPicked(program, ref, fn);
   const here = forCaller(own, helper.judge(frame), name);
@@ -57,6 +58,14 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
     ...(only === undefined ? {} : { runs: effects.runs.filter(({ library }) => library.id === only) }),
     related: [{ location: locate(fn.unit, fn.unit.facts.functions[fn.function]?.nameSpan ?? [0, 0]), message: 'the helper that tries it again' }],
   };
+}
+
+/** Undefined: it is a poll, or waits for a lock that is not seen to lie outside this process. */
+function purposeOfRun(program: Program, helper: Helper, run: readonly FunctionValue[]): RetryConstruct['purpose'] | undefined {
+  if (run.length > 0 && run.every(asksWhether)) return undefined;
+  const reach = furthest(run.map((one) => reachOfFunction(program, one)));
+  if (waitsForLock(helper)) return reach === 'remote' ? 'contention' : undefined;
+  return reach === 'remote' ? 'remote' : 'unknown';
 }
 
 function isRefusedOnly(ref: CallRef, fn: FunctionValue): boolean {

@@ -39,6 +39,11 @@ export function retriedParameters(program: Program, fn: FunctionValue): readonly
   return [...new Set(helpersOf(program, fn).map(({ index }) => index))].sort((a, b) => a - b);
 }
 
+/** It goes round where somebody else holds a lock, and for nothing else. */
+export function waitsForLock({ ways }: Helper): boolean {
+  return ways?.failing.every(({ failure }) => failure?.by === 'test' && failure.contention) === true;
+}
+
 export function helpersOf(program: Program, { unit, function: id }: FunctionValue): readonly Helper[] {
   const takesNothing = unit.facts.functions[id]?.parameters.length === 0;
   return takesNothing ? [] : (helpersIn(program, unit).get(id) ?? []);

@@ -109,7 +109,7 @@ function timedWay(program: Program, turn: Turn, place: Place, path: Path, { dura
 
 function shapeOfWait(program: Program, turn: Turn, place: Place, id: ValueId): Shape {
   return unlessMadeOfTurn(program, { ...place, id }, turn, eitherShape(waitsOf(program, { ...place, id }).map(({ duration, unit: scale }) => {
-    const shape = duration === undefined ? unknownShape('the delay is not known here') : shapeOf(program, duration, turn);
+    const shape = duration === undefined ? unknownShape('the delay is not known here') : unlessMadeOfTurn(program, duration, turn, shapeOf(program, duration, turn));
     return scale === 's' ? sumOf(shape, constantShape(1000), (a, b) => a * b) : shape;
   })));
 }

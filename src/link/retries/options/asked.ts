@@ -9,6 +9,8 @@ export interface Asked {
   readonly program: Program;
   readonly facts: RetryFacts;
   readonly options: Abstract;
+  /** How often, where that is an argument beside the options. */
+  readonly count?: Abstract | undefined;
   /** The client's own options, which fill in what is left out. */
   readonly inherited?: { readonly facts: RetryFacts; readonly options: Abstract | undefined } | undefined;
 }

@@ -9,14 +9,14 @@ import type { Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { errorsByPredicate } from '../judge/purpose.ts';
-import { pollsBy, repeatedBy, staysHere } from '../effects/repeated.ts';
+import { pollsBy, repeatedBy, repeatsNone, staysHere } from '../effects/repeated.ts';
 import { attemptsOrEnd } from './ended-by-predicate.ts';
 import { endedStream } from './ended-stream.ts';
 import { notifierDelay } from './notifier.ts';
-import type { Asked } from './asked.ts';
-import { delayAsked, functionAt } from './facts-judged.ts';
+import { at, nameOf, type Asked } from './asked.ts';
+import { delayAsked, functionAt, lacksBase } from './facts-judged.ts';
 import { jitterOffered } from './own-pace.ts';
-import { asJobsSay } from './jobs-in-sight.ts';
+import { asCallsSay, asJobsSay } from './jobs-in-sight.ts';
 import { isRefused } from './refused.ts';
 import { overrules } from './overrules.ts';
 import { askingOption, callSpan, isIn } from './place.ts';
@@ -40,7 +40,7 @@ export function constructsAt(program: Program, unit: FileUnit, ref: CallRef, wit
 
 /** Nothing remote is tried again for having failed. */
 function isNone(program: Program, site: OptionSite): boolean {
-  return staysHere(program, site) || pollsBy(program, site) || isOff(program, site) || isRefused(program, site);
+  return staysHere(program, site) || pollsBy(program, site) || isOff(program, site) || isRefused(program, site) || repeatsNone(program, site);
 }
 
 /** `reconnectPeriod: 0`. */
@@ -57,6 +57,7 @@ export function describe(program: Program, unit: FileUnit, span: Span, site: Opt
     ...construct,
     jitter: jitterOffered(site, construct, functionAt(asked) !== undefined),
     ...notified,
+    ...asCallsSay(program, site),
     ...((notified ?? construct).attempts.kind === 'endless' ? endedStream(site.ref) : {}),
     ...repeatedBy(program, site),
     ...(addsNoAttempt(site, construct) ? { asUnasked: true } : {}),
@@ -99,7 +100,7 @@ export function constructOf({ program, unit, span, asked, library, form, what }:
     runs: [],
     runsKnown: false,
     related: [],
-    remedy: { ...remedyOf(facts), ...jitterToCome(program, unit, facts), ...ownDelayRemedy(asked) },
+    remedy: { ...remedyOf(facts), ...jitterToCome(program, unit, facts), ...ownDelayRemedy(asked), ...baseRemedy(asked) },
   };
 }
 
@@ -134,6 +135,13 @@ function jitterToCome(program: Program, unit: FileUnit, { jitter: { path, since,
 function ownDelayRemedy({ program, facts: { delay: { computed } }, options }: Asked): { readonly jitter?: string } {
   const isGiven = computed !== undefined && computed !== '' && writtenAt(program, options, computed).written.length > 0;
   return isGiven ? { jitter: randomPart(computed) } : {};
+}
+
+/** The shape is named already. */
+function baseRemedy(asked: Asked): { readonly backoff?: string } {
+  const { base, shape } = asked.facts.delay;
+  const isNamed = shape !== undefined && lacksBase(asked) && at(asked, shape.path).written.some(({ value }) => shape.growing.includes(nameOf(value) ?? ''));
+  return isNamed ? { backoff: `${base ?? ''}: 1000, without which nothing is waited` } : {};
 }
 
 function randomPart(option: string): string {

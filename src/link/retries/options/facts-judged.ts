@@ -11,11 +11,12 @@ import { at, nameOf, outside, type Asked } from './asked.ts';
 import { computedDelay } from './computed-delay.ts';
 import { hookWait } from './hook-wait.ts';
 import { jitterAsked } from './jitter-asked.ts';
-import { isSetting, isUnseen, writtenAt, type Written } from './written.ts';
+import { isSetting, isUnseen, settled, writtenAt, type Written } from './written.ts';
 
 /** `byHeir`: for one that leaves them out, and says nothing itself. */
 export function attemptsAsked(asked: Asked, byHeir = false): RetryConstruct['attempts'] {
   const { attempts, elapsed } = asked.facts;
+  if (asked.count !== undefined) return joinAttempts(settled(asked.count).map((value) => attemptsFrom(asked, value)));
   // `forever: true` beside `retries: 0`: the switch has the last word.
   if (attempts.endless?.includes(true) === true && attempts.paths.some((path) => at(asked, path).written.some(({ value }) => value.is === 'constant' && value.value === true))) return { kind: 'endless' };
   let open = false;
@@ -159,12 +160,20 @@ function shaped(asked: Asked): readonly Part[] | undefined {
   const named = written.map(({ value }) => nameOf(value)).filter((name) => name !== undefined);
   if (named.length === 0) return written.some(({ value }) => isUnseen(value)) ? [{ delay: outside, random: 'unknown' }] : undefined;
   return named.map((name): Part => {
+    if (lacksBase(asked) && [...shape.growing, ...shape.constant].includes(name)) return { delay: { kind: 'none' } };
     if (shape.growing.includes(name)) return flattened(asked, { kind: 'growing', shape: 'exponential' });
     if (shape.constant.includes(name)) return { delay: { kind: 'constant', ...baseOf(asked) } };
     if (shape.none?.includes(name) === true) return { delay: { kind: 'none' } };
     if (typeof name === 'boolean') return constantParts(asked)?.[0] ?? defaultDelay(asked);
     return { delay: { kind: 'unknown', reason: `${name} is a strategy of its own` }, random: 'unknown' };
   });
+}
+
+/** `backoff: { type: 'exponential' }`, where the library has no first delay of its own. */
+export function lacksBase(asked: Asked): boolean {
+  const { shape, base } = asked.facts.delay;
+  const found = shape?.needsBase === true && base !== undefined ? at(asked, base) : undefined;
+  return found?.written.length === 0 && !found.open;
 }
 
 /** The delay function that the options hold. */

@@ -1,4 +1,4 @@
-/** Queues that say how long their jobs wait between attempts, and leave it to each job how many those are. */
+/** Queues that say how long their jobs wait between attempts, and leave it to each job how many those are; wrappers whose calls say it all. */
 import { callsTo } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
@@ -23,9 +23,24 @@ function asksForMore(program: Program, { facts, options }: OptionSite): boolean 
   return facts.attempts.paths.some((path) => writtenAt(program, options, path).written.some(({ value }) => value.is !== 'constant' || Number(value.value) > 1));
 }
 
+const overruled = { kind: 'unknown', reason: 'each call says how it waits' } as const;
+
+/** Defaults that no call is left with. */
+export function asCallsSay(program: Program, wrapper: OptionSite): Partial<RetryConstruct> {
+  const { retries = {} } = wrapper.callee.library;
+  if (!wrapper.explicit || !Object.values(retries).some(({ inherits }) => inherits !== undefined && retries[inherits] === wrapper.facts)) return {};
+  const all = unitsBeside(program, wrapper).flatMap((unit) => callsTo(program, unit, 'operation').flatMap((call) => optionSites(program, { unit, call })));
+  const calls = all.filter(({ callee }) => callee.on?.creation?.call === wrapper.ref.call);
+  const saysDelay = ({ facts: { delay: { computed } }, options }: OptionSite) => computed !== undefined && writtenAt(program, options, computed).written.length > 0;
+  return calls.length > 0 && calls.every(saysDelay) ? { delay: overruled, jitter: overruled } : {};
+}
+
+function unitsBeside(program: Program, { ref }: OptionSite): readonly CallRef['unit'][] {
+  return program.files === undefined ? [ref.unit] : program.files.flatMap((path) => program.unit(path) ?? []);
+}
+
 function someJobAsks(program: Program, queue: OptionSite): boolean {
-  const units = program.files === undefined ? [queue.ref.unit] : program.files.flatMap((path) => program.unit(path) ?? []);
-  return units.some((unit) => callsTo(program, unit, 'operation').some((call) => seenFromCallers(program, { unit, call }).some((ref) => optionSites(program, ref).some((job) => isFor(queue, job) && asksForMore(program, job)))));
+  return unitsBeside(program, queue).some((unit) => callsTo(program, unit, 'operation').some((call) => seenFromCallers(program, { unit, call }).some((ref) => optionSites(program, ref).some((job) => isFor(queue, job) && asksForMore(program, job)))));
 }
 
 /** `add(name, data, options)`, where the callers of the function around it write the options. */

@@ -20,7 +20,7 @@ export interface Notified {
 }
 
 export function notifierDelay(program: Program, { facts, ref }: OptionSite): Notified | undefined {
-  if (facts.delay.computed !== '' || facts.attempts.paths.length > 0) return undefined;
+  if (facts.delay.computed !== '' || facts.attempts.paths.length > 0 || facts.attempts.argument !== undefined) return undefined;
   const [given] = ref.call.arguments;
   const notifier = given && program.evaluate({ ...ref, id: given.value });
   if (notifier?.is !== 'function') return unseen;

@@ -83,7 +83,8 @@ function optionsOfCall(program: Program, ref: CallRef, callee: OperationCallee, 
 export function askedOf(program: Program, site: OptionSite): Asked {
   const { facts, options, callee } = site;
   const above = facts.inherits === undefined ? undefined : callee.library.retries?.[facts.inherits];
-  if (above === undefined) return { program, facts, options };
+  const position = facts.attempts.argument;
+  if (above === undefined) return { program, facts, options, count: position === undefined ? undefined : argument(program, site.ref, position) };
   return { program, facts, options, inherited: { facts: above, options: queuesShape(program, site) ? undefined : optionsAbove(program, site, above) } };
 }
 

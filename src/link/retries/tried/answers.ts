@@ -1,5 +1,6 @@
 /** Values that are the answer of a call: awaited, or handed to a callback. */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import { callOf } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { wordIn } from '../../values/word.ts';
@@ -15,6 +16,12 @@ export function answerOf(unit: FileUnit, id: ValueId, depth = 0): CallRef | unde
   if (call === undefined) return undefined;
   if (callee?.kind === 'member' && callee.property === 'then') return answerOf(unit, callee.object, depth + 1);
   return { unit, call };
+}
+
+/** The call of `await call()`, with nothing between the two. */
+export function awaitedCall(unit: FileUnit, id: ValueId): CallEvent | undefined {
+  const value = unit.facts.values[id];
+  return value?.kind === 'awaited' ? callOf(unit, value.value) : undefined;
 }
 
 /** The answer, or its status. */

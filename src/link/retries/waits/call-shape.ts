@@ -4,7 +4,9 @@ import { callees, type Callee } from '../../calls/callee.ts';
 import { calleeName } from '../../calls/name.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { CallRef, FunctionValue, ParameterValue, Ref } from '../../values/abstract.ts';
+import { usualTruth } from '../../values/operators.ts';
 import { implementedMethods } from '../helpers/implementations.ts';
+import { isAboutError } from '../judge/about-error.ts';
 import { isHeaders } from './headers.ts';
 import { elementShape } from './list-shape.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
@@ -147,7 +149,15 @@ function functionShape(reading: Reading, from: CallRef, fn: FunctionValue): Shap
   if (returns.length === 0) return facts.body.length === 0 ? unknownShape(`${facts.name ?? 'the function'} has no body here`) : unknownShape('it gives nothing');
   const shapes = returns.map(shapeAt);
   if (shapes.length > 1 && returns.some((event) => underTurn(reading, fn, event, frame))) return byTurn(shapes);
-  return toldByServer(shapes) ? serverShape : eitherShape(shapes);
+  if (toldByServer(shapes)) return serverShape;
+  return isDrawnByOption(reading, fn, returns, frame, shapes) ? { ...eitherShape(shapes), opaque: 'an option decides how it waits' } : eitherShape(shapes);
+}
+
+/** `if (most <= least) return least;` before what is drawn: neither the error nor a default says that the plain one is taken. */
+function isDrawnByOption({ program }: Reading, fn: FunctionValue, returns: readonly ReturnEvent[], frame: Ref['frame'], shapes: readonly Shape[]): boolean {
+  if (!shapes.some(({ random }) => random) || shapes.every(({ random, server }) => random || server)) return false;
+  const isOpen = (id: ValueId) => !isAboutError(fn.unit, id, 0) && usualTruth(program.evaluate({ unit: fn.unit, id, frame })) === undefined;
+  return returns.flatMap((event) => testsOfReturn(fn, event)).every(isOpen);
 }
 
 /** What the server asks for, and a fixed time where it asks for none. */

@@ -198,7 +198,7 @@ function binaryShape(reading: Reading, ref: Ref, value: Extract<Value, { kind: '
     case '-':
       // `new Date(retryAfter).getTime() - Date.now()`
       if (readsClock(reading.program, ref)) return asksTheServer(reading, { ...ref, id: value.left }, 0) ? serverShape : unknownShape('it depends on the clock');
-      return { ...sumOf(a, b, (x, y) => x - y), growth: a.growth };
+      return lessened(reading, { ...ref, id: value.right }, a, sumOf(a, b, (x, y) => x - y));
     case '*':
       return product(a, b);
     case '**':
@@ -208,7 +208,7 @@ function binaryShape(reading: Reading, ref: Ref, value: Extract<Value, { kind: '
       return b.growth === 'same' ? shifted : { ...shifted, growth: 'exponential', factor: 2 };
     }
     case '/':
-      return { ...sumOf(a, b, (x, y) => x / y), growth: a.growth };
+      return lessened(reading, { ...ref, id: value.right }, a, sumOf(a, b, (x, y) => x / y));
     case '%':
     case '|':
     case '&':
@@ -218,4 +218,10 @@ function binaryShape(reading: Reading, ref: Ref, value: Extract<Value, { kind: '
     default:
       return steady;
   }
+}
+
+/** `5 - left`, `most / left`: it grows where what is taken away falls, and is not the same where that changes otherwise. */
+function lessened({ program, turn }: Reading, by: Ref, whole: Shape, result: Shape): Shape {
+  if (whole.growth !== 'same' || result.growth === 'same') return { ...result, growth: whole.growth };
+  return changeOf(program, by, turn)?.falls === true ? result : { ...result, growth: 'same', unknown: 'it changes with each attempt, and may shrink' };
 }

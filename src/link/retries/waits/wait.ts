@@ -6,6 +6,7 @@ import { returnsOf } from '../../calls/result.ts';
 import { onceFor, type Program } from '../../program/program.ts';
 import { walk } from '../../tree/walk.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
+import { contains } from '../turns/turn.ts';
 import { elapsedBound } from './elapsed.ts';
 import { isInSeconds } from './in-seconds.ts';
 
@@ -67,6 +68,8 @@ function callbackWaits(program: Program, ref: CallRef, depth: number): readonly 
 }
 
 function waitsOfCallee(program: Program, ref: CallRef, callee: Callee, depth: number): readonly Wait[] {
+  // A promise of another make takes the same executor.
+  if (ref.call.construct && (callee.is === 'external' || callee.is === 'unknown')) return executorWaits(program, ref);
   switch (callee.is) {
     case 'operation':
       return callee.operation.is === 'delay' ? delayWait(program, ref, callee.operation) : [];
@@ -152,7 +155,18 @@ export function resolves(program: Program, timer: CallRef, position: number, exe
 function waitsOfFunction(program: Program, fn: FunctionValue, from: CallRef, depth: number): readonly Wait[] {
   if (depth > deepest || !mayWait(program, fn)) return [];
   const frame = program.frame(fn, from);
-  return frame === undefined ? [] : awaitedIn(program, fn).flatMap((id) => waitsOf(program, { unit: fn.unit, id, frame }, depth + 1));
+  if (frame === undefined) return [];
+  return awaitedIn(program, fn).flatMap((id) => waitsOf(program, { unit: fn.unit, id, frame }, depth + 1).map((wait) => (isAfterOwnFailure(fn, id) ? { ...wait, duration: undefined } : wait)));
+}
+
+/** A pause in a handler belongs to that function's own failures: its caller may wait for no time at all. */
+function isAfterOwnFailure({ unit: { facts }, function: id }: FunctionValue, value: number): boolean {
+  const span = facts.values[value]?.span;
+  let found = false;
+  walk(facts.functions[id]?.body ?? [], (node) => {
+    found ||= node.kind === 'try' && node.catch !== undefined && span !== undefined && contains(node.catch.span, span);
+  });
+  return found;
 }
 
 /** Asked first without the call's arguments, so that the answer can be kept. */
