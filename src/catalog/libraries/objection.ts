@@ -21,6 +21,7 @@ export default {
   kinds: {
     knex: knex.kinds.knex,
     transaction: knex.kinds.transaction,
+    provider: knex.kinds.provider,
     schema: knex.kinds.schema,
     functions: knex.kinds.functions,
     Model: {

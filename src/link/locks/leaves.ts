@@ -7,6 +7,7 @@ import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { answeredAt, endsInCallback } from './continuation.ts';
@@ -116,11 +117,8 @@ export function resultsOf(unit: FileUnit, call: CallEvent): ReadonlySet<ValueId>
 export function returnsIt(unit: FileUnit, call: CallEvent): boolean {
   if (call.used === 'returned') return true;
   const results = resultsOf(unit, call);
-  let found = false;
-  walk(unit.facts.functions[call.function]?.body ?? [], (node) => {
-    if (node.kind === 'return' && node.value !== undefined) found ||= leadsTo(unit, node.value, results, 0);
-  });
-  return found || answersWhether(unit, call, results);
+  const nodes = nodesIn(unit.facts.functions[call.function]?.body ?? []);
+  return nodes.some((node) => node.kind === 'return' && node.value !== undefined && leadsTo(unit, node.value, results, 0)) || answersWhether(unit, call, results);
 }
 
 /** `if (!taken) return false; return true;`, and no work between. */

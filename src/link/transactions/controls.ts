@@ -71,7 +71,7 @@ function leadingPart(unit: FileUnit, id: ValueId): ValueId | undefined {
   const value = unit.facts.values[id];
   if (value?.kind === 'binary') return value.left;
   if (value?.kind === 'choice') return value.options[1];
-  if (value?.kind === 'object') return value.members.find((one) => one.kind === 'property' && (one.key === 'text' || one.key === 'sql'))?.value;
+  if (value?.kind === 'object') return value.members.filter((one) => one.kind === 'property').find(({ key }) => key === 'text' || key === 'sql')?.value;
   const call = callOf(unit, id);
   return call?.tagged === true ? call.arguments[0]?.value : undefined;
 }
