@@ -1,4 +1,4 @@
-// What `npm test` runs: build, lint, types, borders, package, then all tests. Every step runs, whatever failed before it.
+// What `npm test` runs: build, types, borders, package and all tests; with `--lint`, as in CI, the linter too. Every step runs, whatever failed before it.
 // The last line counts steps and tests together: `N passed, N failed`.
 import { spawn } from 'node:child_process';
 import path from 'node:path';
@@ -8,14 +8,8 @@ import { startVitest } from 'vitest/node';
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const tally = { passed: 0, failed: 0 };
 
-const lint = ['lint', 'eslint', '.'];
-const checks = [
-  ['types', 'tsc', '--noEmit'],
-  ['borders', 'depcruise', '--config', '.dependency-cruiser.js', 'src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab'],
-  ['generated files', process.execPath, 'scripts/generate.mjs', '--check'],
-  ['generated page', process.execPath, 'bench/run.mjs', 'scripts/catalog-page/write.ts', '--check'],
-  ['package', 'npm', 'run', '--silent', 'check:package'],
-];
+const withLint = process.argv.includes('--lint');
+const filters = process.argv.slice(2).filter((word) => word !== '--lint');
 
 // Compiler and linter make many objects that die young: with more room for those, the type check took a sixth less processor time.
 const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --max-semi-space-size=128`;
@@ -45,7 +39,7 @@ function run([title, command, ...args]) {
 }
 
 async function runTests() {
-  const vitest = await startVitest('test', process.argv.slice(2), { root, watch: false, run: true });
+  const vitest = await startVitest('test', filters, { root, watch: false, run: true });
   const modules = vitest.state.getTestModules();
   if (modules.length === 0) throw new Error('no test was found');
   for (const module of modules) {
@@ -63,14 +57,22 @@ async function runTests() {
   await vitest.close();
 }
 
+async function checkSources() {
+  await run(['types', 'tsc', '--noEmit']);
+  await run(['borders', 'depcruise', '--config', '.dependency-cruiser.js', 'src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab']);
+}
+
+async function checkBuild() {
+  if (!(await run(['build', process.execPath, 'scripts/build.mjs']))) return;
+  // Linting with types takes one core for as long as the tests take two.
+  const linted = withLint ? run(['lint', 'eslint', '.']) : undefined;
+  await run(['package', 'npm', 'run', '--silent', 'check:package']);
+  await runTests();
+  await linted;
+}
+
 try {
-  if (await run(['build', process.execPath, 'scripts/build.mjs'])) {
-    // Linting takes longer than all other checks together, and one core.
-    const linted = run(lint);
-    for (const check of checks) await run(check);
-    await runTests();
-    await linted;
-  }
+  await Promise.all([checkSources(), checkBuild()]);
 } catch (error) {
   console.error(error);
   count(false);

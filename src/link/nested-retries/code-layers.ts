@@ -9,7 +9,7 @@ import type { RetryConstruct, RetryLayer } from '../program-facts.ts';
 import { jobHandlers } from '../retries/effects/job-handlers.ts';
 import { isPoll } from '../retries/effects/repeated.ts';
 import { isPresumed, type Path } from '../retries/flow/path.ts';
-import { errorsPicked } from '../retries/helpers/errors-picked.ts';
+import { errorsPicked, type Picked } from '../retries/helpers/errors-picked.ts';
 import { callbackAt, helpersAt, waitsForLock, type Helper } from '../retries/helpers/helper.ts';
 import { attemptsOf } from '../retries/judge/attempts.ts';
 import { delayTimesOf } from '../retries/judge/delay.ts';
@@ -110,7 +110,8 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
     return retries === 'nothing-done' || waitsForLock(helper) || functions.every((one) => isPoll(program, one)) ? undefined : withFactor(attempts, { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'code' });
   };
   const { ways } = helper;
-  const repeats: CodeLayer['repeats'] = (callee) => (errorsPicked(program, ref, fn).only ?? callee.library.id) === callee.library.id && (ways === undefined || goesRoundFor(program, ways.unit, ways.failing, callee));
+  let picked: Picked | undefined;
+  const repeats: CodeLayer['repeats'] = (callee) => ((picked ??= errorsPicked(program, ref, fn)).only ?? callee.library.id) === callee.library.id && (ways === undefined || goesRoundFor(program, ways.unit, ways.failing, callee));
   const picks = (): boolean => helper.judge(program.frame(fn, ref)).retries === 'some';
   return [{ unit: ref.unit, call: ref.call, tried: [], functions, describe, repeats, picks, delays: () => helper.delays(program.frame(fn, ref)) }];
 }
