@@ -24,7 +24,7 @@ const ofWork = / (updated?|modified|changed|created|expir\w+|attempt|dispatched|
 const ending = / (until|expir\w*|exp|deadline|ttl|time ?out|stale|stuck|abandoned|orphan\w*|zombie|dead) /;
 const ofHolding = / (acquired|obtained|granted|taken|held|acquire|renew(ed)?|refreshed|extended|seen|ping|alive|ends?|valid|stored|timestamp) |^ (last )?(at|on|time|ts|date|since|when)( ms)? $/;
 /** Who is locked out has to wait while nobody works; money, prices and flats are locked and leased, too; and what is kept for days is cleaned up. */
-const otherLocks = / (lock ?out|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|(account|user) locked|(start|end) date|retention|days?|token expir\w+) /;
+const otherLocks = / (lock ?out|auto ?lock|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|(account|user) locked|(start|end) date|retention|days?|token expir\w+) /;
 /** When it is due, whoever will do it. */
 const due = / (due|schedul\w+|run at|run after|next|publish\w*|send at|remind\w*|available|retry|wait|not before|process (at|after)|execute at|start at) /;
 
@@ -99,8 +99,15 @@ function isLockout(program: Program, unit: FileUnit, age: Age): boolean {
   if (chain.some((call) => /^(update|findOneAndUpdate)/.test(calledName(unit, call) ?? '') && writesColumn(program, unit, column, call.span)) && spelt(column) !== ' locked until ') return false;
   if (say(/ (sync|job|task|processing|refresh|lease) /, [column])) return false;
   if (rows.some(speaksOfPeople)) return true;
-  const countsFailures = () => say(/ (failed|login) (\w+ )?attempts /, writtenWithin(program, unit, age.work.span).map(({ key }) => key));
-  return spelt(column) === ' locked until ' && (say(/ (users?|auth|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures());
+  return spelt(column).endsWith(' locked until ') && (say(/ (users?|auth|mfa|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures(unit));
+}
+
+const failures = /(failed|login)[\w-]{0,20}attempts/i;
+
+/** Wrong tries are counted in one function, and the door is tried in another. A job whose failures are counted has somebody who holds it. */
+function countsFailures({ index: { objects, texts } }: FileUnit): boolean {
+  const words = [...texts, ...objects.flatMap(({ members }) => members.flatMap((member) => (member.kind === 'property' ? [member.key] : [])))];
+  return words.some((word) => failures.test(word)) && !words.some((word) => /(locked|claimed|leased)_?by/i.test(word));
 }
 
 /** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. The time is one of holding: quotas are leased, too. */

@@ -2,6 +2,7 @@ import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-fa
 import { callsRun } from '../calls/search.ts';
 import { calledName } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { returnsOf } from '../tree/returns.ts';
 import { isInBackground } from './background.ts';
 
 /** Calls made while the function runs: its own and those of callbacks, but for those that are only registered. */
@@ -28,13 +29,14 @@ export function registers(unit: FileUnit, call: CallEvent): boolean {
   return registering.test(name) || (call.used === 'dropped' && keeping.test(name));
 }
 
-/** `later.push(() => send())`. A list that the function has made itself, or whose local helper it is, is one that it runs. */
+/** `later.push(() => send())`. A list that the function has made itself, or whose local helper it is, is one that it runs, unless it gives the list away. */
 function isPutAside(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
   const callee = unit.facts.values[call.callee];
   if (callee?.kind !== 'member' || (callee.property !== 'push' && callee.property !== 'unshift')) return false;
   const list = unit.facts.values[callee.object];
-  const [start, end] = unit.facts.functions[root]?.span ?? [0, 0];
-  return list?.kind === 'array' ? unit.index.passedTo.has(root) && (list.span[0] < start || list.span[1] > end) : list?.kind === 'member' || list?.kind === 'parameter';
+  if (list?.kind !== 'array') return list?.kind === 'member' || list?.kind === 'parameter';
+  const { span: [start, end] = [0, 0], body = [] } = unit.facts.functions[root] ?? {};
+  return (unit.index.passedTo.has(root) && (list.span[0] < start || list.span[1] > end)) || returnsOf(body).some(({ value }) => value === callee.object);
 }
 
 /** `waitUntil((async () => { … })())`. */

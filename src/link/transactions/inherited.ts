@@ -6,6 +6,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { isWaitedFor } from '../reach/waited.ts';
 import { classAround } from '../tree/class-around.ts';
+import { enclosing } from '../tree/enclosing.ts';
 import type { InstanceValue } from '../values/abstract.ts';
 import { instanceOf } from '../values/instances.ts';
 import { lineage } from '../values/parent.ts';
@@ -31,9 +32,15 @@ function openingAbove(program: Program, line: readonly Ancestor[], { name }: Met
   const openings = line.slice(1).flatMap(([base, facts], index) => callsOnThis(base, name).map((call) => {
     const caller = facts.methods.find((one) => callsWithin(base.unit, one.function).includes(call));
     if (caller === undefined || !isWaitedFor({ unit: base.unit, call }) || line.slice(0, index + 1).some((below) => replaces(below, caller.name))) return undefined;
-    return bodiesIn(program, base.unit).find(({ calls }) => calls.includes(call))?.opening;
+    const body = bodiesIn(program, base.unit).find(({ calls }) => calls.includes(call));
+    return body === undefined || isOnRequest(base.unit, body.at, call) ? undefined : body.opening;
   }));
   return openings.includes(undefined) ? undefined : openings[0];
+}
+
+/** `if (atomic) await begin(); await this.perform();`: which heirs are run so is not known. */
+function isOnRequest(unit: FileUnit, opens: CallEvent, call: CallEvent): boolean {
+  return enclosing(unit, opens).some(({ region }) => region.kind === 'branch' && region.span[1] <= call.span[0]);
 }
 
 function callsOnThis({ unit, class: id }: InstanceValue, name: string): readonly CallEvent[] {
