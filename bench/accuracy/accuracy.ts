@@ -2,7 +2,7 @@ import { collectByRunning, collectExisting, type Collected } from './collect.ts'
 import { applyDisputes, indexDisputes } from './disputes.ts';
 import type { LabelSet } from './label.ts';
 import { readOptions, USAGE, type Options } from './options.ts';
-import { moreLabelsFolder, readDisputes, readLabelSets } from './read-labels.ts';
+import { readDisputes, readLabelSets } from './read-labels.ts';
 import { reportFigures } from './report-figures.ts';
 import { reportLists, reportSample } from './report-lists.ts';
 import { summarise, type Summary } from './summarise.ts';
@@ -18,8 +18,8 @@ try {
 }
 
 function main(options: Options): void {
-  const labelled = readLabelSets(options.more ? moreLabelsFolder : undefined);
-  const disputeOf = indexDisputes(options.more ? [] : readDisputes(), labelled);
+  const labelled = readLabelSets(options.labels);
+  const disputeOf = indexDisputes(options.labels === '' ? readDisputes() : [], labelled);
   const corpus = options.disputed ? labelled.map((set) => applyDisputes(set, disputeOf)) : labelled;
   const collected = collect(select(corpus, options.repositories), options);
   const summary = summarise(collected.results, corpus, options);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Result } from './judge.ts';
 import type { LabelSet } from './label.ts';
 import { fileName } from './read-labels.ts';
-import { readSarif } from './read-sarif.ts';
+import { readSarif, type Finding } from './read-sarif.ts';
 import { runCheck } from './run-check.ts';
 
 export interface Collected {
@@ -20,8 +20,16 @@ export interface Collected {
 /** Reads `folder/<owner>+<name>.sarif` of each repository. */
 export function collectExisting(sets: LabelSet[], folder: string): Collected {
   const present = sets.filter((set) => existsSync(sarifOf(set, folder)));
-  const results = present.map((set) => ({ set, findings: readSarif(readFileSync(sarifOf(set, folder), 'utf8')) }));
+  const results = present.map((set) => ({ set, findings: findingsIn(sarifOf(set, folder)) }));
   return { results, absent: namesWithout(sets, present), warnings: [], folder };
+}
+
+function findingsIn(file: string): Finding[] {
+  try {
+    return readSarif(readFileSync(file, 'utf8'));
+  } catch (error) {
+    throw new Error(`${file} is no whole SARIF log: did its run end?`, { cause: error });
+  }
 }
 
 /** Runs the command line over each `corpus/<owner>+<name>`. */

@@ -26,7 +26,7 @@ for (let start = 0; start < files.length; start += BLOBS_AT_ONCE) {
 console.log(`${written} files in ${folder}; ${files.length - written} are not in ${gitDir}`);
 
 function labelledCommit() {
-  const [file] = ['labels', 'labels/more'].map((place) => new URL(`${place}/${name}.jsonl`, import.meta.url)).filter((one) => existsSync(one));
+  const [file] = ['labels', 'labels/more', 'labels/held-out'].map((place) => new URL(`${place}/${name}.jsonl`, import.meta.url)).filter((one) => existsSync(one));
   if (file === undefined) throw new Error(`no labels for ${repository}: name a commit`);
   const labels = readFileSync(file, 'utf8');
   return JSON.parse(labels.slice(0, labels.indexOf('\n'))).commit;

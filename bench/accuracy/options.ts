@@ -1,11 +1,13 @@
 import { parseArgs } from 'node:util';
 import type { Confidence } from './label.ts';
+import type { LabelFolder } from './read-labels.ts';
 
 export const USAGE = `npm run accuracy -- --corpus DIR | --sarif DIR   holds findings against the labels
   --corpus DIR       run the built command line over DIR/<owner>+<name>
   --sarif DIR        score DIR/<owner>+<name>.sarif instead of running anything
   --out DIR          keep the SARIF files there (default: a new temporary folder)
   --more             the repositories of labels/more instead, which do not decide whether a version is accepted
+  --held-out         those of labels/held-out, on which nothing is developed: figures and samples, no lists
   --repo NAME        only this repository (owner/name or name); may be repeated
   --rule RULE        only this rule
   --confidence high  only labels of high confidence (default: all)
@@ -20,7 +22,8 @@ export interface Options {
   corpus: string | undefined;
   sarif: string | undefined;
   out: string | undefined;
-  more: boolean;
+  /** Folder below `labels`; '' holds those by which a version is accepted. */
+  labels: LabelFolder;
   repositories: string[];
   rule: string | undefined;
   confidence: Confidence;
@@ -41,6 +44,7 @@ export function readOptions(args: string[]): Options {
       sarif: { type: 'string' },
       out: { type: 'string' },
       more: { type: 'boolean', default: false },
+      'held-out': { type: 'boolean', default: false },
       repo: { type: 'string', multiple: true, default: [] },
       rule: { type: 'string' },
       confidence: { type: 'string', default: 'medium' },
@@ -52,10 +56,16 @@ export function readOptions(args: string[]): Options {
       gate: { type: 'boolean', default: false },
     },
   });
-  const { corpus, sarif, out, repo: repositories, confidence, rule, ...rest } = values;
+  const { corpus, sarif, out, repo: repositories, confidence, rule, more, 'held-out': heldOut, ...rest } = values;
   const sample = Number(rest.sample);
   if ((corpus === undefined) === (sarif === undefined)) throw new Error(`give either --corpus DIR or --sarif DIR\n\n${USAGE}`);
   if (confidence !== 'high' && confidence !== 'medium') throw new Error('--confidence is high or medium');
   if (!Number.isInteger(sample) || sample < 0) throw new Error('--sample is a whole number');
-  return { ...rest, corpus, sarif, out, repositories, confidence, rule, sample };
+  return { ...rest, corpus, sarif, out, repositories, confidence, rule, sample, labels: folderOf(more, heldOut, rest.list || rest.json) };
+}
+
+function folderOf(more: boolean, heldOut: boolean, listsMisses: boolean): LabelFolder {
+  if (more && heldOut) throw new Error('give either --more or --held-out');
+  if (heldOut && listsMisses) throw new Error('--held-out goes without --list and --json: labels whose misses have been read no longer tell how strange code fares');
+  return heldOut ? 'held-out' : more ? 'more' : '';
 }

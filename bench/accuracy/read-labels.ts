@@ -4,12 +4,14 @@ import { fileURLToPath } from 'node:url';
 import type { Dispute, Label, LabelSet } from './label.ts';
 
 export const labelsFolder = fileURLToPath(new URL('labels/', import.meta.url));
-/** Repositories that are scored apart from those by which a version is accepted. */
-export const moreLabelsFolder = fileURLToPath(new URL('labels/more/', import.meta.url));
 const disputesFile = fileURLToPath(new URL('disputes.jsonl', import.meta.url));
 
+/** The repositories by which a version is accepted, further ones to develop on, and those on which nothing is developed. */
+export type LabelFolder = '' | 'more' | 'held-out';
+
 /** Every labelled repository, in alphabetical order of its file. */
-export function readLabelSets(folder = labelsFolder): LabelSet[] {
+export function readLabelSets(below: LabelFolder = ''): LabelSet[] {
+  const folder = path.join(labelsFolder, below);
   const names = readdirSync(folder).filter((name) => name.endsWith('.jsonl'));
   return names.sort().map((name) => readLabelSet(path.join(folder, name)));
 }

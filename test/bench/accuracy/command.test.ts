@@ -60,6 +60,12 @@ describe('npm run accuracy', () => {
     expect(accuracy('--sarif', folder, '--gate').status).toBe(1);
   });
 
+  it('does not list the misses of repositories that are held out', () => {
+    const { status, stderr } = accuracy('--sarif', folder, '--held-out', '--list');
+    expect(status).toBe(2);
+    expect(stderr).toContain('--held-out goes without --list');
+  });
+
   it('refuses a repository without labels', () => {
     const { status, stderr } = accuracy('--sarif', '.', '--repo', 'nobody/nothing');
     expect(status).toBe(2);

@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { applyDisputes, indexDisputes } from '../../../bench/accuracy/disputes.ts';
-import { moreLabelsFolder, readDisputes, readLabelSets } from '../../../bench/accuracy/read-labels.ts';
+import { readDisputes, readLabelSets } from '../../../bench/accuracy/read-labels.ts';
 import { label, labelSet } from './made-up.ts';
 
 const FIELDS = ['repository', 'commit', 'path', 'line', 'endLine', 'rule', 'verdict', 'confidence', 'why'];
 
 describe.each([
-  ['the corpus', undefined],
-  ['more repositories', moreLabelsFolder],
-])('the labels of %s', (_, folder) => {
+  ['the corpus', ''],
+  ['more repositories', 'more'],
+  ['those that are held out', 'held-out'],
+] as const)('the labels of %s', (_, folder) => {
   const sets = readLabelSets(folder);
   const labels = sets.flatMap((set) => set.labels);
 
@@ -33,6 +34,11 @@ describe.each([
     }
   });
 
+});
+
+it('no repository that is held out is developed on', () => {
+  const developed = new Set([...readLabelSets(), ...readLabelSets('more')].map(({ repository }) => repository));
+  expect(readLabelSets('held-out').map(({ repository }) => repository).filter((repository) => developed.has(repository))).toEqual([]);
 });
 
 it('disputes are about labels of the corpus', () => {
