@@ -99,15 +99,16 @@ function isLockout(program: Program, unit: FileUnit, age: Age): boolean {
   if (chain.some((call) => /^(update|findOneAndUpdate)/.test(calledName(unit, call) ?? '') && writesColumn(program, unit, column, call.span)) && spelt(column) !== ' locked until ') return false;
   if (say(/ (sync|job|task|processing|refresh|lease) /, [column])) return false;
   if (rows.some(speaksOfPeople)) return true;
-  return spelt(column).endsWith(' locked until ') && (say(/ (users?|auth|mfa|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures(unit));
+  if (!spelt(column).endsWith(' locked until ')) return false;
+  return say(/ (users?|auth|mfa|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures(program, unit, age);
 }
 
 const failures = /(failed|login)[\w-]{0,20}attempts/i;
 
-/** Wrong tries are counted in one function, and the door is tried in another. A job whose failures are counted has somebody who holds it. */
-function countsFailures({ index: { objects, texts } }: FileUnit): boolean {
-  const words = [...texts, ...objects.flatMap(({ members }) => members.flatMap((member) => (member.kind === 'property' ? [member.key] : [])))];
-  return words.some((word) => failures.test(word)) && !words.some((word) => /(locked|claimed|leased)_?by/i.test(word));
+/** Wrong tries are counted here; or in another function of the file, and this one only tries the door. */
+function countsFailures(program: Program, unit: FileUnit, { column, work }: Age): boolean {
+  if (writtenWithin(program, unit, work.span).some(({ key }) => failures.test(key))) return true;
+  return !writesColumn(program, unit, column, work.span) && unit.index.texts.some((text) => failures.test(text));
 }
 
 /** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. The time is one of holding: quotas are leased, too. */

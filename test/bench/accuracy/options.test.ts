@@ -7,7 +7,7 @@ describe('the options of the accuracy command', () => {
       corpus: 'dir',
       sarif: undefined,
       out: undefined,
-      more: false,
+      labels: '',
       repositories: [],
       rule: undefined,
       confidence: 'medium',
