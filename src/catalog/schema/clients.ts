@@ -34,6 +34,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly unanswered?: true;
   /** It resolves on 4xx and 5xx too: the members of the answer that tell (`ok`, `status`). */
   readonly failureIn?: readonly string[];
+  /** It rejects on every status from 300 on, unless one of these names is written: an option, or a property of the client. */
+  readonly rejectsUnless?: readonly string[];
   /** The argument with the address; without a host only a browser knows what it means. */
   readonly url?: number;
   /** What stands before an address without a host: an option of the call, and a property that is written for all calls. */
@@ -63,8 +65,8 @@ export interface ClientOperation extends OperationBase {
   readonly resends?: string;
   /** Name in `retries`, beside that of its jobs: how the connection that it makes comes back. */
   readonly reconnects?: string;
-  /** The argument or option that holds a connection URL, and whether the URL can carry a timeout. Neither: the URL stands in a file that is no code. */
-  readonly url?: { readonly argument?: number; readonly option?: string; readonly carriesOptions: boolean };
+  /** The argument or option that holds a connection URL, and whether the URL can carry a timeout. Neither: the URL stands in a file that is no code. Of more arguments than `amongAtMost` none is a URL. */
+  readonly url?: { readonly argument?: number; readonly option?: string; readonly amongAtMost?: number; readonly carriesOptions: boolean };
   /** Built on another client (an argument or option): that one owns the socket and is judged instead. */
   readonly adopts?: { readonly argument?: number; readonly option?: string };
   /** Its requests go out through another client, and its deadline bounds them: where that one is judged, it answers for what is not set here. */

@@ -24,7 +24,7 @@ const ofWork = / (updated?|modified|changed|created|expir\w+|attempt|dispatched|
 const ending = / (until|expir\w*|exp|deadline|ttl|time ?out|stale|stuck|abandoned|orphan\w*|zombie|dead) /;
 const ofHolding = / (acquired|obtained|granted|taken|held|acquire|renew(ed)?|refreshed|extended|seen|ping|alive|ends?|valid|stored|timestamp) |^ (last )?(at|on|time|ts|date|since|when)( ms)? $/;
 /** Who is locked out has to wait while nobody works; money, prices and flats are locked and leased, too; and what is kept for days is cleaned up. */
-const otherLocks = / (lock ?out|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|(account|user) locked|(start|end) date|retention|days?|token expir\w+) /;
+const otherLocks = / (lock ?out|auto ?lock|log ?in|sign ?in|password|otp|totp|mfa|pin|auth\w*|brute|stak\w+|vest\w+|price|rate|quote|rent\w*|tenancy|reward|streak|cool ?down|(account|user) locked|(start|end) date|retention|days?|token expir\w+) /;
 /** When it is due, whoever will do it. */
 const due = / (due|schedul\w+|run at|run after|next|publish\w*|send at|remind\w*|available|retry|wait|not before|process (at|after)|execute at|start at) /;
 
@@ -99,8 +99,16 @@ function isLockout(program: Program, unit: FileUnit, age: Age): boolean {
   if (chain.some((call) => /^(update|findOneAndUpdate)/.test(calledName(unit, call) ?? '') && writesColumn(program, unit, column, call.span)) && spelt(column) !== ' locked until ') return false;
   if (say(/ (sync|job|task|processing|refresh|lease) /, [column])) return false;
   if (rows.some(speaksOfPeople)) return true;
-  const countsFailures = () => say(/ (failed|login) (\w+ )?attempts /, writtenWithin(program, unit, age.work.span).map(({ key }) => key));
-  return spelt(column) === ' locked until ' && (say(/ (users?|auth|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures());
+  if (!spelt(column).endsWith(' locked until ')) return false;
+  return say(/ (users?|auth|mfa|accounts?|log ?in) /, unit.path.split('/').slice(-2)) || countsFailures(program, unit, age);
+}
+
+const failures = /(failed|login)[\w-]{0,20}attempts/i;
+
+/** Wrong tries are counted here; or in another function of the file, and this one only tries the door. */
+function countsFailures(program: Program, unit: FileUnit, { column, work }: Age): boolean {
+  if (writtenWithin(program, unit, work.span).some(({ key }) => failures.test(key))) return true;
+  return !writesColumn(program, unit, column, work.span) && unit.index.texts.some((text) => failures.test(text));
 }
 
 /** The row or the limit is called after a lock; or the function or its class is, and something runs out in it. The time is one of holding: quotas are leased, too. */

@@ -7,6 +7,7 @@ import { calledName } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { answeredAt, endsInCallback } from './continuation.ts';
@@ -116,11 +117,16 @@ export function resultsOf(unit: FileUnit, call: CallEvent): ReadonlySet<ValueId>
 export function returnsIt(unit: FileUnit, call: CallEvent): boolean {
   if (call.used === 'returned') return true;
   const results = resultsOf(unit, call);
-  let found = false;
-  walk(unit.facts.functions[call.function]?.body ?? [], (node) => {
-    if (node.kind === 'return' && node.value !== undefined) found ||= leadsTo(unit, node.value, results, 0);
-  });
-  return found;
+  const nodes = nodesIn(unit.facts.functions[call.function]?.body ?? []);
+  return nodes.some((node) => node.kind === 'return' && node.value !== undefined && leadsTo(unit, node.value, results, 0)) || answersWhether(unit, call, results);
+}
+
+/** `if (!taken) return false; return true;`, and no work between. */
+function answersWhether(unit: FileUnit, call: CallEvent, results: ReadonlySet<ValueId>): boolean {
+  const [asked, last] = unit.facts.functions[call.function]?.body.filter(({ kind, span }) => (kind === 'branch' || kind === 'return') && span[1] > call.span[1]) ?? [];
+  if (asked?.kind !== 'branch' || !leadsTo(unit, asked.test, results, 0) || worksAfter(unit, call)) return false;
+  const answers = [asked.then.at(-1), asked.else.at(-1) ?? last].map((node) => (node?.kind === 'return' ? unit.facts.values[node.value ?? -1] : undefined));
+  return [true, false].every((truth) => answers.some((answer) => answer?.kind === 'constant' && answer.value === truth));
 }
 
 /** The connection that holds the lock is what the function gives: `await client.query('SELECT pg_advisory_lock(1)'); return client`. */
