@@ -20,7 +20,7 @@ export default {
   exports: { '.': 'needle', default: 'needle' },
   kinds: {
     needle: {
-      call: { ...read, effect: { method: 0 }, options: [2, 3] },
+      call: [{ ...read, effect: { method: 0 }, options: [3], body: 2, when: { arguments: 4 } }, { ...read, effect: { method: 0 }, options: [2, 3] }],
       members: {
         get: read,
         head: read,
