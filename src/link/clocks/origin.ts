@@ -6,7 +6,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { walk } from '../tree/walk.ts';
 import { conversionOf } from './conversions.ts';
 import { isSpan } from './names.ts';
-import { calledName, receiverOf, wordOf } from '../calls/words.ts';
+import { calledName, callOf, receiverOf, wordOf } from '../calls/words.ts';
 
 export type Origin = ClockOrigin | StampOrigin;
 
@@ -164,11 +164,18 @@ function returnedBy(program: Program, unit: FileUnit, id: FunctionId, depth: num
   return once<Read | undefined>(program, 'clock returned', facts, undefined, () => {
     const given: (Origin | undefined)[] = [];
     walk(facts.body, (node) => {
-      if (node.kind === 'return') given.push(node.value === undefined ? undefined : originOf(program, unit, node.value, depth + 1));
+      if (node.kind === 'return') given.push(node.value === undefined ? undefined : originOf(program, unit, facts.name === 'now' ? unwrapped(unit, node.value) : node.value, depth + 1));
     });
     const [only] = given;
     return given.length === 1 && only?.is === 'clock' && !only.kept ? { clock: only.clock, shifted: only.shifted } : undefined;
   });
+}
+
+/** `static now() { return new Instant(Date.now()); }`: the reading in a class of the project's own. */
+function unwrapped(unit: FileUnit, id: ValueId): ValueId {
+  const call = callOf(unit, id);
+  const only = call?.arguments.length === 1 && conversionOf(unit, call) === undefined ? call.arguments[0]?.value : undefined;
+  return only !== undefined && callOf(unit, only) !== undefined ? only : id;
 }
 
 /** `this.clock.now()`, `timer.getTimestamp()`: a clock that is handed in so that tests can set it. */
