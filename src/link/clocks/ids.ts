@@ -8,9 +8,9 @@ import type { ClockDecision } from '../program-facts.ts';
 import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
-import { isIdentifier, isRepetitionKey } from './names.ts';
+import { isIdentifier, isOnceKey, isRepetitionKey } from './names.ts';
 import { namesObject } from './object-keys.ts';
-import { sinksOf, type Sink } from './sinks.ts';
+import { listMappedTo, sinksOf, type Sink } from './sinks.ts';
 import { memberAt } from './states.ts';
 import { composed, type Text } from './texts.ts';
 import { usesOf, type Use } from './uses.ts';
@@ -65,13 +65,27 @@ function tellsRepetition(program: Program, { unit, composed: isComposed, entropy
 function keyOf(program: Program, text: Text, use: Use): string | undefined {
   const { unit } = text;
   if (text.composed && namesObject(program, unit, use)) return 'the key';
-  if (use.as === 'property') return isKept(program, text, use.key, use.by) ? use.key : undefined;
+  if (use.as === 'property') return isKept(program, text, use.key, use.by) || isSubmitted(program, unit, use.key, use.by) ? use.key : undefined;
   if (use.as === 'element') return columnOf(program, unit, text.id, use.by);
   return use.as === 'argument' && isHandedOn(program, text, use.call, use.index) ? 'the key' : undefined;
 }
 
 function isKept(program: Program, { unit, hashed }: Text, key: string, within: ValueId): boolean {
   return isIdentifier(key) && !isOfOneCall(unit, within) && !isBehindAlias(unit, key, within) && (hashed || sinksOf(program, unit, within).some((sink) => keeps(sink) && !isMereLabel(program, key, sink)));
+}
+
+/** `await queue.add({ dedupeKey })`: the name says what it is for, in a header too, wherever the store is. Nobody waits for a log. */
+function isSubmitted(program: Program, unit: FileUnit, key: string, within: ValueId): boolean {
+  if (!isOnceKey(key)) return false;
+  const mapped = (usesOf(program, unit).get(within) ?? []).flatMap((use) => listMappedTo(unit, use) ?? []);
+  return [within, ...mapped].some((id) => {
+    const holding = holdingOf(program, unit, id);
+    return holding !== undefined && keeps({ unit, call: holding.call, argument: 0, keys: [...holding.keys].filter((one) => one !== 'headers') }) && isAsynchronous(program, unit, holding.call);
+  });
+}
+
+function isAsynchronous(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return call.used === 'awaited' || callees(program, { unit, call }).some((callee) => callee.is === 'function' && callee.fn.unit.facts.functions[callee.fn.function]?.async === true);
 }
 
 /** A bare `id` of some part of the body of a request: that the other side keeps anything by it is not seen. */

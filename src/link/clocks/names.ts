@@ -59,6 +59,9 @@ export const isSpan = (name: string): boolean => span.test(name);
 export const speaksOfReading = (name: string): boolean => reading.test(name);
 /** A number by which people and other services name the thing counts too: `orderNumber`, `receipt`. */
 export const isIdentifier = (name: string): boolean => identifier.test(name) || numbered.test(name);
+export const isNumber = (name: string): boolean => numbered.test(name);
+/** It is there for nothing but to be held against those of other calls. */
+export const isOnceKey = (name: string): boolean => /(idempoten(cy|ce|t)|dedup(e|lication)?)[_-]?(id|key|token)$/i.test(name);
 /** By which a broker tells that it has had a message before. */
 export const isRepetitionKey = (name: string): boolean => /dedup(e|lication)?_?(id|key)?$/i.test(name);
 /** A word that many share: it tells no two apart. */

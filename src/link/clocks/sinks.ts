@@ -105,9 +105,14 @@ function holders(step: Step, list: ValueId): readonly Step[] {
 }
 
 /** `rows.map((row) => ({ … }))`: what the callback gives is in the list. */
+export function listMappedTo(unit: FileUnit, use: Use): ValueId | undefined {
+  const call = use.as === 'return' ? unit.index.passedTo.get(use.function)?.call : undefined;
+  return call !== undefined && /^(map|flatMap)$/.test(calledName(unit, call) ?? '') ? call.result : undefined;
+}
+
 function mappedBy(step: Step, use: Use): readonly Step[] {
-  const call = use.as === 'return' ? step.unit.index.passedTo.get(use.function)?.call : undefined;
-  return call !== undefined && /^(map|flatMap)$/.test(calledName(step.unit, call) ?? '') ? [{ ...step, id: call.result }] : [];
+  const id = listMappedTo(step.unit, use);
+  return id === undefined ? [] : [{ ...step, id }];
 }
 
 function argumentOf(program: Program, step: Step, call: CallEvent, index: number, open: Step[], found: Sink[]): void {

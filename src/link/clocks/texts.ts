@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf, type Caller } from './callers.ts';
 import { entropyOf, greatest, type Entropy } from './entropy.ts';
-import { isCategory, isIdentifier } from './names.ts';
+import { isCategory, isIdentifier, isNumber } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf } from './uses.ts';
 import { calledName, callOf, textOf, wordsOf } from '../calls/words.ts';
@@ -84,9 +84,10 @@ function isInSeconds(unit: FileUnit, id: ValueId): boolean {
   return by?.kind === 'constant' && by.value === 1000;
 }
 
-/** `message.id || Date.now()`: only where an identifier is missing. */
+/** `message.id || Date.now()`: only where an identifier is missing. An order's number is no such one: who brings none is given one. */
 function standsIn(unit: FileUnit, id: ValueId, by: ValueId): boolean {
-  return optionsIn(unit, by).some((option) => option !== id && (isIdentifier(wordsOf(unit, option).at(-1) ?? '') || optionsIn(unit, option).some((inner) => isIdentifier(wordsOf(unit, inner).at(-1) ?? ''))));
+  const isId = (option: ValueId) => wordsOf(unit, option).slice(-1).some((word) => isIdentifier(word) && !isNumber(word));
+  return optionsIn(unit, by).some((option) => option !== id && (isId(option) || optionsIn(unit, option).some(isId)));
 }
 
 function optionsIn(unit: FileUnit, id: ValueId): readonly ValueId[] {
@@ -137,13 +138,18 @@ function isTextual(program: Program, unit: FileUnit, id: ValueId): boolean {
   return entropyOf(program, unit, id) === 'enough' || wordsOf(unit, id).slice(-1).some((word) => isCategory(word)) || unit.facts.values[id]?.kind === 'binary';
 }
 
-/** A constant, the clock once more, or a word that many share. */
+/** A constant or one of several, the clock once more, or a word that many share. */
 function tellsNothingApart(program: Program, unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'constant' || originOf(program, unit, id)?.is === 'clock') return true;
   if (value?.kind === 'binary' && value.operator === '+') return tellsNothingApart(program, unit, value.left) && tellsNothingApart(program, unit, value.right);
-  if (program.evaluate({ unit, id }).is === 'constant') return true;
+  if (isFixed(program, unit, id)) return true;
   // `prefixOf(tenant)` is another for each.
   const isMadeForOne = (callOf(unit, id)?.arguments.length ?? 0) > 0;
   return wordsOf(unit, id).slice(-1).some((word) => isCategory(word) && !(isMadeForOne && /prefix/i.test(word)));
+}
+
+function isFixed(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return (value?.kind === 'choice' ? value.options : [id]).every((one) => program.evaluate({ unit, id: one }).is === 'constant');
 }
