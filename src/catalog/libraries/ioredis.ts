@@ -27,6 +27,7 @@ export default {
       members: {
         Cluster: { kind: 'Cluster' },
         Redis: { kind: 'Redis' },
+        default: { kind: 'Redis' },
         Pipeline: { kind: 'Pipeline' },
         createClient: make,
       },

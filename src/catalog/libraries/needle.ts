@@ -10,6 +10,7 @@ const read = {
 } as const;
 const idempotent = { ...read, effect: 'idempotent', options: [2], body: 1 } as const;
 const write = { ...idempotent, effect: 'write' } as const;
+const byVerb = { ...read, effect: { method: 0 } } as const;
 
 export default {
   id: 'needle',
@@ -20,7 +21,8 @@ export default {
   exports: { '.': 'needle', default: 'needle' },
   kinds: {
     needle: {
-      call: { ...read, effect: { method: 0 }, options: [2, 3] },
+      // Of four arguments the third is what is sent (lib/needle.js of 3.5.0).
+      call: [{ ...byVerb, when: { arguments: 4 }, options: [3] }, { ...byVerb, options: [2, 3] }],
       members: {
         get: read,
         head: read,
@@ -28,7 +30,7 @@ export default {
         delete: idempotent,
         post: write,
         patch: write,
-        request: { ...read, effect: { method: 0 }, options: [3] },
+        request: { ...byVerb, options: [3] },
         defaults: { is: 'setter', argument: 0, option: '' },
       },
     },

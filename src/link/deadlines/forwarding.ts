@@ -1,4 +1,5 @@
 /** Own functions that leave the deadline of a remote call to their callers: those are judged instead. */
+import type { ClientOperation } from '../../catalog/schema.ts';
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { frameOfCall } from '../calls/frames.ts';
@@ -11,7 +12,7 @@ import { boundAround } from './bounded.ts';
 import { callOutcome, type RemoteCallee } from './call.ts';
 import { asClient, clientOutcome, type Client } from './client.ts';
 import { absentOutcome, type Outcome } from './outcome.ts';
-import { adoptsClient } from './uses.ts';
+import { adoptedValue, adoptsClient } from './uses.ts';
 
 export type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
@@ -59,9 +60,15 @@ function operationFirst(found: readonly Callee[]): readonly Callee[] {
 /** The deadline of a remote call, or of a client made here. */
 function directOutcome(program: Program, ref: CallRef, callee: OperationCallee): Outcome {
   if (isRemote(callee)) return callOutcome(program, ref, callee);
-  if (callee.operation.is === 'client' && adoptsClient(program, ref, callee.operation.adopts)) return { kind: 'unknown', reason: 'the connection that it is given decides' };
+  if (callee.operation.is === 'client' && adoptsClient(program, ref, callee.operation.adopts)) return ofAdopted(program, ref, callee.operation);
   const client = madeHere(ref, callee);
   return client?.facts === undefined ? absentOutcome : clientOutcome(program, client);
+}
+
+/** `new Queue(name, { connection })` with the connection of the caller: that may give a client, or the options for one. */
+function ofAdopted(program: Program, ref: CallRef, { adopts, blocking }: ClientOperation): Outcome {
+  const given = adopts?.option === undefined || blocking === true ? undefined : adoptedValue(program, ref, adopts);
+  return given?.is === 'parameter' ? { kind: 'parameter', value: given } : { kind: 'unknown', reason: 'the connection that it is given decides' };
 }
 
 export function madeHere(ref: CallRef, { operation, library, on }: OperationCallee): Client | undefined {

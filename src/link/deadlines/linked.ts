@@ -34,9 +34,16 @@ function linksIn(program: Program, creation: CallRef, unit: FileUnit, frame: Fra
     const ref: CallRef = { unit, call, frame };
     const event = argument(program, ref, 0);
     const listener = argument(program, ref, 1);
-    if (event?.is !== 'constant' || event.value !== 'abort' || listener === undefined || !aborts(program, creation, unit, listener, frame)) return [];
+    if (event?.is !== 'constant' || event.value !== 'abort' || listener === undefined || !leadsToAbort(program, creation, unit, listener, frame)) return [];
     return [{ signal: program.evaluate({ unit, id: object, frame }), reached: reached && isReached(program, ref) }];
   });
+}
+
+/** `() => stop(signal.reason)`: the listener aborts it, or a function beside it that it calls. */
+function leadsToAbort(program: Program, creation: CallRef, unit: FileUnit, listener: Abstract, frame: Frame | undefined): boolean {
+  if (aborts(program, creation, unit, listener, frame)) return true;
+  const calls = optionsOf(listener).flatMap((one) => (one.is === 'function' && one.unit === unit ? callsWithin(unit, one.function) : []));
+  return calls.some(({ callee }) => aborts(program, creation, unit, program.evaluate({ unit, id: callee, frame }), frame));
 }
 
 /** A callback that aborts this controller, or its bound method. */

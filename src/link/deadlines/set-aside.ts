@@ -56,6 +56,13 @@ export function areMethodsReplaced({ unit, call }: CallRef, uses: readonly { rea
   });
 }
 
+/** Of a client whose calls are not followed: some object of its file has an option that would be a deadline. */
+export function isWrittenIn({ facts, index }: FileUnit, { options }: DeadlineFacts): boolean {
+  const isOption = (key: unknown): boolean => options.some(({ path }) => path === key);
+  const inObject = facts.values.some((value) => value.kind === 'object' && value.members.some((member) => member.kind === 'property' && isOption(member.key)));
+  return inObject || [...index.memberWrites.values()].some((writes) => writes.some(({ property }) => isOption(property)));
+}
+
 const FOR_THE_SESSION = /\bset\s{1,9}(?:session\s{1,9})?(?:statement_timeout|max_execution_time)\b(?!\s{0,9}(?:=|to)\s{0,9}'?0\b)/i;
 
 /** `pool.on('connect', (client) => client.query('SET statement_timeout = 5000'))`, beside the client. */

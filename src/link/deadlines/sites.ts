@@ -16,6 +16,7 @@ import { isToldToCallers } from './bare-branch.ts';
 import { callOutcome, defaultDeadline, leavesItToClient, type RemoteCallee } from './call.ts';
 import { carriedByUses, writesTime } from './carried.ts';
 import { carrierOf, clientOf, clientOutcome, deadlineFacts, type Client } from './client.ts';
+import { commonCauseAt } from './common-cause.ts';
 import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
 import { withCallers } from './given-by-callers.ts';
 import { isHandedIn } from './handed-in.ts';
@@ -28,7 +29,7 @@ import { readsOwnFile } from './own-file.ts';
 import { isNeverNeeded, isNeverTaken } from './never-taken.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { remedyFor } from './remedy.ts';
-import { areMethodsReplaced, areOptionsFilled, isSetForSessions, setAside } from './set-aside.ts';
+import { areMethodsReplaced, areOptionsFilled, isSetForSessions, isWrittenIn, setAside } from './set-aside.ts';
 import { asksNobody } from './silent-clients.ts';
 import { asRunHere } from './runtime.ts';
 import { adoptsClient, usesOf, type ClientUse } from './uses.ts';
@@ -52,7 +53,7 @@ export function deadlinesOf(program: Program, unit: FileUnit): DeadlineFindings 
     const found = callees(program, ref);
     const callee = siteCallee(found);
     if (found.some(({ is }) => is === 'class') || unit.facts.values[call.callee]?.kind === 'super') deadlines.push(...constructedSites(program, ref));
-    if (call.construct || found.some(({ is }) => is === 'parameter')) deadlines.push(...ownCauseSites(program, ref));
+    if (call.construct || found.some(({ is }) => is === 'parameter')) deadlines.push(...ownCauseSites(program, ref), ...givenFactorySites(program, ref, callee));
     if (callee === undefined) continue;
     if (callee.is === 'function') {
       deadlines.push(...wrapperSites(program, ref, callee));
@@ -86,6 +87,14 @@ function siteAt(program: Program, ref: CallRef, callee: OperationCallee, ineffec
   if (callee.operation.is === 'handler') return waitingSite(program, ref, callee);
   const client = madeHere(ref, callee);
   return client?.facts === undefined ? undefined : clientSite(program, ref, callee, client, client.facts, ineffective);
+}
+
+/** `this.http = create({ baseURL })`, where `create` is the library's as each caller gives it. */
+function givenFactorySites(program: Program, ref: CallRef, known: Callee | undefined): readonly DeadlineSite[] {
+  const made = known === undefined ? commonCauseAt(program, ref)?.wrapped : undefined;
+  const site = made?.ref.call === ref.call && !isRemote(made.callee) ? siteAt(program, made.ref, made.callee, []) : undefined;
+  if (made === undefined || site === undefined) return [];
+  return [site.deadline.kind === 'none' && isWrittenIn(ref.unit, made.facts) ? { ...site, deadline: setAside } : site];
 }
 
 function callSite(program: Program, ref: CallRef, callee: RemoteCallee, ineffective: readonly IneffectiveOption[]): DeadlineSite | undefined {
@@ -142,7 +151,7 @@ function common(program: Program, ref: CallRef, callee: OperationCallee, facts: 
 // ------------------------------------------------------------------------------------------------ clients
 
 function clientSite(program: Program, ref: CallRef, callee: OperationCallee, client: Client, facts: DeadlineFacts, ineffective: readonly IneffectiveOption[]): DeadlineSite | undefined {
-  if (client.operation.is === 'client' && adoptsClient(program, ref, client.operation.adopts)) return undefined;
+  if (client.operation.is === 'client' && adoptsClient(program, ref, client.operation.adopts) && commonCauseAt(program, ref) === undefined) return undefined;
   const known = usesOf(program, ref.unit, ref.call);
   const uses = known.filter(({ local }) => !local);
   if (known.length > 0 && uses.length === 0) return undefined;

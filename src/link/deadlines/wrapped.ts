@@ -7,6 +7,7 @@ import { leavesItToClient, ownOutcome } from './call.ts';
 import { clientOf, deadlineFacts } from './client.ts';
 import { forwardedBy, isRemote, madeHere, outcomeAt, type Forwarded, type Left, type OperationCallee } from './forwarding.ts';
 import type { Outcome } from './outcome.ts';
+import { adoptsClient } from './uses.ts';
 
 /** A remote call, or a client that is made, whose deadline this caller decides. */
 export interface Wrapped {
@@ -54,9 +55,9 @@ function factsAt(program: Program, ref: CallRef, callee: OperationCallee): Deadl
   return deadlineFacts(callee.library, callee.operation) ?? clientOf(program, callee.on)?.facts;
 }
 
-/** A call of a client's method is answered for where the client is made; so is one without a deadline on what `.defaults()` gave. */
+/** A call of a client's method is answered for where the client is made; so is one without a deadline on what `.defaults()` gave, and a client that is built on another. */
 function isOwnSite(program: Program, { ref, callee, outcome }: Left): boolean {
-  if (!isRemote(callee)) return true;
+  if (!isRemote(callee)) return callee.operation.is !== 'client' || outcome.kind !== 'unknown' || !adoptsClient(program, ref, callee.operation.adopts);
   if (callee.operation.stream === true || callee.operation.judged !== 'call') return false;
   return outcome.kind !== 'absent' || !leavesItToClient(program, ref, callee, clientOf(program, callee.on));
 }
