@@ -18,6 +18,7 @@ import apolloFetch_ from './libraries/apollo-fetch.ts';
 import apolloServer_ from './libraries/apollo-server.ts';
 import arangojs_ from './libraries/arangojs.ts';
 import async_ from './libraries/async.ts';
+import asyncAwaitRetry_ from './libraries/async-await-retry.ts';
 import asyncLock_ from './libraries/async-lock.ts';
 import asyncMutex_ from './libraries/async-mutex.ts';
 import asyncRetry_ from './libraries/async-retry.ts';
@@ -422,6 +423,7 @@ export const libraries: readonly LibraryFacts[] = [
   apolloServer_,
   arangojs_,
   async_,
+  asyncAwaitRetry_,
   asyncLock_,
   asyncMutex_,
   asyncRetry_,

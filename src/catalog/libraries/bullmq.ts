@@ -27,7 +27,7 @@ export default {
     QueueEvents: { construct: blocking },
     FlowProducer: { construct: { is: 'client', returns: 'flow', keeps: 'connections', options: [0], adopts, deadline: 'command', reconnects: 'reconnect' } },
     Job: { instance: 'job' },
-    RedisConnection: { construct: { is: 'client', returns: 'connection', options: [0], adopts: { argument: 0 }, deadline: 'connection' } },
+    RedisConnection: { construct: { is: 'client', returns: 'connection', options: [0], adopts: { argument: 0 }, deadline: 'connection', reconnects: 'connection' } },
     connection: {},
     worker: { members: { rateLimit: idempotent, getNextJob: { ...call, effect: 'write', blocking: true } } },
     events: {},
@@ -85,6 +85,8 @@ export default {
       ...ioredis.retries.reconnect,
       delay: { ...ioredis.retries.reconnect.delay, computed: 'connection.retryStrategy' },
     },
+    // ConnectionOptions by themselves.
+    connection: ioredis.retries.reconnect,
     job: {
       asked: 'option',
       form: 'redelivery',

@@ -1,6 +1,7 @@
 /** What the events and tests of one function mean for failing and waiting. */
 import type { BindingId, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
+import { callsWithin } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
@@ -51,7 +52,7 @@ function inCase({ program, unit }: Scope, path: Path, subject: ValueId, test: Va
 function awaitedKind(scope: Scope, value: ValueId): ReturnType<Meaning['awaited']> {
   const { program, unit } = scope;
   const called = callOf(unit, value);
-  if (waitsOf(program, { unit, id: value }).length > 0) return called !== undefined && (isOwnWork(program, unit, called) || racesWork(program, unit, called)) ? 'either' : 'wait';
+  if (waitsOf(program, { unit, id: value }).length > 0) return called !== undefined && (isOwnWork(program, unit, called) || wrapsWork(program, unit, called) || racesWork(program, unit, called)) ? 'either' : 'wait';
   if (swallowingCall(scope, value) !== undefined) return 'swallows';
   const call = callOf(unit, value);
   if (call === undefined) return unit.facts.values[value]?.kind === 'constant' ? 'nothing' : 'attempt';
@@ -65,6 +66,15 @@ function isOwnWork(program: Program, unit: FileUnit, call: CallEvent): boolean {
     if (callee.is !== 'function') return false;
     const reach = reachOfFunction(program, callee.fn);
     return reach === 'remote' || (reach === 'unknown' && awaitedIn(program, callee.fn).some((id) => isAttempt(program, { unit: callee.fn.unit, id })));
+  });
+}
+
+/** `timed(() => load())`, where `load` pauses among other things. */
+function wrapsWork(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  if (!callees(program, { unit, call }).some(({ is }) => is === 'function')) return false;
+  return call.arguments.some(({ value: id }) => {
+    const given = unit.facts.values[id];
+    return given?.kind === 'function' && callsWithin(unit, given.function).some((one) => isOwnWork(program, unit, one));
   });
 }
 

@@ -1,5 +1,5 @@
 /** One way through a body, as far as retries care: whether it has failed, where it waited, which tests it passed. */
-import type { BindingId, CallEvent, TryRegion, ValueId } from '../../../extract/file-facts.ts';
+import type { BindingId, CallEvent, Span, TryRegion, ValueId } from '../../../extract/file-facts.ts';
 
 /** Why a turn counts as failed. */
 export type Failure =
@@ -93,6 +93,11 @@ function failureKey(failure: Failure | undefined): string {
   let id = failureIds.get(failure.region);
   if (id === undefined) failureIds.set(failure.region, (id = nextFailure++));
   return `c${id}`;
+}
+
+/** The catch clauses that these ways lead through. */
+export function handlersOf(paths: readonly Path[]): readonly Span[] {
+  return paths.flatMap(({ failure }) => (failure?.by === 'catch' && failure.region.catch !== undefined ? [failure.region.catch.span] : []));
 }
 
 export function isPresumed({ failure }: Path): boolean {

@@ -1,17 +1,32 @@
 /** Loops that pause after an answer that is not the wanted one, and take any failure for one more of those: polls. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
+import { valueName } from '../../calls/name.ts';
+import { callOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
-import { testsOf } from '../flow/path.ts';
+import { handlersOf, testsOf } from '../flow/path.ts';
+import { delayOf } from '../judge/delay.ts';
 import { connects } from '../judge/names.ts';
 import { mayLast } from '../judge/purpose.ts';
 import { wordsOf } from '../judge/words.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
+import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';
 
-export function pausesAnyway(program: Program, { unit }: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[]): boolean {
+export function pausesAnyway(program: Program, loop: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[]): boolean {
+  const { unit } = loop;
   if ([...failing, ...clean].some(({ waits }) => waits.length === 0) || tried.some((call) => connects(unit, call))) return false;
-  return clean.flatMap(testsOf).some(({ value }) => looksIntoAnswer(unit, value)) && !failing.some((path) => wordsOf(program, unit, path).some(mayLast));
+  return clean.flatMap(testsOf).some(({ value }) => looksIntoAnswer(unit, value)) && !failing.some((path) => wordsOf(program, unit, path).some(mayLast)) && !backsOffFromError(program, loop, failing);
+}
+
+/** `last = new Error('empty')` beside `catch (error) { last = error }`, and ever longer pauses: it is the answer that is taken for one more failure. */
+function backsOffFromError(program: Program, loop: Loop, failing: LoopPaths['failing']): boolean {
+  const { unit, region, turn } = loop;
+  const handlers = handlersOf(failing);
+  const isCaught = (span: Span) => handlers.some((handler) => contains(handler, span));
+  const isError = (call: CallEvent | undefined) => call?.construct === true && valueName(unit, call.callee).endsWith('Error');
+  const keeps = unit.facts.bindings.some(({ writes }) => writes.some(({ span }) => isCaught(span)) && writes.some(({ span, value }) => contains(region.span, span) && !isCaught(span) && isError(callOf(unit, value))));
+  return keeps && delayOf(program, turn, loop, failing).delay.kind === 'growing';
 }
 
 /** Not `if (response.body)`, nor `if (found)` after the `try` that fills it: these ask whether there was an answer at all. */

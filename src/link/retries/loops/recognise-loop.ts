@@ -25,6 +25,7 @@ import { goesOnAlike, movesOn, triesVariants } from './moves-on.ts';
 import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
+import { triesUntilAnswered } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { contains } from '../turns/turn.ts';
@@ -76,7 +77,7 @@ function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly 
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
   if (paths.leaves && !goesOnAlike(loop, paths) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
-  if (isHeldUp(loop, paths)) return true;
+  if (isHeldUp(loop, paths) || triesUntilAnswered(program, loop, paths)) return true;
   // A worker's main loop goes round either way; one that connects, and counts no turns, keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call)) && !countsInHead(program, loop.turn, loop, loop.region);
 }

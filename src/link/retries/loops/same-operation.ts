@@ -10,6 +10,7 @@ import { failureOf } from '../tried/failure-test.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { changeOf, nextOfProperty } from '../turns/carried.ts';
 import { walk } from '../../tree/walk.ts';
+import { isChangedOnLeaving } from './changed-on-leaving.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 
 /** What runs again: the region of a loop, or a function that calls itself. */
@@ -62,7 +63,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
       return loop.region?.over === value.of || isFilledAnew(loop, value.of) ? 'differs' : into(value.of);
     case 'merge':
     case 'variable':
-      return carried(program, loop, id, value, depth);
+      return staysForAttempts(loop, value.binding) ? 'same' : carried(program, loop, id, value, depth);
     case 'parameter':
       return parameterSameness(program, loop, id, value);
     case 'member':
@@ -164,6 +165,8 @@ function handedSameness(program: Program, { unit, turn }: Again, id: ValueId, va
 function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: ValueId) => Sameness): Sameness {
   return worst([into(value.object), typeof value.property === 'string' ? 'same' : derived([into(value.property)])]);
 }
+
+const staysForAttempts = ({ unit, region }: Again, binding: number): boolean => region !== undefined && isChangedOnLeaving(unit, region, binding);
 
 function carried(program: Program, loop: Again, id: ValueId, value: Extract<Value, { kind: 'merge' | 'variable' }>, depth: number): Sameness {
   const change = changeOf(program, { unit: loop.unit, id }, loop.turn);

@@ -6,7 +6,7 @@ import type { Delay, RetryConstruct } from '../../program-facts.ts';
 import type { Abstract, FunctionValue, LibraryValue } from '../../values/abstract.ts';
 import { amongOthers, delayFrom, timesOfShape, type DelayTimes } from '../judge/delay.ts';
 import { endlessNumber } from '../turns/endless.ts';
-import { constantShape, sumOf } from '../waits/shape.ts';
+import { constantShape, sumOf, type Shape } from '../waits/shape.ts';
 import { at, nameOf, outside, type Asked } from './asked.ts';
 import { computedDelay } from './computed-delay.ts';
 import { hookWait } from './hook-wait.ts';
@@ -116,10 +116,13 @@ export function delayAsked(asked: Asked): DelayAsked {
   const hook = hookWait(asked);
   const jitter = part.random === undefined ? jitterAsked(asked) : jitterFrom(part.random, part.delay);
   return {
-    delay: hook !== undefined && hook.growth !== 'same' ? delayFrom(hook) : part.delay,
+    delay: withHook(part.delay, hook),
     jitter: jitter.kind === 'no' && hook !== undefined && (hook.random || hook.opaque !== undefined) ? jitterFrom(hook.random || 'unknown', part.delay) : jitter,
   };
 }
+
+/** Where the library waits for nothing, the pause of the hook is all there is. */
+const withHook = (own: Delay, hook: Shape | undefined): Delay => (hook !== undefined && (hook.growth !== 'same' || own.kind === 'none') ? delayFrom(hook) : own);
 
 function inheritedDelay(asked: Asked, inherited: NonNullable<Asked['inherited']>): DelayAsked {
   if (inherited.options === undefined) return { delay: { kind: 'unknown', reason: 'the queue may have its own defaults' }, jitter: { kind: 'unknown', reason: 'the queue may have its own defaults' } };
@@ -235,7 +238,7 @@ function flattened(asked: Asked, growing: Delay): Part {
 
 function defaultDelay(asked: Asked): Part {
   const { byDefault } = asked.facts.delay;
-  if (byDefault === 'growing') return { delay: { kind: 'growing', shape: 'exponential' } };
+  if (byDefault === 'growing') return { delay: lacksBase(asked) ? { kind: 'none' } : { kind: 'growing', shape: 'exponential' } };
   return { delay: byDefault === 'constant' ? { kind: 'constant', ...baseOf(asked) } : { kind: 'none' } };
 }
 

@@ -1,9 +1,10 @@
 /** Retries whose delay and end are built of operators: `retryWhen((errors) => errors.pipe(delay(1000), take(3)))`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
+import { walk } from '../../tree/walk.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { delayFrom } from '../judge/delay.ts';
 import { computedDelay } from './computed-delay.ts';
@@ -73,6 +74,15 @@ function callbackOf(program: Program, { unit, call, frame }: CallRef): FunctionV
   return value?.is === 'function' ? value : undefined;
 }
 
+/** `failures += 1`. */
+function countsByItself(body: Block): boolean {
+  let counts = false;
+  walk(body, (node) => {
+    counts ||= node.kind === 'write' && node.operator !== '=';
+  });
+  return counts;
+}
+
 /** `take(3)`, or an operator that throws at last. */
 function attemptsOf(program: Program, operators: readonly CallRef[]): RetryConstruct['attempts'] {
   for (const operator of operators) {
@@ -84,7 +94,7 @@ function attemptsOf(program: Program, operators: readonly CallRef[]): RetryConst
   const counting = operators.some((operator) => {
     const callback = callbackOf(program, operator);
     const facts = callback?.unit.facts.functions[callback.function];
-    return callback !== undefined && facts !== undefined && facts.parameters.length > 1;
+    return callback !== undefined && facts !== undefined && (facts.parameters.length > 1 || countsByItself(facts.body));
   });
   return counting ? { kind: 'unknown', reason: 'an operator decides by the number of the attempt' } : { kind: 'endless' };
 }

@@ -1,10 +1,11 @@
 /** The calls that are made again. */
 import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { callees } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import type { Failure, Path } from '../flow/path.ts';
-import { waitsOf } from '../waits/wait.ts';
+import { waitsOf, wrappedWaits } from '../waits/wait.ts';
 import { answeredBy } from './answers.ts';
 import { asksWhetherToRetry } from './asks-whether-to-retry.ts';
 import { reachOfCall, type Reach } from './reach.ts';
@@ -16,8 +17,13 @@ export function triedCalls(program: Program, unit: FileUnit, paths: readonly Pat
     if (asksWhetherToRetry(unit, call)) return false;
     const reach = reachOfCall(program, { unit, call });
     // What goes out, and waits between its own attempts, is no pause.
-    return isTried(call.used, reach) && (reach === 'remote' || waitsOf(program, { unit, id: call.result }).length === 0);
+    return isTried(call.used, reach) && (reach === 'remote' || waitsOf(program, { unit, id: call.result }).length === 0 || runsGiven(program, unit, call));
   });
+}
+
+/** `timed(() => load())`: a helper stands for what it is given, also where that pauses. */
+function runsGiven(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function') && callees(program, { unit, call }).some((callee) => callee.is === 'function' && wrappedWaits(program, callee.fn, { unit, call }, 0).length > 0);
 }
 
 /** What nobody waits for is a note by the way, unless it is known to go out. */

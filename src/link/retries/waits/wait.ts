@@ -3,6 +3,7 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
 import { returnsOf } from '../../calls/result.ts';
+import { callOf } from '../../calls/words.ts';
 import { onceFor, type Program } from '../../program/program.ts';
 import { walk } from '../../tree/walk.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
@@ -74,7 +75,7 @@ function waitsOfCallee(program: Program, ref: CallRef, callee: Callee, depth: nu
     case 'operation':
       return callee.operation.is === 'delay' ? delayWait(program, ref, callee.operation) : [];
     case 'function':
-      return waitsOfFunction(program, callee.fn, ref, depth);
+      return [...waitsOfFunction(program, callee.fn, ref, depth), ...wrappedWaits(program, callee.fn, ref, depth)];
     case 'builtin':
       return callee.name === 'Promise' ? executorWaits(program, ref) : /^Promise\.(race|all|any|allSettled)$/.test(callee.name) ? memberWaits(program, ref, depth) : [];
     default:
@@ -157,6 +158,25 @@ function waitsOfFunction(program: Program, fn: FunctionValue, from: CallRef, dep
   const frame = program.frame(fn, from);
   if (frame === undefined) return [];
   return awaitedIn(program, fn).flatMap((id) => waitsOf(program, { unit: fn.unit, id, frame }, depth + 1).map((wait) => (isAfterOwnFailure(fn, id) ? { ...wait, duration: undefined } : wait)));
+}
+
+/** `timed('pause', () => sleep(ms))`: a function that is written in the call, and whose end the helper waits for. */
+export function wrappedWaits(program: Program, fn: FunctionValue, from: CallRef, depth: number): readonly Wait[] {
+  return from.call.arguments.flatMap(({ value }, index) => {
+    const given = from.unit.facts.values[value]?.kind === 'function' && awaitedParameters(program, fn).includes(index) ? program.evaluate({ ...from, id: value }) : undefined;
+    if (given?.is !== 'function') return [];
+    // Work that pauses among other things is no pause.
+    const waits = awaitedIn(program, given).map((id) => waitsOf(program, { ...from, id }, depth + 1));
+    return waits.every((some) => some.length > 0) ? waits.flat() : [];
+  });
+}
+
+/** Positions of the parameters that it calls and waits for. */
+function awaitedParameters(program: Program, fn: FunctionValue): readonly number[] {
+  return onceFor<readonly number[]>(program, 'retries: awaited parameters', fn, [], () => awaitedIn(program, fn).flatMap((id) => {
+    const callee = fn.unit.facts.values[callOf(fn.unit, id)?.callee ?? -1];
+    return callee?.kind === 'parameter' && callee.function === fn.function ? [callee.index] : [];
+  }));
 }
 
 /** A pause in a handler belongs to that function's own failures: its caller may wait for no time at all. */
