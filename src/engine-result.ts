@@ -24,7 +24,7 @@ export interface AnalysisOptions {
 export type Preset = 'recommended' | 'strict' | 'all';
 
 export interface Progress {
-  /** What is being done: `reading`, `judging`. */
+  /** What is being done: `reading`, which counts files, and `judging`, which counts rules. */
   readonly step: string;
   readonly done: number;
   readonly total: number;

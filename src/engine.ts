@@ -2,7 +2,7 @@ import { catalog } from './catalog/index.ts';
 import { createFileHost } from './discover/index.ts';
 import type { Analysis, AnalysisOptions } from './engine-result.ts';
 import {
-  byPathAndLine, chooseRules, compare, conclude, countImports, findFiles, gatherFacts, Inputs, judgeFile, layBuffers, mapTelling, openRepository, Modules, openSurveyed, setUnusedAside, surveyFiles, validateSettings, writeLinked,
+  byPathAndLine, chooseRules, compare, conclude, countImports, findFiles, gatherFacts, Inputs, judgeFiles, layBuffers, mapTelling, openRepository, Modules, openSurveyed, setUnusedAside, surveyFiles, validateSettings, writeLinked,
 } from './engine/index.ts';
 import { createBinder, createCatalogIndex } from './link/index.ts';
 
@@ -24,7 +24,7 @@ export async function analyse(options: AnalysisOptions): Promise<Analysis> {
   const paths = survey.files.filter(({ path, context }) => contexts.includes(context) && isSelected(path)).map(({ path }) => path);
 
   mapTelling(paths, 'reading', onProgress, (path) => world.sources.file(path));
-  const all = mapTelling(paths, 'judging', onProgress, (path) => judgeFile(world, path, chooseRules(options, repository.settings.for(path)), contexts.includes('browser')));
+  const all = judgeFiles(world, paths.map((path) => ({ path, chosen: chooseRules(options, repository.settings.for(path)) })), contexts.includes('browser'), onProgress);
   const judged = setUnusedAside(all, world, new Modules(host, survey, components, { binder, contexts }));
   const contextOf = new Map(survey.files.map(({ path, context }) => [path, context]));
   const { findings, warnings } = conclude(judged, (path) => contextOf.get(path) ?? 'server', world);

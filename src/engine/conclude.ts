@@ -4,7 +4,7 @@ import type { InputWarning } from '../engine-result.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { toFindings } from './findings.ts';
 import { byPathAndLine, suppressionWarning, syntaxWarning } from './input-warnings.ts';
-import type { JudgedFile } from './judge-file.ts';
+import type { JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
 import { suppressionsIn } from './suppressions.ts';
 import type { World } from './world.ts';

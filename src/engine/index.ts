@@ -3,7 +3,7 @@ export { conclude } from './conclude.ts';
 export { countImports } from './count-imports.ts';
 export { findFiles } from './find-files.ts';
 export { judge, shownIn } from './judge.ts';
-export { judgeFile } from './judge-file.ts';
+export { judgeFiles } from './judge-files.ts';
 export { readLinked, writeLinked, type LinkedFacts } from './linked/facts.ts';
 export { gatherFacts, Inputs } from './linked/gather.ts';
 export { languageOf } from './language.ts';

@@ -6,7 +6,11 @@ import { byPlace } from './order.ts';
 
 /** Every verdict of the rules over one file, by place. */
 export function judge(sites: FileSites, chosen: readonly ChosenRule[]): readonly Judgement[] {
-  return chosen.flatMap(({ rule, options, atLeast }) => rule.judgeSites(sites, options).map((judgement) => raised(judgement, atLeast))).sort(byPlace);
+  return chosen.flatMap((one) => verdictsOf(sites, one)).sort(byPlace);
+}
+
+export function verdictsOf(sites: FileSites, { rule, options, atLeast }: ChosenRule): readonly Judgement[] {
+  return rule.judgeSites(sites, options).map((judgement) => raised(judgement, atLeast));
 }
 
 const SEVERITIES: readonly Severity[] = ['low', 'medium', 'high', 'critical'];

@@ -241,8 +241,8 @@ describe('the result', () => {
 
   it('is told of on the way', async () => {
     const told: string[] = [];
-    await run(files, { onProgress: ({ step, done, total }) => told.push(`${step} ${done}/${total}`) });
-    expect(told).toEqual(['reading 3/3', 'judging 3/3']);
+    await run(files, { rules: ['require-timeout', 'require-backoff'], onProgress: ({ step, done, total }) => told.push(`${step} ${done}/${total}`) });
+    expect(told).toEqual(['reading 3/3', 'judging 1/2', 'judging 2/2']);
   });
 });
 

@@ -1,5 +1,5 @@
 import type { FileSites, Location } from '../../link/index.ts';
-import type { JudgedFile } from '../judge-file.ts';
+import type { JudgedFile } from '../judge-files.ts';
 import type { SourceHost } from '../source-host.ts';
 import type { World } from '../world.ts';
 import { digestOf, type LinkedFacts, type StoredSites } from './facts.ts';
