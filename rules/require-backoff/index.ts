@@ -100,9 +100,8 @@ function whyFewEnough({ attempts, purpose, healthCheck }: RetryConstruct): strin
 type Flat = Extract<Delay, { kind: 'none' | 'constant' }>;
 
 function judgeFlat(retry: RetryConstruct, delay: Flat): SiteVerdict<MessageId> {
-  const { location, related, purpose, form } = retry;
-  // Who waits before the next attempt waits for somebody else.
-  if (purpose === 'unknown' && (delay.kind === 'none' || form === 'timer')) return unknown(location, { reason: 'whether anything remote is tried again cannot be told' });
+  const { location, related, purpose } = retry;
+  if (!triesPeer(retry)) return unknown(location, { reason: 'whether anything remote is tried again cannot be told' });
   if (delay.kind === 'none') return breaks(location, withoutDelay(delay), wordsOf(retry), { related });
   const { branch } = delay;
   const ms = delay.least === true ? undefined : delay.ms;
@@ -112,6 +111,12 @@ function judgeFlat(retry: RetryConstruct, delay: Flat): SiteVerdict<MessageId> {
     return breaks(location, 'branch', data, { ...more, related: [{ location: branch, message: 'this branch does not back off' }, ...related] });
   }
   return breaks(location, retry.jitter.kind === 'yes' ? 'random' : 'constant', wordsOf(retry, ms), { ...more, related });
+}
+
+/** Of a call that cannot be seen through: who waits before the next attempt waits for somebody else, and so does who counts attempts at whatever is thrown. */
+function triesPeer({ purpose, delay, form, attempts, retries }: RetryConstruct): boolean {
+  if (purpose !== 'unknown' || (delay.kind !== 'none' && form !== 'timer')) return true;
+  return attempts.kind === 'finite' && attempts.by === 'count' && retries === 'all';
 }
 
 function withoutDelay({ seconds, partly }: Extract<Delay, { kind: 'none' }>): MessageId {

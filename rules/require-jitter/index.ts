@@ -43,7 +43,6 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   if (few !== undefined) return holds(location, few);
   const patient = whyPatientEnough(retry);
   if (patient !== undefined) return holds(location, patient);
-  if (jitter.kind === 'no' && isShortConflict(retry)) return unknown(location, { reason: 'how many writers meet in that database cannot be told' });
   if (delay.kind === 'server-directed') return holds(location, 'the server says when to come again');
   switch (jitter.kind) {
     case 'yes': return holds(location, 'the delay is spread at random');
@@ -63,18 +62,13 @@ function whyPatientEnough(retry: RetryConstruct): string | undefined {
   return delay.kind === 'constant' && delay.mixed === true ? undefined : whyUnhurried(retry);
 }
 
-/** A single extra attempt makes no waves, nor do conflicts inside one database that are soon over. */
-function whyFewEnough({ attempts, purpose, healthCheck }: RetryConstruct): string | undefined {
+/** Conflicts inside one database are soon over, and who cuts a library's own retries down to one has asked for no wave. */
+function whyFewEnough({ attempts, purpose, healthCheck, asUnasked }: RetryConstruct): string | undefined {
   if (attempts.kind !== 'finite' || attempts.count === undefined) return undefined;
   if (attempts.count <= 1) return 'it is done once';
-  if (attempts.count === 2) return 'one extra attempt';
+  if (attempts.count === 2 && asUnasked === true) return 'one extra attempt, of those that the library makes unasked';
   if (healthCheck === true && attempts.count <= 3) return 'up to three pings of a health check';
   return purpose === 'local-conflict' && attempts.count <= 3 ? 'up to three attempts at a local conflict' : undefined;
-}
-
-/** Four or five attempts at a conflict inside one database: a few writers come through without randomness, many do not. */
-function isShortConflict({ attempts, purpose }: RetryConstruct): boolean {
-  return purpose === 'local-conflict' && attempts.kind === 'finite' && (attempts.count ?? Infinity) <= 5;
 }
 
 function breaksAt({ location, what, library, purpose, remedy, related }: RetryConstruct, branch: RetryConstruct['location'] | undefined): SiteVerdict<MessageId> {

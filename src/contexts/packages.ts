@@ -160,8 +160,8 @@ function frameworksOf(manifest: Manifest): ReadonlySet<Framework> {
 }
 
 /** Vite by itself serves a page while that is written; what draws it may well be a package beside this one. */
-function isPageOfVite({ fields: { scripts }, all }: Manifest): boolean {
-  return Object.values(fields(scripts)).some((command) => /^vite(?:\s+(?:--|dev|serve|preview)|$)/.test(String(command))) && !all.some((name) => ANSWERS.test(name));
+function isPageOfVite({ fields: { scripts }, all, production }: Manifest): boolean {
+  return Object.values(fields(scripts)).some((command) => /^vite(?:\s+(?:--|dev|serve|preview)|$)/.test(String(command))) && !all.some((name) => ANSWERS.test(name)) && !production.some(isServing);
 }
 
 function kindAt(directory: string, manifest: Manifest, rendersOnBoth: boolean): Package['kind'] {

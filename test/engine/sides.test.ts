@@ -48,6 +48,11 @@ describe('a package of the repository', () => {
     expect(await found(page({ build: 'vite build --ssr', start: 'node dist/main.js' }))).toEqual(['src/orders.ts']);
   });
 
+  it('is a server that needs a database, though Vite serves a widget of it', async () => {
+    const bridge = manifest({ name: 'bridge', scripts: { 'dev:widget': 'vite dev' }, dependencies: { pg: '8' }, devDependencies: { vite: '7' } });
+    expect(await found({ 'package.json': bridge, 'src/orders.ts': asks })).toEqual(['src/orders.ts']);
+  });
+
   it('is for browsers where its files touch the page', async () => {
     const page = Object.fromEntries(['clicks', 'scrolls', 'forms'].map((name) => [`src/${name}.ts`, `export const ${name} = () => window.scrollY;\n`]));
     const tracker = { 'package.json': JSON.stringify({ name: 'tracker', exports: './dist/main.js', dependencies: { 'web-vitals': '5' } }), 'src/send.ts': asks };

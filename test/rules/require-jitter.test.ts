@@ -37,11 +37,11 @@ describe('require-jitter', () => {
 
   it('accepts so few attempts that they make no waves', () => {
     expect(judge({ attempts: times(1) }).verdict).toBe('holds');
-    expect(judge({ attempts: times(2) }).verdict).toBe('holds');
+    expect(judge({ attempts: times(2), asUnasked: true }).verdict).toBe('holds');
+    expect(judge({ attempts: times(2) }).verdict).toBe('breaks');
     expect(judge({ attempts: times(3), purpose: 'local-conflict' }).verdict).toBe('holds');
     expect(judge({ attempts: times(3) }).verdict).toBe('breaks');
-    expect(judge({ attempts: times(5), purpose: 'local-conflict' }).verdict).toBe('unknown');
-    expect(judge({ attempts: times(6), purpose: 'local-conflict' }).verdict).toBe('breaks');
+    expect(judge({ attempts: times(4), purpose: 'local-conflict' }).verdict).toBe('breaks');
   });
 
   it('is silent where it cannot see', () => {

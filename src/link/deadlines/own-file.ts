@@ -4,11 +4,14 @@ import type { Value } from '../../extract/file-facts.ts';
 import { argumentRef } from '../calls/arguments.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 
+/** Whatever else is resolved against the module, an alias of the bundler too, lies beside it. */
+const withScheme = /^(?:[a-z][\w+.-]*:|\/\/)/i;
+
 export function readsOwnFile(ref: CallRef, { url }: RemoteCallOperation): boolean {
   const given = url === undefined ? undefined : argumentRef(ref, url);
   if (given === undefined || given === 'spread') return false;
   const [path, base] = partsOfUrl(given);
-  return path?.kind === 'constant' && typeof path.value === 'string' && path.value.startsWith('.') && isOwnModule(given, base);
+  return path?.kind === 'constant' && typeof path.value === 'string' && !withScheme.test(path.value) && isOwnModule(given, base);
 }
 
 /** The arguments of `new URL(…)`. */

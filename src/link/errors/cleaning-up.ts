@@ -11,7 +11,7 @@ import { enclosing } from '../tree/enclosing.ts';
 import { nodesIn } from '../tree/nodes.ts';
 import type { CallRef } from '../values/abstract.ts';
 
-const cleanups = /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|dispose|drop|h?del|unlink)/i;
+const cleanups = /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|prune|dispose|drop|h?del|unlink)/i;
 const removal = /^(h?del(ete)?|unlink)(?![a-z])/;
 /** What changes the looks of a chat. */
 const decorating = /(^|\.)(edit\w*Message\w*|sendChatAction|answer\w*Query|setMessageReaction|reactions\.(add|remove))$/;

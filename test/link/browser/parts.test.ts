@@ -118,4 +118,5 @@ export const all = () => axios.get('http://orders/1');`;
 
 test('files of its own are no peer', () => {
   expect(served(`fetch(new URL('../fonts/mono.ttf', import.meta.url));\nfetch(new URL('/fonts/mono.ttf', host));`)).toEqual([2]);
+  expect(served(`fetch(new URL('@/fonts/mono.ttf', import.meta.url));\nfetch(new URL('https://fonts.acme.dev/mono.ttf', import.meta.url));`)).toEqual([2]);
 });
