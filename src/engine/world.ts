@@ -2,6 +2,7 @@ import { callsAnother, createBinder, createProgram, unservedByFile, sitesOf, typ
 import type { LibraryFacts } from '../catalog/index.ts';
 import type { InputWarning } from '../engine-result.ts';
 import type { Span } from '../extract/index.ts';
+import { remembering } from '../remembering.ts';
 import type { FactsCache } from './facts-cache.ts';
 import { ownLibraries } from './own-libraries.ts';
 import type { Repository } from './repository.ts';
@@ -75,5 +76,5 @@ export class World {
 /** A closed world of surveyed files: those whose texts were kept decide about each other. */
 export function openSurveyed({ host, settings }: Repository, catalog: CatalogIndex, survey: Survey, binder: ModuleBinder): World {
   const buffers = new Map(survey.files.flatMap(({ path, text }) => (text === undefined ? [] : [[path, { text }] as const])));
-  return new World({ host, catalog, buffers, binder, own: (path) => ownLibraries(settings.for(path)), files: [...buffers.keys()] });
+  return new World({ host, catalog, buffers, binder, own: remembering((path) => ownLibraries(settings.for(path))), files: [...buffers.keys()] });
 }

@@ -58,7 +58,7 @@ export function otherNamesOf({ text }: { readonly text: string }, name: string):
 const TAKEN = /\bimport\s[^;'"]{0,5000}\bfrom\b|\b(?:const|let|var)\s{0,5}\{[^{}]{0,2000}\}\s{0,5}=\s{0,5}(?:await\s{1,5}import|require)\(/g;
 
 /** Names that stand for a module whole: `import * as orders from './orders'`, `const orders = require('./orders')`. */
-const WHOLE = /\*\s{1,5}as\s{1,5}([\w$]{1,100})\s{1,5}from\s{0,5}['"]([^'"\n]{1,500})|([\w$]{1,100})\s{0,5}=\s{0,5}(?:await\s{1,5}import|require)\(\s{0,5}['"]([^'"\n]{1,500})/g;
+const WHOLE = /\*\s{1,5}as\s{1,5}([\w$]{1,100})\s{1,5}from\s{0,5}['"]([^'"\n]{1,500})|(?<![\w$])([\w$]{1,100})\s{0,5}=\s{0,5}(?:await\s{1,5}import|require)\(\s{0,5}['"]([^'"\n]{1,500})/g;
 
 /** Whether a text hands a module on whole, so that any of its members may be used by whoever gets it. */
 export function handsOn(text: string, module: string): boolean {

@@ -1,3 +1,4 @@
+import { remembering } from '../../remembering.ts';
 import type { BindNote, FileHost } from './host.ts';
 import { readManifests } from './manifest.ts';
 import { directoryOf } from './paths.ts';
@@ -32,15 +33,14 @@ export function createBinder(host: FileHost): ModuleBinder {
   const configs = readProjectConfigs({ host, note, findPackage: (name, from) => workspaces.find(name, from) });
   const project = { host, manifests, configs, workspaces };
   const versions = readVersions(host, manifests, note);
-  const resolved = new Map<string, Map<string, ModuleResolution>>();
+  const resolvedIn = remembering(() => new Map<string, ModuleResolution>());
+  const resolvedBeside = remembering((file) => resolvedIn(directoryOf(file)));
 
   return {
     resolve(from, specifier) {
-      const directory = directoryOf(from);
-      const known = resolved.get(directory) ?? new Map<string, ModuleResolution>();
-      resolved.set(directory, known);
-      const resolution = known.get(specifier) ?? resolveSpecifier(project, directory, specifier);
-      known.set(specifier, resolution);
+      const known = resolvedBeside(from);
+      let resolution = known.get(specifier);
+      if (resolution === undefined) known.set(specifier, (resolution = resolveSpecifier(project, directoryOf(from), specifier)));
       return resolution;
     },
     packageVersion: (from, packageName) => versions(directoryOf(from), packageName),

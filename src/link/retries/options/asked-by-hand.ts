@@ -3,7 +3,7 @@ import type { RetryFacts } from '../../../catalog/schema.ts';
 import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
 import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
-import { walk } from '../../tree/walk.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
 import { holdsAt } from '../effects/ways.ts';
 import { failureOf } from '../tried/failure-test.ts';
@@ -16,12 +16,9 @@ export function answersAlone({ askedBy }: RetryFacts, { unit, function: id }: Fu
     const value = values[one];
     return value?.kind === 'parameter' && value.function === id && value.index === askedBy;
   };
-  const catching: Node[] = [];
-  walk(functions[id]?.body ?? [], (node) => {
-    if ((node.kind === 'try' && node.catch !== undefined) || (node.kind === 'call' && (calledName(unit, node) === 'catch' || node.arguments.some(({ value }) => isAgain(value))))) catching.push(node);
-  });
+  const catches = (node: Node): boolean => (node.kind === 'try' && node.catch !== undefined) || (node.kind === 'call' && (calledName(unit, node) === 'catch' || node.arguments.some(({ value }) => isAgain(value))));
   const asking = calls.filter(({ callee }) => isAgain(callee));
-  return catching.length > 0 || asking.length === 0 || asking.some((call) => call.function !== id) ? undefined : asking;
+  return nodesIn(functions[id]?.body ?? []).some(catches) || asking.length === 0 || asking.some((call) => call.function !== id) ? undefined : asking;
 }
 
 /** Nor does it ask after an answer that tells of a failure. */

@@ -4,7 +4,7 @@ import { returnsOf } from '../../calls/result.ts';
 import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { walk } from '../../tree/walk.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { delayFrom } from '../judge/delay.ts';
 import { computedDelay } from './computed-delay.ts';
@@ -76,11 +76,7 @@ function callbackOf(program: Program, { unit, call, frame }: CallRef): FunctionV
 
 /** `failures += 1`. */
 function countsByItself(body: Block): boolean {
-  let counts = false;
-  walk(body, (node) => {
-    counts ||= node.kind === 'write' && node.operator !== '=';
-  });
-  return counts;
+  return nodesIn(body).some((node) => node.kind === 'write' && node.operator !== '=');
 }
 
 /** `take(3)`, or an operator that throws at last. */

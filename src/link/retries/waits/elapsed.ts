@@ -22,10 +22,12 @@ export function elapsedBound(program: Program, timer: CallRef): Ref | undefined 
 }
 
 /** Whether the value holds the present time: `Date.now()`, or a sum with it. */
-export function readsClock(program: Program, ref: Ref, depth = 0): boolean {
+export function readsClock(program: Program, ref: Ref, depth = 0, seenAt = new Map<number, number>()): boolean {
   const value = ref.unit.facts.values[ref.id];
-  if (value === undefined || depth > 8) return false;
-  const into = (id: number) => readsClock(program, { ...ref, id }, depth + 1);
+  // A counter leads back to itself by each of its writes.
+  if (value === undefined || depth >= (seenAt.get(ref.id) ?? 9)) return false;
+  seenAt.set(ref.id, depth);
+  const into = (id: number) => readsClock(program, { ...ref, id }, depth + 1, seenAt);
   switch (value.kind) {
     case 'binary':
       return into(value.left) || into(value.right);

@@ -5,6 +5,7 @@ import { callsWithin } from '../../calls/search.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { callOf } from '../../calls/words.ts';
 import { onceFor, type Program } from '../../program/program.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { walk } from '../../tree/walk.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { contains } from '../turns/turn.ts';
@@ -182,11 +183,7 @@ function awaitedParameters(program: Program, fn: FunctionValue): readonly number
 /** A pause in a handler belongs to that function's own failures: its caller may wait for no time at all. */
 function isAfterOwnFailure({ unit: { facts }, function: id }: FunctionValue, value: number): boolean {
   const span = facts.values[value]?.span;
-  let found = false;
-  walk(facts.functions[id]?.body ?? [], (node) => {
-    found ||= node.kind === 'try' && node.catch !== undefined && span !== undefined && contains(node.catch.span, span);
-  });
-  return found;
+  return span !== undefined && nodesIn(facts.functions[id]?.body ?? []).some((node) => node.kind === 'try' && node.catch !== undefined && contains(node.catch.span, span));
 }
 
 /** Asked first without the call's arguments, so that the answer can be kept. */
