@@ -69,7 +69,7 @@ export function retriesCell(library: LibraryFacts): string {
 function attempts({ attempts: { byDefault, counts }, form, delay }: RetryFacts): string {
   const shown = attemptsShown(byDefault, counts);
   const base = delay.baseMs === undefined ? '' : delay.byDefault === 'growing' ? ` from ${duration(delay.baseMs)}` : ` ${duration(delay.baseMs)}`;
-  const pause = { none: 'no delay', constant: `constant delay${base}`, growing: `growing delay${base}` }[delay.byDefault];
+  const pause = { none: 'no delay', constant: `constant delay${base}`, growing: `growing delay${base}`, server: 'the delay that the server names' }[delay.byDefault];
   return [shown, FORMS[form]].filter((part) => part !== '').join(' ') + (shown === 'none' ? '' : `, ${pause}`);
 }
 

@@ -277,6 +277,7 @@ import paypalCheckoutSdk_ from './libraries/paypal-checkout-sdk.ts';
 import paypalServerSdk_ from './libraries/paypal-server-sdk.ts';
 import pg_ from './libraries/pg.ts';
 import pgBoss_ from './libraries/pg-boss.ts';
+import pgBoss9_ from './libraries/pg-boss-9.ts';
 import pgPromise_ from './libraries/pg-promise.ts';
 import phin_ from './libraries/phin.ts';
 import pinataSdk_ from './libraries/pinata-sdk.ts';
@@ -295,6 +296,7 @@ import prismaAdapterPg_ from './libraries/prisma-adapter-pg.ts';
 import promisePool_ from './libraries/promise-pool.ts';
 import promiseRetry_ from './libraries/promise-retry.ts';
 import promiseTimeout_ from './libraries/promise-timeout.ts';
+import promiseToolbox_ from './libraries/promise-toolbox.ts';
 import proxyAgents_ from './libraries/proxy-agents.ts';
 import puppeteer_ from './libraries/puppeteer.ts';
 import pusher_ from './libraries/pusher.ts';
@@ -312,6 +314,7 @@ import redlockUniversal_ from './libraries/redlock-universal.ts';
 import remix_ from './libraries/remix.ts';
 import replicate_ from './libraries/replicate.ts';
 import request_ from './libraries/request.ts';
+import requestretry_ from './libraries/requestretry.ts';
 import resend_ from './libraries/resend.ts';
 import retry_ from './libraries/retry.ts';
 import retryAsPromised_ from './libraries/retry-as-promised.ts';
@@ -360,6 +363,7 @@ import telegraf_ from './libraries/telegraf.ts';
 import telnyx_ from './libraries/telnyx.ts';
 import temporalClient_ from './libraries/temporal-client.ts';
 import temporalWorkflow_ from './libraries/temporal-workflow.ts';
+import triggerDev_ from './libraries/trigger-dev.ts';
 import tronweb_ from './libraries/tronweb.ts';
 import trpcClient_ from './libraries/trpc-client.ts';
 import trpcServer_ from './libraries/trpc-server.ts';
@@ -682,6 +686,7 @@ export const libraries: readonly LibraryFacts[] = [
   paypalServerSdk_,
   pg_,
   pgBoss_,
+  pgBoss9_,
   pgPromise_,
   phin_,
   pinataSdk_,
@@ -700,6 +705,7 @@ export const libraries: readonly LibraryFacts[] = [
   promisePool_,
   promiseRetry_,
   promiseTimeout_,
+  promiseToolbox_,
   proxyAgents_,
   puppeteer_,
   pusher_,
@@ -717,6 +723,7 @@ export const libraries: readonly LibraryFacts[] = [
   remix_,
   replicate_,
   request_,
+  requestretry_,
   resend_,
   retry_,
   retryAsPromised_,
@@ -765,6 +772,7 @@ export const libraries: readonly LibraryFacts[] = [
   telnyx_,
   temporalClient_,
   temporalWorkflow_,
+  triggerDev_,
   tronweb_,
   trpcClient_,
   trpcServer_,

@@ -1,3 +1,4 @@
+import { functionShapes, objectShapes } from './option-shapes.ts';
 import type { Condition, Evidence, Kind, LibraryFacts, Member, Operation } from './schema.ts';
 
 /** What is wrong with a library's facts, each as `path: what`; empty when nothing is. The shape itself is the compiler's business. */
@@ -26,7 +27,8 @@ function references(facts: LibraryFacts): string[] {
 }
 
 function unused(facts: LibraryFacts): string[] {
-  const used = new Set(allReferences(facts).map(([, table, name]) => `${table}.${name}`));
+  const shaped = [...objectShapes, ...functionShapes].filter(({ packages }) => packages.some((name) => facts.packages.includes(name)));
+  const used = new Set([...allReferences(facts).map(([, table, name]) => `${table}.${name}`), ...shaped.map(({ retry }) => `retries.${retry}`)]);
   return TABLES.flatMap((table) => Object.keys(facts[table] ?? {}).map((name) => `${table}.${name}`))
     .filter((path) => !used.has(path))
     .map((path) => `${path}: nothing leads to it`);

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { catalog, handedIn, validate } from '../../src/catalog/index.ts';
+import { catalog, functionShapes, handedIn, objectShapes, validate } from '../../src/catalog/index.ts';
 
 const files = readdirSync(new URL('../../src/catalog/libraries', import.meta.url)).map((name) => name.replace(/\.ts$/, ''));
 
@@ -19,6 +19,11 @@ describe('the catalog', () => {
 
   it('holds the entries that others wrap', () => {
     expect(catalog.flatMap(({ wraps }) => wraps ?? []).filter((id) => !files.includes(id))).toEqual([]);
+  });
+
+  it('holds the retries that shapes of options stand for', () => {
+    const meant = [...objectShapes, ...functionShapes].flatMap(({ packages, retry }) => packages.map((name) => [name, retry] as const));
+    expect(meant.filter(([name, retry]) => !catalog.some(({ packages, retries = {} }) => packages.includes(name) && retry in retries))).toEqual([]);
   });
 
   it('holds the exports that clients without a type are taken for', () => {

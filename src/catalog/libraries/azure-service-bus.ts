@@ -8,8 +8,11 @@ export default {
   packages: ['@azure/service-bus'],
   category: 'broker',
   checked: '7.9.5',
-  exports: { ServiceBusClient: 'Client', ServiceBusAdministrationClient: 'Admin' },
+  exports: { ServiceBusClient: 'Client', ServiceBusAdministrationClient: 'Admin', RetryMode: 'RetryMode' },
   kinds: {
+    RetryMode: { members: { Exponential: { kind: 'RetryMode.Exponential' }, Fixed: { kind: 'RetryMode.Fixed' } } },
+    'RetryMode.Exponential': {},
+    'RetryMode.Fixed': {},
     Client: { construct: { is: 'client', returns: 'client', options: 'any', deadline: 'client', retry: 'client' } },
     client: {
       members: {
@@ -82,9 +85,12 @@ export default {
       asked: 'option',
       form: 'operation',
       attempts: { paths: ['retryOptions.maxRetries'], counts: 'retries', byDefault: 3 },
-      delay: { byDefault: 'constant', baseMs: 30_000 },
-      jitter: { byDefault: false },
-      evidence: [{ kind: 'source', version: '7.9.5', file: '@azure/core-amqp/dist/esm/util/constants.js', says: 'defaultMaxRetries 3' }],
+      delay: { byDefault: 'constant', baseMs: 30_000, base: 'retryOptions.retryDelayInMs', shape: { path: 'retryOptions.mode', growing: ['RetryMode.Exponential'], constant: ['RetryMode.Fixed'] } },
+      jitter: { byDefault: false, path: 'retryOptions.mode', on: ['RetryMode.Exponential'] },
+      evidence: [
+        { kind: 'source', version: '7.9.5', file: '@azure/core-amqp/dist/esm/util/constants.js', says: 'defaultMaxRetries 3' },
+        { kind: 'source', version: '4.4.2', file: '@azure/core-amqp/dist/esm/retry.js', says: 'the mode is Fixed unless told; Exponential doubles, from 0.8 to 1.2 times the delay at random' },
+      ],
     },
   },
   idempotency: {

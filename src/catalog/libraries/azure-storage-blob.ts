@@ -22,8 +22,12 @@ export default {
     BlockBlobClient: 'BlobClient',
     AppendBlobClient: 'BlobClient',
     PageBlobClient: 'BlobClient',
+    StorageRetryPolicyType: 'StorageRetryPolicyType',
   },
   kinds: {
+    StorageRetryPolicyType: { members: { EXPONENTIAL: { kind: 'StorageRetryPolicyType.EXPONENTIAL' }, FIXED: { kind: 'StorageRetryPolicyType.FIXED' } } },
+    'StorageRetryPolicyType.EXPONENTIAL': {},
+    'StorageRetryPolicyType.FIXED': {},
     BlobServiceClient: {
       construct: { ...construct, returns: 'service' },
       members: { fromConnectionString: { ...construct, returns: 'service' } },
@@ -107,11 +111,14 @@ export default {
       asked: 'option',
       form: 'operation',
       attempts: { paths: ['retryOptions.maxTries'], counts: 'attempts', byDefault: 4 },
-      delay: { byDefault: 'growing', base: 'retryOptions.retryDelayInMs', cap: 'retryOptions.maxRetryDelayInMs' },
+      delay: {
+        byDefault: 'growing', base: 'retryOptions.retryDelayInMs', cap: 'retryOptions.maxRetryDelayInMs',
+        shape: { path: 'retryOptions.retryPolicyType', growing: ['StorageRetryPolicyType.EXPONENTIAL'], constant: ['StorageRetryPolicyType.FIXED'] },
+      },
       jitter: { byDefault: false },
       evidence: [
         { kind: 'proven', result: 'lab/results/azure-storage-blob.json#retries.client' },
-        { kind: 'source', version: '12.32.0', file: '@azure/storage-common/dist/esm/policies/StorageRetryPolicyV2.js', says: 'no random part on the primary' },
+        { kind: 'source', version: '12.32.0', file: '@azure/storage-common/dist/esm/policies/StorageRetryPolicyV2.js', says: 'no random part on the primary; FIXED waits retryDelayInMs each time' },
       ],
     },
   },

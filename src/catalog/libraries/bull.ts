@@ -1,3 +1,4 @@
+import bullmq from './bullmq.ts';
 import ioredis from './ioredis.ts';
 import type { LibraryFacts } from '../schema.ts';
 
@@ -86,6 +87,10 @@ export default {
       },
       jitter: { byDefault: false },
       evidence: [{ kind: 'proven', result: 'lab/results/bull.json#retries.queue' }],
+    },
+    strategy: {
+      ...bullmq.retries.strategy,
+      evidence: [{ kind: 'source', version: '4.16.5', file: 'lib/job.js', says: 'what one of settings.backoffStrategies gives is the delay; -1 fails the job' }],
     },
   },
   idempotency: {

@@ -113,6 +113,15 @@ export default {
       jitter: { byDefault: false, path: 'defaultJobOptions.backoff.jitter', since, amount: 0.5 },
       evidence: [{ kind: 'proven', result: 'lab/results/bullmq.json#retries.queue' }],
     },
+    // How often is for each job to say.
+    strategy: {
+      asked: 'option',
+      form: 'redelivery',
+      attempts: { paths: [], counts: 'attempts', byDefault: 'bounded' },
+      delay: { byDefault: 'none', computed: '', over: -1 },
+      jitter: { byDefault: false },
+      evidence: [{ kind: 'source', version: '5.58.0', file: 'dist/esm/classes/backoffs.js', says: 'what a strategy of the settings gives is the delay: no jitter is added to it' }],
+    },
     flow: {
       asked: 'option',
       form: 'redelivery',

@@ -123,7 +123,7 @@ export default {
       asked: 'option',
       form: 'operation',
       attempts: { paths: ['retry.limit', 'retry'], counts: 'retries', byDefault: 2 },
-      delay: { byDefault: 'growing', baseMs: 1000, cap: 'retry.backoffLimit', computed: 'retry.calculateDelay', computedFrom: 'computedValue', computedUnless: 'retry.enforceRetryRules' },
+      delay: { byDefault: 'growing', baseMs: 1000, cap: 'retry.backoffLimit', computed: 'retry.calculateDelay', over: 0, computedFrom: 'computedValue', computedUnless: 'retry.enforceRetryRules' },
       jitter: { byDefault: true, path: 'retry.noise', amount: 100 },
       methods: { path: 'retry.methods', byDefault: ['GET', 'PUT', 'HEAD', 'DELETE', 'OPTIONS', 'TRACE'] },
       evidence: [

@@ -127,6 +127,14 @@ export default {
       jitter: { byDefault: false },
       evidence: [{ kind: 'source', version: '5.11.1', file: 'built/cluster/ClusterOptions.js', says: 'min(100 + times * 2, 2000)' }],
     },
+    sentinel: {
+      asked: 'option',
+      form: 'connection',
+      attempts: { paths: [], counts: 'retries', byDefault: 'endless' },
+      delay: { byDefault: 'growing', baseMs: 10, computed: '' },
+      jitter: { byDefault: false },
+      evidence: [{ kind: 'source', version: '5.4.1', file: 'built/connectors/SentinelConnector/index.js', says: 'when no sentinel answers it waits what sentinelRetryStrategy gives, and ends where that is no number' }],
+    },
     resend: {
       asked: 'implicit',
       form: 'operation',

@@ -12,7 +12,7 @@ export default {
   checked: '2.29.3',
   exports: { connect: 'connect', NatsConnection: 'NatsConnection', JetStreamClient: 'JetStreamClient' },
   kinds: {
-    connect: { call: { is: 'client', returns: 'connection', options: [0], deadline: 'request', retry: 'reconnect' } },
+    connect: { call: { is: 'client', returns: 'connection', options: [0, 1], deadline: 'request', retry: 'reconnect' } },
     NatsConnection: { instance: 'connection' },
     JetStreamClient: { instance: 'jetstream' },
     connection: {
@@ -76,8 +76,10 @@ export default {
       attempts: { paths: ['maxReconnectAttempts'], counts: 'attempts', byDefault: 10, endless: [-1] },
       delay: { byDefault: 'constant', baseMs: 2000, constant: 'reconnectTimeWait', computed: 'reconnectDelayHandler' },
       jitter: { byDefault: true, path: 'reconnectJitter', amount: 100 },
+      unless: { path: 'reconnect', equals: false },
       evidence: [
         { kind: 'source', version: '2.29.3', file: 'lib/nats-base-client/options.js', says: 'DEFAULT_MAX_RECONNECT_ATTEMPTS 10, DEFAULT_RECONNECT_TIME_WAIT 2000, DEFAULT_JITTER 100' },
+        { kind: 'source', version: '1.4.12', file: 'lib/nats.js', says: 'connect(url, opts), with the same defaults; a reconnectDelayHandler takes the place of wait and jitter' },
       ],
     },
   },

@@ -35,8 +35,26 @@ export default {
       fix: '.pipe(timeout(5000)) on what it gives',
     },
   },
+  // send and emit hand a packet over once: what reconnects is the transport.
+  retries: {
+    redis: {
+      asked: 'option',
+      form: 'connection',
+      attempts: { paths: ['options.retryAttempts'], counts: 'retries', byDefault: 0, endless: ['Infinity'] },
+      delay: { byDefault: 'constant', base: 'options.retryDelay' },
+      jitter: { byDefault: false },
+      byShapeOnly: true,
+      write: {
+        backoff: 'a subclass of ServerRedis or ClientRedis whose createRetryStrategy grows with the attempt: a retryStrategy among the options is ignored',
+        jitter: 'a subclass of ServerRedis or ClientRedis whose createRetryStrategy has a random part: a retryStrategy among the options is ignored',
+      },
+      evidence: [
+        { kind: 'source', version: '11.1.6', file: 'server/server-redis.js', says: 'its own retryStrategy overwrites that of the options, and gives retryDelay each time, up to retryAttempts' },
+        { kind: 'source', version: '8.4.7', file: 'client/client-redis.js', says: 'the same, as retry_strategy' },
+      ],
+    },
+  },
   unstated: {
-    retries: { is: 'not-applicable', why: 'send and emit hand a packet over once; what reconnects and repeats is the client of the transport' },
     idempotency: { is: 'not-applicable', why: 'the packet is the caller\'s own: the id that it gets is for finding the answer' },
   },
 } as const satisfies LibraryFacts;

@@ -9,6 +9,7 @@ export default {
   packages: ['octokit'],
   checked: '5.0.5',
   retries: {
+    throttle: octokit.retries.throttle,
     plugin: {
       ...octokit.retries.plugin,
       attempts: { ...octokit.retries.plugin.attempts, byDefault: 3 },

@@ -102,6 +102,16 @@ export default {
       unless: { path: 'retry.enabled', equals: false },
       evidence: [{ kind: 'proven', result: 'lab/results/octokit.json#retries.withPlugin' }],
     },
+    throttle: {
+      asked: 'option',
+      form: 'operation',
+      attempts: { paths: [], counts: 'retries', byDefault: 'endless' },
+      delay: { byDefault: 'server' },
+      jitter: { byDefault: false },
+      predicate: '',
+      write: { limit: 'return retryCount < 3, by the fourth parameter of the handler' },
+      evidence: [{ kind: 'source', version: '11.0.5', file: '@octokit/plugin-throttling/dist-src/index.js', says: 'whenever the handler returns true it waits as the answer says and asks again: it only counts, for the handler' }],
+    },
   },
   idempotency: {
     automatic: false,

@@ -21,6 +21,7 @@ const redelivery = {
     { kind: 'source', version: '10.4.2', file: 'src/plans.js', says: 'with retryBackoff: retry_delay * 2 ^ least(16, n + 1) / 2 * random()' },
     { kind: 'source', version: '10.4.2', file: 'src/plans.js', says: 'retry_limit is 2, retry_delay 0 and retry_backoff false where nothing is set' },
     { kind: 'source', version: '10.4.2', file: 'src/plans.js', says: 'coalesce(j.retry_backoff, q.retry_backoff, retry_backoff_default, false), and so for the others' },
+    { kind: 'source', version: '12.40.0', file: 'dist/plans.js', says: 'the same defaults, and what a job leaves out its queue gives' },
   ],
 } as const;
 
@@ -28,10 +29,10 @@ export default {
   id: 'pg-boss',
   title: 'pg-boss',
   packages: ['pg-boss'],
-  versions: '>=10 <11',
+  versions: '>=10',
   category: 'queue',
   checked: '10.4.2',
-  exports: { '.': 'PgBoss', default: 'PgBoss' },
+  exports: { '.': 'PgBoss', default: 'PgBoss', PgBoss: 'PgBoss' },
   kinds: {
     PgBoss: {
       construct: {

@@ -4,12 +4,13 @@ export default {
   id: 'rxjs',
   title: 'RxJS',
   packages: ['rxjs'],
-  versions: '>=7',
+  versions: '>=6',
   category: 'retry',
   checked: '7.8.2',
   exports: {
     retry: 'retry', '/operators#retry': 'retry', retryWhen: 'retryWhen', '/operators#retryWhen': 'retryWhen',
     firstValueFrom: 'settle', lastValueFrom: 'settle', timeout: 'timeout', '/operators#timeout': 'timeout', timer: 'timer', interval: 'interval', delay: 'delay', '/operators#delay': 'delay',
+    throwError: 'throwError',
   },
   kinds: {
     retry: { call: { is: 'retry', retry: 'retry', options: [0], returns: 'operator' } },
@@ -25,6 +26,8 @@ export default {
     interval: { call: { is: 'delay', duration: { argument: 0 }, unit: 'ms', repeats: true } },
     delay: { call: { is: 'delay', duration: { argument: 0 }, unit: 'ms', returns: 'operator' } },
     settle: { call: { is: 'value', returns: 'settled' } },
+    throwError: { call: { is: 'value', returns: 'failed', fails: true } },
+    failed: {},
     settled: {},
     operator: {},
   },
@@ -35,7 +38,7 @@ export default {
       attempts: { paths: ['count', ''], counts: 'retries', byDefault: 'endless', endless: ['Infinity'] },
       delay: { byDefault: 'none', constant: 'delay', computed: 'delay' },
       jitter: { byDefault: false },
-      evidence: [{ kind: 'proven', result: 'lab/results/rxjs.json#retries.retry' }],
+      evidence: [{ kind: 'proven', result: 'lab/results/rxjs.json#retries.retry' }, { kind: 'source', version: '6.6.7', file: 'src/internal/operators/retry.ts', says: 'a count alone, and without one for ever' }],
     },
     retryWhen: {
       // Its delay and its end are made of operators in the notifier.

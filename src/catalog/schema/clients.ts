@@ -101,6 +101,8 @@ export interface ValueOperation extends OperationBase {
   readonly connects?: true;
   /** What it returns does what all its arguments do, the first outermost (cockatiel `wrap`). */
   readonly combines?: boolean;
+  /** What it gives is a failure, in the place of a throw. */
+  readonly fails?: true;
   /** A use of the client that it is called on, or given as this argument, which sends nothing: signing an address. */
   readonly local?: true | { readonly argument: number };
   /** From then on the client that is given as this argument asks nobody, unless a method of this name is called somewhere. */

@@ -25,7 +25,8 @@ export interface RetryFacts {
   /** Path of a budget of elapsed time, ms. */
   readonly elapsed?: string;
   readonly delay: {
-    readonly byDefault: 'none' | 'constant' | 'growing';
+    /** 'server': as long as the answer says. */
+    readonly byDefault: 'none' | 'constant' | 'growing' | 'server';
     /** So many of the first delays are all the same: neither growth nor jitter shows in them. */
     readonly flat?: number;
     /** Of `base`, `cap` and `constant` as they are written; ms when absent. */
@@ -42,6 +43,8 @@ export interface RetryFacts {
     readonly shape?: { readonly path: string; readonly growing: readonly (string | boolean)[]; readonly constant: readonly (string | boolean)[]; readonly none?: readonly (string | boolean)[]; readonly needsBase?: true };
     /** Path of a function that computes the delay; its body is judged. */
     readonly computed?: string;
+    /** The number by which that function says that it is over. */
+    readonly over?: number;
     /** Member of what that function is given which holds the library's own delay, jitter and predicate; a function that does not look at it decides alone. */
     /** `computedUnless`: path of a switch by which the library keeps its own choice of errors all the same. */
     readonly computedFrom?: string; readonly computedUnless?: string;
@@ -85,6 +88,8 @@ export interface RetryFacts {
   readonly askedBy?: number;
   /** It does nothing of the kind where this option is so. */
   readonly unless?: { readonly path: string; readonly equals: string | number | boolean };
+  /** Only options of its shape are meant: the library's types allow the same names where they mean something else. */
+  readonly byShapeOnly?: true;
   /** Name in `retries` of the client's own options, which fill in what is left out here (a queue's default job options). */
   readonly inherits?: string;
   /** They fill in each option by itself, under the same names; absent: the delay as a whole. */

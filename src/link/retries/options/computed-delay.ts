@@ -1,5 +1,7 @@
 /** A function that the library asks for the delay before each attempt. */
+import { callees } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
+import { callOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { Abstract, FunctionValue, Ref } from '../../values/abstract.ts';
 import { isInstanceOfError } from '../tried/error-value.ts';
@@ -9,32 +11,33 @@ import { shapeOf } from '../waits/shape-of.ts';
 import { byTurn, constantShape, eitherShape, sumOf, unknownShape, type Shape } from '../waits/shape.ts';
 import { unlessMadeOfTurn } from '../waits/made-of-turn.ts';
 import { waitsOf } from '../waits/wait.ts';
-import type { Value } from '../../../extract/file-facts.ts';
 
 export interface ComputedDelay {
   readonly shape: Shape;
   /** It gives something else than a time at last: `return null`. */
   readonly stops: boolean;
+  /** The expressions that are times. */
+  readonly times: readonly Ref[];
 }
 
-export function computedDelay(program: Program, fn: FunctionValue): ComputedDelay {
+/** `over`: the number that is no time to this library. */
+export function computedDelay(program: Program, fn: FunctionValue, over?: number): ComputedDelay {
   const facts = fn.unit.facts.functions[fn.function];
-  if (facts === undefined) return { shape: unknownShape('the function is not in sight'), stops: false };
+  if (facts === undefined) return { shape: unknownShape('the function is not in sight'), stops: false, times: [] };
   const turn: Turn = { unit: fn.unit, parameters: new Map(facts.parameters.map((_, index) => [parameterKey(fn.unit, fn.function, index), 'counter'])) };
-  const returned = returnsOf(program, facts).flatMap(({ value }) => armsOf(fn, value)).map((value): Ref | undefined => (value === undefined ? undefined : { unit: fn.unit, id: value, frame: fn.frame }));
-  const times = returned.filter((ref) => ref !== undefined && !isStop(program, ref)) as readonly Ref[];
+  const returned = returnsOf(program, facts).flatMap(({ value }) => armsOf(program, fn, value, over)).map((value): Ref | undefined => (value === undefined ? undefined : { unit: fn.unit, id: value, frame: fn.frame }));
+  const times = returned.filter((ref) => ref !== undefined && !isStop(program, ref, over)) as readonly Ref[];
   const stops = times.length < returned.length || throwsIn(fn);
-  if (times.length === 0) return { shape: unknownShape('it gives no time'), stops };
+  if (times.length === 0) return { shape: unknownShape('it gives no time'), stops, times };
   const shapes = times.map((ref) => unlessMadeOfTurn(program, ref, turn, timeOf(program, ref, turn)));
   // Which return is taken depends on the attempt, as nothing else is handed in.
-  return { shape: shapes.length > 1 ? byTurn(shapes) : eitherShape(shapes), stops };
+  return { shape: shapes.length > 1 ? byTurn(shapes) : eitherShape(shapes), stops, times };
 }
 
 /** `times > 3 ? null : 200`: one arm ends it, and is no time. */
-function armsOf({ unit: { facts: { values } } }: FunctionValue, id: number | undefined): readonly (number | undefined)[] {
-  const value = values[id ?? -1];
-  const isEnd = (arm: Value | undefined): boolean => arm?.kind === 'undefined' || (arm?.kind === 'constant' && (arm.value === null || arm.value === false));
-  return value?.kind === 'choice' && value.operator === '?:' && value.options.some((arm) => isEnd(values[arm])) ? value.options : [id];
+function armsOf(program: Program, { unit, frame }: FunctionValue, id: number | undefined, over: number | undefined): readonly (number | undefined)[] {
+  const value = unit.facts.values[id ?? -1];
+  return value?.kind === 'choice' && value.operator === '?:' && value.options.some((arm) => isStop(program, { unit, id: arm, frame }, over)) ? value.options : [id];
 }
 
 /** A number, or something that waits: `timer(ms)`. */
@@ -47,9 +50,15 @@ function timeOf(program: Program, ref: Ref, turn: Turn): Shape {
   }).reduce((a, b) => sumOf(a, b));
 }
 
-function isStop(program: Program, ref: Ref): boolean {
+function isStop(program: Program, ref: Ref, over: number | undefined): boolean {
   const value: Abstract = program.evaluate(ref);
   if (value.is === 'undefined') return true;
-  if (value.is === 'constant') return value.value === null || typeof value.value === 'boolean';
-  return isInstanceOfError(program, ref);
+  if (value.is === 'constant') return value.value === null || typeof value.value === 'boolean' || value.value === over;
+  return isInstanceOfError(program, ref) || isFailing(program, ref);
+}
+
+/** `throwError(() => error)`: a stream that fails at once. */
+function isFailing(program: Program, { unit, id, frame }: Ref): boolean {
+  const call = callOf(unit, id);
+  return call !== undefined && callees(program, { unit, call, frame }).some((callee) => callee.is === 'operation' && callee.operation.is === 'value' && callee.operation.fails === true);
 }

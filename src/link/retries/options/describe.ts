@@ -44,7 +44,7 @@ function isNone(program: Program, site: OptionSite): boolean {
 }
 
 /** `reconnectPeriod: 0`. */
-function isOff(program: Program, { facts: { unless }, options }: OptionSite): boolean {
+export function isOff(program: Program, { facts: { unless }, options }: Pick<OptionSite, 'facts' | 'options'>): boolean {
   const given = unless === undefined ? undefined : optionAt(program, options, unless.path);
   return given?.is === 'constant' && given.value === unless?.equals;
 }

@@ -2,8 +2,9 @@
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import { argument } from '../../calls/arguments.ts';
 import { parseDuration } from '../../deadlines/duration.ts';
+import { madeOf } from '../../locks/told.ts';
 import type { Delay, RetryConstruct } from '../../program-facts.ts';
-import type { Abstract, FunctionValue, LibraryValue } from '../../values/abstract.ts';
+import type { Abstract, FunctionValue, LibraryValue, Ref } from '../../values/abstract.ts';
 import { amongOthers, delayFrom, timesOfShape, type DelayTimes } from '../judge/delay.ts';
 import { endlessNumber } from '../turns/endless.ts';
 import { constantShape, sumOf, type Shape } from '../waits/shape.ts';
@@ -54,7 +55,7 @@ function withoutCount(attempts: RetryConstruct['attempts']): RetryConstruct['att
 
 function stopsByItself(asked: Asked): boolean {
   const fn = functionAt(asked);
-  return fn !== undefined && computedDelay(asked.program, fn).stops;
+  return fn !== undefined && computedDelay(asked.program, fn, asked.facts.delay.over).stops;
 }
 
 function attemptsFrom(asked: Asked, value: Abstract): RetryConstruct['attempts'] {
@@ -161,7 +162,7 @@ function shaped(asked: Asked): readonly Part[] | undefined {
   if (writtenAt(asked.program, asked.options, shape.path).written.some(isSetting)) return [{ delay: { kind: 'unknown', reason: 'a setting names its shape' }, random: 'unknown' }];
   const { written } = at(asked, shape.path);
   const named = written.map(({ value }) => nameOf(value)).filter((name) => name !== undefined);
-  if (named.length === 0) return written.some(({ value }) => isUnseen(value)) ? [{ delay: outside, random: 'unknown' }] : undefined;
+  if (named.length === 0) return written.some(({ value }) => isUnseen(value)) || isGivenWhole(asked) ? [{ delay: outside, random: 'unknown' }] : undefined;
   return named.map((name): Part => {
     if (lacksBase(asked) && [...shape.growing, ...shape.constant].includes(name)) return { delay: { kind: 'none' } };
     if (shape.growing.includes(name)) return flattened(asked, { kind: 'growing', shape: 'exponential' });
@@ -170,6 +171,12 @@ function shaped(asked: Asked): readonly Part[] | undefined {
     if (typeof name === 'boolean') return constantParts(asked)?.[0] ?? defaultDelay(asked);
     return { delay: { kind: 'unknown', reason: `${name} is a strategy of its own` }, random: 'unknown' };
   });
+}
+
+/** `backoff: settings.backoff` may be a number or name a shape; a variable of the environment is no object. */
+function isGivenWhole(asked: Asked): boolean {
+  const { shape, constant } = asked.facts.delay;
+  return constant !== undefined && shape?.path.startsWith(`${constant}.`) === true && at(asked, constant).written.some(({ value }) => isUnseen(value) && value.is !== 'environment');
 }
 
 /** `backoff: { type: 'exponential' }`, where the library has no first delay of its own. */
@@ -186,15 +193,20 @@ export function functionAt(asked: Asked): FunctionValue | undefined {
 }
 
 function computedParts(asked: Asked): readonly Part[] | undefined {
-  const { computed, computedFrom } = asked.facts.delay;
+  const { computed, computedFrom, over } = asked.facts.delay;
   const found = computed === undefined ? [] : at(asked, computed).written.filter(({ value }) => value.is === 'function' || isUnseen(value));
   if (found.length === 0) return undefined;
   return found.map(({ value }): Part => {
     if (value.is !== 'function') return { delay: { kind: 'unknown', reason: 'the delay is computed out of sight' }, random: 'unknown' };
-    if (computedFrom !== undefined && readsMember(value, computedFrom)) return defaultDelay(asked);
-    const { shape } = computedDelay(asked.program, value);
+    const { shape, times } = computedDelay(asked.program, value, over);
+    // `computedValue ? 5000 : 0` asks the library whether to go on, and not how long to wait.
+    if (computedFrom !== undefined && readsMember(value, computedFrom) && times.some((time) => isMadeOfMember(time, computedFrom))) return defaultDelay(asked);
     return { delay: delayFrom(shape), random: shape.random ? true : shape.opaque !== undefined ? 'unknown' : false };
   });
+}
+
+function isMadeOfMember({ unit, id }: Ref, name: string): boolean {
+  return madeOf(unit, [id]).map((part) => unit.facts.values[part]).some((part) => part?.kind === 'member' && part.property === name);
 }
 
 /** Whether the function looks at what the library has computed by itself. */
@@ -238,6 +250,7 @@ function flattened(asked: Asked, growing: Delay): Part {
 
 function defaultDelay(asked: Asked): Part {
   const { byDefault } = asked.facts.delay;
+  if (byDefault === 'server') return { delay: { kind: 'server-directed' } };
   if (byDefault === 'growing') return { delay: lacksBase(asked) ? { kind: 'none' } : { kind: 'growing', shape: 'exponential' } };
   return { delay: byDefault === 'constant' ? { kind: 'constant', ...baseOf(asked) } : { kind: 'none' } };
 }
@@ -258,7 +271,7 @@ export function delayTimesAsked(asked: Asked): DelayTimes {
   if (delay.kind === 'none') return { growth: 'same', first: 0 };
   if (delay.kind === 'constant') return { growth: 'same', ...(delay.ms === undefined ? {} : { first: delay.ms }) };
   const fn = functionAt(asked);
-  if (fn !== undefined) return timesOfShape(computedDelay(asked.program, fn).shape);
+  if (fn !== undefined) return timesOfShape(computedDelay(asked.program, fn, asked.facts.delay.over).shape);
   if (delay.kind !== 'growing') return { growth: 'other' };
   const { ms } = baseOf(asked);
   const grows = numberAt(asked, factor?.path) ?? factor?.byDefault ?? 2;

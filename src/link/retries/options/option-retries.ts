@@ -6,10 +6,11 @@ import type { RetryConstruct } from '../../program-facts.ts';
 import { constructsAt } from './describe.ts';
 import { handedOn } from './sinks.ts';
 import { askedFromElsewhere } from './shared-options.ts';
+import { shapedFunctions } from './shaped-functions.ts';
 import { shapedOptions } from './shaped-options.ts';
 import { typedOptions } from './typed-options.ts';
 
 export function optionRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   const found = [...callsTo(program, unit, 'operation').flatMap((call) => constructsAt(program, unit, { unit, call }, false)), ...handedOn(program, unit), ...typedOptions(program, unit), ...askedFromElsewhere(program, unit)];
-  return [...found, ...shapedOptions(program, unit, found)];
+  return [...found, ...shapedOptions(program, unit, found), ...shapedFunctions(program, unit)];
 }

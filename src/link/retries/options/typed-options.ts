@@ -8,6 +8,7 @@ import type { RetryConstruct } from '../../program-facts.ts';
 import type { Abstract } from '../../values/abstract.ts';
 import { constructOf, formByFacts } from './describe.ts';
 import { askingOption, isIn } from './place.ts';
+import type { Meant } from './shapes.ts';
 
 export function typedOptions(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   return typedValues(program, unit).flatMap(({ type, value }) => {
@@ -48,15 +49,21 @@ function importedFrom(unit: FileUnit, id: ValueId): string | undefined {
 }
 
 /** The first of the library's ways of retrying that the object speaks of. */
-export function constructsIn(program: Program, unit: FileUnit, library: LibraryFacts, options: Abstract): readonly RetryConstruct[] {
+function constructsIn(program: Program, unit: FileUnit, library: LibraryFacts, options: Abstract): readonly RetryConstruct[] {
   for (const facts of Object.values(library.retries ?? {})) {
-    const option = facts.asked === 'implicit' ? undefined : askingOption(program, { facts, options });
-    if (option === undefined || !isIn(unit, option)) continue;
-    const above = facts.inherits === undefined ? undefined : library.retries?.[facts.inherits];
-    const asked = { program, facts, options, ...inheriting(above) };
-    return [constructOf({ program, unit, span: option.span, asked, library, form: formByFacts(facts), what: `${option.path.split('.').at(-1) ?? option.path} of ${library.title}` })];
+    const construct = facts.asked === 'implicit' || facts.byShapeOnly === true ? undefined : constructBy(program, unit, { library, facts }, options);
+    if (construct !== undefined) return [construct];
   }
   return [];
+}
+
+/** Undefined where the file itself says nothing of that way. */
+export function constructBy(program: Program, unit: FileUnit, { library, facts }: Meant, options: Abstract): RetryConstruct | undefined {
+  const option = askingOption(program, { facts, options });
+  if (option === undefined || !isIn(unit, option)) return undefined;
+  const above = facts.inherits === undefined ? undefined : library.retries?.[facts.inherits];
+  const asked = { program, facts, options, ...inheriting(above) };
+  return constructOf({ program, unit, span: option.span, asked, library, form: formByFacts(facts), what: `${option.path.split('.').at(-1) ?? option.path} of ${library.title}` });
 }
 
 function inheriting(above: RetryFacts | undefined): { readonly inherited?: { readonly facts: RetryFacts; readonly options: undefined } } {

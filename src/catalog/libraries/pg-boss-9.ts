@@ -1,0 +1,39 @@
+import boss from './pg-boss.ts';
+import type { LibraryFacts } from '../schema.ts';
+
+const pool = [{ kind: 'source', version: '9.0.3', file: 'src/db.js', says: 'its options are those of a pg.Pool, unless a db is given' }] as const;
+const { query } = boss.deadlines;
+const { members } = boss.kinds.boss;
+const redelivery = {
+  ...boss.retries.client,
+  attempts: { paths: ['retryLimit'], counts: 'retries', byDefault: 0 },
+  evidence: [
+    { kind: 'source', version: '9.0.3', file: 'src/attorney.js', says: 'what a job leaves out the client gives; else retryLimit is 0, retryDelay 0 and retryBackoff false' },
+    { kind: 'source', version: '9.0.3', file: 'src/plans.js', says: 'with retryBackoff: retryDelay * 2 ^ LEAST(16, retryCount + 1) / 2 * random()' },
+  ],
+} as const;
+
+/** Queues have no options of their own yet, and nothing is tried again unasked. */
+export default {
+  ...boss,
+  id: 'pg-boss-9',
+  title: 'pg-boss 9',
+  versions: '>=9 <10',
+  checked: '9.0.3',
+  kinds: {
+    PgBoss: boss.kinds.PgBoss,
+    boss: {
+      members: {
+        send: members.send, sendAfter: members.sendAfter, sendOnce: members.sendAfter, sendSingleton: members.sendAfter, sendThrottled: members.sendAfter,
+        sendDebounced: members.sendAfter, insert: members.insert, publish: members.publish, schedule: members.schedule, work: members.work, fetch: members.fetch,
+        getJobById: members.getJobById, getQueueSize: members.getQueueSize, start: members.start, complete: members.complete, fail: members.fail,
+        cancel: members.cancel, resume: members.resume, deleteQueue: members.deleteQueue,
+      },
+    },
+  },
+  deadlines: {
+    query: { ...query, byDefault: { ...query.byDefault, evidence: pool }, options: query.options.map((option) => ({ ...option, evidence: pool })) },
+  },
+  retries: { job: { ...redelivery, inherits: 'client', optionByOption: true }, client: redelivery },
+  notes: [],
+} as const satisfies LibraryFacts;

@@ -1,0 +1,30 @@
+import type { LibraryFacts } from '../schema.ts';
+
+// `delays` is any iterable, and says both how often and how long.
+const run = { is: 'retry', runs: 0, options: [1], when: { not: { option: 'delays' } } } as const;
+// `onRetry` is awaited, and is there to repair: what follows it may be another request.
+const repaired = { is: 'runs', runs: 0, options: [1], when: { written: 'onRetry' } } as const;
+const operations = [repaired, { ...run, retry: 'retries', when: { option: 'retries' } }, { ...run, retry: 'tries' }] as const;
+const facts = {
+  asked: 'explicit',
+  form: 'operation',
+  delay: { byDefault: 'constant', baseMs: 1000, base: 'delay' },
+  jitter: { byDefault: false },
+  predicate: 'when',
+  write: { backoff: 'delays: a list of times that grow, in place of delay and the count', jitter: 'delays: a list of times that are drawn at random, in place of delay and the count' },
+  evidence: [{ kind: 'source', version: '0.21.0', file: 'retry.js', says: 'tries is retries + 1, or 10; delay is 1000, and the same each time; delays goes with none of them' }],
+} as const;
+
+export default {
+  id: 'promise-toolbox',
+  title: 'promise-toolbox',
+  packages: ['promise-toolbox'],
+  category: 'retry',
+  checked: '0.21.0',
+  exports: { retry: 'retry', pRetry: 'retry', '/retry#default': 'retry', '/retry#.': 'retry' },
+  kinds: { retry: { call: operations } },
+  retries: {
+    tries: { ...facts, attempts: { paths: ['tries'], counts: 'attempts', byDefault: 10, endless: ['Infinity'] } },
+    retries: { ...facts, attempts: { paths: ['retries'], counts: 'retries', byDefault: 9, endless: ['Infinity'] } },
+  },
+} as const satisfies LibraryFacts;

@@ -1,0 +1,42 @@
+import request from './request.ts';
+import type { LibraryFacts } from '../schema.ts';
+
+const call = { ...request.kinds.request.call, retry: 'request' } as const;
+const read = { ...call, effect: 'read' } as const;
+const idempotent = { ...call, effect: 'idempotent' } as const;
+const write = { ...call, effect: 'write' } as const;
+const { request: deadline } = request.deadlines;
+const handsOn = [{ kind: 'source', version: '8.0.0', file: 'index.js', says: 'each attempt is a call of request with the same options' }] as const;
+
+export default {
+  id: 'requestretry',
+  title: 'requestretry',
+  packages: ['requestretry'],
+  category: 'http',
+  checked: '8.0.0',
+  exports: { '.': 'request', default: 'request' },
+  kinds: {
+    request: {
+      call,
+      members: {
+        get: read, head: read, put: idempotent, delete: idempotent, del: idempotent, post: write, patch: write,
+        defaults: request.kinds.request.members.defaults,
+      },
+    },
+  },
+  deadlines: {
+    request: { ...deadline, byDefault: { kind: 'none', evidence: handsOn }, options: [{ ...deadline.options[0], evidence: handsOn }] },
+  },
+  retries: {
+    request: {
+      asked: 'option',
+      form: 'operation',
+      attempts: { paths: ['maxAttempts'], counts: 'attempts', byDefault: 5, endless: ['Infinity'] },
+      delay: { byDefault: 'constant', baseMs: 5000, base: 'retryDelay', computed: 'delayStrategy' },
+      jitter: { byDefault: false },
+      predicate: 'retryStrategy',
+      evidence: [{ kind: 'source', version: '8.0.0', file: 'index.js', says: 'maxAttempts 5, retryDelay 5000, which is waited each time unless there is a delayStrategy' }],
+    },
+  },
+  notes: ['It repeats any method unasked, POST too: five attempts, five seconds apart.'],
+} as const satisfies LibraryFacts;

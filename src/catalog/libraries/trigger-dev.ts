@@ -1,0 +1,23 @@
+import type { LibraryFacts } from '../schema.ts';
+
+/** Its retries alone. Tasks, `retry.fetch` and the settings of a project take the same options, which are known by their shape. */
+export default {
+  id: 'trigger-dev',
+  title: 'Trigger.dev',
+  packages: ['@trigger.dev/sdk'],
+  versions: '>=3',
+  category: 'retry',
+  checked: '3.3.17',
+  exports: { retry: 'retry', '/v3#retry': 'retry' },
+  kinds: { retry: { members: { onThrow: { is: 'retry', retry: 'retry', runs: 0, options: [1] } } } },
+  retries: {
+    retry: {
+      asked: 'explicit',
+      form: 'operation',
+      attempts: { paths: ['maxAttempts'], counts: 'attempts', byDefault: 3, endless: ['Infinity'] },
+      delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeoutInMs', cap: 'maxTimeoutInMs', factor: { path: 'factor', byDefault: 2 } },
+      jitter: { byDefault: true, path: 'randomize' },
+      evidence: [{ kind: 'source', version: '3.3.17', file: '@trigger.dev/core/dist/esm/v3/utils/retries.js', says: 'maxAttempts 3, factor 2, minTimeoutInMs 1000, maxTimeoutInMs 60000, randomize true' }],
+    },
+  },
+} as const satisfies LibraryFacts;
