@@ -6,7 +6,7 @@ import type { Comparison } from './comparisons.ts';
 import { chainOf, type Condition } from './conditions.ts';
 import { basesOf, madeOf } from './conversions.ts';
 import { handedFor, readingAt, type Reading } from './handed.ts';
-import { isTime, isTimeColumn } from './names.ts';
+import { isTime, isTimeColumn, spelt } from './names.ts';
 import { originOf, type StampOrigin } from './origin.ts';
 import { memberAt } from './states.ts';
 import { boundTo, calledName, callOf, textOf, wordOf, wordsOf, wordsWithin } from '../calls/words.ts';
@@ -32,7 +32,7 @@ export interface Age {
 
 /** `now - row.at > limit`, `row.at < now - limit` and `row.at + limit < now` are one question. */
 export function ageCompared(program: Program, unit: FileUnit, { left, right, limit, span, value, equality, readsClock }: Comparison): (Age & { readonly row?: ValueId }) | undefined {
-  if (equality) return undefined;
+  if (equality || measuresSkew(unit, limit)) return undefined;
   const sides = limit === undefined ? [left, right] : [left, right, limit];
   const isClock = (id: ValueId) => originOf(program, unit, id)?.is === 'clock';
   const now = readsClock?.result ?? sides.find(isClock) ?? sides.find((id) => isCalledNow(unit, id));
@@ -42,6 +42,11 @@ export function ageCompared(program: Program, unit: FileUnit, { left, right, lim
   if (now === undefined || stored === undefined || work === undefined) return undefined;
   const limits = [...boundTo(unit, value), ...sides.flatMap((id) => wordsWithin(unit, id))].filter((word) => word !== stored.column && !stored.rows.includes(word));
   return { span, ...stored, limits, sides, work, beside: [work.span[0], span[1] + restOfTest], reading: () => (readsClock === undefined ? readingAt(program, unit, now) : readingOf(unit, readsClock)) };
+}
+
+/** `Math.abs(row.at - now) > MAX_SKEW`: how far the clocks are apart, and not how old the row is. */
+function measuresSkew(unit: FileUnit, limit: ValueId | undefined): boolean {
+  return limit !== undefined && [wordOf(unit, limit) ?? '', ...boundTo(unit, limit)].some((name) => /skew|drift/i.test(name));
 }
 
 const readingOf = (unit: FileUnit, call: CallEvent): Reading => ({ origin: { is: 'clock', clock: 'wall', call, unit, shifted: false, kept: false }, enters: 1 });
@@ -89,8 +94,15 @@ function keyRead(unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
 /** `[holder, expiresAt]` of `Object.entries(holders)` has no name but the one that it is given. */
 function ofRow(unit: FileUnit, { name, of }: StampOrigin, id: ValueId): Stored | undefined {
   const column = /^\d+$/.test(name) ? [id, ...basesOf(unit, id)].flatMap((one) => boundTo(unit, one)).find(isTime) : name;
-  const rows = [...keyRead(unit, of), ...wordsOf(unit, of)];
+  const rows = [...keyRead(unit, of), ...wordsOf(unit, of), ...typeOfLock(unit, of)];
   return column !== undefined && isTime(column) && !rows.some(isOfSettings) ? { column, rows, row: of } : undefined;
+}
+
+/** `isOver(entry: LockRecord)`: a helper calls its parameter anything, and the type says what it is. */
+function typeOfLock(unit: FileUnit, id: ValueId): readonly string[] {
+  const value = unit.facts.values[id];
+  const type = value?.kind === 'parameter' ? unit.facts.functions[value.function]?.parameters[value.index]?.type : undefined;
+  return (type?.references ?? []).map((one) => wordOf(unit, one) ?? '').filter((name) => / (lock|lease) (entity|record|row|doc(ument)?|item|model) $/.test(spelt(name)));
 }
 
 export function ageQueried(program: Program, unit: FileUnit, condition: Condition): (Age & { readonly chain: readonly CallEvent[] }) | undefined {

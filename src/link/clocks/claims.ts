@@ -5,12 +5,13 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { classAround } from '../tree/class-around.ts';
 import type { Age } from './ages.ts';
+import { callersOf } from './callers.ts';
 import { hour, marginOf } from './margins.ts';
 import { isUnderWay, speaksOfDeath, speaksOfPeople, spelt } from './names.ts';
 import { originOf } from './origin.ts';
 import { membersAt, stateOf } from './states.ts';
 import { calledName, textOf, wordOf } from '../calls/words.ts';
-import { isWithin, writesColumn, writtenWithin } from './work.ts';
+import { isWithin, setClausesIn, workAt, writesColumn, writtenWithin } from './work.ts';
 
 const locking = / (locks?|locked|leases?|leased|leader(ship)?|mutex) /;
 /** What merely runs while a lock is held is not there for it. */
@@ -68,9 +69,9 @@ function isCached({ column, rows, limits, work: { name = '' } }: Age): boolean {
 /** Whatever the row is called: because its time is over, it is given a new one, together with a holder. */
 function changesHands(program: Program, unit: FileUnit, age: Age): boolean {
   if ((!say(ending, [age.column]) && !say(claiming, [age.column])) || !isTakenAgain(program, unit, age) || /beat|register/i.test(age.work.name ?? '')) return false;
-  const keys = writtenWithin(program, unit, age.work.span).map(({ key }) => key);
+  const keys = [...writtenWithin(program, unit, age.work.span).map(({ key }) => key), ...columnsSet(unit, age.work)];
   // An `ownerId` is mostly a person's; not where one statement asks for the time and replaces both.
-  return (say(holder, keys) || (age.chain?.some((call) => /update/i.test(calledName(unit, call) ?? '')) === true && say(/^ owner id $/, keys))) && isStampedAnew(program, unit, age);
+  return (say(holder, keys) || (age.chain?.some((call) => /update/i.test(calledName(unit, call) ?? '')) === true && say(/^ (owner|instance|node) id $/, keys))) && isStampedAnew(program, unit, age);
 }
 
 /** `token.reservedUntil`: so long it is kept valid for all who use it, and none of them has it alone. */
@@ -80,7 +81,7 @@ function isPromisedToken({ column, rows }: Age): boolean {
 
 /** Work that has stood still for long is given to another whatever the clocks say: after an hour, or after ten minutes where a sweep merely puts it back. */
 function isOfStuckWork(program: Program, unit: FileUnit, age: Age): boolean {
-  if (!isClaimed(program, unit, age) && !beginsAnew(program, unit, age) && !isHandedOn(program, unit, age)) return false;
+  if (!isClaimed(program, unit, age) && !beginsAnew(program, unit, age) && !isMarkRenewed(program, unit, age) && !isHandedOn(program, unit, age)) return false;
   const margin = marginOf(program, unit, age.sides);
   return margin < hour / 6 || (margin < hour && (isStampedAnew(program, unit, age) || isBegun(program, unit, age)));
 }
@@ -90,7 +91,31 @@ function isBegun(program: Program, unit: FileUnit, { work }: Age): boolean {
 }
 
 function isStampedAnew(program: Program, unit: FileUnit, { column, work }: Age): boolean {
-  return writtenWithin(program, unit, work.span).some(({ key, value }) => key === column && originOf(program, unit, value)?.is === 'clock');
+  return writtenWithin(program, unit, work.span).some(({ key, value }) => key === column && originOf(program, unit, value)?.is === 'clock') || columnsSet(unit, work).includes(column);
+}
+
+/** The columns that a statement gives a parameter or the time. */
+function columnsSet(unit: FileUnit, work: FunctionFacts): readonly string[] {
+  return setClausesIn(unit, work.span).flatMap((clause) => [...clause.matchAll(/\b(\w{1,64})["`]? ?= ?(?:[$?:@]|now\(|current_timestamp)/gi)].map(([, column = '']) => column));
+}
+
+/** `importInProgressAt`: who finds the mark too old sets it anew. That something `started` may as well space the runs, unless the mark is taken away again. */
+function isMarkRenewed(program: Program, unit: FileUnit, age: Age): boolean {
+  const { column } = age;
+  const isBusy = saysBusy(age);
+  if ((!isBusy && !say(/ (started|began|begun) /, [column])) || say(/^ last | (complet|finish|end)\w* /, [column])) return false;
+  if (say(/ (every|interval|period|frequency) /, age.limits) || !isTakenAgain(program, unit, age) || !isStampedAnew(program, unit, age)) return false;
+  return isBusy || writtenWithin(program, unit, [0, Number.POSITIVE_INFINITY]).some(({ key, value }) => key === column && isNull(unit, value));
+}
+
+/** A reward is `claimed` once a day, too; that is asked in code, and not by the statement that takes it. */
+function saysBusy({ column, chain }: Age): boolean {
+  return say(/ (in progress|in flight|processing|running|syncing|busy) /, [column]) || (say(/ claimed /, [column]) && chain !== undefined);
+}
+
+function isNull(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'constant' && value.value === null;
 }
 
 /** `user.lockedUntil`; where the row has no name, the file says whose it is. A statement that notes anew when the row was locked takes it. */
@@ -166,16 +191,29 @@ function isHandedOn(program: Program, unit: FileUnit, { work, beside, column, ch
   // It was given a time when it was taken.
   if (/expir/i.test(column)) return chain !== undefined && writesColumn(program, unit, column);
   const next = [...written.flatMap(({ key, value }) => (isState(key) ? [stateOf(program, unit, value)] : [])), ...statesSet(unit, mentions)];
-  if (next.some((state) => isUnderWay(state) || isWaiting(state))) return true;
+  if ([...next, ...(next.length === 0 && chain === undefined ? statesOfCallers(program, unit, work) : [])].some((state) => isUnderWay(state) || isWaiting(state))) return true;
   if (next.length === 0 && written.some(({ key }) => key === column)) return true;
   return callsWithin(unit, work.id).some((call) => /^re_?(en)?queue/i.test(calledName(unit, call) ?? ''));
+}
+
+/** `isStalled(job)` only answers: what becomes of the row is written by those who ask. */
+function statesOfCallers(program: Program, unit: FileUnit, work: FunctionFacts): readonly string[] {
+  if (!say(/ (stale|stuck|stalled|abandoned|orphan\w*|zombie|dead|alive) /, [work.name ?? ''])) return [];
+  return callersOf(program, unit, work.id).flatMap(({ unit: from, call }) =>
+    writtenWithin(program, from, [call.span[1], workAt(from, call.span)?.span[1] ?? 0]).flatMap(({ key, value }) => (isState(key) ? [stateOf(program, from, value)] : [])));
 }
 
 export function saysUnderWay(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'member') return isUnderWay((wordOf(unit, id) ?? '').replace(/^(is|currently)_?/, ''));
   const text = textOf(value) ?? '';
-  return isUnderWay(text) || [...(text.split(/\bwhere\b/i).at(-1) ?? '').matchAll(/'(\w+)'/g)].some(([, state = '']) => isUnderWay(state));
+  return isUnderWay(text) || [...conditionsOf(text).matchAll(/'(\w+)'/g)].some(([, state = '']) => isUnderWay(state));
+}
+
+/** Also those of a `WITH` that picks the rows for the `UPDATE` behind it. */
+function conditionsOf(text: string): string {
+  const [whole = '', ...conditions] = text.split(/\bwhere\b/i);
+  return conditions.length === 0 ? whole : conditions.map((condition) => condition.split(/\b(?:set|select)\b/i)[0]).join(' ');
 }
 
 /** `SET status = 'pending'`. */

@@ -64,9 +64,9 @@ function columnAt(unit: FileUnit, { arguments: [first] }: CallEvent): string | u
 
 /** Characters; longer than any statement that somebody wrote. */
 const longest = 20_000;
-const relation = /(?:^|[\w"`)]) ?[<>]=? ?[$?:@{]|(?:^|[\w"`)]) [<>]=? $|\.[gl]te?\.$/;
-/** `at < $1`, `COALESCE(at, 0) < $1`, `at::timestamptz < $1`; and `at.lt.?` of PostgREST. */
-const compared = /(?:\b(\w{1,64})["`]?|\?)(?:, ?[\w']{1,20}\)|::\w{1,20})?(?:\s*([<>])=?\s*|\.([gl])te?\.)(\$\d+|\?|[:@{]\w+)/g;
+const relation = /(?:^|[\w"`)]) ?[<>]=? ?(?:[$?:@{]|(?:to_timestamp|from_unixtime)\()|(?:^|[\w"`)]) [<>]=? $|\.[gl]te?\.$/i;
+/** `at < $1`, `COALESCE(at, 0) < $1`, `at::timestamptz < $1`, `at < to_timestamp($1)`; and `at.lt.?` of PostgREST. */
+const compared = /(?:\b(\w{1,64})["`]?|\?)(?:, ?[\w']{1,20}\)|::\w{1,20})?(?:\s*([<>])=?\s*(?:(?:to_timestamp|from_unixtime)\()?|\.([gl])te?\.)(\$\d+|\?|[:@{]\w+)/gi;
 
 function writtenIn(program: Program, unit: FileUnit): readonly Condition[] {
   if (!unit.index.texts.some((text) => (text.includes('<') || text.includes('>') || text.endsWith('.')) && relation.test(text))) return [];

@@ -11,7 +11,7 @@ export interface Conversion {
 }
 
 const methods = /^(getTime|valueOf|toISOString|toISO|toJSON|toMillis|toSeconds|toUnixInteger|toDate|toJSDate|toSQL|unix|toString|toUTCString|toUTC|utc|tz|format|toFormat|clone|toFixed|padStart)$/;
-const functions = /^(Number|String|Date|BigInt|dayjs|moment|parseInt|parseFloat|floor|round|trunc|ceil|parse|parseISO|from(Millis|Seconds|ISO|JSDate|UnixTime)|getTime|getUnixTime|format(ISO|InTimeZone)?|encodeURIComponent)$/;
+const functions = /^(Number|String|Date|BigInt|dayjs|moment|parseInt|parseFloat|floor|round|trunc|ceil|parse|parseISO|millis|from(Millis|Seconds|ISO|JSDate|UnixTime)|getTime|getUnixTime|format(ISO|InTimeZone)?|encodeURIComponent)$/;
 /** Own helpers: `toUnixSeconds`, `convertDateToSqlTimestamp`. */
 const helpers = /^(to|as|format|convert|parse)\w*?(Date|Time|Iso|ISO|Unix|Epoch|Millis|Seconds)/;
 const shifters = /^(sub|add|subtract|minus|plus|startOf|endOf|set)([A-Z]\w*)?$/;

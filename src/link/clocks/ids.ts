@@ -9,12 +9,13 @@ import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
 import { isIdentifier, isOnceKey, isRepetitionKey } from './names.ts';
-import { namesObject } from './object-keys.ts';
+import { namesDocument, namesObject } from './object-keys.ts';
 import { listMappedTo, sinksOf, type Sink } from './sinks.ts';
 import { memberAt } from './states.ts';
 import { composed, type Text } from './texts.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName } from '../calls/words.ts';
+import { boundTo, calledName } from '../calls/words.ts';
+import { isWithin } from './work.ts';
 import { membersWritten } from './writes.ts';
 
 export function idsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
@@ -31,9 +32,9 @@ function madeOf(program: Program, unit: FileUnit, call: CallEvent): ClockDecisio
   const seen = new Set<Value | undefined>();
   for (const text of open) {
     const value = text.unit.facts.values[text.id];
-    if (seen.has(value) || seen.size > 40) continue;
+    if (seen.has(value) || seen.size > 60) continue;
     seen.add(value);
-    const purpose = purposeOf(program, text);
+    const purpose = text.under === undefined ? purposeOf(program, text) : undefined;
     if (purpose !== undefined) return { ...idAt(unit, call, text, purpose.key), ...(purpose.ofRepetition && { ofRepetition: true }) };
     // What is told apart already is of interest as far as its own file goes.
     open.push(...composed(program, text).filter((next) => !next.apart || next.unit === unit));
@@ -64,14 +65,14 @@ function tellsRepetition(program: Program, { unit, composed: isComposed, entropy
 
 function keyOf(program: Program, text: Text, use: Use): string | undefined {
   const { unit } = text;
-  if (text.composed && namesObject(program, unit, use)) return 'the key';
+  if (text.composed && (namesObject(program, unit, use) || namesDocument(program, unit, use))) return use.as === 'property' && isIdentifier(use.key) ? use.key : 'the key';
   if (use.as === 'property') return isKept(program, text, use.key, use.by) || isSubmitted(program, unit, use.key, use.by) ? use.key : undefined;
   if (use.as === 'element') return columnOf(program, unit, text.id, use.by);
   return use.as === 'argument' && isHandedOn(program, text, use.call, use.index) ? 'the key' : undefined;
 }
 
 function isKept(program: Program, { unit, hashed }: Text, key: string, within: ValueId): boolean {
-  return isIdentifier(key) && !isOfOneCall(unit, within) && !isBehindAlias(unit, key, within) && (hashed || sinksOf(program, unit, within).some((sink) => keeps(sink) && !isMereLabel(program, key, sink)));
+  return isIdentifier(key) && !isOfOneCall(unit, within) && !isBehindAlias(unit, key, within) && !isOfSchedule(unit, key, within) && (hashed || sinksOf(program, unit, within).some((sink) => keeps(sink) && !isMereLabel(program, key, sink)));
 }
 
 /** `await queue.add({ dedupeKey })`: the name says what it is for, in a header too, wherever the store is. Nobody waits for a log. */
@@ -96,6 +97,11 @@ function isMereLabel(program: Program, key: string, { unit, call, keys }: Sink):
 /** `indices.create({ index, aliases })`: all know it by the alias, and a second of that name is refused. */
 function isBehindAlias(unit: FileUnit, key: string, within: ValueId): boolean {
   return key === 'index' && memberAt(unit, within, 'aliases') !== undefined;
+}
+
+/** `{ jobId, repeat }`: two registrations of one schedule that fall together are one, and no work is lost. */
+function isOfSchedule(unit: FileUnit, key: string, within: ValueId): boolean {
+  return key === 'jobId' && memberAt(unit, within, 'repeat') !== undefined;
 }
 
 function isHandedOn(program: Program, text: Text, call: CallEvent, index: number): boolean {
@@ -145,9 +151,15 @@ function handsOnKey(program: Program, unit: FileUnit, call: CallEvent, index: nu
   });
 }
 
+/** `const now = new Date()` serves many ends: the text that makes a key of it is what has to change. */
+function placeOf(unit: FileUnit, call: CallEvent, { first }: Text): Span {
+  const span = call.construct && first?.unit === unit && boundTo(unit, call.result).length > 0 ? unit.facts.values[first.id]?.span : undefined;
+  return span ?? call.span;
+}
+
 function idAt(unit: FileUnit, call: CallEvent, text: Text, key: string): ClockDecision {
   const span = text.unit === unit ? unit.facts.values[text.id]?.span : undefined;
-  const around: Span = span !== undefined && span[0] <= call.span[0] && span[1] >= call.span[1] ? span : call.span;
+  const around = span !== undefined && isWithin(span, call.span) ? span : placeOf(unit, call, text);
   const origin = { is: 'clock', clock: 'wall', call, unit, shifted: false, kept: false } as const;
   return decision(unit, around, { decides: 'id', entropy: text.entropy, subject: key }, [origin]);
 }

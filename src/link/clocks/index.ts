@@ -11,6 +11,7 @@ import { idsIn } from './ids.ts';
 import { leaseCompared, leaseQueried, leasesFed, oncePerLease } from './leases.ts';
 import { newerCompared, newerQueried } from './newer.ts';
 import { orderCompared, orderQueried } from './orders.ts';
+import { copyCompared } from './own-copy.ts';
 import { permitsIn } from './permits.ts';
 import { sortsIn } from './sorting.ts';
 import { startCompared } from './started.ts';
@@ -26,7 +27,7 @@ import { watermarkQueried, watermarksIn } from './watermarks.ts';
 type Judge<T> = (program: Program, unit: FileUnit, site: T) => readonly ClockDecision[];
 
 /** The first that has an answer gives it. */
-const judges: readonly Judge<Comparison>[] = [leaseCompared, tokenCompared, versionCompared, orderCompared, startCompared, writeGuarded, newerCompared, comparedHarmlessly];
+const judges: readonly Judge<Comparison>[] = [leaseCompared, tokenCompared, versionCompared, orderCompared, startCompared, copyCompared, writeGuarded, newerCompared, comparedHarmlessly];
 const queryJudges: readonly Judge<Condition>[] = [leaseQueried, watermarkQueried, newerQueried, sweepQueried, orderQueried, queriedHarmlessly];
 
 export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecision[] {

@@ -76,7 +76,7 @@ export function oncePerLease(unit: FileUnit, found: readonly ClockDecision[]): r
 }
 
 function takes(unit: FileUnit, { text }: Condition, chain: readonly CallEvent[]): boolean {
-  return /\b(update\s+\S+\s+(as\s+\w+\s+)?set|do update|delete from)\b/i.test(text ?? '') || chain.some((call) => /^(update|upsert|put|patch|delete|destroy|remove|findOneAnd|findAnd|onConflict)/i.test(calledName(unit, call) ?? ''));
+  return /\b(update\s+\S+\s+((as\s+)?\w+\s+)?(set|join)|do update|delete from)\b/i.test(text ?? '') || chain.some((call) => /^(update|upsert|put|patch|delete|destroy|remove|findOneAnd|findAnd|onConflict)/i.test(calledName(unit, call) ?? ''));
 }
 
 function isTakenLater(program: Program, unit: FileUnit, { column, span, work }: Age): boolean {

@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { conditionsIn } from './conditions.ts';
 import { holdingOf } from './holding.ts';
-import { isOfEvent, spelt } from './names.ts';
+import { isOfChange, isOfEvent, spelt } from './names.ts';
 import { originOf } from './origin.ts';
 import { usesOf, type Use } from './uses.ts';
 import { calledName, wordOf, wordsOf } from '../calls/words.ts';
@@ -17,7 +17,7 @@ const parameter = /[?&]([\w[\].-]{1,40})=$|\b(after|since):$/;
 const relation = /\b(\w{1,64})["`]?(?::?\s?>=?|\s(?:gt|ge))\s?(?:\w{1,30}\()?['"]?$/;
 
 export function isLowerBound(program: Program, unit: FileUnit, id: ValueId): boolean {
-  if (conditionsIn(program, unit).some(({ value, later, key }) => value === id && later && isOfEvent(key) && !isDue(program, unit, key))) return true;
+  if (conditionsIn(program, unit).some(({ value, later, key }) => value === id && later && (isOfEvent(key) || isOfChange(key)) && !isDue(program, unit, key))) return true;
   return isAssigned(unit, id) || (usesOf(program, unit).get(id) ?? []).some((use) => isAskedOfPeer(program, unit, id, use));
 }
 
@@ -44,7 +44,12 @@ function isAskedOfPeer(program: Program, unit: FileUnit, id: ValueId, use: Use):
 /** Reports and logs have a `from`, too: there the call has to say that it reads. */
 function isAskedBy(program: Program, unit: FileUnit, key: string, within: ValueId): boolean {
   const call = key === 'from' || isFrom(key) ? holdingOf(program, unit, within, true)?.call : undefined;
-  return call !== undefined && isQuestion(unit, call) && (key !== 'from' || /^(list|get|fetch|search|query|history)/.test(calledName(unit, call) ?? ''));
+  return call !== undefined && (isQuestion(unit, call) || isSearchPosted(unit, call, key)) && (key !== 'from' || /^(list|get|fetch|search|query|history)/.test(calledName(unit, call) ?? ''));
+}
+
+/** `await http.post('/search', { updatedAfter })`: nothing is stored under such a name. */
+function isSearchPosted(unit: FileUnit, call: CallEvent, key: string): boolean {
+  return call.used !== 'dropped' && calledName(unit, call) === 'post' && / (updated|modified|changed|created) /.test(spelt(key));
 }
 
 /** `url.searchParams.set('since', value)`. */
@@ -108,7 +113,7 @@ export function picksLater(program: Program, unit: FileUnit, id: ValueId): boole
   });
 }
 
-function isOneOfMany(unit: FileUnit, id: ValueId): boolean {
+export function isOneOfMany(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'member') return isOneOfMany(unit, value.object);
   return value?.kind === 'element' || (value?.kind === 'parameter' && /^(filter|some|find)$/.test(nameOfTaker(unit, value.function)));

@@ -160,7 +160,7 @@ function ofCallee(program: Program, unit: FileUnit, callee: Callee, call: CallEv
 
 function returnedBy(program: Program, unit: FileUnit, id: FunctionId, depth: number): Read | undefined {
   const facts = unit.facts.functions[id];
-  if (facts === undefined || facts.span[1] - facts.span[0] > 400) return undefined;
+  if (facts === undefined || facts.span[1] - facts.span[0] > 600) return undefined;
   return once<Read | undefined>(program, 'clock returned', facts, undefined, () => {
     const given: (Origin | undefined)[] = [];
     walk(facts.body, (node) => {

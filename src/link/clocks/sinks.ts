@@ -25,8 +25,8 @@ interface Step {
 }
 
 const most = 120;
-/** Sends on whatever client it is called on: messages, files, and what only MongoDB's collections and models have. */
-const sending = /^((insert|update|replace)(One|Many)|findOneAnd(Update|Replace)|bulkWrite|publish|sendToQueue|produce|sendMessage|uploadFile|uploadObject|putObject)$/;
+/** Sends on whatever client it is called on: messages, files, lists and streams of Redis, and what only MongoDB's collections and models have. */
+const sending = /^((insert|update|replace)(One|Many)|findOneAnd(Update|Replace)|bulkWrite|publish|sendToQueue|produce|sendMessage|uploadFile|uploadObject|putObject|[lr][pP]ush|x[aA]dd)$/;
 const passing = /^(stringify|from|String|toString|concat|join|replace|toLowerCase|toUpperCase|trim|slice|substring|assign|freeze|valueOf|getTime|toISOString|encode|resolve|create\w*Hash|hash\w*|md5|sha\d*|update|digest)$/;
 
 export function isRemote(program: Program, unit: FileUnit, call: CallEvent): boolean {
@@ -37,12 +37,14 @@ export function isRemote(program: Program, unit: FileUnit, call: CallEvent): boo
 
 /** `await orders.save(order)` of a repository out of sight: nobody waits for memory. */
 export function isSaved(unit: FileUnit, call: CallEvent): boolean {
-  return call.used === 'awaited' && /^(save|upsert|insert|create|createMany|bulkCreate|values)$/.test(calledName(unit, call) ?? '');
+  const name = calledName(unit, call) ?? '';
+  // A `create` that is merely returned may be a factory.
+  return call.used === 'awaited' ? /^(save|upsert|insert|create|createMany|bulkCreate|values)$/.test(name) : call.used === 'returned' && /^(save|upsert)$/.test(name);
 }
 
-/** A link of a query that goes out when it is awaited: `db.insert(orders).values(row)`. */
+/** A link of a query that goes out when it is awaited: `db.insert(orders).values(row)`; or a command of a pipeline. */
 function isLink({ library, operation }: Extract<Callee, { is: 'operation' }>): boolean {
-  return operation.is === 'value' && library.kinds[operation.returns]?.awaited !== undefined;
+  return operation.is === 'value' && (library.kinds[operation.returns]?.awaited !== undefined || (library.category === 'cache' && operation.returns === 'pipeline'));
 }
 
 export function sinksOf(program: Program, unit: FileUnit, id: ValueId): readonly Sink[] {
@@ -115,10 +117,16 @@ function mappedBy(step: Step, use: Use): readonly Step[] {
   return id === undefined ? [] : [{ ...step, id }];
 }
 
+/** `await new Order(fields).save()`. */
+function savedBy(unit: FileUnit, made: CallEvent): CallEvent | undefined {
+  return made.construct ? unit.index.callsNamed.get('save')?.find((call) => receiverOf(unit, call) === made.result && isSaved(unit, call)) : undefined;
+}
+
 function argumentOf(program: Program, step: Step, call: CallEvent, index: number, open: Step[], found: Sink[]): void {
   const { unit, keys } = step;
-  if (isRemote(program, unit, call)) {
-    found.push({ unit, call, argument: index, keys });
+  const remote = isRemote(program, unit, call) ? call : savedBy(unit, call);
+  if (remote !== undefined) {
+    found.push({ unit, call: remote, argument: index, keys });
     return;
   }
   for (const callee of callees(program, { unit, call })) {

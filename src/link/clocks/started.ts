@@ -38,7 +38,7 @@ function isBeginning(program: Program, unit: FileUnit, id: ValueId): boolean {
 const event = /(invalidat|updat|chang|modif|creat|delet|refresh|clear|revok|writ|replac)\w*?(at|on|time|date|ms|timestamp)+$/i;
 
 /** When a row was written, or a time that was read from a store under a name that says so. */
-function storedEvent(program: Program, unit: FileUnit, id: ValueId): string | undefined {
+export function storedEvent(program: Program, unit: FileUnit, id: ValueId): string | undefined {
   const origin = originOf(program, unit, id);
   if (origin?.is === 'stamp') return !origin.shifted && isStamp(origin.name) && !/^publish/i.test(origin.name) && unit.facts.values[origin.of]?.kind !== 'this' ? origin.name : undefined;
   const handed = basesOf(unit, id).map((base) => (unit.facts.values[base]?.kind === 'parameter' ? wordOf(unit, base) : undefined)).find((one) => isOfChange(one ?? ''));

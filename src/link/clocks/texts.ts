@@ -6,9 +6,9 @@ import type { FileUnit } from '../program/unit.ts';
 import { callersOf, type Caller } from './callers.ts';
 import { entropyOf, greatest, type Entropy } from './entropy.ts';
 import { isCategory, isIdentifier, isNumber } from './names.ts';
-import { originOf } from './origin.ts';
-import { usesOf } from './uses.ts';
-import { calledName, callOf, textOf, wordsOf } from '../calls/words.ts';
+import { tellsNothingApart } from './shared-parts.ts';
+import { usesOf, type Use } from './uses.ts';
+import { calledName, receiverOf, textOf, wordsOf } from '../calls/words.ts';
 
 export interface Text {
   readonly unit: FileUnit;
@@ -22,7 +22,16 @@ export interface Text {
   /** As `2024-05-31T…`, whose beginning is a day or an hour that all share who make it then. */
   readonly iso?: boolean;
   /** The call by which it came into the function that it is in. */
-  readonly from?: Caller | undefined;
+  readonly from?: Entry | undefined;
+  /** The first text that it was put into. */
+  readonly first?: { readonly unit: FileUnit; readonly id: ValueId };
+  /** The value is an object that carries the text under this key. */
+  readonly under?: string | undefined;
+}
+
+interface Entry extends Caller {
+  /** The call by which it had come into the function that makes this one. */
+  readonly outer?: Entry | undefined;
 }
 
 const textual = /^(toString|getTime|valueOf|toISOString|String|Number|floor|round|toJSON|replace|slice|substring|substr|toMillis|unix|padStart|toUpperCase|toLowerCase|replaceAll)$/;
@@ -31,25 +40,54 @@ const hashing = /hash|md5|sha\d|^(hex)?digest$/i;
 
 /** The texts that it goes into next. */
 export function composed(program: Program, text: Text): readonly Text[] {
+  return (usesOf(program, text.unit).get(text.id) ?? []).flatMap((use) => (text.under === undefined ? next(program, text, use) : carried(program, text, use)));
+}
+
+function next(program: Program, text: Text, use: Use): readonly Text[] {
   const { unit } = text;
-  return (usesOf(program, unit).get(text.id) ?? []).flatMap((use): readonly Text[] => {
-    switch (use.as) {
-      case 'same':
-        return standsIn(unit, text.id, use.by) ? [] : [{ ...text, id: use.by }];
-      case 'part':
-        return joined(program, unit, text, use.by);
-      case 'operand':
-        return isInSeconds(unit, use.by) ? [{ ...text, id: use.by }] : [];
-      case 'object':
-        return ofMethod(text, use.by, String(use.property));
-      case 'callee':
-        return isCoarse(text, use.call) ? [] : [{ ...text, id: use.call.result }];
-      case 'argument':
-        return converted(program, unit, text, use.call);
-      default:
-        return use.as === 'return' ? returned(program, text, use.function) : [];
-    }
-  });
+  switch (use.as) {
+    case 'same':
+      return standsIn(unit, text.id, use.by) ? [] : [{ ...text, id: use.by }];
+    case 'part':
+      return joined(program, unit, text, use.by);
+    case 'operand':
+      return isInSeconds(unit, use.by) ? [{ ...text, id: use.by }] : [];
+    case 'object':
+      return ofMethod(text, use.by, String(use.property));
+    case 'callee':
+      return isCoarse(text, use.call) ? [] : [{ ...text, id: use.call.result }];
+    default:
+      return handedOn(program, text, use);
+  }
+}
+
+function handedOn(program: Program, text: Text, use: Use): readonly Text[] {
+  switch (use.as) {
+    case 'argument':
+      return converted(program, text.unit, text, use.call);
+    case 'element':
+      return listJoined(program, text, use.by);
+    case 'property':
+      return text.composed && !text.apart ? [{ ...text, id: use.by, under: use.key }] : [];
+    default:
+      return use.as === 'return' ? returned(program, text, use.function) : [];
+  }
+}
+
+/** `store({ name: text, body })`, until the function takes it out again. */
+function carried(program: Program, text: Text, use: Use): readonly Text[] {
+  if (use.as === 'object') return use.property === text.under ? [{ ...text, id: use.by, under: undefined }] : [];
+  return use.as === 'argument' ? entered(program, text, use.call) : [];
+}
+
+/** `[folder, text].join('/')`, with what is pushed on to the list. */
+function listJoined(program: Program, text: Text, id: ValueId): readonly Text[] {
+  const { unit } = text;
+  const list = unit.facts.values[id];
+  if (list?.kind !== 'array') return [];
+  const callsOn = (name: string) => (unit.index.callsNamed.get(name) ?? []).filter((call) => receiverOf(unit, call) === id);
+  const parts = [...list.elements, ...[...callsOn('push'), ...callsOn('unshift')].flatMap((call) => call.arguments)].map(({ value }) => value);
+  return callsOn('join').flatMap((call) => joined(program, unit, text, call.result, parts));
 }
 
 function ofMethod(text: Text, id: ValueId, name: string): readonly Text[] {
@@ -64,16 +102,19 @@ function isCoarse({ unit, iso }: Text, call: CallEvent): boolean {
 
 /** Back to the call that has brought it; of a generator, to all who call it. */
 function returned(program: Program, text: Text, id: FunctionId): readonly Text[] {
-  if (!text.composed) return [];
-  return (text.from === undefined ? callersOf(program, text.unit, id) : [text.from]).map(({ unit, call }) => ({ ...text, unit, id: call.result, from: undefined }));
+  if (!text.composed && !makesIds(text.unit.facts.functions[id]?.name ?? '')) return [];
+  return (text.from === undefined ? callersOf(program, text.unit, id) : [text.from]).map(({ unit, call }) => ({ ...text, unit, id: call.result, from: text.from?.outer }));
 }
+
+/** `newOrderId`: any other function that gives the bare time is a clock. */
+const makesIds = (name: string): boolean => /^(gen(erate)?|new|next|make|create)\w*(Id|ID|Key|Number|Ref(erence)?)$/.test(name);
 
 /** Into an own function, which may make a key of it. */
 function entered(program: Program, text: Text, call: CallEvent): readonly Text[] {
   const index = call.arguments.findIndex(({ value }) => value === text.id);
   return callees(program, { unit: text.unit, call }).flatMap((callee) => {
-    const parameter = callee.is === 'function' && text.from === undefined ? callee.fn.unit.facts.functions[callee.fn.function]?.parameters[index] : undefined;
-    return callee.is !== 'function' || parameter === undefined ? [] : [{ ...text, unit: callee.fn.unit, id: parameter.value, from: { unit: text.unit, call } }];
+    const parameter = callee.is === 'function' && text.from?.outer === undefined ? callee.fn.unit.facts.functions[callee.fn.function]?.parameters[index] : undefined;
+    return callee.is !== 'function' || parameter === undefined ? [] : [{ ...text, unit: callee.fn.unit, id: parameter.value, from: { unit: text.unit, call, outer: text.from } }];
   });
 }
 
@@ -106,6 +147,7 @@ function isBeginning(unit: FileUnit, call: CallEvent): boolean {
 function converted(program: Program, unit: FileUnit, text: Text, call: CallEvent): readonly Text[] {
   const name = calledName(unit, call) ?? '';
   if (textual.test(name)) return [{ ...text, id: call.result }];
+  if (name === 'push') return listJoined(program, text, receiverOf(unit, call) ?? -1);
   if (name === 'join') return joined(program, unit, text, call.result, call.arguments.map(({ value }) => value));
   return hashing.test(name) && call.arguments.length === 1 ? [{ ...text, id: call.result, composed: true, hashed: true }] : entered(program, text, call);
 }
@@ -118,7 +160,7 @@ function joined(program: Program, unit: FileUnit, text: Text, id: ValueId, all?:
   const tellsApart = (part: ValueId) => (text.from !== undefined && holdsParameter(unit, part)) || !tellsNothingApart(program, unit, part);
   const apart = text.apart || parts.some((part, index) => chances[index] === 'none' && tellsApart(part));
   if (value?.kind !== 'template' && all === undefined && !text.composed && !parts.some((part) => isTextual(program, unit, part))) return [];
-  return [{ ...text, id, composed: true, apart, entropy: greatest([text.entropy, ...chances]) }];
+  return [{ ...text, id, first: text.first ?? { unit, id }, composed: true, apart, entropy: greatest([text.entropy, ...chances]) }];
 }
 
 function holdsParameter(unit: FileUnit, id: ValueId): boolean {
@@ -136,20 +178,4 @@ function isTextual(program: Program, unit: FileUnit, id: ValueId): boolean {
   const value = program.evaluate({ unit, id });
   if (value.is === 'template' || (value.is === 'constant' && typeof value.value === 'string')) return true;
   return entropyOf(program, unit, id) === 'enough' || wordsOf(unit, id).slice(-1).some((word) => isCategory(word)) || unit.facts.values[id]?.kind === 'binary';
-}
-
-/** A constant or one of several, the clock once more, or a word that many share. */
-function tellsNothingApart(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'constant' || originOf(program, unit, id)?.is === 'clock') return true;
-  if (value?.kind === 'binary' && value.operator === '+') return tellsNothingApart(program, unit, value.left) && tellsNothingApart(program, unit, value.right);
-  if (isFixed(program, unit, id)) return true;
-  // `prefixOf(tenant)` is another for each.
-  const isMadeForOne = (callOf(unit, id)?.arguments.length ?? 0) > 0;
-  return wordsOf(unit, id).slice(-1).some((word) => isCategory(word) && !(isMadeForOne && /prefix/i.test(word)));
-}
-
-function isFixed(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  return (value?.kind === 'choice' ? value.options : [id]).every((one) => program.evaluate({ unit, id: one }).is === 'constant');
 }

@@ -9,6 +9,7 @@ import type { ClockDecision } from '../program-facts.ts';
 import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
+import { latestHanded } from './latest.ts';
 import { stepsOf } from './margins.ts';
 import { isOwnVersion, isSequence, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
@@ -22,13 +23,19 @@ export function versionsIn(program: Program, unit: FileUnit): readonly ClockDeci
     if (!isVersion(key)) continue;
     const hybrid = hybridCall(program, unit, value);
     if (hybrid !== undefined) found.set(hybrid.call, decision(unit, hybrid.call.span, { decides: 'none', harmless: 'hybrid', subject: key }, [hybrid.origin]));
-    const origin = originOf(program, unit, value);
-    if (origin?.is !== 'clock' || found.has(origin.call)) continue;
-    if ((origin.shifted && !isSpread(unit, value)) || !leavesProcess(program, unit, key, within)) continue;
+    const origin = readingFor(program, unit, key, value);
+    if (origin === undefined || found.has(origin.call) || !leavesProcess(program, unit, key, within)) continue;
     found.set(origin.call, decision(unit, origin.call.span, { decides: 'version', subject: key }, [origin]));
   }
   for (const { call, key, origin } of [...handedOver(program, unit), ...assigned(program, unit)]) if (!found.has(origin.call)) found.set(origin.call, decision(unit, call.span, { decides: 'version', subject: key }, [origin]));
   return [...found.values()];
+}
+
+/** Read here, or by a function of the file that hands it in. A sequence number is the clock whatever is added to it. */
+function readingFor(program: Program, unit: FileUnit, key: string, id: ValueId): ClockOrigin | undefined {
+  const origin = originOf(program, unit, id);
+  if (origin?.is !== 'clock') return latestHanded(program, unit, id);
+  return !origin.shifted || isSequence(key) || isSpread(unit, id) ? origin : undefined;
 }
 
 /** `Date.now() * 1000n + index`: room is made for several in one millisecond, and it is the clock still. */

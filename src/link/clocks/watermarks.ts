@@ -41,7 +41,7 @@ interface Asked extends Kept {
 }
 
 function askedIn(program: Program, unit: FileUnit): readonly Asked[] {
-  return [...inObjects(program, unit), ...inStatements(program, unit), ...inMembers(program, unit)].flatMap((kept) => {
+  return [...inObjects(program, unit), ...inStatements(program, unit), ...inMembers(program, unit), ...inFields(program, unit)].flatMap((kept) => {
     const work = workAt(unit, kept.reading.call.span);
     const where = work && askedBy(program, unit, kept, work);
     return where === undefined || isStampOfRows(program, unit, kept) ? [] : [{ ...kept, where }];
@@ -101,6 +101,17 @@ const storing = /^(update|save|upsert|create|insert|patch|set|put|store|persist|
 function inMembers(program: Program, unit: FileUnit): readonly Kept[] {
   return [...unit.index.memberWrites].flatMap(([object, writes]) => writes.flatMap(({ property, event }) =>
     kept(program, unit, String(property), event.value, () => wordsOf(unit, object)).map((one) => ({ ...one, inMemory: unit.facts.values[object]?.kind === 'this' }))));
+}
+
+/** A field of whatever name that one method first asks by and then sets from the clock. */
+function inFields(program: Program, unit: FileUnit): readonly Kept[] {
+  return unit.facts.classes.flatMap(({ fields }) => fields.flatMap(({ name, writes }) => writes.flatMap(({ value, span }): readonly Kept[] => {
+    const reading = isWatermark(name) || speaksOfProgress(name) || originOf(program, unit, value)?.is !== 'clock' ? undefined : latestReading(program, unit, value);
+    const work = reading && workAt(unit, span);
+    if (reading === undefined || work === undefined) return [];
+    const before = readsOf(unit, name).filter((id) => isWithin([work.span[0], span[0]], unit.facts.values[id]?.span ?? [-1, -1]));
+    return before.some((id) => asksForLater(program, unit, id, true)) ? [{ name, reading, inMemory: true }] : [];
+  })));
 }
 
 /** Another job of the file may keep its progress under the same name: what the work itself reads says it, if it reads any. */

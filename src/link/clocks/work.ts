@@ -28,7 +28,7 @@ export function workAt(unit: FileUnit, span: Span): FunctionFacts | undefined {
 const changing = /^\$?([hm]?[sS]et|put|patch|save|store|persist|write|update|upsert|create|insert|replace|del|delete|remove|destroy|findOneAnd|findByIdAnd|findAnd|bulk|execute|enqueue|requeue|mark|claim|acquire|release)([A-Z]\w*)?$/;
 
 /** No object in memory has these, so that they count with a callback, too. */
-const ofStores = /^((insert|update|replace|delete)(One|Many)|runTransaction)$/;
+const ofStores = /^((insert|update|replace|delete)(One|Many)|runTransaction|commit)$/;
 
 /** By its name, where somebody waits for it: no map of this process. */
 export function isChanging(unit: FileUnit, call: CallEvent): boolean {
@@ -52,8 +52,12 @@ function changesByName(program: Program, unit: FileUnit, id: FunctionId, depth: 
 
 /** In an object, by assignment, or in the text of a statement. */
 export function writesColumn(program: Program, unit: FileUnit, column: string, span: Span = [0, Number.POSITIVE_INFINITY]): boolean {
-  const isSetIn = (text: string) => /\bset\b([\s\S]*?)(?:\bwhere\b|$)/i.exec(text)?.[1]?.includes(column) === true;
-  return writtenWithin(program, unit, span).some(({ key }) => key === column) || unit.facts.values.some((value) => isWithin(span, value.span) && isSetIn(textOf(value) ?? ''));
+  return writtenWithin(program, unit, span).some(({ key }) => key === column) || setClausesIn(unit, span).some((clause) => clause.includes(column));
+}
+
+/** What stands between `SET` and `WHERE` in the statements there. */
+export function setClausesIn(unit: FileUnit, span: Span): readonly string[] {
+  return unit.facts.values.flatMap((value) => (isWithin(span, value.span) ? (/\bset\b([\s\S]*?)(?:\bwhere\b|$)/i.exec(textOf(value) ?? '')?.[1] ?? []) : []));
 }
 
 export interface Written extends Member {
