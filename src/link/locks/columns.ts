@@ -1,15 +1,18 @@
 /** Rows that are locked by a time in one of their columns: whoever finds it clear, or old enough, sets it, and clears it in the end. */
 import type { LockFacts } from '../../catalog/schema.ts';
-import { callees, type Callee } from '../calls/callee.ts';
+import type { Callee } from '../calls/callee.ts';
 import { comparisonsIn, queryComparisonsIn } from '../clocks/comparisons.ts';
-import { isLeaseColumn, speaksOfLocks, speaksOfPeople } from '../clocks/names.ts';
+import { speaksOfLocks, speaksOfPeople } from '../clocks/names.ts';
 import { originOf } from '../clocks/origin.ts';
 import { wordsOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';
 import type { CallRef } from '../values/abstract.ts';
+import { agedBy } from './aged.ts';
+import { isAnswerUsed } from './leaves.ts';
 import { takesByName } from './lock-words.ts';
+import { calleesOrQuery } from './own-query.ts';
 import { countsFailures, isCleared } from './rows.ts';
 import { isDeletion, isInsertion, plainName, statementOf, type Named, type Statement } from './section/statement.ts';
 import { sqlOf } from './sql-text.ts';
@@ -34,14 +37,18 @@ export const columnFacts: LockFacts = {
 export function columnLock(program: Program, ref: CallRef, callee: OperationCallee): ColumnLock | undefined {
   if (callee.library.category !== 'database') return undefined;
   const sql = sqlOf(program, ref);
-  const agedHere = new Set([...agedIn(program, ref.unit), ...(sql === undefined ? [] : agedBySql(sql))]);
+  const asked = agedBy(program, ref, sql);
+  const agedHere = new Set([...agedIn(program, ref.unit), ...asked]);
   if (agedHere.size === 0) return undefined;
   const statement = updateAt(program, ref, callee);
   if (statement === undefined || countsFailures(statement)) return undefined;
-  const taken = statement.written.find((named) => agedHere.has(plainName(named.name)) && !isCleared(program, named, statement) && isLookedAt(program, ref, statement, plainName(named.name)));
+  const taken = statement.written.find((named) => agedHere.has(plainName(named.name)) && !isCleared(program, named, statement) && (asked.includes(plainName(named.name)) || isLookedAt(program, ref, statement, plainName(named.name))));
   const lock = taken && { column: plainName(taken.name), library: callee.library.id };
-  return lock !== undefined && (namesHolder(program, statement) || isClearedSomewhere(program, ref.unit, lock)) ? lock : undefined;
+  return lock !== undefined && (namesHolder(program, statement) || (asked.includes(lock.column) && plainlyLock.test(lock.column) && isAnswerUsed(program, ref)) || isClearedSomewhere(program, ref.unit, lock)) ? lock : undefined;
 }
+
+/** Of a row that is done with nobody needs to clear it. */
+const plainlyLock = /locked(at|until)$|^lease|^claimed/;
 
 /** `SET holder = $1, expires_at = …`: whoever comes next waits until its time has passed. */
 function namesHolder(program: Program, statement: Statement): boolean {
@@ -75,12 +82,6 @@ function agedIn(program: Program, unit: FileUnit): ReadonlySet<string> {
   });
 }
 
-/** `WHERE lease_expires_at < now()`. */
-function agedBySql(sql: string): readonly string[] {
-  const where = /^\s*update\b[\s\S]*\bwhere\b([\s\S]*)$/i.exec(sql)?.[1] ?? '';
-  return [...where.matchAll(/\b(\w{1,64})["`]?\s*<=?/g)].flatMap(([, name]) => (name !== undefined && isLeaseColumn(name) ? [plainName(name)] : []));
-}
-
 /** The condition asks for the column, or the function has compared it before. */
 function isLookedAt(program: Program, { unit, call }: CallRef, { condition }: Statement, column: string): boolean {
   if (condition.some(({ name }) => plainName(name) === column)) return true;
@@ -97,7 +98,7 @@ function isClearedSomewhere(program: Program, unit: FileUnit, lock: ColumnLock):
 }
 
 function clears(program: Program, ref: CallRef, lock: ColumnLock): boolean {
-  return callees(program, ref).some((callee) => callee.is === 'operation' && clearsColumn(program, ref, callee, lock));
+  return calleesOrQuery(program, ref).some((callee) => callee.is === 'operation' && clearsColumn(program, ref, callee, lock));
 }
 
 export function clearsColumn(program: Program, ref: CallRef, callee: OperationCallee, { column, library }: ColumnLock): boolean {

@@ -16,6 +16,7 @@ import type { Deletion } from './deletions.ts';
 import { comesFrom } from './flow.ts';
 import { givesBack } from './given-back.ts';
 import { resultsOf } from './leaves.ts';
+import { calleesOrQuery } from './own-query.ts';
 import type { Primitive } from './primitive.ts';
 import { writtenAlike } from './same.ts';
 import { releaseScript, scriptAt } from './script.ts';
@@ -28,7 +29,7 @@ type Owner = LockRelease['owner'];
 
 export function ownerOf(program: Program, ref: CallRef, primitive: Primitive): Owner {
   if (primitive.put !== undefined) return ownerOfPut(program, ref, primitive);
-  const callee = callees(program, ref).find((one) => one.is === 'operation');
+  const callee = calleesOrQuery(program, ref).find((one) => one.is === 'operation');
   if (callee?.is !== 'operation' && primitive.shaped === true) return ownerShaped(program, ref, primitive);
   if (callee?.is !== 'operation') return primitive.facts.ownerChecked ? { kind: 'checked' } : { kind: 'unknown', reason: 'how it is released is not seen' };
   if (primitive.facts.ownerChecked && callee.library === primitive.library) return { kind: 'checked' };
@@ -38,7 +39,7 @@ export function ownerOf(program: Program, ref: CallRef, primitive: Primitive): O
   return ownerOfKey(program, ref, callee.name, primitive);
 }
 
-const owners = /owner|holder|token|session|worker|instance|process|host|pid|uuid|nonce|secret|etag|match|version|(locked|held|claimed|acquired)_?(by|at)|(lock|lease|mutex|claim|run|node|unique)_?(id|value)|^(unique|identifier|value|eval\w*)$/i;
+const owners = /owner|holder|token|session|worker|instance|process(?!ing|ed|or)|host|pid|uuid|nonce|secret|etag|match|version|(locked|held|claimed|acquired)_?(by|at)|(lock|lease|mutex|claim|run|node|unique)_?(id|value)|^(unique|identifier|value|eval\w*)$/i;
 
 /** By the name of the lock alone, unless a word in the statement may mean its holder, or the very row that was made. */
 function ownerOfPut(program: Program, ref: CallRef, { ref: taken }: Primitive): Owner {
@@ -47,7 +48,7 @@ function ownerOfPut(program: Program, ref: CallRef, { ref: taken }: Primitive): 
   const mayBeOwner = (id: ValueId) => wordsAt(unit, id).some((word) => word !== key && owners.test(word));
   const isOwnId = (id: ValueId) => unit.facts.values[id]?.kind === 'member' && /^_?u?id/.test(wordOf(unit, id) ?? '');
   const told = toldTo(program, unit, call);
-  const isCleared = useOfStore(program, ref) === 'puts' && !told.some((id) => wordsAt(unit, id).some((word) => /where|^\$set$|running|locked/i.test(word)));
+  const isCleared = useOfStore(program, ref) === 'puts' && !told.some((id) => wordsAt(unit, id).some((word) => /where|^\$set$|running|locked|^is_?lock$/i.test(word)));
   if (isCleared || isWatched(ref) || isInTransaction(ref) || told.some((id) => mayBeOwner(id) || isOwnId(id))) return { kind: 'unknown', reason: 'whether the store is told who the holder is, is not known' };
   const looked = (unit.index.callsOf.get(call.function) ?? []).filter((one) => one.span[1] <= call.span[0] && one.arguments.length > 0 && useOfStore(program, { unit, call: one }) === 'looks');
   const compares = comparisonsIn(unit).some(({ function: id, equality, left, right }) => id === call.function && equality && looked.some(({ result }) => madeOf(unit, [left, right]).includes(result)));

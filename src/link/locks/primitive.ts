@@ -13,6 +13,7 @@ import { decorated } from './decorators.ts';
 import { isAnswerUsed } from './leaves.ts';
 import { marksWork } from './mark-of-work.ts';
 import { endsByItself, leaseTold } from './lease-told.ts';
+import { calleesOrQuery } from './own-query.ts';
 import { workOf } from './same-work.ts';
 import { isOwnCommand, lockFacts, lockScript } from './script.ts';
 import { isOwnCache, shapedTtl } from './shaped.ts';
@@ -56,7 +57,7 @@ export interface Primitive {
 }
 
 export function primitiveAt(program: Program, ref: CallRef): Primitive | undefined {
-  for (const callee of callees(program, ref)) {
+  for (const callee of calleesOrQuery(program, ref)) {
     const found = callee.is === 'operation' && isReached(program, ref) ? fromOperation(program, ref, callee) : undefined;
     if (found !== undefined) return found;
   }
@@ -163,7 +164,8 @@ const scriptUnread: LockAcquisition['ttl'] = { kind: 'unknown', reason: 'what ti
 
 /** `SELECT pg_advisory_lock($1)`, whichever way the text is sent. */
 function fromSql(program: Program, base: Base): Primitive | undefined {
-  const text = sqlOf(program, base.ref);
+  // Behind a function of one's own it is not seen which connection holds it.
+  const text = callees(program, base.ref).some(({ is }) => is === 'operation') ? sqlOf(program, base.ref) : undefined;
   const known = text === undefined ? undefined : sqlLocks.find(({ pattern }) => pattern.test(text));
   return known && { ...base, facts: known.facts };
 }

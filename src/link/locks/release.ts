@@ -12,6 +12,7 @@ import { clearsColumn } from './columns.ts';
 import { comesFrom } from './flow.ts';
 import { resultsOf } from './leaves.ts';
 import { isForLocking } from './lock-words.ts';
+import { calleesOrQuery } from './own-query.ts';
 import type { Primitive } from './primitive.ts';
 import { sameKey, writtenAlike } from './same.ts';
 import { releaseScript, scriptAt } from './script.ts';
@@ -30,7 +31,7 @@ export function releases(program: Program, call: CallEvent, primitive: Primitive
   if (primitive.put !== undefined) return primitive.put.includes(call);
   if (callsTheResult(unit, call, primitive) || endsSession(program, ref, primitive)) return true;
   if (primitive.shaped === true && releasesShaped(program, ref, primitive)) return true;
-  return callees(program, ref).some((callee) => callee.is === 'operation' && byOperation(program, ref, callee, primitive));
+  return calleesOrQuery(program, ref).some((callee) => callee.is === 'operation' && byOperation(program, ref, callee, primitive));
 }
 
 function releasesShaped(program: Program, ref: CallRef, primitive: Primitive): boolean {

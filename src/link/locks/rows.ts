@@ -1,12 +1,14 @@
 /** Lock columns: a row that is locked by a time or an owner in it, and freed by clearing them. */
 import type { FunctionId } from '../../extract/file-facts.ts';
-import { callees, type Callee } from '../calls/callee.ts';
+import type { Callee } from '../calls/callee.ts';
 import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
+import { calledName, callOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';
-import { optionsOf, type CallRef } from '../values/abstract.ts';
+import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
+import { calleesOrQuery } from './own-query.ts';
 import { assignments } from './section/sql-parts.ts';
 import { isDeletion, plainName, statementOf, type Named, type Statement } from './section/statement.ts';
 
@@ -53,7 +55,7 @@ export function statementsIn(program: Program, unit: FileUnit): readonly Found[]
     if (!namesLockColumn(unit)) return [];
     return unit.facts.calls.flatMap((call): readonly Found[] => {
       const ref: CallRef = { unit, call };
-      const callee = callees(program, ref).find((one) => one.is === 'operation' && one.operation.is === 'remote-call' && one.library.category === 'database');
+      const callee = calleesOrQuery(program, ref).find((one) => one.is === 'operation' && one.operation.is === 'remote-call' && one.library.category === 'database');
       if (callee?.is !== 'operation') return [];
       const statement = statementOf(program, ref, callee.name, updateAt(callee));
       return isDeletion(callee.name, statement) ? [] : [{ ref, callee, statement }];
@@ -76,9 +78,29 @@ function updateAt({ operation }: OperationCallee): number | undefined {
   return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
 }
 
-export function isCleared(program: Program, { name, value, unset, onInsert }: Named, { sql }: Statement): boolean {
+export function isCleared(program: Program, { name, value, unset, onInsert }: Named, statement: Statement): boolean {
+  const { sql } = statement;
   if (onInsert === true) return false;
-  return unset === true || (sql !== undefined && assignments(sql).some((one) => isSetToNothing(one, name))) || (value !== undefined && optionsOf(program.evaluate(value)).every((one) => one.is === 'undefined' || (one.is === 'constant' && (one.value === null || one.value === false))));
+  return unset === true || (sql !== undefined && assignments(sql).some((one) => isSetToNothing(one, name))) || (value !== undefined && isNothing(program, value, statement));
+}
+
+function isNothing(program: Program, ref: Ref, { written }: Statement): boolean {
+  // Beside a new state, an old time says when the row is due for its next step.
+  if (isEpoch(program, ref)) return written.every(({ name }) => /lock|lease|claim|^updatedat$/.test(plainName(name)));
+  return optionsOf(program.evaluate(ref)).every((one) => one.is === 'undefined' || (one.is === 'constant' && (one.value === null || one.value === false)));
+}
+
+/** `new Date(0)`, here or under a name of another file: older than any lease, it spares the condition a case. */
+function isEpoch(program: Program, { unit, id }: Ref, imported = false): boolean {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'import' && !imported) {
+    const found = program.binder.resolve(unit.path, value.specifier);
+    const other = found.kind === 'file' ? program.unit(found.path) : undefined;
+    return other?.facts.exports.some((one) => 'name' in one && one.name === value.name && 'value' in one && isEpoch(program, { unit: other, id: one.value }, true)) === true;
+  }
+  const call = callOf(unit, id);
+  const time = call?.construct === true && calledName(unit, call) === 'Date' ? unit.facts.values[call.arguments[0]?.value ?? -1] : undefined;
+  return time?.kind === 'constant' && time.value === 0;
 }
 
 /** `locked_at = NULL`. */

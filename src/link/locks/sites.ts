@@ -189,6 +189,6 @@ function sectionAt(program: Program, ref: CallRef, acquisition: Acquisition, own
 
 /** Given back nowhere, or after a failure alone, so that it can be tried again: a key for a while, or one that stays. */
 function purposeOf({ primitive, runs }: Acquisition, release: LockAcquisition['release'], ttl: LockAcquisition['ttl']): LockAcquisition['purpose'] {
-  if (release.kind !== 'never' || runs !== undefined || primitive.facts.scope !== 'lease') return 'mutual-exclusion';
+  if (release.kind !== 'never' || runs !== undefined || primitive.facts.scope !== 'lease' || primitive.column !== undefined) return 'mutual-exclusion';
   return ttl.kind === 'none' && primitive.operation.is !== 'lock' ? 'claim' : 'cooldown';
 }

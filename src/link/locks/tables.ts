@@ -1,6 +1,6 @@
 /** Tables and collections of locks, where a row is the lock: it is inserted to take it and deleted to give it back. */
 import type { LockFacts } from '../../catalog/schema.ts';
-import { callees, type Callee } from '../calls/callee.ts';
+import type { Callee } from '../calls/callee.ts';
 import { wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
@@ -8,6 +8,7 @@ import { nameAround } from '../retries/effects/question.ts';
 import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
 import { isSweptIn } from './lease-told.ts';
 import { takesByName } from './lock-words.ts';
+import { calleesOrQuery } from './own-query.ts';
 import { indexExpires } from './row-expiry.ts';
 import { fieldsOf } from './section/fields.ts';
 import { isDeletion, isInsertion, plainName, statementOf } from './section/statement.ts';
@@ -85,7 +86,7 @@ function takesOver(sql: string | undefined): boolean {
 }
 
 function erases(program: Program, ref: CallRef, row: RowLock): boolean {
-  return callees(program, ref).some((callee) => callee.is === 'operation' && erasesRow(program, ref, callee, row));
+  return calleesOrQuery(program, ref).some((callee) => callee.is === 'operation' && erasesRow(program, ref, callee, row));
 }
 
 export function erasesRow(program: Program, ref: CallRef, callee: OperationCallee, row: RowLock): boolean {

@@ -20,7 +20,7 @@ const store = /[a-z_](Repository|Repo|Dao|Db|DB|Collection)$|^(repository|dao|db
 const sending = /^(fetch|download|upload)[A-Z]/;
 
 const unseenClient: LibraryFacts = { id: 'unseen-client', title: 'a client that is out of sight', packages: [], category: 'vendor', checked: '0', exports: {}, kinds: {} };
-const unseenStore: LibraryFacts = { ...unseenClient, id: 'unseen-store', title: 'a store that is out of sight', category: 'database' };
+export const unseenStore: LibraryFacts = { ...unseenClient, id: 'unseen-store', title: 'a store that is out of sight', category: 'database' };
 
 /** Only where the code around says already that it may fail, by a handler, a retry or a wait for many: by itself a word proves too little. */
 export function askedByWords({ unit, call }: CallRef, callee: Callee): OperationCallee | undefined {
@@ -31,7 +31,7 @@ export function askedByWords({ unit, call }: CallRef, callee: Callee): Operation
   return effect === undefined || library === undefined ? undefined : { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect }, library, name };
 }
 
-function isOutOfSight(callee: Callee): boolean {
+export function isOutOfSight(callee: Callee): boolean {
   if (callee.is === 'external') return !isBuiltin(callee.package) && !localPackages.has(callee.package) && !processPackages.has(callee.package);
   return callee.is === 'unknown' || callee.is === 'parameter' || (callee.is === 'builtin' && callee.name.startsWith('.'));
 }

@@ -1,6 +1,7 @@
 /** What a member of an instance, or of a class itself, is. */
 import type { ClassFacts, FieldFacts, FunctionId, MethodFacts } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
 import { choose, optionsOf, unknown, type Abstract, type Frame, type InstanceValue } from './abstract.ts';
 import { addedMethod } from './added-methods.ts';
 import { asConstructed, handedOver } from './constructed.ts';
@@ -40,7 +41,7 @@ function filledIn(program: Program, { unit, class: id }: InstanceValue, name: st
 /** A method without a body, seen from a class that nobody can make an instance of: one of those that its subclasses have. */
 function methodValue(program: Program, instance: InstanceValue, at: InstanceValue, { name, function: id, kind }: MethodFacts): Abstract {
   const own = instance.unit.facts.classes[instance.class];
-  if (own?.abstract === true && isLeftToHeirs(at, id)) {
+  if (own?.abstract === true && isLeftToHeirs(at.unit, id)) {
     return choose(implementations(program, instance.unit, own.value).map((one) => program.property(one, name)));
   }
   const method = { is: 'function', unit: at.unit, function: id, receiver: instance } as const;
@@ -48,7 +49,7 @@ function methodValue(program: Program, instance: InstanceValue, at: InstanceValu
 }
 
 /** It has no body, or one that only throws: `throw new Error('not implemented')`. */
-function isLeftToHeirs({ unit }: InstanceValue, id: FunctionId): boolean {
+export function isLeftToHeirs(unit: FileUnit, id: FunctionId): boolean {
   const body = unit.facts.functions[id]?.body ?? [];
   return body.length === 0 || (body.at(-1)?.kind === 'throw' && body.slice(0, -1).every((node) => node.kind === 'call' && node.construct));
 }

@@ -36,6 +36,12 @@ export function answersEarly({ call }: CallRef, { unit, function: id }: Function
   return call.arguments.length < 2 && passed !== undefined && continuationOf(unit, passed.call)?.id === id;
 }
 
+/** The holder calls the function that it stands in: what that does before it asks for the lock needs none. */
+export function startsOver({ unit, call }: CallRef, fn: FunctionValue): boolean {
+  const span = fn.unit === unit ? unit.facts.functions[fn.function]?.span : undefined;
+  return span !== undefined && span[0] <= call.span[0] && call.span[1] <= span[1];
+}
+
 const records = /^(log|logger|log[A-Z]\w*|trace\w*(Start|End)|capture(Exception|Message|Error)\w*|\w*([Aa]udit|[Aa]ctivity)_?[Ll]ogs?\w*)$/;
 
 /** Logs and their like: a line that is written late or twice harms nobody. */

@@ -4,6 +4,7 @@ import type { Program } from '../../program/program.ts';
 import type { PlainEffect, SectionEffect } from '../../program-facts.ts';
 import { keyOf } from '../../retries/effects/idempotency.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { queryAt } from '../own-query.ts';
 import { isOnPool } from '../pooled.ts';
 import type { Primitive } from '../primitive.ts';
 import { methodOf } from './chain.ts';
@@ -36,7 +37,13 @@ export function fenceOf(program: Program, write: Write, primitive: Primitive, wa
   if (isIsolated(program, callee.on)) return 'same-transaction';
   if (callee.library === primitive.library && isOwnKey(ref, primitive)) return 'unique';
   if (primitive.facts.scope !== 'lease') return onConnection(program, write, primitive, way);
-  return callee.library.category === 'database' ? 'none' : keyed(program, write);
+  if (callee.library.category !== 'database') return keyed(program, write);
+  return mayShareTransaction(program, ref, primitive) ? 'unknown' : 'none';
+}
+
+/** `query(text, values, step)` for the row of the lock and for the write: in one transaction, the row keeps the next holder waiting. */
+function mayShareTransaction(program: Program, ref: CallRef, primitive: Primitive): boolean {
+  return (primitive.row ?? primitive.column) !== undefined && [ref, primitive.ref].every((one) => one.call.arguments.length > 2 && queryAt(program, one) !== undefined);
 }
 
 /** `db.insertInto('rows').values(row).execute()` says so further up. */

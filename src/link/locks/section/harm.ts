@@ -4,6 +4,7 @@ import { calleeName } from '../../calls/name.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
+import { queryAt } from '../own-query.ts';
 import { comesFromRead } from './derived.ts';
 import type { Write } from './fence.ts';
 import { fieldsOf } from './fields.ts';
@@ -38,7 +39,7 @@ export function undoes(visit: Visit, { ref, callee, statement, effect, store }: 
   if (effect !== 'idempotent' || isDeletion(callee.name, statement) || definesSchema.test(callee.name) || !visit.read.some((one) => mayBeSame(one, store))) return false;
   if (callee.library.category === 'database' && /cache/i.test(store.table ?? calleeName(ref.unit, ref.call))) return false;
   if (callee.library.category === 'database' && setsState(program, statement)) return true;
-  const isRead = (one: CallRef) => visit.readers.has(one.call) && callees(program, one).some((found) => found.is === 'operation' && found.library === callee.library);
+  const isRead = (one: CallRef) => visit.readers.has(one.call) && [queryAt(program, one), ...callees(program, one)].some((found) => found?.is === 'operation' && found.library === callee.library);
   return valuesOf(ref, statement).some((value) => comesFromRead(program, value, { isRead, seen: new Set() }));
 }
 

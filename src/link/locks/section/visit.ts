@@ -8,7 +8,6 @@ import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { SectionEffect } from '../../program-facts.ts';
 import { runIndirectly } from '../../reach/indirect.ts';
-import { presumedRemote } from '../../reach/presumed.ts';
 import { functionsInTable } from '../../reach/table.ts';
 import { isPassing } from '../../retries/effects/deed.ts';
 import { nameAround } from '../../retries/effects/question.ts';
@@ -17,13 +16,16 @@ import { answeredAt } from '../continuation.ts';
 import { keyOfLock } from '../deletions.ts';
 import { keyText } from '../key-text.ts';
 import { handlesLock, speaksOfLock } from '../lock-words.ts';
+import { queryAt } from '../own-query.ts';
 import type { Primitive } from '../primitive.ts';
 import { renewsByName } from '../renewed.ts';
 import { scriptAt, scriptEffect, type Script } from '../script.ts';
 import { sqlOf } from '../sql-text.ts';
-import { answersEarly, isRecord, runsLater } from './aside.ts';
+import { answersEarly, isRecord, runsLater, startsOver } from './aside.ts';
 import { handsOutToken } from './condition.ts';
 import { isDetached } from './detached.ts';
+import { calledOnAnother, filledInByHeirs } from './further.ts';
+import { presumedIn } from './out-of-sight.ts';
 import { leadsThrough, pathTo, type Path } from './path.ts';
 import { looksIn } from './signal.ts';
 import { statementOf } from './statement.ts';
@@ -45,6 +47,8 @@ export interface Visit {
   /** What was read so far, and by which calls. */
   readonly read: Store[];
   readonly readers: Set<CallEvent>;
+  /** What the objects out of sight are called in which something was looked up. */
+  readonly asked: Set<string>;
   /** Functions that were entered, and whether one gets past them only in time. */
   readonly entered: Map<string, boolean>;
   /** The calls that have led to the function at hand. */
@@ -70,7 +74,7 @@ export interface Visit {
 }
 
 export function newVisit(program: Program, primitive: Primitive): Visit {
-  return { program, primitive, effects: new Map(), read: [], readers: new Set(), entered: new Map(), way: [], inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0, depth: 0, passedOver: 0, openRequests: 0 };
+  return { program, primitive, effects: new Map(), read: [], readers: new Set(), asked: new Set(), entered: new Map(), way: [], inTime: false, signalled: primitive.facts.signal !== undefined, complete: true, calls: 0, depth: 0, passedOver: 0, openRequests: 0 };
 }
 
 export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | undefined): boolean {
@@ -149,7 +153,7 @@ function visitCall(visit: Visit, ref: CallRef): boolean {
   }
   visit.locksAgain ||= visit.depth < near && ref.call.used === 'awaited' && /^((try)?acquire(lock)?|lock)$/i.test(calledName(ref.unit, ref.call) ?? '');
   visit.renews ||= renewsByName(ref.unit, ref.call);
-  const [at, found] = calleesOf(visit.program, ref);
+  const [at, found] = calleesOf(visit, ref);
   return found.map((callee) => visitCallee(visit, at, callee)).every(Boolean) && found.length > 0;
 }
 
@@ -159,18 +163,16 @@ function hasEnough({ effects }: Visit): boolean {
 }
 
 /** Seen from anywhere where the chain of calls is too long to tell. */
-function calleesOf(program: Program, ref: CallRef): readonly [CallRef, readonly Callee[]] {
-  const found = callees(program, ref).map((callee) => presumedPeer(program, ref, callee) ?? callee);
+function calleesOf(visit: Visit, ref: CallRef): readonly [CallRef, readonly Callee[]] {
+  const { program, primitive } = visit;
+  // Under a lock that is bound to a connection, the function that sends the statement is entered to see on which it does.
+  const query = primitive.facts.scope === 'lease' ? queryAt(program, ref) : undefined;
+  if (query !== undefined) return [ref, [query]];
+  const found = callees(program, ref).map((callee) => presumedIn(visit, ref, callee) ?? callee);
   if (ref.frame === undefined || !found.every(({ is }) => is === 'unknown' || is === 'builtin')) return [ref, found];
   const anywhere: CallRef = { unit: ref.unit, call: ref.call };
   const others = callees(program, anywhere);
   return others.some(({ is }) => is === 'operation' || is === 'function') ? [anywhere, others] : [ref, found];
-}
-
-/** Of a store that is out of sight nobody knows what keys it has, and so what it refuses. */
-function presumedPeer(program: Program, ref: CallRef, callee: Callee): Callee | undefined {
-  const found = presumedRemote(program, ref, callee);
-  return found?.library.category === 'database' ? undefined : found;
 }
 
 function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
@@ -178,11 +180,11 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
     case 'operation':
       return visitOperation(visit, ref, callee);
     case 'function':
-      return visitCalled(visit, ref, callee.fn);
+      return [callee.fn, ...filledInByHeirs(visit.program, callee.fn)].map((fn) => visitCalled(visit, ref, fn)).every(Boolean);
     case 'class':
       return false;
     default:
-      for (const fn of [...runIndirectly(visit.program, ref), ...functionsInTable(visit.program, ref)]) visitFunction(visit, fn, fn.frame);
+      for (const fn of [...runIndirectly(visit.program, ref), ...functionsInTable(visit.program, ref), ...calledOnAnother(visit.program, ref)]) visitFunction(visit, fn, fn.frame);
       if (callee.is !== 'builtin' || !isOfLanguage(callee.name, ref)) lose(visit, ref);
       return false;
   }
@@ -190,7 +192,7 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
 
 function visitCalled(visit: Visit, ref: CallRef, fn: FunctionValue): boolean {
   const { name = '' } = fn.unit.facts.functions[fn.function] ?? {};
-  if (isRecord(name) || handlesLock(name) || answersEarly(ref, fn)) return false;
+  if (isRecord(name) || handlesLock(name) || answersEarly(ref, fn) || (visit.way.length === 0 && startsOver(ref, fn))) return false;
   if (isDetached(visit.program, ref)) {
     visit.complete = false;
     return false;

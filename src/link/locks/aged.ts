@@ -1,0 +1,48 @@
+/** Columns whose age an update asks for in its own condition: it goes through only for one who comes after their time. */
+import type { Span } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
+import { textOf } from '../calls/words.ts';
+import { lastOf, queryComparisonsIn } from '../clocks/comparisons.ts';
+import { isLeaseColumn, speaksOfLocks } from '../clocks/names.ts';
+import { once, type Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { CallRef } from '../values/abstract.ts';
+import { chainOf } from './section/chain.ts';
+import { plainName } from './section/statement.ts';
+
+interface Aged {
+  readonly column: string;
+  readonly span: Span;
+}
+
+/** `claimedAt`, `sync_started_at`, `processingSince`: since when somebody is at work on the row. */
+const atWork = /(claim(ed)?|started)(at|on|since)$|(processing|running|syncing|inflight|inprogress)(at|since)$/;
+
+const isOfHolder = (name: string) => speaksOfLocks(name) || atWork.test(plainName(name));
+
+export function agedBy(program: Program, { unit, call }: CallRef, sql: string | undefined): readonly string[] {
+  const where = /^\s*update\b[\s\S]*?\bwhere\b([\s\S]*)$/i.exec(sql ?? '')?.[1];
+  if (where !== undefined) return olderIn(where).filter((name) => isLeaseColumn(name) || isOfHolder(name)).map(plainName);
+  const all = agedInConditions(program, unit);
+  const end = all.length === 0 ? 0 : (chainOf(program, unit, call).at(-1) ?? call).span[1];
+  return all.filter(({ span }) => span[0] >= call.span[0] && span[1] <= end).map(({ column }) => column);
+}
+
+/** `lease_expires_at < now()`. */
+function olderIn(text: string): readonly string[] {
+  return [...text.matchAll(/\b(\w{1,64})["`]?\s*<(?!>)/g)].flatMap(([, name]) => name ?? []);
+}
+
+const asking = ['where', 'andWhere', 'orWhere', 'whereRaw', 'orWhereRaw'];
+
+/** `{ lockedAt: { lt: limit } }`, `.where('locked_until', '<', now)`, `.where('leaseUntil < :now')`. */
+function agedInConditions(program: Program, unit: FileUnit): readonly Aged[] {
+  return once<readonly Aged[]>(program, 'locks: aged in conditions', unit, [], () => {
+    const built = queryComparisonsIn(unit).flatMap(({ key, span, later }) => (later ? [] : [{ column: key, span }]));
+    const written = callsNamed(unit, asking).flatMap(({ arguments: given, span }) => {
+      const [first = '', second = ''] = given.map(({ value }) => textOf(unit.facts.values[value]) ?? '');
+      return (/^<=?$/.test(second) ? [lastOf(first)] : olderIn(first)).map((column) => ({ column, span }));
+    });
+    return [...built, ...written].filter(({ column }) => isOfHolder(column)).map(({ column, span }) => ({ column: plainName(column), span }));
+  });
+}
