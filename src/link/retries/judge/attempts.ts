@@ -26,7 +26,7 @@ export interface Attempts {
 
 export function attemptsOf(program: Program, turn: Turn, at: Place, failing: readonly Path[], region?: LoopRegion): Attempts {
   const head = region === undefined ? [] : headBounds(program, turn, at, region);
-  const seen = failing.map((path) => [...head, ...pathBounds(program, turn, at, path)]);
+  const seen = failing.map((path) => [...head, ...pathBounds(program, turn, at, path, failing)]);
   const hasLimit = seen.some((bounds) => bounds.length > 0);
   const perPath = failing.map((path, index) => {
     const bounds = seen[index] ?? [];
@@ -123,10 +123,15 @@ function listBound(program: Program, at: Place, over: number, form: LoopRegion['
   return [array?.kind === 'array' && !array.elements.some(({ spread }) => spread) ? { by: 'count', count: array.elements.length } : { by: 'count' }];
 }
 
-function pathBounds(program: Program, turn: Turn, at: Place, path: Path): readonly Bound[] {
+function pathBounds(program: Program, turn: Turn, at: Place, path: Path, failing: readonly Path[]): readonly Bound[] {
   return testsOf(path)
-    .map(({ value, truth }) => boundOf(program, { ...at, id: value }, truth, turn) ?? firstTurnBound(program, { ...at, id: value }, truth, turn) ?? flagBound(at.unit, value, truth, path))
+    .map(({ value, truth }) => unlessIdle(boundOf(program, { ...at, id: value }, truth, turn), value, truth, failing) ?? firstTurnBound(program, { ...at, id: value }, truth, turn) ?? flagBound(at.unit, value, truth, path))
     .filter((bound) => bound !== undefined);
+}
+
+/** `if (keepAlive) clearInterval(keepAlive)`: whatever its name says, it goes round either way. */
+function unlessIdle(bound: Bound | undefined, value: ValueId, truth: boolean, failing: readonly Path[]): Bound | undefined {
+  return bound?.by === 'shutdown' && failing.flatMap(testsOf).some((test) => test.value === value && test.truth !== truth) ? undefined : bound;
 }
 
 /** `if (retried) throw error; retried = true`: the next turn does not pass. */

@@ -1,11 +1,11 @@
 /** What names say where nothing else tells a poll from a retry, or a connection from another call. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { calledName } from '../../calls/words.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { calledName, wordsWithin } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 
 const polls = /^(wait|await)(?=[A-Z_]|$)|^poll|Poll|^until(?=[A-Z]|$)|(Ready|Readiness|Healthy)$/;
-/** `waitAndRetry`, `waitForLock`. */
-const retrying = /AndRetry|(For|Acquire)\w*Lock$/;
+/** `waitAndRetry`, `waitForLock`, `markReady`. */
+const retrying = /AndRetry|(For|Acquire)\w*Lock$|(^mark|Mark|^set)\w*(Ready|Healthy)$/;
 /** `wait-for-db.ts`: all that it does is to probe until something is up. */
 const waitingScript = /(^|\/)wait-for-(?![^/]*lock)[^/]+$/;
 
@@ -16,6 +16,13 @@ export function isPollName(unit: FileUnit, id: FunctionId): boolean {
     if (at.name !== undefined) return polls.test(at.name) && !retrying.test(at.name);
   }
   return false;
+}
+
+export const attempting = /[aA]ttempt|([rR]et|^t|_t|T)r(y|ies)/;
+
+/** `attempt < most`, `retries > 0`. */
+export function asksAttempts(unit: FileUnit, test: ValueId): boolean {
+  return unit.facts.values[test]?.kind === 'binary' && wordsWithin(unit, test).some((word) => attempting.test(word));
 }
 
 const connecting = /^(re)?connect|^establish|^subscribe$|^(re)?subscribe|^listen$|^openConnection|^createConnection|^createChannel|^dial$/i;

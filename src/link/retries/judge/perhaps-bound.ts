@@ -1,8 +1,9 @@
 /** 'For ever' is a claim: tests on the way round that are not understood, and that may well end it, leave it open. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Ref } from '../../values/abstract.ts';
+import { atomsOf } from '../flow/atoms.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { boundOf, type Bound } from '../turns/bound.ts';
@@ -54,24 +55,31 @@ function mayCount(program: Program, unit: FileUnit, id: ValueId, staysBelow: boo
 /** Ends that depend on what callers give, or on what a timer does. */
 export function endedElsewhere(program: Program, turn: Turn, at: Place, path: Path, failing: readonly Path[]): Bound | undefined {
   const passed = testsOf(path).filter(({ truth }) => !truth);
-  // Where the comparison calls something the way forks before it, and has passed the first half alone.
-  const isPassed = (id: ValueId): boolean => passed.some(({ value }) => value === id);
-  const optional = at.unit.facts.values.some((value, id) => value.kind === 'choice' && (isPassed(id) || isPassed(value.options[0])) && isOptionalLimit(program, turn, { ...at, id }));
-  if (optional || passed.some(({ value }) => isLimitOfOthers(program, turn, { ...at, id: value }, failing))) return { by: 'unknown', reason: 'it has a limit where one is given' };
+  if (passesOptionalLimit(program, turn, at, path) || passed.some(({ value }) => isLimitOfOthers(program, turn, { ...at, id: value }, failing))) return { by: 'unknown', reason: 'it has a limit where one is given' };
   const flagged = failing.flatMap(testsOf).some(({ value, truth }) => !truth && isDeadlineFlag(at.unit, value));
   return flagged ? { by: 'unknown', reason: 'it looks at a flag that is set when its time is up' } : undefined;
 }
 
-/** `options.most && elapsed > options.most`. */
-function isOptionalLimit(program: Program, turn: Turn, ref: Ref): boolean {
+function passesOptionalLimit(program: Program, turn: Turn, at: Place, path: Path): boolean {
+  // Where the comparison calls something the way forks before it, and has passed the first half alone.
+  const hasPassed = (id: ValueId, operator: '&&' | '||'): boolean => atomsOf(at.unit.facts, id, operator === '||').some((atom) => path.tests.includes(atom.value * 2 + Number(atom.truth)));
+  return at.unit.facts.values.some((value, id) => value.kind === 'choice' && (value.operator === '&&' || value.operator === '||')
+    && (hasPassed(id, value.operator) || hasPassed(value.options[0], value.operator)) && isOptionalLimit(program, turn, { ...at, id }, value.operator));
+}
+
+/** `options.most && elapsed > options.most`, which ends it; `most === undefined || attempt < most`, which lets it go on. */
+function isOptionalLimit(program: Program, turn: Turn, ref: Ref, operator: '&&' | '||'): boolean {
   const { values } = ref.unit.facts;
   const value = values[ref.id];
-  if (value?.kind !== 'choice' || value.operator !== '&&') return false;
+  if (value?.kind !== 'choice' || value.operator !== operator) return false;
   const [guard, test] = value.options;
-  const [asked, compared] = [values[guard], values[test]];
-  const limit = asked?.kind === 'binary' ? asked.left : guard;
+  const [limit, compared] = [askedIn(values[guard]) ?? guard, values[test]];
   if (compared?.kind !== 'binary' || !sameValue(ref.unit, limit, compared.right) || isSwitchedOff(program, { ...ref, id: limit })) return false;
-  return boundOf(program, { ...ref, id: test }, false, turn) !== undefined;
+  return boundOf(program, { ...ref, id: test }, operator === '||', turn) !== undefined;
+}
+
+function askedIn(guard: Value | undefined): ValueId | undefined {
+  return guard?.kind === 'binary' ? guard.left : guard?.kind === 'unary' ? guard.operand : undefined;
 }
 
 /** The same in two steps: `if (options.most) { if (elapsed > options.most) throw error; }`. */

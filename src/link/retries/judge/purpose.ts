@@ -28,6 +28,8 @@ const refused = /unsupported|not[ _]?supported|supported[ _]only|only[ _]support
 /** The answer was lost, or the peer failed on the way: nobody knows how far it came. */
 const perhapsDone = /^(500|502|504|ECONNRESET|ECONNABORTED|ETIMEDOUT|ESOCKETTIMEDOUT|EPIPE|UND_ERR_(HEADERS_TIMEOUT|BODY_TIMEOUT|SOCKET))$/;
 
+export const isOfConnection = (word: string): boolean => perhapsDone.test(word);
+
 /** Somebody else holds the lock: `if (!(error instanceof ResourceLockedError)) throw error`. */
 const lockTaken = /contention|contended|(resource|already|is|be)_?locked|^E?LOCKED$|^LockedError$|lock_?(is_?)?(taken|held|busy|conflict|not_?(available|acquired)|unavailable)|(taken|held|busy)_?lock|could_?not_?(acquire|obtain|get)_?lock|^55P03$/i;
 

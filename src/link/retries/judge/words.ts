@@ -19,10 +19,12 @@ const codes = /^(?:[A-Z][A-Z0-9_]{3,}|\d{3})$/;
 const ofMachine = /^SQLITE_|^(?:EEXIST|ENOENT|ENOTEMPTY|EBUSY|EPERM|EMFILE|EACCES|EADDRINUSE)$/;
 /** The code at the head of a message, or of a pattern that has no alternatives. */
 const inMessage = /^\/?\^?(SQLITE_[A-Z]+)(?![A-Z])[^|]*$/;
+/** What SQLite says in words of SQLITE_BUSY and SQLITE_LOCKED. */
+const busy = /^\/?database (table )?is locked(\/i?)?$/;
 
 /** Files, a port that is taken, and a database that is a file: nothing but this machine has failed. */
 export function isOnMachine(words: readonly string[]): boolean {
-  const told = words.map((word) => inMessage.exec(word)?.[1] ?? word).filter((word) => codes.test(word));
+  const told = words.map((word) => inMessage.exec(word)?.[1] ?? (busy.test(word) ? 'SQLITE_BUSY' : word)).filter((word) => codes.test(word));
   return told.length > 0 && told.every((word) => ofMachine.test(word));
 }
 

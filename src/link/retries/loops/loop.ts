@@ -5,6 +5,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { isRefuted } from '../flow/assume.ts';
+import { withDeclared } from '../flow/declared.ts';
 import { meaningOf } from '../flow/meaning.ts';
 import { distinct, start, testsOf, type Path } from '../flow/path.ts';
 import { sameValue } from '../flow/same-value.ts';
@@ -85,7 +86,8 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
   const meaning = meaningOf(scope);
   const walked = new PathWalk(meaning);
   const passes = (path: Path) => (region.test === undefined ? path : meaning.assume(path, region.test, true));
-  const entered = region.form === 'do' ? [start] : walked.block(region.head, [start]).map(passes).filter((path) => path !== undefined);
+  const first = withDeclared(scope, [start]);
+  const entered = region.form === 'do' ? first : walked.block(region.head, first).map(passes).filter((path) => path !== undefined);
   const body = walked.block(region.body, entered);
   const ended = [...body, ...walked.take('continue', [undefined, region.label])];
   const updated = walked.block(region.update, region.form === 'do' ? walked.block(region.head, ended) : ended);

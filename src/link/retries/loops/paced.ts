@@ -6,9 +6,8 @@ import type { BindingId, Value } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import { testsOf } from '../flow/path.ts';
 import { attemptsOf, countsInHead, variablesIn } from '../judge/attempts.ts';
+import { attempting } from '../judge/names.ts';
 import type { Loop, LoopPaths } from './loop.ts';
-
-const attempting = /[aA]ttempt|([rR]et|^t|_t|T)r(y|ies)/;
 
 export function isPacedByFailure(program: Program, loop: Loop, paths: LoopPaths): boolean {
   const { unit, region } = loop;

@@ -3,7 +3,7 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { attemptsOf, countsInHead } from '../judge/attempts.ts';
+import { attemptsOf, countsInHead, type Place } from '../judge/attempts.ts';
 import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-tell.ts';
 import { isRunByEngine } from '../judge/by-engine.ts';
 import { delayOf } from '../judge/delay.ts';
@@ -25,6 +25,9 @@ import { goesOnAlike, movesOn, triesVariants } from './moves-on.ts';
 import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
+import { changedInBranches } from './met-otherwise.ts';
+import { pagingOf, type Paging } from './same-page.ts';
+import { attemptsUntilDone, reconnectsUntilBack } from './until-done.ts';
 import { triesUntilAnswered } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
@@ -55,11 +58,22 @@ function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPat
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
   if (isInProcess(program, loop, paths, tried) || triesVariants(loop)) return false;
   const paced = isPacedByFailure(program, loop, paths);
-  const same = paced ? 'same' : sameness(program, loop, tried);
+  const paging = pagingOf(loop, paths.failing, tried);
+  const same = paced ? 'same' : samenessAfterFailure(program, loop, paths, tried, paging);
   if (same === 'differs' || isPoll(program, loop, paths, tried)) return false;
   if (drawsAnother(program, loop, paths.failing, tried) || asksPerson(program, loop.unit, callsIn([loop.region]))) return false;
   if (movesOn(loop, paths, tried, paced)) return false;
-  return paths.clean.length === 0 || paced || isRetryAmongOtherTurns(program, loop, paths, tried, same);
+  return paced || paging !== undefined || isRetryByItsWays(program, loop, paths, tried, same);
+}
+
+/** What is done with a page once it is there is not done again where it did not come. */
+function samenessAfterFailure(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], paging: Paging | undefined): Sameness {
+  return paging === undefined ? sameness(program, { ...loop, kept: changedInBranches(loop, paths) }, tried) : sameness(program, { ...loop, kept: paging.kept }, [paging.call]);
+}
+
+function isRetryByItsWays(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
+  if (paths.clean.length === 0 || reconnectsUntilBack(loop, paths)) return true;
+  return (same === 'same' && attemptsUntilDone(program, loop, paths, tried)) || isRetryAmongOtherTurns(program, loop, paths, tried, same);
 }
 
 /** A function that cannot await gets no answer from across the network between two turns, unless it is known to block for it. */
@@ -104,8 +118,10 @@ function isBorne({ failure }: Path): boolean {
 
 export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop): RetryConstruct {
   const { unit, region, turn } = loop;
-  const { attempts: bound, shutdown } = attemptsOf(program, turn, loop, paths.failing, region);
-  const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => attemptsOf(program, turn, { unit, frame }, paths.failing, region).attempts);
+  const paging = pagingOf(loop, paths.failing, tried);
+  const boundAt = (at: Place) => (paging === undefined ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, paging.failing));
+  const { attempts: bound, shutdown } = boundAt(loop);
+  const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => boundAt({ unit, frame }).attempts);
   const own = delayOf(program, turn, loop, paths.failing);
   const { delay, jitter } = asCallersTell(program, unit, loop.function, own, (frame) => delayOf(program, turn, { unit, frame }, paths.failing));
   const byEngine = tried.some((call) => isRunByEngine(program, unit, call));
@@ -121,7 +137,7 @@ export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop
     jitter,
     purpose,
     ...whetherRolledBack(program, unit, paths.failing),
-    lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) }),
+    lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) || paging !== undefined }),
     retries,
     ...effects,
     related: relatedTo(unit, tried),

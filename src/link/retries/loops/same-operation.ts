@@ -8,6 +8,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import { reachOfCall } from '../tried/reach.ts';
+import { callsBehind } from '../tried/tried-calls.ts';
 import { changeOf, nextOfProperty } from '../turns/carried.ts';
 import { walk } from '../../tree/walk.ts';
 import { isChangedOnLeaving } from './changed-on-leaving.ts';
@@ -18,6 +19,8 @@ export interface Again {
   readonly unit: FileUnit;
   readonly turn: Turn;
   readonly region?: LoopRegion;
+  /** Variables that a failure leaves as they are. */
+  readonly kept?: ReadonlySet<number>;
 }
 
 /** 'counter': the same thing, which is told the number of the turn. */
@@ -27,7 +30,7 @@ const order = { same: 0, counter: 1, differs: 2 } as const;
 
 export function sameness(program: Program, loop: Again, calls: readonly CallEvent[]): Sameness {
   const given = (call: CallEvent) => call.arguments.map(({ value }) => of(program, loop, value, 0));
-  return worst(calls.flatMap((call) => [call, ...statementsIn(program, loop, call)]).flatMap((call) => [calleeSameness(program, loop, call), ...given(call)]));
+  return worst(calls.flatMap((call) => [call, ...statementsIn(program, loop, call).filter((one) => !isNextTurn(loop, one))]).flatMap((call) => [calleeSameness(program, loop, call), ...given(call)]));
 }
 
 /** What a transaction that is tried does: `insert({ name: candidate(n) })` inserts something else each time; and what a helper or a promise is given to run: `bounded(() => ask(models[n]))`. */
@@ -40,6 +43,12 @@ function statementsIn(program: Program, { unit }: Again, call: CallEvent): reado
     // What a promise is made of are the events of something: `tools[n]()` has begun it.
     return callsWithin(unit, value.function).filter((one) => call.construct || (transaction ? callees(program, { unit, call: one }).some((callee) => callee.is === 'operation') : reachOfCall(program, { unit, call: one }) !== 'local'));
   });
+}
+
+/** `again(left - 1).then(resolve)`, in a callback of what is tried, is no part of this attempt. */
+function isNextTurn({ unit, turn }: Again, call: CallEvent): boolean {
+  const handed = [...turn.parameters.values()].flatMap((next) => (next !== 'counter' && isCounted(unit.facts, next.id) ? [next.id] : []));
+  return handed.length > 0 && callsBehind(unit, call.result).some((one) => one.arguments.some(({ value }) => handed.includes(value)));
 }
 
 function worst(all: readonly Sameness[]): Sameness {
@@ -166,7 +175,7 @@ function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: Va
   return worst([into(value.object), typeof value.property === 'string' ? 'same' : derived([into(value.property)])]);
 }
 
-const staysForAttempts = ({ unit, region }: Again, binding: number): boolean => region !== undefined && isChangedOnLeaving(unit, region, binding);
+const staysForAttempts = ({ unit, region, kept }: Again, binding: number): boolean => kept?.has(binding) === true || (region !== undefined && isChangedOnLeaving(unit, region, binding));
 
 function carried(program: Program, loop: Again, id: ValueId, value: Extract<Value, { kind: 'merge' | 'variable' }>, depth: number): Sameness {
   const change = changeOf(program, { unit: loop.unit, id }, loop.turn);
@@ -184,11 +193,11 @@ function parameterSameness(program: Program, loop: Again, id: ValueId, value: Ex
   return isAnother(next.unit, next.id, value, 0) ? 'differs' : 'same';
 }
 
-/** `messages.push(correction)`: a list from before the loop, to which each turn adds. */
+/** `messages.push(correction)`: a list from before the loop, to which each turn adds; not one of what was caught. */
 function isAddedTo({ unit, region }: Again, id: ValueId): boolean {
   const made = unit.facts.values[id]?.span;
   if (region === undefined || made === undefined || contains(region.span, made)) return false;
-  return methodCalls(unit, 'push').some(({ call, object }) => object === id && contains(region.span, call.span));
+  return methodCalls(unit, 'push').some(({ call, object }) => object === id && contains(region.span, call.span) && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind !== 'caught');
 }
 
 const marking = new Set(['add', 'push', 'delete', 'set']);

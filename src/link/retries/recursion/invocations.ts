@@ -53,7 +53,7 @@ function retriesByItself(program: Program, unit: FileUnit, call: CallEvent): boo
   return found.is === 'operation' && found.operation.is === 'retry';
 }
 
-const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|connect(ion)?_error|crash)$/i;
+const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|unexpected-response|connect(ion)?_error|crash)$/i;
 
 function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['how'] {
   const callee = unit.facts.values[call.callee];

@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
+import { calledName } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
@@ -36,6 +37,7 @@ import { delayedRun } from './own-timers.ts';
 import type { Invocation } from './invocations.ts';
 import { isNoPoll } from './no-poll.ts';
 import { isFirstAfterLoss } from './once-there.ts';
+import { handsOnTheSame } from './same-again.ts';
 import { unlessToldApart } from './told-apart.ts';
 import { WaysRound } from './ways-round.ts';
 import { asCallersTell, attemptsTold } from '../judge/as-callers-tell.ts';
@@ -120,10 +122,15 @@ function retryOf(program: Program, unit: FileUnit, circle: Circle, failing: read
   if (isPollName(unit, circle.start) || decidesFirst(program, unit, circle) || triesByItself(program, unit, circle)) return undefined;
   const turn = turnOf(unit, circle);
   const tried = triedRound(program, unit, circle, failing);
-  if (tried.length === 0 || (sameness(program, { unit, turn }, tried) === 'differs' && !isPaced(program, { unit, circle, failing, turn, tried }))) return undefined;
+  if (tried.length === 0 || triesAnother(program, { unit, circle, failing, turn, tried })) return undefined;
   if ([isNotThereYet, isProbe].some((is) => is(program, unit, failing, tried)) || asksPerson(program, unit, callsWithin(unit, circle.start))) return undefined;
   const retry = { unit, circle, failing, turn: { ...turn, ...beforeTrying(unit, circle, tried) }, tried };
   return circle.closing.how === 'call' && beginsAfresh(program, unit, failing, tried) && !isCounted(program, retry) ? undefined : retry;
+}
+
+function triesAnother(program: Program, retry: RecursiveRetry): boolean {
+  const { unit, circle, failing, turn, tried } = retry;
+  return sameness(program, { unit, turn }, tried) === 'differs' && !isPaced(program, retry) && !handsOnTheSame(program, unit, circle, failing);
 }
 
 /** It counts its retries, and waits before each: whatever else it hands on anew, it waits for whoever has failed to recover. */
@@ -143,9 +150,9 @@ function triesByItself(program: Program, unit: FileUnit, { start, chain }: Circl
 }
 
 /** A handler that asks something else before it calls again has reasons of its own. */
-function decidesFirst(program: Program, unit: FileUnit, { chain, closing }: Circle): boolean {
+function decidesFirst(program: Program, unit: FileUnit, { start, chain, closing }: Circle): boolean {
   if (closing.how === 'timer' || !chain.some(({ how }) => how === 'failed-event')) return false;
-  if (chain.length > 2) return true;
+  if (chain.length > 2 && !(isConnecting(unit, start) && isRestarting(unit, closing.from))) return true;
   const call = closing.call?.span[0] ?? 0;
   let asks = false;
   walk(unit.facts.functions[closing.from]?.body ?? [], (node) => {
@@ -162,18 +169,24 @@ function triedRound(program: Program, unit: FileUnit, circle: Circle, failing: r
   if (resent.length > 0) return resent;
   if (circle.chain.some(({ how }) => how === 'failed-event') && isEventOfMachine(program, { is: 'function', unit, function: circle.start })) return [];
   const own = triedCalls(program, unit, failing);
-  const rejected = circle.chain.filter(({ how }) => how === 'rejected').flatMap(({ call }) => {
-    const callee = call && unit.facts.values[call.callee];
-    return callee?.kind === 'member' ? callsBehind(unit, callee.object) : [];
-  });
+  const rejected = circle.chain.filter(({ how }) => how === 'rejected').flatMap(({ call }) => chainedBefore(program, unit, call));
   const found = [...new Set([...own, ...rejected])].filter((call) => call !== circle.closing.call && reachOfCall(program, { unit, call }) !== 'local');
   if (found.length > 0) return found;
   const body = unit.facts.functions[circle.start]?.body ?? [];
   const all = callsIn(body).filter((call) => call !== circle.closing.call && !leadsRound(program, unit, circle, call));
   const far = all.filter((call) => reachOfCall(program, { unit, call }) !== 'local');
-  if (far.length > 0 || circle.closing.how !== 'timer' || !circle.chain.some(({ how }) => how === 'failed-event')) return far;
+  if (far.length > 0 || !circle.chain.some(({ how }) => how === 'failed-event')) return far;
   // What an event tells of may be a socket of any make.
-  return all.slice(0, 1);
+  return (circle.closing.how === 'timer' ? all : all.filter((call) => call.construct && /Socket|Connection$|^EventSource$/.test(calledName(unit, call) ?? ''))).slice(0, 1);
+}
+
+/** What a handler of rejections hears of; of a chain that begins with nothing, `Promise.resolve().then(() => ask())`, what its steps return. */
+function chainedBefore(program: Program, unit: FileUnit, handling: CallEvent | undefined): readonly CallEvent[] {
+  const callee = unit.facts.values[handling?.callee ?? -1];
+  const links = callee?.kind === 'member' ? callsBehind(unit, callee.object) : [];
+  if (links.some((call) => reachOfCall(program, { unit, call }) !== 'local' && calledName(unit, call) !== 'then')) return links;
+  const steps = links.filter((call) => calledName(unit, call) === 'then').map((call) => unit.facts.values[call.arguments[0]?.value ?? -1]);
+  return [...links, ...steps.flatMap((step) => (step?.kind === 'function' ? (unit.index.callsOf.get(step.function) ?? []).filter(({ used }) => used === 'returned' || used === 'awaited') : []))];
 }
 
 function leadsRound(program: Program, unit: FileUnit, circle: Circle, call: CallEvent): boolean {

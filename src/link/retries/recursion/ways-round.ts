@@ -1,10 +1,12 @@
 /** Ways from the start of a function to the invocation that closes the circle, over the functions between. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
+import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import { withDeclared } from '../flow/declared.ts';
 import { meaningOf } from '../flow/meaning.ts';
 import { distinct, failedStart, start, type Path } from '../flow/path.ts';
 import { PathWalk, type Meaning } from '../flow/walk-paths.ts';
+import { asksAttempts } from '../judge/names.ts';
 import { waitsOf } from '../waits/wait.ts';
 import type { Circle } from './circles.ts';
 import type { Invocation } from './invocations.ts';
@@ -55,7 +57,7 @@ export class WaysRound {
 
   private walk({ function: id, entry }: Pick<Stage, 'function' | 'entry'>): PathWalk {
     const walked = new PathWalk(this.meaningOf(id));
-    walked.block(this.unit.facts.functions[id]?.body ?? [], entry);
+    walked.block(this.unit.facts.functions[id]?.body ?? [], withDeclared({ program: this.program, unit: this.unit, function: id }, entry));
     return walked;
   }
 
@@ -83,9 +85,15 @@ function handlerPaths({ how }: Invocation): readonly Path[] {
   return how === 'failed-event' ? [failedStart] : [start];
 }
 
+/** `if (attempts >= most) return`, before the listener is set: the next turn must pass it too. All else may have changed by the time of the event. */
+function isLimit(unit: FileUnit, test: ValueId): boolean {
+  const value = unit.facts.values[test];
+  return value?.kind === 'binary' && /^[<>]/.test(value.operator) && asksAttempts(unit, test);
+}
+
 /** What the way of being run adds: a failure, or the wait that it is chained to. */
 function arriving(program: Program, unit: FileUnit, { how, call }: Invocation, path: Path): Path {
-  if (how === 'failed-event') return failedStart;
+  if (how === 'failed-event') return { ...failedStart, tests: path.tests.filter((test) => isLimit(unit, test >> 1)) };
   if (how === 'event') return start;
   const callee = call && unit.facts.values[call.callee];
   if (how === 'rejected') return path.failure === undefined ? { ...path, failure: { by: 'entry' } } : path;

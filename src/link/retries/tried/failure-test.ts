@@ -14,6 +14,7 @@ import { isVerdict } from './result-object.ts';
 import { falseMeansFailure } from './falsy-failure.ts';
 import { tellsFailure } from './state-words.ts';
 import { statusCodeAt } from './status-codes.ts';
+import { callsBehind } from './tried-calls.ts';
 import { wordIn } from '../../values/word.ts';
 
 export interface Judged {
@@ -52,7 +53,7 @@ const says = (bad: boolean, contention = false): Judged => ({ says: bad ? 'faile
 /** `(err, data) => { if (err) … }`. */
 function isErrorParameter(unit: FileUnit, value: Extract<Value, { kind: 'parameter' }>): boolean {
   const fn = unit.facts.functions[value.function];
-  return value.index === 0 && fn?.name === undefined && /^(e|err|error)$/i.test(fn?.parameters[0]?.name ?? '');
+  return value.index === 0 && (fn?.name === undefined || unit.index.passedTo.has(value.function)) && /^(e|err|error)$/i.test(fn?.parameters[0]?.name ?? '');
 }
 
 // ------------------------------------------------------------------------------------------------ where the answer comes from
@@ -120,6 +121,7 @@ function comparison(program: Program, unit: FileUnit, value: Extract<Value, { ki
   if (value.operator === 'in') return hasError(unit, value, truth);
   const status = statusCompared(program, unit, value, truth);
   if (status !== undefined) return status;
+  if (isToldToRetry(unit, value, truth)) return failed;
   const right = program.evaluate({ unit, id: value.right });
   if (right.is !== 'constant' && right.is !== 'undefined') return undefined;
   const constant = right.is === 'undefined' ? undefined : right.value;
@@ -127,6 +129,13 @@ function comparison(program: Program, unit: FileUnit, value: Extract<Value, { ki
 }
 
 type Compared = Pick<Extract<Value, { kind: 'binary' }>, 'left' | 'operator' | 'right'>;
+
+/** `outcome === Outcome.Retry`, `verdict === 'retry'`, of what is made of an answer. */
+function isToldToRetry(unit: FileUnit, { left, operator, right }: Compared, truth: boolean): boolean {
+  const told = unit.facts.values[right];
+  const word = told?.kind === 'member' ? told.property : told?.kind === 'constant' ? told.value : undefined;
+  return (truth ? /^===?$/ : /^!==?$/).test(operator) && /^retry(_?able)?$/i.test(String(word)) && callsBehind(unit, left).some(({ used }) => used === 'awaited');
+}
 
 /** `'error' in result`. */
 function hasError(unit: FileUnit, { left, right }: Compared, truth: boolean): Judged | undefined {

@@ -9,8 +9,11 @@ import type { FileUnit } from '../../program/unit.ts';
 import { wordIn } from '../../values/word.ts';
 import { testsOf, type Failure, type Path } from '../flow/path.ts';
 import { notYetText, textsOf } from '../judge/in-words.ts';
+import { asksAttempts } from '../judge/names.ts';
 import { isDenial, wordsIn } from '../judge/words.ts';
 import { waitsOf } from '../waits/wait.ts';
+import { answerOfHandler } from './answer-of-handler.ts';
+import { changesSomething } from './changes-something.ts';
 import { takesLock } from './lock.ts';
 import { reachOfCall } from './reach.ts';
 import { callsBehind, callsIn } from './tried-calls.ts';
@@ -23,13 +26,21 @@ export interface Round {
 }
 
 /** The same ways, with a failure on those that pause after one that no test tells of. */
-export function withPresumed(program: Program, round: Round, paths: readonly Path[]): readonly Path[] {
+export function withPresumed(program: Program, round: Round, ways: readonly Path[]): readonly Path[] {
+  const paths = ways.map((path) => withCaughtByHelper(program, round, path));
   const clean = paths.filter(({ failure }) => failure === undefined);
   const pausing = clean.filter(({ waits }) => waits.length > 0);
   const failure = pausing.length === 0 ? undefined : presumedIn(program, round, pausing, paths);
   // Who gets the lock, or is out of time, does not pause, and is not always seen to leave.
   if (failure === undefined || (pausing.length < clean.length && !failure.contention)) return paths;
   return [...paths.filter((path) => path.failure !== undefined), ...pausing.map((path) => ({ ...path, failure }))];
+}
+
+/** The helper has caught it, and gives this answer to nothing else. */
+function withCaughtByHelper(program: Program, round: Round, path: Path): Path {
+  const told = path.failure === undefined ? answerOfHandler(program, round.unit, path) : undefined;
+  if (told?.alone !== true || speaksOfWaiting(program, round, told.call, testsOf(path).filter(({ value, truth }) => truth !== isDenial(round.unit, value)).map(({ value }) => value))) return path;
+  return { ...path, failure: { by: 'test', value: told.call.result, contention: asksForLock(program, round, told.call, [told.call]), presumed: true } };
 }
 
 function presumedIn(program: Program, round: Round, clean: readonly Path[], all: readonly Path[]): Extract<Failure, { by: 'test' }> | undefined {
@@ -39,7 +50,7 @@ function presumedIn(program: Program, round: Round, clean: readonly Path[], all:
   const call = asked.find((one) => tested.some((id) => callsBehind(unit, id).includes(one))) ?? unlessCaught(asked[0], all);
   if (call === undefined || asked.some((one) => standsInLine(program, unit, one))) return undefined;
   const contention = asksForLock(program, round, call, asked);
-  return contention || isOfPeer(program, unit, call, clean) || saysFailed(program, round, call, tested) ? { by: 'test', value: call.result, contention, presumed: true } : undefined;
+  return contention || isOfPeer(program, unit, call, clean) || saysFailed(program, round, call, tested) || isAttempted(program, round, call, clean) ? { by: 'test', value: call.result, contention, presumed: true } : undefined;
 }
 
 /** A call whose answer nobody tests, and whose handler goes round, fails by throwing: the other ways are those on which it went well. */
@@ -80,13 +91,29 @@ function isOfPeer(program: Program, unit: FileUnit, call: CallEvent, clean: read
     || unit.facts.values.some((value) => value.kind === 'member' && leftOver.test(String(value.property)) && callsBehind(unit, value.object).includes(call));
 }
 
-const failedText = /(fail|unsuccessful|could not|unable to|error).*(retr(y|ies)|try(ing)? again)|(retrying|attempt).*fail/i;
+const failedText = /(fail|unsuccessful|not successful|could not|unable to|error).*(retr(y|ies)|try(ing)? again)|(retrying|attempt).*fail/i;
 
-function saysFailed(program: Program, { unit, function: id, body }: Round, call: CallEvent, tested: readonly ValueId[]): boolean {
+function speaksOfWaiting(program: Program, { unit, function: id }: Round, call: CallEvent, tested: readonly ValueId[]): boolean {
   const words = tested.flatMap((test) => wordsIn(program, unit, test, 0));
+  return [unit.facts.functions[id]?.name ?? '', wordIn(unit.facts, call.callee) ?? '', ...words].some((word) => underWay.test(word));
+}
+
+const asking = /^[_#]*(get|exists|find|read|is|has|can|fetch|load|query|lookup|ping|probe|test)(?![a-z])/;
+
+/** Attempts are counted, of something that is done and not asked: a write, or a helper that answers so when it has caught something. */
+function isAttempted(program: Program, round: Round, call: CallEvent, clean: readonly Path[]): boolean {
+  const { unit, body } = round;
+  const tested = clean.flatMap(testsOf).map(({ value }) => value);
+  if (!tested.some((id) => asksAttempts(unit, id)) || !tested.some((id) => callsBehind(unit, id).includes(call))) return false;
+  if (speaksOfWaiting(program, round, call, tested) || textsOf(unit, callsIn(body)).some((text) => notYetText.test(text))) return false;
+  return changesSomething(program, unit, call) || (!asking.test(calledName(unit, call) ?? '') && clean.every((path) => answerOfHandler(program, unit, path)?.call === call));
+}
+
+function saysFailed(program: Program, round: Round, call: CallEvent, tested: readonly ValueId[]): boolean {
+  const { unit, function: id, body } = round;
   const name = unit.facts.functions[id]?.name ?? '';
   const texts = textsOf(unit, callsIn(outsideHandlers(body)).filter(({ construct }) => !construct));
-  if ([name, wordIn(unit.facts, call.callee) ?? '', ...words].some((word) => underWay.test(word))) return false;
+  if (speaksOfWaiting(program, round, call, tested)) return false;
   if (unit.facts.values[call.callee]?.kind === 'parameter' && /retr(y|ies)|backoff|^attempt/i.test(name)) return true;
   return texts.some((text) => failedText.test(text)) && !texts.some((text) => notYetText.test(text));
 }

@@ -86,8 +86,14 @@ function settledBound({ unit }: Ref, value: Extract<Value, { kind: 'binary' }>, 
   if (!/^[!=]==?$/.test(value.operator) || value.operator.startsWith('=') === truth || left?.kind !== 'member') return undefined;
   const isInTurn = (writer: number, span: Span) => (turn.body === undefined ? contains(unit.facts.functions[writer]?.span ?? span, value.span) : contains(turn.body, span));
   const settled = [...unit.index.memberWrites].some(([object, writes]) => writes.some(({ property, event, function: writer }) =>
-    property === left.property && event.value !== undefined && isInTurn(writer, event.span) && sameValue(unit, event.value, value.right) && sameValue(unit, object, left.object)));
+    property === left.property && event.value !== undefined && isInTurn(writer, event.span) && (sameValue(unit, event.value, value.right) || isSameNothing(unit, event.value, value.right)) && sameValue(unit, object, left.object)));
   return settled ? { by: 'count', count: 2 } : undefined;
+}
+
+/** `undefined` and `null` are a value of their own wherever they are written. */
+function isSameNothing({ facts: { values } }: Ref['unit'], a: ValueId, b: ValueId): boolean {
+  const [one, other] = [values[a], values[b]];
+  return one?.kind === 'undefined' ? other?.kind === 'undefined' : one?.kind === 'constant' && other?.kind === 'constant' && one.value === null && other.value === null;
 }
 
 const mirror: Readonly<Record<string, string>> = { '<': '>', '>': '<', '<=': '>=', '>=': '<=' };

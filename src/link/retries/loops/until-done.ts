@@ -1,0 +1,21 @@
+/** Loops that go round without a failure too, and say by themselves that their turns are attempts. */
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import type { Program } from '../../program/program.ts';
+import { atomsOf } from '../flow/atoms.ts';
+import { countsInHead } from '../judge/attempts.ts';
+import { asksAttempts } from '../judge/names.ts';
+import { changesSomething } from '../tried/changes-something.ts';
+import type { Loop, LoopPaths } from './loop.ts';
+
+/** `while (left.length > 0 && attempt < 5)`: the head ends it when the work is done. A poll pauses, and only looks. */
+export function attemptsUntilDone(program: Program, loop: Loop, { clean }: LoopPaths, tried: readonly CallEvent[]): boolean {
+  const { unit, region, turn } = loop;
+  const counting = region.test === undefined ? [] : atomsOf(unit.facts, region.test, true).map(({ value }) => asksAttempts(unit, value));
+  if (!counting.includes(true) || !counting.includes(false) || !countsInHead(program, turn, loop, region)) return false;
+  return clean.every(({ waits }) => waits.length === 0) || tried.every((call) => changesSomething(program, unit, call));
+}
+
+/** `reconnect`, which returns once the peer is back: that it waits for one that is not ready yet makes no poll of it. */
+export function reconnectsUntilBack({ unit, function: id }: Loop, { leaves, failing }: LoopPaths): boolean {
+  return leaves && /reconnect/i.test(unit.facts.functions[id]?.name ?? '') && failing.every(({ failure }) => failure?.by === 'catch');
+}
