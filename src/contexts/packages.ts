@@ -159,9 +159,10 @@ function frameworksOf(manifest: Manifest): ReadonlySet<Framework> {
   return frameworks;
 }
 
-/** Vite by itself serves a page while that is written; what draws it may well be a package beside this one. */
+/** Vite by itself serves a page while that is written; what draws it may well be a package beside this one. `dev:widget` serves a part of something else. */
 function isPageOfVite({ fields: { scripts }, all, production }: Manifest): boolean {
-  return Object.values(fields(scripts)).some((command) => /^vite(?:\s+(?:--|dev|serve|preview)|$)/.test(String(command))) && !all.some((name) => ANSWERS.test(name)) && !production.some(isServing);
+  const serving = Object.entries(fields(scripts)).filter(([, command]) => /^vite(?:\s+(?:--|dev|serve|preview)|$)/.test(String(command)));
+  return serving.some(([name]) => !name.includes(':') || !production.some(isServing)) && !all.some((name) => ANSWERS.test(name));
 }
 
 function kindAt(directory: string, manifest: Manifest, rendersOnBoth: boolean): Package['kind'] {

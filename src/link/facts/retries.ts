@@ -22,6 +22,8 @@ export interface RetryConstruct {
   readonly leftToItself?: boolean;
   /** The conflict is one for which the database rolls a transaction back: the same one may lose every time. */
   readonly rolledBack?: boolean;
+  /** Of a loop whose purpose is unknown. What it counts is not called an attempt: hops, pages, the places of a list. */
+  readonly countsOthers?: true;
   /** It asks whether a peer is up, for somebody who will ask again. */
   readonly healthCheck?: boolean;
   /** Which errors go round: 'all', 'some' by a predicate, 'listed' where a list that is out of sight says which, 'nothing-done' when they prove that nothing was done. */

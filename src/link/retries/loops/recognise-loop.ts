@@ -14,13 +14,14 @@ import { isNotThereYet, tellsNotThere } from '../judge/not-yet.ts';
 import { isPerhapsReady } from '../judge/perhaps-ready.ts';
 import { isProbe } from '../judge/probe.ts';
 import { errorsRetried, isPutRight, purposeOf, whetherRolledBack } from '../judge/purpose.ts';
-import type { Path } from '../flow/path.ts';
+import { atomsOf } from '../flow/atoms.ts';
+import { testsOf, type Path } from '../flow/path.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { drawsAnother } from './drawn-anew.ts';
 import { asksPerson } from '../tried/asks-person.ts';
 import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
-import { connects, isPollName } from '../judge/names.ts';
+import { asksAttempts, connects, isPollName } from '../judge/names.ts';
 import { goesOnAlike, movesOn, triesVariants } from './moves-on.ts';
 import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
@@ -137,11 +138,17 @@ export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop
     jitter,
     purpose,
     ...whetherRolledBack(program, unit, paths.failing),
+    ...(purpose === 'unknown' && !speaksOfAttempts(loop, paths) && { countsOthers: true }),
     lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) || paging !== undefined }),
     retries,
     ...effects,
     related: relatedTo(unit, tried),
   };
+}
+
+function speaksOfAttempts({ unit, region: { test } }: Loop, { failing }: LoopPaths): boolean {
+  const tests = [...(test === undefined ? [] : atomsOf(unit.facts, test, true)), ...failing.flatMap(testsOf)];
+  return tests.some(({ value }) => asksAttempts(unit, value));
 }
 
 function relatedTo(unit: Loop['unit'], tried: readonly CallEvent[]): RetryConstruct['related'] {

@@ -36,8 +36,10 @@ function called(program: Program, unit: FileUnit, call: CallEvent): readonly Inv
   return functionsAt(program, unit, call.callee).map((to) => ({ from: call.function, to, call, how: 'call' }));
 }
 
+const takesOff = /^(off|remove(Event)?Listener|unsubscribe)$/;
+
 function handed(program: Program, unit: FileUnit, call: CallEvent): readonly Invocation[] {
-  if (!call.arguments.some(({ value }) => functionsAt(program, unit, value).length > 0) || retriesByItself(program, unit, call)) return [];
+  if (!call.arguments.some(({ value }) => functionsAt(program, unit, value).length > 0) || takesOff.test(calledName(unit, call) ?? '') || retriesByItself(program, unit, call)) return [];
   const given = call.arguments.flatMap(({ value }, index) => functionsAt(program, unit, value).map((to) => ({ to, index })));
   return given.filter(({ index }) => !isLeftToOthers(program, { unit, call }, index)).map(({ to, index }): Invocation => {
     const how = howHanded(program, unit, call, index);
