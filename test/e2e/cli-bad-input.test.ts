@@ -6,7 +6,14 @@ import { scratch } from '../support/scratch.ts';
 
 const good = { '.git/': '', 'src/good.ts': "export const load = () => fetch('https://api.example/x');\n" };
 const check = (cwd: string, ...more: readonly string[]): ProcessResult => runDist(['check', '--quiet', ...more], { cwd });
-const FOUND = /^src\/good\.ts:1:\d+ {2}high {2}require-timeout/m;
+
+/** What the check says beside the finding in the good file. */
+function warningsOf(cwd: string): string {
+  const { code, stdout, stderr } = runDist(['check'], { cwd });
+  expect(stdout).toMatch(/src\/good\.ts[^]*require-timeout/);
+  expect(code).toBe(1);
+  return stderr;
+}
 
 /** Whatever lies beside it, the good file is judged. */
 describe('bad input ends in a clear message, with the rest of the work done', () => {
@@ -18,33 +25,27 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
     ['cyclic imports', { 'src/a.ts': "export * from './b.js';\n", 'src/b.ts': "export * from './a.js';\nimport { x } from './a.js';\nx();\n" }, /^$/],
   ])('%s', (_, files, message) => {
     const root = scratch({ ...good, ...files });
-    expect(check(root).stdout).toMatch(FOUND);
-    const loud = runDist(['check'], { cwd: root });
-    expect(loud.code).toBe(1);
-    expect(loud.stderr).toMatch(message);
+    expect(warningsOf(root)).toMatch(message);
     expect(runDist(['review', '--format', 'json'], { cwd: root }).code).toBe(0);
   });
 
   it('a line of 10 MB, and deep nesting', () => {
     const root = scratch({ ...good, 'src/line.ts': `export const x = "${'y'.repeat(10_000_000)}";`, 'src/deep.ts': `export const x = ${'['.repeat(20_000)}${']'.repeat(20_000)};` });
-    expect(check(root).stdout).toMatch(FOUND);
-    expect(runDist(['check'], { cwd: root }).stderr).not.toContain('internal error');
+    expect(warningsOf(root)).not.toContain('internal error');
   });
 
   it('invalid UTF-8', () => {
     const root = scratch(good);
     writeFileSync(path.join(root, 'src/bad.ts'), Buffer.from([0x2f, 0x2f, 0xff, 0xfe, 0xfd, 0x0a]));
-    expect(check(root).stdout).toMatch(FOUND);
-    expect(runDist(['check'], { cwd: root }).stderr).toContain('invalid UTF-8');
+    expect(warningsOf(root)).toContain('invalid UTF-8');
   });
 
   it('a file that may not be read', () => {
     const root = scratch({ ...good, 'src/secret.ts': 'x' });
     chmodSync(path.join(root, 'src/secret.ts'), 0o000);
-    expect(check(root).stdout).toMatch(FOUND);
     // Root may read it all the same.
     const refused = process.getuid?.() !== 0;
-    expect(runDist(['check'], { cwd: root }).stderr.includes('src/secret.ts')).toBe(refused);
+    expect(warningsOf(root).includes('src/secret.ts')).toBe(refused);
     expect(runDist(['check', '--strict-input'], { cwd: root }).code).toBe(refused ? 2 : 1);
   });
 

@@ -35,8 +35,9 @@ describe('the work grows with the text', () => {
     ['many branches', branches, 1000],
   ])('%s', (_, program, size) => {
     const [once, twice] = [{ 'a.js': program(size) }, { 'a.js': program(2 * size) }];
-    expect(stepsOf(twice) / stepsOf(once)).toBeLessThan(3);
-    expect(stepsOf(twice) / sizeOf(twice)).toBeLessThan(200);
+    const steps = stepsOf(twice);
+    expect(steps / stepsOf(once)).toBeLessThan(3);
+    expect(steps / sizeOf(twice)).toBeLessThan(200);
   });
 
   test('modules that import each other', () => {
