@@ -36,8 +36,10 @@ function called(program: Program, unit: FileUnit, call: CallEvent): readonly Inv
   return functionsAt(program, unit, call.callee).map((to) => ({ from: call.function, to, call, how: 'call' }));
 }
 
+const takesOff = /^(off|remove(Event)?Listener|unsubscribe)$/;
+
 function handed(program: Program, unit: FileUnit, call: CallEvent): readonly Invocation[] {
-  if (!call.arguments.some(({ value }) => functionsAt(program, unit, value).length > 0) || retriesByItself(program, unit, call)) return [];
+  if (!call.arguments.some(({ value }) => functionsAt(program, unit, value).length > 0) || takesOff.test(calledName(unit, call) ?? '') || retriesByItself(program, unit, call)) return [];
   const given = call.arguments.flatMap(({ value }, index) => functionsAt(program, unit, value).map((to) => ({ to, index })));
   return given.filter(({ index }) => !isLeftToOthers(program, { unit, call }, index)).map(({ to, index }): Invocation => {
     const how = howHanded(program, unit, call, index);
@@ -53,7 +55,7 @@ function retriesByItself(program: Program, unit: FileUnit, call: CallEvent): boo
   return found.is === 'operation' && found.operation.is === 'retry';
 }
 
-const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|connect(ion)?_error|crash)$/i;
+const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|unexpected-response|connect(ion)?_error|crash)$/i;
 
 function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['how'] {
   const callee = unit.facts.values[call.callee];
