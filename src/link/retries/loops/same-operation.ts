@@ -8,11 +8,11 @@ import type { FileUnit } from '../../program/unit.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import { reachOfCall } from '../tried/reach.ts';
-import { callsBehind } from '../tried/tried-calls.ts';
-import { changeOf, nextOfProperty } from '../turns/carried.ts';
+import { changeOf } from '../turns/carried.ts';
 import { walk } from '../../tree/walk.ts';
 import { isChangedOnLeaving } from './changed-on-leaving.ts';
-import { contains, parameterKey, type Turn } from '../turns/turn.ts';
+import { asksMarked, counters, handedSameness, isCounted, isCredential, isNextTurn, isReplacedByHandler, parameterSameness } from './handed-next.ts';
+import { contains, type Turn } from '../turns/turn.ts';
 
 /** What runs again: the region of a loop, or a function that calls itself. */
 export interface Again {
@@ -43,12 +43,6 @@ function statementsIn(program: Program, { unit }: Again, call: CallEvent): reado
     // What a promise is made of are the events of something: `tools[n]()` has begun it.
     return callsWithin(unit, value.function).filter((one) => call.construct || (transaction ? callees(program, { unit, call: one }).some((callee) => callee.is === 'operation') : reachOfCall(program, { unit, call: one }) !== 'local'));
   });
-}
-
-/** `again(left - 1).then(resolve)`, in a callback of what is tried, is no part of this attempt. */
-function isNextTurn({ unit, turn }: Again, call: CallEvent): boolean {
-  const handed = [...turn.parameters.values()].flatMap((next) => (next !== 'counter' && isCounted(unit.facts, next.id) ? [next.id] : []));
-  return handed.length > 0 && callsBehind(unit, call.result).some((one) => one.arguments.some(({ value }) => handed.includes(value)));
 }
 
 function worst(all: readonly Sameness[]): Sameness {
@@ -135,11 +129,6 @@ function isJoined(loop: Again, id: ValueId): boolean {
 
 const counting: ReadonlySet<Value['kind'] | undefined> = new Set(['merge', 'variable']);
 
-/** Who asks is no part of what is asked. */
-function isCredential(member: ObjectMember): boolean {
-  return member.kind === 'property' && /^(headers|auth|authorization|credentials)$/i.test(member.key);
-}
-
 const makesIds = /(?:^|\.)(?:v[1-7]|(?:random|create|new|make|gen(?:erate)?)?_?(?:uuid|guid|id|ulid|cuid2?|nanoid|objectId)(?:v?\d)?)$/i;
 
 /** `create({ id: uuid(), name })`: what is made is the same under whatever id. */
@@ -163,14 +152,6 @@ function isNextElement(program: Program, { unit, turn, region }: Again, { proper
   return [...unit.index.memberWrites.values()].flat().some((write) => write.property === index.property && isInTurn(write.event.span, write.function));
 }
 
-/** `args.index` of a function that calls itself with `{ ...args, index: index + 1 }`; `{ rows: rows.slice(1) }` asks for something else. */
-function handedSameness(program: Program, { unit, turn }: Again, id: ValueId, value: Extract<Value, { kind: 'member' }>): Sameness | undefined {
-  const next = nextOfProperty({ unit, id }, value, turn);
-  if (next === undefined) return undefined;
-  if (isCounted(next.unit.facts, next.id) || changeOf(program, { unit, id }, turn) !== undefined) return 'counter';
-  return next.unit.facts.values[next.id]?.kind === 'result' ? 'differs' : undefined;
-}
-
 function memberSameness(value: Extract<Value, { kind: 'member' }>, into: (id: ValueId) => Sameness): Sameness {
   return worst([into(value.object), typeof value.property === 'string' ? 'same' : derived([into(value.property)])]);
 }
@@ -184,84 +165,11 @@ function carried(program: Program, loop: Again, id: ValueId, value: Extract<Valu
   return value.kind === 'merge' && depth < 6 && !isLoopHead(loop, value) ? worst(value.values.map((one) => of(program, loop, one, depth + 2))) : 'same';
 }
 
-/** What the next call of itself is given: the same, a counter, or something else. */
-function parameterSameness(program: Program, loop: Again, id: ValueId, value: Extract<Value, { kind: 'parameter' }>): Sameness {
-  const next = loop.turn.parameters.get(parameterKey(loop.unit, value.function, value.index));
-  if (next === undefined || next === 'counter') return 'same';
-  if (isMarked(loop, id)) return 'differs';
-  if (changeOf(program, { unit: loop.unit, id }, loop.turn) !== undefined) return countsTurns(loop.unit, value) ? 'counter' : 'differs';
-  return isAnother(next.unit, next.id, value, 0) ? 'differs' : 'same';
-}
-
 /** `messages.push(correction)`: a list from before the loop, to which each turn adds; not one of what was caught. */
 function isAddedTo({ unit, region }: Again, id: ValueId): boolean {
   const made = unit.facts.values[id]?.span;
   if (region === undefined || made === undefined || contains(region.span, made)) return false;
   return methodCalls(unit, 'push').some(({ call, object }) => object === id && contains(region.span, call.span) && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind !== 'caught');
-}
-
-const marking = new Set(['add', 'push', 'delete', 'set']);
-
-/** `skipped.add(source)`: what has failed is left out in the next turn. */
-function isMarked({ unit }: Again, id: ValueId): boolean {
-  const { calls, values } = unit.facts;
-  return calls.some(({ callee: called }) => {
-    const callee = values[called];
-    return callee?.kind === 'member' && typeof callee.property === 'string' && marking.has(callee.property) && sameParameter(unit, callee.object, id);
-  });
-}
-
-/** `sources.find(({ id }) => !skipped.has(id))`. */
-function asksMarked(loop: Again, id: FunctionId): boolean {
-  const { unit } = loop;
-  return callsWithin(unit, id).some(({ callee: called }) => {
-    const callee = unit.facts.values[called];
-    const object = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
-    const asked = object?.kind === 'default' ? unit.facts.values[object.value] : object;
-    return callee?.kind === 'member' && asked?.kind === 'parameter' && loop.turn.parameters.has(parameterKey(unit, asked.function, asked.index)) && isMarked(loop, callee.object);
-  });
-}
-
-function sameParameter({ facts: { values } }: FileUnit, a: ValueId, b: ValueId): boolean {
-  const [one, other] = [a, b].map((id) => {
-    const value = values[id];
-    return value?.kind === 'default' ? values[value.value] : value;
-  });
-  return one?.kind === 'parameter' && other?.kind === 'parameter' && one.function === other.function && one.index === other.index;
-}
-
-const counters = /attempt|retr(y|ies)|tr(y|ies)|count|left|remain|round|turn|depth|times$|delay|backoff|wait|interval|timeout|^(n|i|ms)$/i;
-
-/** `listen(port + 1)` counts too, and what it counts are not the turns. An object may hold anything. */
-function countsTurns(unit: FileUnit, value: Extract<Value, { kind: 'parameter' }>): boolean {
-  const name = unit.facts.functions[value.function]?.parameters[value.index]?.name;
-  return name === undefined || counters.test(name);
-}
-
-/** A part of something, what a call gives, or the error: `rest.slice(1)`, `node.next`, `announce('failed', error)`. */
-function isAnother(unit: FileUnit, id: ValueId, own: Extract<Value, { kind: 'parameter' }>, depth: number): boolean {
-  const value = unit.facts.values[id];
-  if (value === undefined || depth > 4) return false;
-  if (value.kind === 'default') return isAnother(unit, value.value, own, depth + 1);
-  if (value.kind === 'parameter') return value.function === own.function && value.index !== own.index;
-  if (value.kind === 'variable') return isReplacedByHandler(unit, value.binding);
-  if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && !isCredential(member) && isNewObject(unit, member.value));
-  return others.has(value.kind);
-}
-
-const others: ReadonlySet<Value['kind']> = new Set(['member', 'result', 'element', 'template', 'awaited', 'caught']);
-
-/** An object that is written out anew and takes nothing over. */
-function isNewObject(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  return value?.kind === 'object' && value.members.length > 0 && value.members.every(({ kind }) => kind !== 'spread');
-}
-
-/** `error.attempt + 1`. */
-function isCounted(facts: FileUnit['facts'], id: ValueId): boolean {
-  const value = facts.values[id];
-  const right = value?.kind === 'binary' ? facts.values[value.right] : undefined;
-  return right?.kind === 'constant' && typeof right.value === 'number';
 }
 
 /** Another candidate, chosen where the last one failed: `catch { code = draw(); }`, and after it: `name = `${base}-${draw()}``. */
@@ -280,12 +188,6 @@ function isChosenAnew(program: Program, loop: Again, binding: number): boolean {
     if (kind === 'template' && contains(whole, write.span)) return true;
     return catches.some((span) => contains(span, write.span)) && kind !== 'constant' && kind !== 'undefined' && kind !== 'caught' && !isCounted(facts, write.value);
   }) ?? false;
-}
-
-/** `.catch(() => { url = secured(url); return load(url); })`. */
-function isReplacedByHandler({ facts }: FileUnit, binding: number): boolean {
-  const { kind, function: own, writes = [] } = facts.bindings[binding] ?? {};
-  return kind === 'parameter' && writes.some((write) => write.function !== own && /^(result|template)$/.test(facts.values[write.value]?.kind ?? ''));
 }
 
 /** `catch { port++ }`: a number that only a failure moves on, and that by its name does not count the turns, is the next candidate. */
