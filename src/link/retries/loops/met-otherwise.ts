@@ -1,7 +1,7 @@
 /** `catch { if (isTooLong(error)) { text = half(text); continue; } log(error); }`: one kind of failure changes the request, and all others repeat it. */
 import type { BindingId, Block } from '../../../extract/file-facts.ts';
 import { leaves } from '../../tree/guards-of-call.ts';
-import { walk } from '../../tree/walk.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';
 
@@ -16,9 +16,5 @@ export function changedInBranches({ unit, region }: Loop, { failing }: LoopPaths
 }
 
 function writtenIn(block: Block): readonly BindingId[] {
-  const found: BindingId[] = [];
-  walk(block, (node) => {
-    if (node.kind === 'write' && node.target.kind === 'binding') found.push(node.target.binding);
-  });
-  return found;
+  return nodesIn(block).flatMap((node) => (node.kind === 'write' && node.target.kind === 'binding' ? [node.target.binding] : []));
 }

@@ -2,6 +2,7 @@
 import type { BindingId, Block, CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
 import { calledName } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { walk } from '../../tree/walk.ts';
 import { partsOf } from '../../values/heights.ts';
 import { atomsOf } from '../flow/atoms.ts';
@@ -45,11 +46,7 @@ function fillsBuffer(unit: FileUnit, call: CallEvent): boolean {
 }
 
 function writesIn(block: Block): readonly Write[] {
-  const found: Write[] = [];
-  walk(block, (node) => {
-    if (node.kind === 'write') found.push(node);
-  });
-  return found;
+  return nodesIn(block).filter((node) => node.kind === 'write');
 }
 
 function reads(unit: FileUnit, id: ValueId, write: Write, depth: number): boolean {
