@@ -90,6 +90,7 @@ import falAiClient_ from './libraries/fal-ai-client.ts';
 import fastify_ from './libraries/fastify.ts';
 import fetchRetry_ from './libraries/fetch-retry.ts';
 import firebaseAdmin_ from './libraries/firebase-admin.ts';
+import firestore_ from './libraries/firestore.ts';
 import followRedirects_ from './libraries/follow-redirects.ts';
 import gaxios_ from './libraries/gaxios.ts';
 import gitbeaker_ from './libraries/gitbeaker.ts';
@@ -499,6 +500,7 @@ export const libraries: readonly LibraryFacts[] = [
   fastify_,
   fetchRetry_,
   firebaseAdmin_,
+  firestore_,
   followRedirects_,
   gaxios_,
   gitbeaker_,

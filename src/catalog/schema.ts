@@ -3,6 +3,7 @@ import type { KindName } from './schema/calls.ts';
 import type { DeadlineFacts } from './schema/deadlines.ts';
 import type { Unstated } from './schema/evidence.ts';
 import type { HookFacts } from './schema/hooks.ts';
+import type { ItemFacts } from './schema/items.ts';
 import type { Kind } from './schema/kinds.ts';
 import type { LockFacts } from './schema/locks.ts';
 import type { BreakerFacts, ConcurrencyFacts, IdempotencyFacts } from './schema/resilience.ts';
@@ -18,6 +19,7 @@ export type * from './schema/evidence.ts';
 export type * from './schema/guards.ts';
 export type * from './schema/handlers.ts';
 export type * from './schema/hooks.ts';
+export type * from './schema/items.ts';
 export type * from './schema/kinds.ts';
 export type * from './schema/locks.ts';
 export type * from './schema/resilience.ts';
@@ -64,6 +66,7 @@ export interface LibraryFacts {
   readonly answers?: Readonly<Record<string, AnswerFacts>>;
   readonly idempotency?: IdempotencyFacts;
   readonly concurrency?: ConcurrencyFacts;
+  readonly items?: ItemFacts;
   readonly routes?: readonly RouteFiles[];
   readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */

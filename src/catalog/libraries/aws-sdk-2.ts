@@ -1,3 +1,4 @@
+import { items } from '../shared/dynamodb.ts';
 import type { LibraryFacts } from '../schema.ts';
 
 export default {
@@ -8,7 +9,6 @@ export default {
   checked: '2.1693.0',
   exports: {
     '*': 'Service',
-    'DynamoDB.DocumentClient': 'Service',
     config: 'config',
     Config: 'Other',
     Credentials: 'Other',
@@ -25,13 +25,14 @@ export default {
   kinds: {
     Other: {},
     config: { members: { update: { is: 'setter', argument: 0, option: '' } } },
-    Service: { construct: { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' } },
+    Service: { construct: { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' }, members: { DocumentClient: { kind: 'Service' } } },
     service: {
       members: { '*': { is: 'remote-call', effect: 'by-name', judged: 'client', returns: 'request' } },
       notMembers: ['getSignedUrl', 'getSignedUrlPromise', 'createPresignedPost', 'createSet', 'config', 'endpoint', 'makeRequest'],
     },
     request: {},
   },
+  items,
   deadlines: {
     service: {
       byDefault: {

@@ -1,4 +1,5 @@
 import { commands, methods, mostKeys, mostMessages } from '../shared/aws-commands.ts';
+import { items } from '../shared/dynamodb.ts';
 import type { LibraryFacts } from '../schema.ts';
 
 const send = { is: 'remote-call', effect: { command: 0 }, judged: 'client', options: [1] } as const;
@@ -141,6 +142,7 @@ export default {
     Upload: { construct: { is: 'client', returns: 'upload', options: [0], adopts: { option: 'client' } } },
     upload: { members: { done: { is: 'remote-call', effect: 'idempotent', judged: 'client' } } },
   },
+  items,
   concurrency: {
     most: 50,
     evidence: [

@@ -99,5 +99,5 @@ export default {
     headers: [],
     evidence: [{ kind: 'proven', result: 'lab/results/firebase-admin.json#idempotency' }],
   },
-  notes: ['Firestore, storage and the database have deadlines of their own and are not meant by these.'],
+  notes: ['Storage and the Realtime Database have deadlines of their own and are not meant by these; Firestore has an entry of its own.'],
 } as const satisfies LibraryFacts;

@@ -17,9 +17,15 @@ export default {
     client: {
       members: {
         get: read, gets: read, getMulti: read, stats: read, version: read,
-        set: idempotent, add: idempotent, replace: idempotent, cas: idempotent, touch: idempotent, del: idempotent, delete: idempotent, flush: idempotent,
+        set: idempotent, add: { ...idempotent, lock: 'add' }, replace: idempotent, cas: idempotent, touch: idempotent, del: idempotent, delete: idempotent, flush: idempotent,
         incr: write, decr: write, append: write, prepend: write,
       },
+    },
+  },
+  locks: {
+    add: {
+      scope: 'lease', ttl: { argument: 2, unit: 's' }, extends: false, ownerChecked: false, fencingToken: false, releasedBy: ['del', 'delete'],
+      evidence: [{ kind: 'source', version: '2.2.2', file: 'lib/memcached.js', says: 'add takes key, value and lifetime' }],
     },
   },
   deadlines: {

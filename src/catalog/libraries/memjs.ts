@@ -18,9 +18,15 @@ export default {
     Client: { members: { create }, instance: 'client' },
     client: {
       members: {
-        get: read, stats: read, set: idempotent, add: idempotent, replace: idempotent, delete: idempotent, touch: idempotent, flush: idempotent,
+        get: read, stats: read, set: idempotent, add: { ...idempotent, options: [2], lock: 'add' }, replace: idempotent, delete: idempotent, touch: idempotent, flush: idempotent,
         increment: write, decrement: write, append: write, prepend: write,
       },
+    },
+  },
+  locks: {
+    add: {
+      scope: 'lease', ttl: { option: 'expires', unit: 's', byDefault: 0 }, extends: false, ownerChecked: false, fencingToken: false, releasedBy: ['delete'],
+      evidence: [{ kind: 'source', version: '1.3.2', file: 'lib/memjs/memjs.js', says: 'add succeeds only where the key is not set; expires overrides that of the client' }],
     },
   },
   deadlines: {

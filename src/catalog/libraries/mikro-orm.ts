@@ -11,7 +11,7 @@ const init = { is: 'client', returns: 'orm', options: [0], deadline: 'query', ur
 const rows = {
   find: read, findOne: read, findOneOrFail: read, findAndCount: read, findAll: read, findByCursor: read, count: read, populate: read, refresh: read,
   insert: { ...call, effect: 'write' }, insertMany: { ...call, effect: 'write' },
-  upsert: erase, upsertMany: erase, nativeInsert: { ...call, effect: 'write' }, nativeUpdate: change, nativeDelete: erase,
+  upsert: erase, upsertMany: erase, nativeInsert: { ...call, effect: 'write' }, nativeUpdate: { ...call, effect: { update: 1 } }, nativeDelete: erase,
   createQueryBuilder: builder, qb: builder, getEntityManager: manager,
 } as const;
 
@@ -36,6 +36,8 @@ export default {
     em: {
       members: {
         ...rows,
+        // The entity comes first.
+        nativeUpdate: { ...call, effect: { update: 2 } },
         fork: manager, getContext: manager, getRepository: { is: 'value', returns: 'repository' }, getKnex: { is: 'value', returns: 'knex' },
         flush: change, persistAndFlush: change, removeAndFlush: erase,
         execute: { ...call, effect: { sql: 0 } },

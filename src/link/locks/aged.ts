@@ -8,6 +8,7 @@ import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { chainOf } from './section/chain.ts';
+import type { ItemRequest } from './section/item.ts';
 import { plainName } from './section/statement.ts';
 
 interface Aged {
@@ -20,9 +21,10 @@ const atWork = /(claim(ed)?|started)(at|on|since)$|(processing|running|syncing|i
 
 const isOfHolder = (name: string) => speaksOfLocks(name) || atWork.test(plainName(name));
 
-export function agedBy(program: Program, { unit, call }: CallRef, sql: string | undefined): readonly string[] {
+export function agedBy(program: Program, { unit, call }: CallRef, sql: string | undefined, item: ItemRequest | undefined): readonly string[] {
   const where = /^\s*update\b[\s\S]*?\bwhere\b([\s\S]*)$/i.exec(sql ?? '')?.[1];
-  if (where !== undefined) return olderIn(where).filter((name) => isLeaseColumn(name) || isOfHolder(name)).map(plainName);
+  const asked = where === undefined ? item?.aged : olderIn(where);
+  if (asked !== undefined) return asked.filter((name) => isLeaseColumn(name) || isOfHolder(name)).map(plainName);
   const all = agedInConditions(program, unit);
   const end = all.length === 0 ? 0 : (chainOf(program, unit, call).at(-1) ?? call).span[1];
   return all.filter(({ span }) => span[0] >= call.span[0] && span[1] <= end).map(({ column }) => column);

@@ -14,7 +14,8 @@ import { isAnswerUsed } from './leaves.ts';
 import { takesByName } from './lock-words.ts';
 import { calleesOrQuery } from './own-query.ts';
 import { countsFailures, isCleared } from './rows.ts';
-import { isDeletion, isInsertion, plainName, statementOf, type Named, type Statement } from './section/statement.ts';
+import { itemRequest } from './section/item.ts';
+import { plainName, statementOf, type Named, type Statement } from './section/statement.ts';
 import { sqlOf } from './sql-text.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
@@ -23,6 +24,8 @@ export interface ColumnLock {
   /** As names are compared. */
   readonly column: string;
   readonly library: string;
+  /** It holds no time: it is set or clear. */
+  readonly flag?: true;
 }
 
 export const columnFacts: LockFacts = {
@@ -35,9 +38,8 @@ export const columnFacts: LockFacts = {
 
 /** An update that sets the column after a look at how old it is, in its condition or before, where the file clears it, too. */
 export function columnLock(program: Program, ref: CallRef, callee: OperationCallee): ColumnLock | undefined {
-  if (callee.library.category !== 'database') return undefined;
   const sql = sqlOf(program, ref);
-  const asked = agedBy(program, ref, sql);
+  const asked = agedBy(program, ref, sql, itemRequest(program, ref, callee));
   const agedHere = new Set([...agedIn(program, ref.unit), ...asked]);
   if (agedHere.size === 0) return undefined;
   const statement = updateAt(program, ref, callee);
@@ -58,11 +60,8 @@ function namesHolder(program: Program, statement: Statement): boolean {
 const holders = /^(owner|holder|leader|lease|lock(ed)?|claimed|held|taken)(by|owner|holder|id|token|worker|instance|node)?$/;
 
 function updateAt(program: Program, ref: CallRef, callee: OperationCallee): Statement | undefined {
-  const { operation, name } = callee;
-  const at = operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
-  const sql = sqlOf(program, ref);
-  if (isDeletion(name, { sql }) || isInsertion(name, { sql })) return undefined;
-  return statementOf(program, ref, name, at);
+  const statement = statementOf(program, ref, callee);
+  return statement.verb === 'other' ? statement : undefined;
 }
 
 // ------------------------------------------------------------------------------------------------ how old it is
@@ -102,7 +101,7 @@ function clears(program: Program, ref: CallRef, lock: ColumnLock): boolean {
 }
 
 export function clearsColumn(program: Program, ref: CallRef, callee: OperationCallee, { column, library }: ColumnLock): boolean {
-  if (callee.library.id !== library) return false;
+  if (callee.library.id !== library || callee.operation.is !== 'remote-call') return false;
   const statement = updateAt(program, ref, callee);
   return statement?.written.some((named) => plainName(named.name) === column && isCleared(program, named, statement)) === true;
 }

@@ -58,7 +58,7 @@ function deletesAnyKey({ unit, call }: CallRef): boolean {
   return removing.test(name) && ofAnyKey.test(name.replace(removing, '')) && !speaksOfLock(unit.facts.classes[classAround(unit, call.function) ?? -1]?.name ?? '');
 }
 
-const commands = /^(del|unlink|hdel|getdel)$/i;
+const commands = /^(del|delete|unlink|hdel|getdel)$/i;
 
 function commandAt(program: Program, ref: CallRef, callee: Callee): readonly Deletion[] {
   const { unit, call, frame } = ref;

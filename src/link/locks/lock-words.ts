@@ -30,3 +30,11 @@ export function subjectOf(name: string): string {
 export function handlesLock(name: string): boolean {
   return /^[_#]*((try)?_?([aA]cquire|[oO]btain|release)\w*(Lock|_lock)|tryLock)$/.test(name);
 }
+
+const atWork = /(processing|running|syncing|busy|in_?progress)$/i;
+
+/** `isSyncing`, `billing_in_progress`: a flag that is set while somebody works. */
+export const saysAtWork = (column: string): boolean => atWork.test(column);
+
+/** That, or `payoutsLocked`; not `blocked`. */
+export const isFlag = (column: string): boolean => saysAtWork(column) || /(^|^is|_)locked$|[a-z]Locked$/.test(column);

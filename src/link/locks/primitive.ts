@@ -10,12 +10,14 @@ import type { CallRef, FunctionValue, LibraryValue, Ref } from '../values/abstra
 import type { LockAcquisition } from '../program-facts.ts';
 import { isCountedLock } from './counted.ts';
 import { decorated } from './decorators.ts';
+import { flagLock } from './flags.ts';
 import { isAnswerUsed } from './leaves.ts';
 import { marksWork } from './mark-of-work.ts';
 import { endsByItself, leaseTold } from './lease-told.ts';
 import { calleesOrQuery } from './own-query.ts';
 import { workOf } from './same-work.ts';
 import { isOwnCommand, lockFacts, lockScript } from './script.ts';
+import { keepsRows } from './section/store.ts';
 import { isOwnCache, shapedTtl } from './shaped.ts';
 import { sqlLocks } from './sql.ts';
 import { sqlOf } from './sql-text.ts';
@@ -171,10 +173,13 @@ function fromSql(program: Program, base: Base): Primitive | undefined {
 }
 
 function fromTable(program: Program, base: Base, callee: OperationCallee): Primitive | undefined {
+  if (!keepsRows(program, base.ref, callee)) return undefined;
   const found = rowLock(program, base.ref, callee);
   if (found !== undefined) return { ...base, facts: found.facts, row: found.row, ttl: found.ttl.kind === 'finite' ? leaseTold(program, base.ref) : found.ttl };
   const column = columnLock(program, base.ref, callee);
-  return column && { ...base, facts: columnFacts, column, ttl: leaseTold(program, base.ref) };
+  if (column !== undefined) return { ...base, facts: columnFacts, column, ttl: leaseTold(program, base.ref) };
+  const flag = flagLock(program, base.ref, callee);
+  return flag && { ...base, facts: columnFacts, column: flag, ttl: { kind: 'none' } };
 }
 
 /** The section's function, where it is brought as a function of this program. */

@@ -8,15 +8,15 @@ import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { LockRelease } from '../program-facts.ts';
 import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
+import { isFlag } from './lock-words.ts';
 import { calleesOrQuery } from './own-query.ts';
 import { assignments } from './section/sql-parts.ts';
-import { isDeletion, plainName, statementOf, type Named, type Statement } from './section/statement.ts';
+import { plainName, statementOf, type Named, type Statement } from './section/statement.ts';
+import { keepsRows } from './section/store.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
 const lockColumn = /^(is)?lock(ed)?(at|by|until|owner|token|expires(at)?|id)?$/;
-/** Columns of those names are asked for, whatever they turn out to mean. */
-const flagColumn = /^(is)?(processing|running|syncing|busy)$/;
 const ownerColumn = /owner|holder|lockedby|token|worker|(lock|lease|claim)id|lockedat|until/;
 
 export interface Found {
@@ -55,27 +55,24 @@ export function statementsIn(program: Program, unit: FileUnit): readonly Found[]
     if (!namesLockColumn(unit)) return [];
     return unit.facts.calls.flatMap((call): readonly Found[] => {
       const ref: CallRef = { unit, call };
-      const callee = calleesOrQuery(program, ref).find((one) => one.is === 'operation' && one.operation.is === 'remote-call' && one.library.category === 'database');
+      const callee = calleesOrQuery(program, ref).find((one) => one.is === 'operation' && one.operation.is === 'remote-call' && keepsRows(program, ref, one));
       if (callee?.is !== 'operation') return [];
-      const statement = statementOf(program, ref, callee.name, updateAt(callee));
-      return isDeletion(callee.name, statement) ? [] : [{ ref, callee, statement }];
+      const statement = statementOf(program, ref, callee);
+      return statement.verb === 'delete' ? [] : [{ ref, callee, statement }];
     });
   });
 }
 
-function namesLockColumn(unit: FileUnit): boolean {
-  const { objects, texts } = unit.index;
-  const isColumn = (name: string): boolean => lockColumn.test(name) || flagColumn.test(name);
-  return texts.some(setsLock) || objects.some(({ members }) => members.some((member) => member.kind === 'property' && isColumn(plainName(member.key))));
+/** Columns of those names are asked for, whatever they turn out to mean. */
+const isColumn = (name: string): boolean => /lock|ing|busy|progress/i.test(name) && (lockColumn.test(plainName(name)) || isFlag(name));
+
+function namesLockColumn({ index: { objects, texts } }: FileUnit): boolean {
+  return texts.some(setsLock) || objects.some(({ members }) => members.some((member) => member.kind === 'property' && isColumn(member.key)));
 }
 
 /** `SET locked_at = …`. */
 function setsLock(text: string): boolean {
-  return /lock/i.test(text) && /\bset\b/i.test(text) && assignments(text).some((one) => lockColumn.test(plainName(one.split('=')[0]?.trim() ?? '')));
-}
-
-function updateAt({ operation }: OperationCallee): number | undefined {
-  return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
+  return /\bset\s/i.test(text) && assignments(text).some((one) => isColumn(one.split('=')[0]?.trim() ?? ''));
 }
 
 export function isCleared(program: Program, { name, value, unset, onInsert }: Named, statement: Statement): boolean {

@@ -17,7 +17,6 @@ import { resultsOf } from './leaves.ts';
 import { isDisposed, releasePaths } from './release-paths.ts';
 import { releaseSites, siteAt, type ReleaseSite } from './release-sites.ts';
 import { deletedForOthers } from './deleted-here.ts';
-import { flagLocks } from './flags.ts';
 import { isInFinally } from './flow.ts';
 import { keptWork } from './made-with-work.ts';
 import { endsWork } from './mark-of-work.ts';
@@ -45,10 +44,12 @@ export function locksOf(program: Program, unit: FileUnit): Locks {
 function findLocks(program: Program, unit: FileUnit): Locks {
   const locks = new Map<CallEvent, LockAcquisition>();
   const given = new Map<CallEvent, LockRelease>();
+  const flags = new Set<number>();
   for (const call of unit.facts.calls) {
     const ref: CallRef = { unit, call };
     const acquisition = acquisitionAt(program, ref);
     if (acquisition === undefined || !isMeantAsLock(program, ref, acquisition)) continue;
+    if (acquisition.primitive.column?.flag === true) flags.add(call.span[0]);
     const forMakers = ownerForMakers(program, ref);
     const owner = forMakers ?? ownerOf(program, unit, call);
     const isForOthers = owner !== undefined && (owner === forMakers || isForCallers(program, unit, owner.function));
@@ -62,7 +63,7 @@ function findLocks(program: Program, unit: FileUnit): Locks {
   for (const [one, primitive] of deletedForOthers(program, unit)) {
     if (!given.has(one.site.call)) given.set(one.site.call, siteAt(program, unit, one.site.call, primitive, ownerOfDeletion(program, one)));
   }
-  const marked = [...flagLocks(program, unit), ...markedRows(program, unit)];
+  const marked = markedRows(program, unit).filter(({ location }) => !flags.has(location.start.offset));
   const rows = marked.filter(({ location }, index) => marked.findIndex((one) => one.location.start.offset === location.start.offset) === index);
   return { locks: [...locks.values(), ...rows], releases: [...given.values(), ...clearedRows(program, unit).filter(({ location: { start } }) => ![...given.keys()].some(({ span }) => span[0] === start.offset))] };
 }
@@ -87,8 +88,9 @@ function isMeantAsLock(program: Program, ref: CallRef, acquisition: Acquisition,
 /** A key that is left to expire is no lock: who gives it up early frees nobody else's. */
 function releasesOf(program: Program, ref: CallRef, acquisition: Acquisition, lock: LockAcquisition | undefined): readonly ReleaseSite[] {
   if (lock?.purpose === 'cooldown' || lock?.purpose === 'claim') return [];
-  // Nobody else can have a counter that never runs out.
-  if (acquisition.primitive.counted === true && isForEver(ttlOf(program, acquisition))) return [];
+  // Nobody else can have a counter or a flag that never runs out.
+  const { counted, column } = acquisition.primitive;
+  if ((counted ?? column?.flag) === true && isForEver(ttlOf(program, acquisition))) return [];
   const found = releaseSites(program, ref, acquisition);
   return lock?.purpose === 'leadership' ? found.map((one) => ({ ...one, site: { ...one.site, elects: lock.location } })) : found;
 }

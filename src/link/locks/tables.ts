@@ -1,17 +1,21 @@
 /** Tables and collections of locks, where a row is the lock: it is inserted to take it and deleted to give it back. */
 import type { LockFacts } from '../../catalog/schema.ts';
 import type { Callee } from '../calls/callee.ts';
-import { wordsOf } from '../calls/words.ts';
+import { receiverOf, wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { LockAcquisition, LockRelease } from '../program-facts.ts';
 import { nameAround } from '../retries/effects/question.ts';
 import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
+import { isInFinally } from './flow.ts';
 import { isSweptIn } from './lease-told.ts';
-import { takesByName } from './lock-words.ts';
+import { speaksOfLock, takesByName } from './lock-words.ts';
 import { calleesOrQuery } from './own-query.ts';
 import { indexExpires } from './row-expiry.ts';
+import { writtenAlike } from './same.ts';
+import { chainOf, methodOf } from './section/chain.ts';
 import { fieldsOf } from './section/fields.ts';
-import { isDeletion, isInsertion, plainName, statementOf } from './section/statement.ts';
+import { itemRequest } from './section/item.ts';
+import { plainName, statementOf, verbOf } from './section/statement.ts';
 import { storeOf } from './section/store.ts';
 import { insertedValue } from './section/sql-parts.ts';
 import { sqlOf, sqlParts } from './sql-text.ts';
@@ -43,15 +47,14 @@ const facts: LockFacts = {
 /** An insert into a table of locks, where the file deletes from it, too: else a lock is a thing that is stored. */
 export function rowLock(program: Program, ref: CallRef, callee: OperationCallee): FoundRowLock | undefined {
   const { library, name } = callee;
-  if (library.category !== 'database') return undefined;
   const sql = sqlOf(program, ref);
   const isUpsert = name === 'upsert' || upserts(program, ref);
-  if (!isInsertion(name, { sql }) && !isUpsert) return undefined;
+  if (verbOf(program, ref, callee, sql) !== 'insert' && !isUpsert) return undefined;
   const table = lockTableOf(program, ref, callee, sql);
   if (table === undefined) return undefined;
-  const row = { table, library: library.id, passesOn: takesOver(sql) || (isUpsert && asksForAge(ref)) || indexExpires(program, ref, callee.on) || isSweptIn(callee.on?.from?.creation?.unit ?? callee.on?.creation?.unit ?? ref.unit) };
+  const row = { table, library: library.id, passesOn: takesOver(sql) || mergesByAge(program, ref, callee) || (isUpsert && asksForAge(ref)) || indexExpires(program, ref, callee.on) || isSweptIn(callee.on?.from?.creation?.unit ?? callee.on?.creation?.unit ?? ref.unit) };
   if (!ref.unit.facts.calls.some((call) => erases(program, { unit: ref.unit, call }, row))) return undefined;
-  return { row, facts, ttl: expiryOf(program, ref, sql, row) };
+  return { row, facts, ttl: expiryOf(program, ref, callee, sql, row) };
 }
 
 /** `updateOne(condition, update, { upsert: true })`. */
@@ -60,19 +63,34 @@ function upserts(program: Program, { unit, call, frame }: CallRef): boolean {
   return options !== undefined && unit.facts.values[options.value]?.kind === 'object' && fieldsOf(program, { unit, id: options.value, frame }).some(({ key }) => key === 'upsert');
 }
 
+/** `.onConflict('name').merge().where('expiresAt', '<', now)`, `attribute_not_exists(id) OR expiresAt < :now`. */
+function mergesByAge(program: Program, ref: CallRef, callee: OperationCallee): boolean {
+  const merges = chainOf(program, ref.unit, ref.call).some((one) => /^(merge|onConflictDoUpdate|orUpdate)$/.test(methodOf(ref.unit, one) ?? ''));
+  return merges || (itemRequest(program, ref, callee)?.aged.length ?? 0) > 0;
+}
+
 /** `{ name, expiresAt: { $lt: now } }`. */
 function asksForAge({ unit, call: { span } }: CallRef): boolean {
   return unit.index.objects.some(({ members }) => members.some((member) => member.kind === 'property' && /^\$lte?$/.test(member.key) && member.span[0] > span[0] && member.span[1] < span[1]));
 }
 
-/** By its name; where that is not told, by the name of what stands for it, `this.lockRepository`, in a function that is there to take or give back. */
+/** By its name; where that is not told, by the name of what stands for it, `this.lockRepository`, in a function that takes or gives back. */
 function lockTableOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined): string | undefined {
   const { table } = storeOf(program, ref, callee, { sql });
   if (table !== undefined && isLockTable(table)) return table;
+  const item = itemRequest(program, ref, callee);
+  if (item !== undefined) return speaksOfLock(item.keys) ? 'locks' : undefined;
   const { unit, call } = ref;
   const name = nameAround(unit, call.function) ?? '';
-  if (sql !== undefined || !(takesByName(name) || /release|unlock/i.test(name)) || name.startsWith('create')) return undefined;
-  return wordsOf(unit, call.callee).map((word) => word.replace(/(Model|Repository|Repo|Collection|Table|Entity)$/, '')).find(isLockTable);
+  const called = sql === undefined ? wordsOf(unit, call.callee).map((word) => word.replace(/(Model|Repository|Repo|Collection|Table|Entity)$/, '')).find(isLockTable) : undefined;
+  const isThereForIt = (takesByName(name) || /release|unlock/i.test(name)) && !name.startsWith('create');
+  return called !== undefined && (isThereForIt || isUsedInFinally(ref)) ? called : undefined;
+}
+
+/** The function does something with the same object whatever happens. */
+function isUsedInFinally({ unit, call }: CallRef): boolean {
+  const own = receiverOf(unit, call) ?? -1;
+  return (unit.index.callsOf.get(call.function) ?? []).some((one) => writtenAlike(unit, own, receiverOf(unit, one) ?? -2) && isInFinally(unit, one));
 }
 
 /** `locks`, `job_locks`, `distributedLock`: it ends in what it is. */
@@ -90,19 +108,20 @@ function erases(program: Program, ref: CallRef, row: RowLock): boolean {
 }
 
 export function erasesRow(program: Program, ref: CallRef, callee: OperationCallee, row: RowLock): boolean {
-  if (callee.library.id !== row.library) return false;
+  if (callee.library.id !== row.library || callee.operation.is !== 'remote-call') return false;
   const sql = sqlOf(program, ref);
-  return isDeletion(callee.name, { sql }) && lockTableOf(program, ref, callee, sql) === row.table;
+  return verbOf(program, ref, callee, sql) === 'delete' && lockTableOf(program, ref, callee, sql) === row.table;
 }
 
 // ------------------------------------------------------------------------------------------------ expiry
 
 const expiry = /expir|ttl|until|valid/i;
 
-function expiryOf(program: Program, ref: CallRef, sql: string | undefined, { passesOn }: RowLock): Ttl {
+function expiryOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined, { passesOn }: RowLock): Ttl {
   if (sql !== undefined) return sqlExpiry(program, ref);
   const fields = ref.call.arguments.flatMap(({ value }) => nested(program, { unit: ref.unit, id: value, frame: ref.frame }));
-  const found = fields.find((field) => expiry.test(field.key));
+  const written = statementOf(program, ref, callee).written.flatMap(({ name, value }) => (value === undefined ? [] : [{ key: name, ref: value }]));
+  const found = [...fields, ...written].find((field) => expiry.test(field.key));
   if (found !== undefined) return mayBeNothing(program, found.ref);
   return passesOn ? { kind: 'finite' } : { kind: 'none' };
 }
@@ -133,11 +152,11 @@ function sqlExpiry(program: Program, ref: CallRef): Ttl {
 
 const owners = /owner|holder|token$|by$|^(worker\w*|lockid|instance\w*|nodeid|hostname|lockvalue|value)$/;
 /** What says which lock it is. */
-const naming = /(^id|name|key|type|kind|resource|scope|tenant|entity)(id)?$/;
+const naming = /(^id|^[ps]k|name|key|type|kind|resource|scope|tenant|entity)(id)?$/;
 
 /** The condition of the deletion names the owner; or the owner was looked at, and nobody takes a row over. */
 export function rowOwner(program: Program, ref: CallRef, callee: OperationCallee, row: RowLock): LockRelease['owner'] {
-  const { condition, written } = statementOf(program, ref, callee.name, undefined);
+  const { condition, written } = statementOf(program, ref, callee);
   if ([...condition, ...written].some(({ name }) => owners.test(plainName(name)))) return { kind: 'checked' };
   if (condition.length > 1 && !condition.every(({ name }) => naming.test(plainName(name)))) return { kind: 'unknown', reason: 'whether the condition names the holder is not known' };
   if (!comparesOwner(ref)) return { kind: 'unchecked', why: 'plain-delete' };

@@ -85,10 +85,10 @@ function chainedCall(program: Program, { ref, on }: Primitive, member: string): 
   return undefined;
 }
 
-/** The options of the call laid over those of what it is called on. */
+/** The options of the call laid over those of the lock that it is called on; those of a client say nothing of one key. */
 function optionsOfLock(program: Program, { ref, on, operation }: Primitive): Abstract {
   const own = optionsArgument(program, ref, operation.options ?? 'any');
-  const made = on?.creation === undefined ? [] : [creationOptions(program, on.creation)];
+  const made = on?.creation === undefined || operation.is === 'remote-call' ? [] : [creationOptions(program, on.creation)];
   return { is: 'merged', parts: [...made, own] };
 }
 

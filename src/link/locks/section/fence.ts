@@ -7,14 +7,13 @@ import type { CallRef } from '../../values/abstract.ts';
 import { queryAt } from '../own-query.ts';
 import { isOnPool } from '../pooled.ts';
 import type { Primitive } from '../primitive.ts';
-import { methodOf } from './chain.ts';
 import { carriesToken, countsChanges, isConditional, isLookedAt } from './condition.ts';
 import { connectionOf, mayBeHandedDown } from './connection.ts';
 import { isIsolated } from './isolation.ts';
 import { isOwnKey } from './own-key.ts';
 import { meetsPrismaKey } from './prisma-keys.ts';
-import { isInsertion, type Statement } from './statement.ts';
-import type { Store } from './store.ts';
+import type { Statement } from './statement.ts';
+import { keepsRows, type Store } from './store.ts';
 import { isUnique } from './unique.ts';
 import type { Way } from './way.ts';
 
@@ -33,22 +32,17 @@ export function fenceOf(program: Program, write: Write, primitive: Primitive, wa
   const { ref, callee, statement, effect } = write;
   if (carriesToken(program, ref)) return 'token';
   if (isConditional(statement) || (effect !== 'write' && countsChanges(program, ref))) return 'version';
-  if (inserts(write) && meetsKey(program, write)) return 'unique';
+  if (statement.verb === 'insert' && meetsKey(program, write)) return 'unique';
   if (isIsolated(program, callee.on)) return 'same-transaction';
   if (callee.library === primitive.library && isOwnKey(ref, primitive)) return 'unique';
   if (primitive.facts.scope !== 'lease') return onConnection(program, write, primitive, way);
-  if (callee.library.category !== 'database') return keyed(program, write);
+  if (!keepsRows(program, ref, callee)) return keyed(program, write);
   return mayShareTransaction(program, ref, primitive) ? 'unknown' : 'none';
 }
 
 /** `query(text, values, step)` for the row of the lock and for the write: in one transaction, the row keeps the next holder waiting. */
 function mayShareTransaction(program: Program, ref: CallRef, primitive: Primitive): boolean {
   return (primitive.row ?? primitive.column) !== undefined && [ref, primitive.ref].every((one) => one.call.arguments.length > 2 && queryAt(program, one) !== undefined);
-}
-
-/** `db.insertInto('rows').values(row).execute()` says so further up. */
-function inserts({ ref, callee, statement }: Write): boolean {
-  return isInsertion(callee.name, statement) || statement.chain.some((one) => /^insert(Into)?$/.test(methodOf(ref.unit, one) ?? ''));
 }
 
 function meetsKey(program: Program, { ref, callee, statement, store: { table } }: Write): boolean {

@@ -1,6 +1,8 @@
 /** What a write does to the state when it comes late. */
 import { callees } from '../../calls/callee.ts';
 import { calleeName } from '../../calls/name.ts';
+import { wordOf } from '../../calls/words.ts';
+import { comparisonsIn } from '../../clocks/comparisons.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
@@ -9,7 +11,7 @@ import { comesFromRead } from './derived.ts';
 import type { Write } from './fence.ts';
 import { fieldsOf } from './fields.ts';
 import { assignments } from './sql-parts.ts';
-import { isDeletion, type Statement } from './statement.ts';
+import type { Statement } from './statement.ts';
 import { mayBeSame } from './store.ts';
 import type { Visit } from './visit.ts';
 
@@ -36,11 +38,18 @@ const definesSchema = /^(create|ensure)(Index(es)?|Collection)$|^put(Mapping|Set
 /** Read, changed and written back, or a state that follows from what was read: late, it undoes a newer one. */
 export function undoes(visit: Visit, { ref, callee, statement, effect, store }: Write): boolean {
   const { program } = visit;
-  if (effect !== 'idempotent' || isDeletion(callee.name, statement) || definesSchema.test(callee.name) || !visit.read.some((one) => mayBeSame(one, store))) return false;
+  if (effect !== 'idempotent' || statement.verb === 'delete' || definesSchema.test(callee.name) || !visit.read.some((one) => mayBeSame(one, store))) return false;
   if (callee.library.category === 'database' && /cache/i.test(store.table ?? calleeName(ref.unit, ref.call))) return false;
   if (callee.library.category === 'database' && setsState(program, statement)) return true;
   const isRead = (one: CallRef) => visit.readers.has(one.call) && [queryAt(program, one), ...callees(program, one)].some((found) => found?.is === 'operation' && found.library === callee.library);
-  return valuesOf(ref, statement).some((value) => comesFromRead(program, value, { isRead, seen: new Set() }));
+  return [...valuesOf(ref, statement), ...outbid(ref, statement)].some((value) => comesFromRead(program, value, { isRead, seen: new Set() }));
+}
+
+/** `if (bid <= row.highest) throw …; await update({ highest: bid })`: what the value that is written was found to be greater or less than. */
+function outbid({ unit, call, frame }: CallRef, { written }: Statement): readonly Ref[] {
+  const before = comparisonsIn(unit).filter(({ function: id, equality, span }) => id === call.function && !equality && span[1] <= call.span[0]);
+  return before.flatMap(({ left, right }) => [[left, right], [right, left]] as const).flatMap(([stored, fresh]) =>
+    (written.some(({ name, value }) => value?.unit === unit && value.id === fresh && wordOf(unit, stored) === name) ? [{ unit, id: stored, frame }] : []));
 }
 
 /** States that nothing follows. */

@@ -1,14 +1,21 @@
 /** What a write asks of what is there, and what it sets: the columns or fields by name. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { Callee } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { writtenAlike } from '../same.ts';
 import { sqlOf } from '../sql-text.ts';
 import { chainOf, methodOf } from './chain.ts';
 import { fieldIn, fieldsOf, type Field } from './fields.ts';
+import { itemRequest } from './item.ts';
 import { parseSql } from './sql-parts.ts';
 
+type OperationCallee = Extract<Callee, { is: 'operation' }>;
+
+export type Verb = 'insert' | 'delete' | 'other';
+
 export interface Statement {
+  readonly verb: Verb;
   readonly condition: readonly Named[];
   readonly written: readonly Named[];
   /** Every call of the fluent statement. */
@@ -29,13 +36,16 @@ const asking = /^(and|or)?where|^(match|filter|eq|is|in|andWhere|orWhere)$/i;
 const setting = /^(set|values|update)$/;
 const data = ['data', 'set', 'values', '$set', 'create', 'update'] as const;
 
-export function statementOf(program: Program, ref: CallRef, name: string, updateAt: number | undefined): Statement {
+export function statementOf(program: Program, ref: CallRef, callee: OperationCallee): Statement {
   const chain = chainOf(program, ref.unit, ref.call);
+  const item = itemRequest(program, ref, callee);
+  if (item !== undefined) return { verb: item.verb, sql: undefined, chain, condition: item.condition, written: item.written };
   const sql = sqlOf(program, ref);
   const parts = sql === undefined ? undefined : parseSql(sql);
-  const own = deleting.test(name) ? erased(program, ref) : ownArguments(program, ref, updateAt);
+  const own = deleting.test(callee.name) ? erased(program, ref) : ownArguments(program, ref, updateAt(callee));
   const others = chain.filter((one) => one !== ref.call);
   return {
+    verb: verbOf(program, ref, callee, sql),
     sql,
     chain,
     condition: [...(parts?.condition ?? []).map(named), ...own.condition, ...others.flatMap((one) => conditionIn(program, { ...ref, call: one }))],
@@ -43,14 +53,24 @@ export function statementOf(program: Program, ref: CallRef, name: string, update
   };
 }
 
-const deleting = /^(del|delete|remove|destroy|unlink|truncate|drop|findOneAndDelete|findByIdAndDelete|([hx]del|[lx]trim)(Async)?$|[slz]rem)/i;
-
-export function isDeletion(name: string, { sql }: Pick<Statement, 'sql'>): boolean {
-  return sql === undefined ? deleting.test(name) : /^\s*(delete|truncate)\b/i.test(sql);
+/** Which argument says what is set; the one before it says where. */
+function updateAt({ operation, name }: OperationCallee): number | undefined {
+  if (/^(replaceOne|findOneAndReplace)$/.test(name)) return 1;
+  return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
 }
 
-export function isInsertion(name: string, { sql }: Pick<Statement, 'sql'>): boolean {
-  return sql === undefined ? /^(create(One|Many\w*)?|findOrCreate|insert\w*|save\w*|add\w*|persist\w*|bulk\w*)$/i.test(name) : /\binsert\b/i.test(sql);
+const deleting = /^(del|delete|nativeDelete|remove|destroy|unlink|truncate|drop|findOneAndDelete|findByIdAndDelete|([hx]del|[lx]trim)(Async)?$|[slz]rem)/i;
+const inserting = /^(create(One|Many\w*)?|findOrCreate|(native)?insert\w*|save\w*|add\w*|persist\w*|bulk\w*)$/i;
+
+/** By its text, its method, or the one that a builder was told before: `db.insertInto('rows').values(row).execute()`. */
+export function verbOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined): Verb {
+  if (sql !== undefined) return /^\s*(delete|truncate)\b/i.test(sql) ? 'delete' : /\binsert\b/i.test(sql) ? 'insert' : 'other';
+  const name = callee.name.startsWith('execute') ? builtAs(program, ref) : callee.name;
+  return itemRequest(program, ref, callee)?.verb ?? (deleting.test(name) ? 'delete' : inserting.test(name) ? 'insert' : 'other');
+}
+
+function builtAs(program: Program, { unit, call }: CallRef): string {
+  return chainOf(program, unit, call).map((one) => methodOf(unit, one) ?? '').find((method) => /^(insert(Into)?|delete(From)?)$/.test(method)) ?? '';
 }
 
 /** What is deleted is asked for and not set. */
@@ -66,17 +86,14 @@ export const plainName = (name: string): string => name.replaceAll(/[_"`$]/g, ''
 
 type Parts = Pick<Statement, 'condition' | 'written'>;
 
-function ownArguments(program: Program, ref: CallRef, updateAt: number | undefined): Parts {
+function ownArguments(program: Program, ref: CallRef, update: number | undefined): Parts {
   const objects = ref.call.arguments.map(({ value }) => fieldsOf(program, { unit: ref.unit, id: value, frame: ref.frame }));
   const wheres = objects.flatMap((fields) => fieldIn(fields, 'where') ?? []);
   if (wheres.length > 0) {
     const rest = objects.filter((fields) => fieldIn(fields, 'where') === undefined).flat();
     return { condition: wheres.flatMap((where) => flat(program, where.ref)), written: [...rest.map(asNamed), ...objects.flatMap((fields) => dataOf(program, fields))] };
   }
-  if (updateAt !== undefined && updateAt > 0) {
-    const document = objects[updateAt] ?? [];
-    return { condition: flatFields(program, objects[0] ?? []), written: operated(program, document) };
-  }
+  if (update !== undefined && update > 0) return { condition: flatFields(program, objects[update - 1] ?? []), written: operated(program, objects[update] ?? []) };
   return { condition: [], written: operated(program, objects[0] ?? []) };
 }
 

@@ -1,11 +1,12 @@
 /** Which table, model or collection a call of a database is about. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import type { Callee } from '../../calls/callee.ts';
+import { callees, type Callee } from '../../calls/callee.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, LibraryValue } from '../../values/abstract.ts';
 import { keyText } from '../key-text.ts';
 import { chainOf, methodOf } from './chain.ts';
+import { itemRequest } from './item.ts';
 import type { Statement } from './statement.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
@@ -17,8 +18,13 @@ export interface Store {
 }
 
 export function storeOf(program: Program, ref: CallRef, callee: OperationCallee, { sql }: Pick<Statement, 'sql'>): Store {
-  const table = sqlTable(sql) ?? modelOf(program, ref, callee.on) ?? chainedTable(program, ref);
+  const table = sqlTable(sql) ?? itemRequest(program, ref, callee)?.table ?? modelOf(program, ref, callee.on) ?? chainedTable(program, ref);
   return { library: callee.library.id, ...(table !== undefined && { table }) };
+}
+
+/** A database, or the tables that a vendor's client has among other things. */
+export function keepsRows(program: Program, ref: CallRef, callee: OperationCallee): boolean {
+  return callee.library.category === 'database' || callee.on?.kind === 'table' || itemRequest(program, ref, callee) !== undefined;
 }
 
 /** Not known to be different. */
@@ -60,14 +66,23 @@ function propertyBefore(unit: FileUnit, call: CallEvent): string | undefined {
   return object?.kind === 'member' && typeof object.property === 'string' ? object.property : undefined;
 }
 
-/** `db('accounts')`, `db.from('accounts')`. */
+const naming = /^(from|into|table|insertInto|updateTable|deleteFrom|insert|update|delete)$/;
+
+/** `db('accounts')`, `db.from('accounts')`, `db.insert(accounts)`. */
 function chainedTable(program: Program, { unit, call, frame }: CallRef): string | undefined {
   for (const one of chainOf(program, unit, call)) {
     const method = methodOf(unit, one);
     const [first] = one.arguments;
-    if (first === undefined || (method !== undefined && method !== 'from' && method !== 'into' && method !== 'table')) continue;
+    if (first === undefined || (method === undefined ? makesClient(program, { unit, call: one, frame }) : !naming.test(method))) continue;
     const name = program.evaluate({ unit, id: first.value, frame });
-    if (name.is === 'constant') return String(name.value);
+    if (name.is === 'constant' && typeof name.value === 'string') return name.value;
+    const written = unit.facts.values[first.value];
+    if (method !== undefined && written?.kind === 'import' && written.name !== 'default') return written.name;
   }
   return undefined;
+}
+
+/** `const db = drizzle(url)` stands at the head of every statement on it. */
+function makesClient(program: Program, ref: CallRef): boolean {
+  return callees(program, ref).some((callee) => callee.is === 'operation' && callee.operation.is === 'client');
 }

@@ -226,7 +226,7 @@ function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): bo
     return false;
   }
   if (operation.is !== 'remote-call' || operation.lock !== undefined || (doing ?? 'writes') !== 'writes' || isControl(program, ref)) return false;
-  const statement = statementOf(program, ref, callee.name, updateAt(callee));
+  const statement = statementOf(program, ref, callee);
   const effect = effectAt(program, visit.way, ref, callee, statement);
   const store = storeOf(program, ref, callee, statement);
   if (effect === 'read') {
@@ -252,11 +252,6 @@ function looksAtLock({ program, primitive }: Visit, script: Script | undefined):
 /** Making the lease longer fails when it is lost: as good as a look at the signal. */
 function extendsLock({ primitive }: Visit, { library, name }: OperationCallee): boolean {
   return library === primitive.library && primitive.facts.extendedBy?.includes(name) === true;
-}
-
-function updateAt({ operation, name }: OperationCallee): number | undefined {
-  if (/^(replaceOne|findOneAndReplace)$/.test(name)) return 1;
-  return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect ? operation.effect.update : undefined;
 }
 
 /** BEGIN, COMMIT and the like change nothing by themselves. */

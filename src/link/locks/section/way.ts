@@ -10,6 +10,7 @@ import { asksOnly, nameAround } from '../../retries/effects/question.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { writtenAlike } from '../same.ts';
 import { changes } from './harm.ts';
+import { itemRequest } from './item.ts';
 import type { Statement } from './statement.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
@@ -24,6 +25,7 @@ export function namesOn(way: Way, ref: CallRef): readonly (string | undefined)[]
 
 /** What a second holder would do by the same call; unknown where nothing says that it creates, charges, sends or adds. */
 export function effectAt(program: Program, way: Way, ref: CallRef, callee: OperationCallee, statement: Statement): PlainEffect {
+  if (itemRequest(program, ref, callee)?.adds === true) return 'write';
   const effect = effectOf(program, ref, callee);
   if (effect === 'unknown' && statement.written.length > 0) return changes(program, statement);
   if (effect !== 'write' || callee.library.category === 'database') return effect;

@@ -6,7 +6,6 @@ import type { CallRef } from '../../values/abstract.ts';
 import { fenceOf, stopsLate, type Write } from './fence.ts';
 import { undoes } from './harm.ts';
 import { effectOfSaving, savesChanged } from './saved.ts';
-import { isDeletion } from './statement.ts';
 import { mayBeSame, type Store } from './store.ts';
 import { isVersioned } from './unique.ts';
 import type { Visit } from './visit.ts';
@@ -33,8 +32,8 @@ export function visitWrite(visit: Visit, given: Write): boolean {
   return stopsLate(program, fence, ref);
 }
 
-function traitsOf({ callee, statement }: Write, undoesNewer: boolean): Partial<SectionEffect> {
-  return { ...(undoesNewer && { undoesNewer }), ...(isDeletion(callee.name, statement) && { deletes: true }) };
+function traitsOf({ statement }: Write, undoesNewer: boolean): Partial<SectionEffect> {
+  return { ...(undoesNewer && { undoesNewer }), ...(statement.verb === 'delete' && { deletes: true }) };
 }
 
 /** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer is judged. */
