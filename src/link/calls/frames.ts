@@ -25,6 +25,7 @@ export function frameOfCall(fn: FunctionValue, from: CallRef): Frame | undefined
     arguments: argumentsOf(from),
     receiver: fn.receiver,
     parent: fn.frame,
+    call,
     caller,
     answers: new Map(),
     frames: new Map(),

@@ -160,7 +160,7 @@ function clientSite(program: Program, ref: CallRef, callee: OperationCallee, cli
   if (deadline.kind === 'none' && carrierOf(program, client) !== undefined) return undefined;
   return {
     ...site,
-    ...(isShared(uses) ? forShared(uses, site.remedy) : mayServeWorkers(program, client, uses) && { blocking: 'perhaps', remedy: { fix: site.remedy.fix } }),
+    ...besideBlocking(program, client, uses, site.remedy),
     subject: 'client',
     deadline,
     effect: 'unknown',
@@ -194,6 +194,13 @@ function waitingSite(program: Program, ref: CallRef, callee: OperationCallee): D
     effect: 'unknown',
     kind: 'sync',
   };
+}
+
+function besideBlocking(program: Program, client: Client, uses: readonly ClientUse[], remedy: Remedy): Pick<DeadlineSite, 'blocking' | 'remedy'> {
+  if (isShared(uses)) return forShared(uses, remedy);
+  // They are apart already, and the option would go to both.
+  if (uses.some(({ occupies }) => occupies) && uses.some(({ blocking }) => !blocking)) return { blocking: 'alike', remedy: { fix: `${remedy.fix}, only of those that take no blocking command` } };
+  return mayServeWorkers(program, client, uses) ? { blocking: 'perhaps', remedy: { fix: remedy.fix } } : { remedy };
 }
 
 /** Some calls wait on purpose, others do not: one deadline for all would cut the wait. */

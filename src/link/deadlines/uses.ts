@@ -9,7 +9,8 @@ import { callsTo } from '../calls/search.ts';
 import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { optionsOf, type Abstract, type CallRef, type LibraryValue } from '../values/abstract.ts';
+import { returnsOf } from '../tree/returns.ts';
+import { optionsOf, type Abstract, type CallRef, type Frame, type LibraryValue } from '../values/abstract.ts';
 import { isPlainParameter } from '../values/plain-type.ts';
 import type { RemoteCallee } from './call.ts';
 import { carried, type Carried } from './carried.ts';
@@ -28,7 +29,7 @@ export interface ClientUse extends Carried {
   readonly probes?: true;
   /** It sends nothing. */
   readonly local: boolean;
-  /** The call of an own function that made the client, as far as its arguments tell; '' where it is made once. */
+  /** The call of an own function that made the client, as far as that is told apart; '' where it is made once. */
   readonly madeBy: string;
   /** How the library that it is made for wants a deadline written, where it is made for several purposes. */
   readonly told?: string;
@@ -156,6 +157,13 @@ function isAddress(ref: CallRef, { argument: index = 0, option }: { readonly arg
   return given !== undefined && !given.spread && namesText(ref.unit, given.value);
 }
 
-function maker({ frame }: CallRef): string {
-  return frame === undefined ? '' : frame.arguments.map(({ ref }) => `${ref.unit.path}:${String(ref.id)}`).join();
+function maker({ call, frame }: CallRef): string {
+  if (frame === undefined) return '';
+  const given = frame.arguments.map(({ ref }) => `${ref.unit.path}:${String(ref.id)}`).join();
+  return given === '' && givesNew(frame, call) ? (frame.call?.span.join() ?? '') : given;
+}
+
+/** `() => new Redis(url)`: each call of it has its own. One that is kept for the next call is returned by way of where it is kept. */
+function givesNew({ unit: { facts }, function: id }: Frame, creation: CallEvent): boolean {
+  return creation.function === id && returnsOf(facts.functions[id]?.body ?? []).every(({ value }) => value === creation.result);
 }

@@ -19,6 +19,8 @@ export interface Frame {
   readonly receiver?: Abstract | undefined;
   readonly parent?: Frame | undefined;
   readonly answers: Answers<ValueId>;
+  /** Absent where no call opened it. */
+  readonly call?: CallEvent;
   /** The frame that the call was made from: a function is not entered again from within itself. */
   readonly caller?: Frame | undefined;
   /** The frames of the calls made from here. */

@@ -35,6 +35,25 @@ describe('connections that wait on purpose', () => {
   it('are split where they are duplicates, which take the options over', () => {
     expect(blockingIn(`const waiting = redis.duplicate(); export const next = () => waiting.blpop('jobs', 0);`)).toBe('inherited');
   });
+
+  const madeBy = (factory: string) => {
+    const text = `import Redis from 'ioredis'; ${factory} const [counting, waiting] = [open(), open()]; export const hit = () => counting.incr('hits'), next = () => waiting.blpop('jobs', 0);`;
+    return sitesOf(programOf({ 'a.ts': text }), 'a.ts').deadlines[0];
+  };
+
+  it('are apart where a function makes one for each caller, and the option is not offered for both', () => {
+    const site = madeBy(`const open = () => new Redis({ host: 'redis' });`);
+    expect(site?.blocking).toBe('alike');
+    expect(site?.remedy).toEqual({ fix: 'commandTimeout: 5000 in the options, only of those that take no blocking command' });
+  });
+
+  it.each([
+    `let kept; const open = () => (kept ??= new Redis({ host: 'redis' }));`,
+    `let kept; function open() { if (kept) return kept; kept = new Redis({ host: 'redis' }); return kept; }`,
+    `let kept; const make = () => new Redis({ host: 'redis' }); const open = () => (kept ??= make());`,
+  ])('are one where it is kept: %s', (factory) => {
+    expect(madeBy(factory)?.blocking).toBe('shared');
+  });
 });
 
 describe('the advice for a client of queues', () => {
