@@ -4,6 +4,7 @@ import { awaitedCall, expressionOf, functionAround, isInList, isNamed, isQuiet, 
 
 export const names: readonly Rewrite[] = [
   { id: 'named-options', example: 'f({ a }); → const o = { a }; f(o);', edits: (node, fresh) => namedArguments(node, fresh, ts.isObjectLiteralExpression) },
+  { id: 'shared-options', example: 'f({ a }); → const o = { a }; f({ ...o });', edits: (node, fresh) => namedArguments(node, fresh, ts.isObjectLiteralExpression, (name) => `{ ...${name} }`) },
   { id: 'named-callback', example: 'f(() => a); → const g = () => a; f(g);', edits: (node, fresh) => namedArguments(node, fresh, ts.isArrowFunction) },
   { id: 'named-argument', example: 'f(g(a), 5); → const b = g(a); const n = 5; f(b, n);', edits: (node, fresh) => namedArguments(node, fresh, isPlainArgument) },
   {
@@ -68,16 +69,16 @@ function callOf(statement: ts.Node): ts.CallExpression | ts.NewExpression | unde
   return call !== undefined && ts.isCallOrNewExpression(call) && !/^(?:require|import|super)$/.test(call.expression.getText()) ? call : undefined;
 }
 
-function namedArguments(statement: ts.Node, fresh: () => string, isMeant: (node: ts.Node) => boolean): readonly Edit[] | undefined {
+function namedArguments(statement: ts.Node, fresh: () => string, isMeant: (node: ts.Node) => boolean, use?: (name: string) => string): readonly Edit[] | undefined {
   const call = callOf(statement);
   if (call?.arguments === undefined || !isQuiet(call)) return undefined;
   const own = onlyDeclaration(statement)?.name.getText() ?? '';
-  return hoisted(statement, call.arguments.filter((one) => isMeant(one) && !mentions(one, isNamed(own))), fresh);
+  return hoisted(statement, call.arguments.filter((one) => isMeant(one) && !mentions(one, isNamed(own))), fresh, use);
 }
 
-function hoisted(statement: ts.Node, parts: readonly ts.Node[], fresh: () => string): readonly Edit[] {
+function hoisted(statement: ts.Node, parts: readonly ts.Node[], fresh: () => string, use = (name: string) => name): readonly Edit[] {
   return parts.flatMap((part) => {
     const name = fresh();
-    return [before(statement, `const ${name} = ${part.getText()}; `), exchange(part, name)];
+    return [before(statement, `const ${name} = ${part.getText()}; `), exchange(part, use(name))];
   });
 }

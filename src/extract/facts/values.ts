@@ -9,7 +9,11 @@ export type Value = { readonly span: Span } & (
   | { readonly kind: 'regexp'; readonly text: string }
   /** `quasis` has one element more than `parts`. */
   | { readonly kind: 'template'; readonly quasis: readonly string[]; readonly parts: readonly ValueId[] }
-  | { readonly kind: 'object'; readonly members: readonly ObjectMember[]; readonly anchors: ObjectAnchors }
+  /**
+   * Among `members` are those that spreads of this file's literals bring, without those that a later one hides: read options
+   * there. `written` is what stands between the braces, where that differs: for who follows spreads, or must meet each member once.
+   */
+  | { readonly kind: 'object'; readonly members: readonly ObjectMember[]; readonly anchors: ObjectAnchors; readonly written?: readonly ObjectMember[] }
   | { readonly kind: 'array'; readonly elements: readonly ListElement[] }
   | { readonly kind: 'binary'; readonly operator: string; readonly left: ValueId; readonly right: ValueId }
   | { readonly kind: 'unary'; readonly operator: string; readonly operand: ValueId }

@@ -5,13 +5,17 @@ import { nameText } from '../syntax.ts';
 import { evaluateNamed, objectFunction } from './functions.ts';
 import { readName } from './names.ts';
 import { keyOf } from './properties.ts';
+import { laidOut } from './spreads.ts';
 import { each, type Walk } from './walk.ts';
 
 const { PropertyAssignment, ShorthandPropertyAssignment, SpreadAssignment, MethodDeclaration, GetAccessor } = ts.SyntaxKind;
 
 export function visitObject(walk: Walk, node: ts.ObjectLiteralExpression): ValueId {
-  const members = each(walk, node.properties, memberFor);
-  return walk.add({ kind: 'object', span: walk.range(node.pos, node.end), members, anchors: anchorsOf(walk, node) });
+  const written = each(walk, node.properties, memberFor);
+  const members = laidOut(walk, written);
+  const span = walk.range(node.pos, node.end);
+  const anchors = anchorsOf(walk, node);
+  return walk.add(members === undefined ? { kind: 'object', span, members: written, anchors } : { kind: 'object', span, members, anchors, written });
 }
 
 function memberFor(walk: Walk, property: ts.ObjectLiteralElementLike): ObjectMember {

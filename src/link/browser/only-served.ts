@@ -4,18 +4,19 @@ import type { FileUnit } from '../program/unit.ts';
 import { builtinModule } from '../bind/builtin.ts';
 import { fileEntries } from '../entries/file-routes.ts';
 import { once } from '../program/program.ts';
+import { asWritten } from '../tree/held.ts';
 import { optionsOf, type Abstract, type CallRef } from '../values/abstract.ts';
 
 export function isOnlyServed(program: Program, ref: CallRef, options: Abstract): boolean {
   return writesCookies(program, options) || importsServer(program, ref.unit) || answersRequests(program, ref);
 }
 
-/** `headers: { cookie }`: a browser lets nobody write that header. */
+/** `headers: { cookie }`: a browser lets nobody write that header. One that is spread in at times is of code for both sides. */
 function writesCookies(program: Program, options: Abstract): boolean {
   const headers = program.property(options, 'headers');
   return optionsOf(headers).some((one) => {
     const written = one.is === 'object' ? one.ref.unit.facts.values[one.ref.id] : undefined;
-    return written?.kind === 'object' && written.members.some((member) => member.kind === 'property' && /^cookie$/i.test(member.key));
+    return written?.kind === 'object' && asWritten(written).some((member) => member.kind === 'property' && /^cookie$/i.test(member.key));
   });
 }
 

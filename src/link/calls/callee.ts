@@ -122,7 +122,7 @@ export function holds(program: Program, ref: CallRef, operation: Operation, cond
   if ('argument' in condition) return argumentsFrom(program, ref, 0).some((value) => isWanted(value, condition.argument));
   const options = optionsArgument(program, ref, operation.options ?? 'any');
   if ('written' in condition) return isWritten(program, options, condition.written.split('.'));
-  if ('lacks' in condition) return lacks(options, condition.lacks);
+  if ('lacks' in condition) return lacks(program, options, condition.lacks);
   const option = condition.option.split('.').reduce((value, step) => memberOrAnswer(program, value, step), options);
   if ('oneOf' in condition) return option.is === 'constant' && condition.oneOf.some((one) => one === option.value);
   if (condition.equals === undefined) return option.is !== 'undefined' && option.is !== 'unknown';
@@ -137,9 +137,9 @@ function isWritten(program: Program, within: Abstract, [step = '', ...others]: r
   });
 }
 
-function lacks(options: Abstract, name: string): boolean {
+function lacks(program: Program, options: Abstract, name: string): boolean {
   const literal = options.is === 'object' ? options.ref.unit.facts.values[options.ref.id] : undefined;
-  return literal?.kind === 'object' && literal.members.every((member) => member.kind === 'property' && typeof member.key === 'string' && member.key !== name);
+  return literal?.kind === 'object' && literal.members.every((member) => member.kind === 'spread' || (member.kind === 'property' && member.key !== name)) && program.property(options, name).is === 'undefined';
 }
 
 /** `useFactory().type`: what the function gives. */

@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { asWritten } from '../tree/held.ts';
 import { walk } from '../tree/walk.ts';
 
 export type Use =
@@ -88,7 +89,7 @@ function ofSingle(value: Value, by: ValueId, add: Add): void {
 }
 
 function ofObject(value: Extract<Value, { kind: 'object' }>, by: ValueId, add: Add): void {
-  for (const member of value.members) {
+  for (const member of asWritten(value)) {
     if (member.kind === 'property') add(member.value, { as: 'property', by, key: member.key });
     if (member.kind === 'computed') add(member.value, { as: 'element', by });
     if (member.kind === 'spread') add(member.value, { as: 'spread', by });

@@ -2,6 +2,7 @@ import type { DeadlineFacts, OptionPositions } from '../../catalog/schema.ts';
 import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { OptionEdit, Remedy } from '../program-facts.ts';
+import { asWritten } from '../tree/held.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { isStreamed } from './streamed.ts';
 
@@ -40,7 +41,7 @@ function targetAt({ unit, call }: CallRef, position: number): OptionEdit['target
   const value = unit.facts.values[given.value];
   if (value?.kind !== 'object' || !liesWithin(value.span, call.span)) return undefined;
   const { open, afterLast, trailingComma, multiline } = value.anchors;
-  return { kind: 'object', open, afterLast, empty: value.members.length === 0, trailingComma, multiline };
+  return { kind: 'object', open, afterLast, empty: asWritten(value).length === 0, trailingComma, multiline };
 }
 
 function liesWithin(inner: readonly [number, number], outer: readonly [number, number]): boolean {

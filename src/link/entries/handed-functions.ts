@@ -3,6 +3,7 @@ import type { HandlerOperation } from '../../catalog/schema.ts';
 import { optionsArgument } from '../calls/arguments.ts';
 import { optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
+import { asWritten } from '../tree/held.ts';
 import { optionsOf, type Abstract, type CallRef, type FunctionValue, type Ref } from '../values/abstract.ts';
 
 export function handedFunctions(program: Program, ref: CallRef, operation: HandlerOperation): readonly FunctionValue[] {
@@ -63,7 +64,7 @@ function membersOf(program: Program, value: Abstract): readonly (readonly [key: 
   if (value.is === 'merged') return value.parts.flatMap((part) => membersOf(program, part));
   const written = value.is === 'object' ? value.ref.unit.facts.values[value.ref.id] : undefined;
   if (value.is !== 'object' || written?.kind !== 'object') return [];
-  return written.members.flatMap((member) => {
+  return asWritten(written).flatMap((member) => {
     if (member.kind === 'property') return [[member.key, program.evaluate({ ...value.ref, id: member.value })] as const];
     return member.kind === 'spread' ? membersOf(program, program.evaluate({ ...value.ref, id: member.value })) : [];
   });

@@ -7,6 +7,7 @@ import { receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';
+import type { Ref } from '../values/abstract.ts';
 import { askedFor } from './asked-for.ts';
 import { isGrouped } from './grouped.ts';
 import { handedLimit } from './handed-limit.ts';
@@ -155,16 +156,22 @@ function chained(unit: FileUnit, call: CallEvent): { readonly limit?: ValueId; r
 }
 
 function limitAt(program: Program, unit: FileUnit, id: ValueId, depth = 0): Size | undefined {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'object') {
-    const limit = value.members.find((member) => member.kind === 'property' && limits.test(member.key));
-    if (limit?.kind === 'property') return sizeOfLimit(program, unit, limit.value);
-    const nested = value.members.find((member) => member.kind === 'property' && (member.key === 'params' || member.key === 'query' || member.key === 'searchParams'));
-    return nested?.kind === 'property' && depth === 0 ? limitAt(program, unit, nested.value, 1) : undefined;
-  }
-  const text = sqlText(program.evaluate({ unit, id }));
+  const value = program.evaluate({ unit, id });
+  // What a function makes of its arguments is not the same for all who ask.
+  if (value.is === 'object' && value.ref.frame === undefined) return limitAmong(program, value.ref, depth);
+  const text = sqlText(value);
   const written = text === undefined ? undefined : /\b(?:limit|top|fetch\s+first)\s+(\d+|[?$:@])|[?&](?:limit|per_page|page_?size|size|count|max\w*|top|first)=/i.exec(text);
   return written === undefined || written === null ? undefined : bounded('the limit of the query');
+}
+
+/** In the options, their parameters, or what another file has for spreading into them. */
+function limitAmong(program: Program, { unit, id }: Ref, depth: number): Size | undefined {
+  const options = unit.facts.values[id];
+  const members = options?.kind === 'object' ? options.members : [];
+  const limit = members.find((member) => member.kind === 'property' && limits.test(member.key));
+  if (limit?.kind === 'property') return sizeOfLimit(program, unit, limit.value);
+  const inner = depth > 1 ? [] : members.flatMap((member) => (member.kind === 'spread' || (member.kind === 'property' && /^(params|query|searchParams)$/.test(member.key)) ? member.value : []));
+  return inner.map((one) => limitAt(program, unit, one, depth + 1)).find((size) => size !== undefined);
 }
 
 function sizeOfLimit(program: Program, unit: FileUnit, id: ValueId): Size {

@@ -1,6 +1,7 @@
 import type { CallEvent, CompareEvent, FileFacts, FunctionId, ObjectMember, Span, Value, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import type { Callee } from '../calls/callee.ts';
 import type { Location, Position } from '../program-facts.ts';
+import { asWritten } from '../tree/held.ts';
 import { walk } from '../tree/walk.ts';
 import type { Frame } from '../values/abstract.ts';
 import { heightsOf } from '../values/heights.ts';
@@ -113,7 +114,7 @@ function indexValues({ values }: FileFacts): Pick<FileIndex, 'objects' | 'texts'
   const differences: Difference[] = [];
   values.forEach((value, id) => {
     const { kind } = value;
-    if (kind === 'object') objects.push({ id, members: value.members });
+    if (kind === 'object') objects.push({ id, members: asWritten(value) });
     else if (kind === 'constant' && typeof value.value === 'string') texts.push(value.value);
     else if (kind === 'template') for (const text of value.quasis) texts.push(text);
     else if (kind === 'binary' && value.operator === '-') differences.push(value);

@@ -1,5 +1,10 @@
-import type { Value, ValueId } from '../../extract/file-facts.ts';
+import type { ObjectMember, Value, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
+
+/** What stands between the braces, without what spreads bring. */
+export function asWritten({ written, members }: Extract<Value, { kind: 'object' }>): readonly ObjectMember[] {
+  return written ?? members;
+}
 
 /** What a literal or a variable holds; undefined for a value of another sort. */
 export function heldBy({ facts: { bindings } }: FileUnit, value: Value): readonly ValueId[] | undefined {

@@ -4,6 +4,7 @@ import { helped } from '../calls/object-helpers.ts';
 import { memberOf } from '../library/catalog-index.ts';
 import { ask, recall, type Answer } from '../program/answers.ts';
 import type { Program } from '../program/program.ts';
+import { asWritten } from '../tree/held.ts';
 import { absent, choose, optionsOf, settled, unknown, widest, type Abstract, type LibraryOperation, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
 import { instanceMember, staticMember } from './class-members.ts';
 import { interfaceMember } from './interface-members.ts';
@@ -112,7 +113,7 @@ function objectProperty(program: Program, ref: Ref, name: string): Abstract {
   const value = ref.unit.facts.values[ref.id];
   if (value?.kind === 'rest') return value.except.includes(name) ? absent : property(program, program.evaluate({ ...ref, id: value.of }), name);
   if (value?.kind === 'result') return helpedProperty(program, ref, value.call, name);
-  return value?.kind === 'object' ? unlessReplaced(ref, literalProperty(program, ref, value.members, name)) : unknown('not an object literal');
+  return value?.kind === 'object' ? unlessReplaced(ref, literalProperty(program, ref, asWritten(value), name)) : unknown('not an object literal');
 }
 
 /** `for (const key in ours) settings[key] = ours[key]`: what is written in place is a default. */
@@ -138,7 +139,7 @@ function literalProperty(program: Program, ref: Ref, members: readonly ObjectMem
     if (held === undefined) continue;
     fallback ||= held.is === 'choice' && held.fallback;
     // `{ timeout: 5000, ...options }`: what is written stands in where the options that follow say nothing.
-    if (isWritten(member)) return choose([...possible, held], fallback || possible.some(({ is }) => is === 'parameter'));
+    if (isWritten(program, ref, member, name)) return choose([...possible, held], fallback || possible.some(({ is }) => is === 'parameter'));
     if (held.is === 'undefined') continue;
     possible.push(...optionsOf(held).filter((option) => option.is !== 'undefined'));
     if (!mayBeAbsent(held)) return choose(possible, fallback);
@@ -163,9 +164,12 @@ function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string):
   }
 }
 
-/** It stands there by its name, and hides what was there before, be it undefined. */
-function isWritten({ kind }: ObjectMember): boolean {
-  return kind === 'property' || kind === 'accessor';
+/** It stands by its name there or in the literal that is spread, and hides what was there before, be it undefined. */
+function isWritten(program: Program, ref: Ref, member: ObjectMember, name: string): boolean {
+  if (member.kind !== 'spread') return member.kind !== 'computed';
+  const spread = program.evaluate({ ...ref, id: member.value });
+  const literal = spread.is === 'object' ? spread.ref.unit.facts.values[spread.ref.id] : undefined;
+  return literal?.kind === 'object' && asWritten(literal).some((one) => one.kind === 'property' && one.key === name);
 }
 
 function mayBeAbsent(held: Abstract): boolean {

@@ -1,5 +1,6 @@
 /** The members of an object as the program builds it, spreads laid out. */
 import type { Program } from '../../program/program.ts';
+import { asWritten } from '../../tree/held.ts';
 import { optionsOf, type Abstract, type Ref } from '../../values/abstract.ts';
 
 export interface Field {
@@ -17,7 +18,7 @@ function fieldsIn(program: Program, value: Abstract, depth: number): readonly Fi
   if (value.is !== 'object') return [];
   const { ref } = value;
   const literal = ref.unit.facts.values[ref.id];
-  const own = literal?.kind === 'object' ? literal.members.flatMap((member): readonly Field[] => {
+  const own = literal?.kind === 'object' ? asWritten(literal).flatMap((member): readonly Field[] => {
     if (member.kind === 'property') return [{ key: member.key, ref: { ...ref, id: member.value } }];
     if (member.kind === 'spread') return fieldsOf(program, { ...ref, id: member.value }, depth + 1);
     const key = member.kind === 'computed' ? program.evaluate({ ...ref, id: member.key }) : undefined;

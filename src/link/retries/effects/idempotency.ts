@@ -9,6 +9,7 @@ import { optionAt } from '../../library/option-path.ts';
 import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
+import { asWritten } from '../../tree/held.ts';
 import { optionsOf, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
 import type { Attempt } from './attempt.ts';
 import { setsKeyOnTheWay } from './key-set-later.ts';
@@ -53,7 +54,7 @@ function memberRef(program: Program, value: Abstract, wanted: (key: string) => b
     if (one.is !== 'object') continue;
     const literal = one.ref.unit.facts.values[one.ref.id];
     if (literal?.kind !== 'object') continue;
-    for (const member of [...literal.members].reverse()) {
+    for (const member of [...asWritten(literal)].reverse()) {
       if (member.kind === 'property' && wanted(member.key)) return { ...one.ref, id: member.value };
       if (member.kind === 'computed' && isWantedKey(program, { ...one.ref, id: member.key }, wanted)) return { ...one.ref, id: member.value };
       const spread = member.kind === 'spread' ? memberRef(program, program.evaluate({ ...one.ref, id: member.value }), wanted, depth + 1) : undefined;

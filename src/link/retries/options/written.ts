@@ -3,6 +3,7 @@ import type { ObjectMember, Span } from '../../../extract/file-facts.ts';
 import { creationOptions } from '../../library/option-path.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import { asWritten } from '../../tree/held.ts';
 import { optionsOf, type Abstract, type Ref } from '../../values/abstract.ts';
 import { lastWriteTo } from '../../values/last-write.ts';
 import { isLeftOutByCallers } from './left-out-by-callers.ts';
@@ -126,7 +127,7 @@ function objectMember(program: Program, ref: Ref, name: string, depth: number): 
     return value.except.includes(name) ? nothing : joint(settled(program.evaluate({ ...ref, id: value.of })).map((one) => memberOf(program, one, name, depth + 1)));
   }
   if (value?.kind !== 'object') return unseen;
-  return firstOf([...value.members].reverse().map((member) => () => heldBy(program, ref, member, name, depth)));
+  return firstOf([...asWritten(value)].reverse().map((member) => () => heldBy(program, ref, member, name, depth)));
 }
 
 function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string, depth: number): Found {

@@ -1,0 +1,88 @@
+/** `{ ...defaults, ...(wanted && { limit }) }` as one would write it without spreads, so that no reader of options has to. */
+import type { ObjectMember, Span, Value, ValueId } from '../file-facts.ts';
+import type { Walk } from './walk.ts';
+
+type Spread = Extract<ObjectMember, { kind: 'spread' }>;
+type Property = Extract<ObjectMember, { kind: 'property' }>;
+type Choice = Extract<Value, { kind: 'choice' }>;
+
+/** More members than options have: a table is not copied into all that spread it. */
+const most = 64;
+
+/** Undefined where no spread is of a literal. */
+export function laidOut(walk: Walk, written: readonly ObjectMember[]): readonly ObjectMember[] | undefined {
+  if (written.length > most || !written.some(({ kind }) => kind === 'spread')) return undefined;
+  let members: readonly ObjectMember[] = [];
+  let isChanged = false;
+  for (const member of written) {
+    const brought = member.kind === 'spread' && members.length <= most ? broughtBy(walk, member, members) : undefined;
+    isChanged ||= brought !== undefined;
+    members = laidOver(members, brought ?? [member]);
+  }
+  return isChanged ? members : undefined;
+}
+
+function laidOver(earlier: readonly ObjectMember[], later: readonly ObjectMember[]): readonly ObjectMember[] {
+  return [...earlier.filter((one) => !later.some((other) => other.kind === 'property' && isCalled(one, other.key))), ...later];
+}
+
+function isCalled(member: ObjectMember, key: string): boolean {
+  return member.kind === 'property' && member.key === key;
+}
+
+/** A literal that has a name may have got more since it was made: its spread stays, before what it is known to hold. */
+function broughtBy(walk: Walk, spread: Spread, earlier: readonly ObjectMember[]): readonly ObjectMember[] | undefined {
+  const value = walk.values[spread.value];
+  if (value?.kind === 'choice') return liesIn(value.span, spread.span) ? broughtSometimes(walk, spread, value, earlier) : undefined;
+  if (value?.kind !== 'object' || value.members.length > most) return undefined;
+  if (liesIn(value.span, spread.span)) return value.members;
+  return [spread, ...value.members.filter((one) => one.kind !== 'spread' || walk.values[one.value]?.kind !== 'object')];
+}
+
+/** `...(wanted ? { limit } : {})` is `limit: wanted ? limit : undefined`. */
+function broughtSometimes(walk: Walk, spread: Spread, choice: Choice, earlier: readonly ObjectMember[]): readonly ObjectMember[] | undefined {
+  const ways = waysOf(walk, spread, choice);
+  if (ways === undefined) return undefined;
+  const { test, then, otherwise } = ways;
+  return [...then, ...otherwise.filter(({ key }) => !then.some((one) => one.key === key))].map(({ key, span }) => {
+    const among = (side: readonly Property[]): ValueId => side.findLast((one) => one.key === key)?.value ?? heldBefore(walk, earlier, key, span);
+    return { kind: 'property', key, span, value: walk.add({ kind: 'choice', span, operator: '?:', test, options: [among(then), among(otherwise)] }) };
+  });
+}
+
+interface Ways {
+  readonly test: ValueId;
+  readonly then: readonly Property[];
+  readonly otherwise: readonly Property[];
+}
+
+function waysOf(walk: Walk, spread: Spread, { operator, test, options: [first, second] }: Choice): Ways | undefined {
+  const last = propertiesOf(walk, spread, second);
+  if (last === undefined) return undefined;
+  if (operator === '&&') return { test: first, then: last, otherwise: [] };
+  const then = propertiesOf(walk, spread, first);
+  return test === undefined || then === undefined ? undefined : { test, then, otherwise: last };
+}
+
+/** All that one way brings, where that is written in the spread. */
+function propertiesOf(walk: Walk, spread: Spread, id: ValueId): readonly Property[] | undefined {
+  const value = walk.values[id];
+  if (isNothing(value)) return [];
+  if (value?.kind !== 'object' || value.members.length > most || !liesIn(value.span, spread.span)) return undefined;
+  const properties = value.members.filter((one) => one.kind === 'property');
+  return properties.length === value.members.length ? properties : undefined;
+}
+
+function isNothing(value: Value | undefined): boolean {
+  return value?.kind === 'undefined' || (value?.kind === 'constant' && value.value === null);
+}
+
+function heldBefore(walk: Walk, earlier: readonly ObjectMember[], key: string, span: Span): ValueId {
+  const last = earlier.findLast((one) => one.kind !== 'property' || one.key === key);
+  if (last?.kind === 'property') return last.value;
+  return walk.add(last === undefined ? { kind: 'undefined', span } : { kind: 'unknown', span, what: 'what a spread holds' });
+}
+
+function liesIn(inner: Span, outer: Span): boolean {
+  return inner[0] >= outer[0] && inner[1] <= outer[1];
+}
