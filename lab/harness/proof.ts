@@ -181,6 +181,24 @@ export function called(start: (done: (error: unknown, answer?: unknown) => void)
   });
 }
 
+/** Notes an attempt that the library only announces. */
+export function counted(fail: () => unknown): void {
+  try {
+    fail();
+  } catch {
+    // It counts, and throws.
+  }
+}
+
+let last: Promise<unknown> = Promise.resolve();
+
+/** One of the runs at a time: where nothing waits, the work of the others would show as a delay. */
+export function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+  const done = last.then(work);
+  last = Promise.allSettled([done]);
+  return done;
+}
+
 /** A lock around a section, as one that is held until it is released. */
 export function heldAround(section: (work: () => Promise<void>) => PromiseLike<unknown>): Promise<Held> {
   return new Promise((resolve, reject) => {

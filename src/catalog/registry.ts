@@ -277,6 +277,7 @@ import paypalCheckoutSdk_ from './libraries/paypal-checkout-sdk.ts';
 import paypalServerSdk_ from './libraries/paypal-server-sdk.ts';
 import pg_ from './libraries/pg.ts';
 import pgBoss_ from './libraries/pg-boss.ts';
+import pgBoss11_ from './libraries/pg-boss-11.ts';
 import pgBoss9_ from './libraries/pg-boss-9.ts';
 import pgPromise_ from './libraries/pg-promise.ts';
 import phin_ from './libraries/phin.ts';
@@ -323,6 +324,7 @@ import retryRequest_ from './libraries/retry-request.ts';
 import rssParser_ from './libraries/rss-parser.ts';
 import runtime_ from './libraries/runtime.ts';
 import rxjs_ from './libraries/rxjs.ts';
+import rxjs6_ from './libraries/rxjs-6.ts';
 import sanity_ from './libraries/sanity.ts';
 import segment_ from './libraries/segment.ts';
 import sendgridClient_ from './libraries/sendgrid-client.ts';
@@ -686,6 +688,7 @@ export const libraries: readonly LibraryFacts[] = [
   paypalServerSdk_,
   pg_,
   pgBoss_,
+  pgBoss11_,
   pgBoss9_,
   pgPromise_,
   phin_,
@@ -732,6 +735,7 @@ export const libraries: readonly LibraryFacts[] = [
   rssParser_,
   runtime_,
   rxjs_,
+  rxjs6_,
   sanity_,
   segment_,
   sendgridClient_,

@@ -1,8 +1,6 @@
-import boss from './pg-boss.ts';
+import boss, { queryProvenIn } from './pg-boss.ts';
 import type { LibraryFacts } from '../schema.ts';
 
-const pool = [{ kind: 'source', version: '9.0.3', file: 'src/db.js', says: 'its options are those of a pg.Pool, unless a db is given' }] as const;
-const { query } = boss.deadlines;
 const { members } = boss.kinds.boss;
 const redelivery = {
   ...boss.retries.client,
@@ -12,6 +10,7 @@ const redelivery = {
     { kind: 'source', version: '9.0.3', file: 'src/plans.js', says: 'with retryBackoff: retryDelay * 2 ^ LEAST(16, retryCount + 1) / 2 * random()' },
   ],
 } as const;
+const evidence = (name: string) => [{ kind: 'proven', result: `lab/results/pg-boss-9.json#retries.${name}` }, ...redelivery.evidence] as const;
 
 /** Queues have no options of their own yet, and nothing is tried again unasked. */
 export default {
@@ -31,9 +30,10 @@ export default {
       },
     },
   },
-  deadlines: {
-    query: { ...query, byDefault: { ...query.byDefault, evidence: pool }, options: query.options.map((option) => ({ ...option, evidence: pool })) },
+  deadlines: { query: queryProvenIn('pg-boss-9') },
+  retries: {
+    job: { ...redelivery, inherits: 'client', optionByOption: true, evidence: evidence('job') },
+    client: { ...redelivery, evidence: evidence('client') },
   },
-  retries: { job: { ...redelivery, inherits: 'client', optionByOption: true }, client: redelivery },
   notes: [],
 } as const satisfies LibraryFacts;

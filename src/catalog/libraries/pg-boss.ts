@@ -1,7 +1,26 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 
-const proven = (fact: string) => [{ kind: 'proven', result: `lab/results/pg-boss.json#deadlines.query.${fact}` }] as const;
+/** All majors hand their options to a pool of pg. */
+export function queryProvenIn(library: string) {
+  const proven = (fact: string) => [{ kind: 'proven', result: `lab/results/${library}.json#deadlines.query.${fact}` }] as const;
+  return {
+    byDefault: { kind: 'none', says: 'a query on a slow or silent server waits for ever', evidence: proven('byDefault') },
+    options: [
+      { path: 'query_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], evidence: proven('options[query_timeout]') },
+      {
+        path: 'statement_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], enforcedBy: 'server',
+        evidence: proven('options[statement_timeout]'),
+      },
+      { path: 'connectionTimeoutMillis', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect', off: [0], evidence: proven('options[connectionTimeoutMillis]') },
+      {
+        path: 'db.executeSql', at: 'client', form: 'function', coverage: 'attempt',
+        evidence: [{ kind: 'source', version: '10.4.2', file: 'src/index.js', says: 'a db of the caller takes the place of the pool' }],
+      },
+    ],
+    fix: pg.deadlines.query.fix,
+  } as const;
+}
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -21,18 +40,18 @@ const redelivery = {
     { kind: 'source', version: '10.4.2', file: 'src/plans.js', says: 'with retryBackoff: retry_delay * 2 ^ least(16, n + 1) / 2 * random()' },
     { kind: 'source', version: '10.4.2', file: 'src/plans.js', says: 'retry_limit is 2, retry_delay 0 and retry_backoff false where nothing is set' },
     { kind: 'source', version: '10.4.2', file: 'src/plans.js', says: 'coalesce(j.retry_backoff, q.retry_backoff, retry_backoff_default, false), and so for the others' },
-    { kind: 'source', version: '12.40.0', file: 'dist/plans.js', says: 'the same defaults, and what a job leaves out its queue gives' },
   ],
 } as const;
+const evidence = (name: string) => [{ kind: 'proven', result: `lab/results/pg-boss.json#retries.${name}` }, ...redelivery.evidence] as const;
 
 export default {
   id: 'pg-boss',
   title: 'pg-boss',
   packages: ['pg-boss'],
-  versions: '>=10',
+  versions: '>=10 <11',
   category: 'queue',
   checked: '10.4.2',
-  exports: { '.': 'PgBoss', default: 'PgBoss', PgBoss: 'PgBoss' },
+  exports: { '.': 'PgBoss', default: 'PgBoss' },
   kinds: {
     PgBoss: {
       construct: {
@@ -52,28 +71,11 @@ export default {
       },
     },
   },
-  deadlines: {
-    query: {
-      byDefault: { kind: 'none', says: 'a query on a slow or silent server waits for ever', evidence: proven('byDefault') },
-      options: [
-        { path: 'query_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], evidence: proven('options[query_timeout]') },
-        {
-          path: 'statement_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], enforcedBy: 'server',
-          evidence: proven('options[statement_timeout]'),
-        },
-        { path: 'connectionTimeoutMillis', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect', off: [0], evidence: proven('options[connectionTimeoutMillis]') },
-        {
-          path: 'db.executeSql', at: 'client', form: 'function', coverage: 'attempt',
-          evidence: [{ kind: 'source', version: '10.4.2', file: 'src/index.js', says: 'a db of the caller takes the place of the pool' }],
-        },
-      ],
-      fix: pg.deadlines.query.fix,
-    },
-  },
+  deadlines: { query: queryProvenIn('pg-boss') },
   retries: {
-    job: { ...redelivery, inherits: 'client', optionByOption: true, between: 'queue' },
-    queue: { ...redelivery, inherits: 'client', optionByOption: true },
-    client: redelivery,
+    job: { ...redelivery, inherits: 'client', optionByOption: true, between: 'queue', evidence: evidence('job') },
+    queue: { ...redelivery, inherits: 'client', optionByOption: true, evidence: evidence('queue') },
+    client: { ...redelivery, evidence: evidence('client') },
   },
   idempotency: {
     automatic: false,

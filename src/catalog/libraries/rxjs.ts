@@ -4,7 +4,7 @@ export default {
   id: 'rxjs',
   title: 'RxJS',
   packages: ['rxjs'],
-  versions: '>=6',
+  versions: '>=7',
   category: 'retry',
   checked: '7.8.2',
   exports: {
@@ -38,7 +38,7 @@ export default {
       attempts: { paths: ['count', ''], counts: 'retries', byDefault: 'endless', endless: ['Infinity'] },
       delay: { byDefault: 'none', constant: 'delay', computed: 'delay' },
       jitter: { byDefault: false },
-      evidence: [{ kind: 'proven', result: 'lab/results/rxjs.json#retries.retry' }, { kind: 'source', version: '6.6.7', file: 'src/internal/operators/retry.ts', says: 'a count alone, and without one for ever' }],
+      evidence: [{ kind: 'proven', result: 'lab/results/rxjs.json#retries.retry' }],
     },
     retryWhen: {
       // Its delay and its end are made of operators in the notifier.

@@ -94,7 +94,7 @@ export interface RetryFacts {
   readonly inherits?: string;
   /** They fill in each option by itself, under the same names; absent: the delay as a whole. */
   readonly optionByOption?: true;
-  /** Name in `retries` of what else fills in, and comes before them: the options of a queue that such a client makes. */
+  /** Name in `retries` of what else fills in, and comes before them: the options of a queue that such a client makes. The same as `inherits`: the client fills in nothing. */
   readonly between?: string;
   readonly evidence: readonly Evidence[];
 }

@@ -6,7 +6,7 @@ import { callsTo } from '../../calls/search.ts';
 import { invocation } from '../../library/catalog-index.ts';
 import { creationOptions } from '../../library/option-path.ts';
 import type { Program } from '../../program/program.ts';
-import type { Abstract, CallRef } from '../../values/abstract.ts';
+import { absent, type Abstract, type CallRef } from '../../values/abstract.ts';
 import type { Asked } from './asked.ts';
 import { injectedName, registeredOptions } from './registered-queues.ts';
 import { writtenAt } from './written.ts';
@@ -85,7 +85,9 @@ export function askedOf(program: Program, site: OptionSite): Asked {
   const above = facts.inherits === undefined ? undefined : callee.library.retries?.[facts.inherits];
   const position = facts.attempts.argument;
   if (above === undefined) return { program, facts, options, count: position === undefined ? undefined : argument(program, site.ref, position) };
-  return { program, facts, options, inherited: { facts: above, options: queuesShape(program, site) ? undefined : optionsAbove(program, site, above) } };
+  const given = queuesShape(program, site) ? undefined : optionsAbove(program, site, above);
+  // Where the queue alone fills in, what the client was made with counts for nothing.
+  return { program, facts, options, inherited: { facts: above, options: given !== undefined && facts.between === facts.inherits ? absent : given } };
 }
 
 /** What the queue was made with, or registered with by the name under which it is injected. */

@@ -1,0 +1,24 @@
+import boss, { queryProvenIn } from './pg-boss.ts';
+import type { LibraryFacts } from '../schema.ts';
+
+const { is, returns, options, deadline, url } = boss.kinds.PgBoss.construct;
+const evidence = (name: string) => [
+  { kind: 'proven', result: `lab/results/pg-boss-11.json#retries.${name}` },
+  { kind: 'source', version: '12.40.0', file: 'dist/plans.js', says: 'what a job leaves out its queue gives; the options of the client are not asked' },
+] as const;
+
+/** The client has no retry options any more: written there, they do nothing. */
+export default {
+  ...boss,
+  id: 'pg-boss-11',
+  versions: '>=11',
+  checked: '12.40.0',
+  exports: { ...boss.exports, PgBoss: 'PgBoss' },
+  kinds: { ...boss.kinds, PgBoss: { construct: { is, returns, options, deadline, url } } },
+  deadlines: { query: queryProvenIn('pg-boss-11') },
+  retries: {
+    job: { ...boss.retries.client, inherits: 'queue', optionByOption: true, between: 'queue', evidence: evidence('job') },
+    queue: { ...boss.retries.client, evidence: evidence('queue') },
+  },
+  notes: [...boss.notes, 'retryLimit, retryDelay and retryBackoff among the options of the client are ignored since 11.'],
+} as const satisfies LibraryFacts;

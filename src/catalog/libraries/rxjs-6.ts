@@ -1,0 +1,27 @@
+import rxjs from './rxjs.ts';
+import type { LibraryFacts } from '../schema.ts';
+
+const instead = 'retryWhen with a timer that grows with the attempt and has a random part: the retry of RxJS 6 takes no delay';
+
+/** `retry` takes a count and nothing else. */
+export default {
+  ...rxjs,
+  id: 'rxjs-6',
+  title: 'RxJS 6',
+  versions: '>=6 <7',
+  checked: '6.6.7',
+  retries: {
+    ...rxjs.retries,
+    retry: {
+      ...rxjs.retries.retry,
+      attempts: { paths: [''], counts: 'retries', byDefault: 'endless', endless: ['Infinity', -1] },
+      delay: { byDefault: 'none' },
+      write: { backoff: instead, jitter: instead, limit: 'retry(5)' },
+      evidence: [
+        { kind: 'proven', result: 'lab/results/rxjs-6.json#retries.retry' },
+        { kind: 'source', version: '6.6.7', file: 'src/internal/operators/retry.ts', says: 'a count alone; -1, the default, is for ever' },
+      ],
+    },
+  },
+  notes: ['retry() without a count never gives up, and never waits.'],
+} as const satisfies LibraryFacts;
