@@ -87,17 +87,22 @@ function ofOff(states: DeadlineOption, { off = [], notOff = [] }: OptionShows, b
 }
 
 function ofRetry(states: RetryFacts, shows: RetryShows, measured: RetryMeasured): string[] {
-  const { byDefault, counts, endless } = { ...states.attempts, endless: states.attempts.byDefault === 'endless' };
-  const expected = endless ? 'endless' : Number(byDefault) + (counts === 'retries' ? 1 : 0);
+  // The lab's server names the same time in each answer.
+  const growth = states.delay.byDefault === 'server' ? 'constant' : states.delay.byDefault;
   return [
-    ...differs('attempts in all', expected, shows.attempts),
-    ...differs('what the number counts', counts, shows.counts),
-    ...differs('growth', states.delay.byDefault, shows.growth === 'untold' ? undefined : shows.growth),
+    ...ofAttempts(states, shows),
+    ...differs('what the number counts', states.attempts.counts, shows.counts),
+    ...differs('growth', growth, shows.growth === 'untold' ? undefined : shows.growth),
     ...(states.jitter.byDefault === 'unknown' ? [] : differs('jitter', states.jitter.byDefault, shows.jitter)),
     ...(shows.jitterOption === false && states.jitter.path !== undefined ? [`${states.jitter.path} gives no jitter`] : []),
     ...ofBase(states, shows, measured),
     ...differs('writes are sent again', states.methods === undefined || states.methods.byDefault.includes('POST'), shows.writes),
   ];
+}
+
+function ofAttempts({ attempts: { byDefault, counts } }: RetryFacts, { attempts }: RetryShows): string[] {
+  if (byDefault === 'bounded' && typeof attempts === 'number') return [];
+  return differs('attempts in all', typeof byDefault === 'number' && counts === 'retries' ? byDefault + 1 : byDefault, attempts);
 }
 
 function ofBase({ delay }: RetryFacts, shows: RetryShows, { firstMs }: RetryMeasured): string[] {

@@ -5,7 +5,7 @@ interface Queue {
   add(data: object, options?: object): Promise<unknown>;
   process(work: () => Promise<unknown>): void;
   on(event: 'error', listener: () => void): void;
-  on(event: 'failed', listener: (job: { readonly attemptsMade: number; readonly opts: { readonly attempts?: number } }) => void): void;
+  on(event: 'failed', listener: (job: { /** Set when it is given up. */ readonly finishedOn?: number | null }) => void): void;
 }
 type Given = Pick<Attempt<{ default: Class<Queue> }, unknown>, 'lib' | 'port' | 'options' | 'fail'>;
 
@@ -14,8 +14,8 @@ async function runJob({ lib, port, fail }: Omit<Given, 'options'>, ofQueue: obje
   const queue = new lib.default(`jobs-${performance.now()}-${Math.random()}`, { redis: { host: '127.0.0.1', port }, ...ofQueue });
   queue.on('error', () => undefined);
   const over = new Promise<void>((resolve) => {
-    queue.on('failed', ({ attemptsMade, opts }) => {
-      if (attemptsMade >= (opts.attempts ?? 1)) resolve();
+    queue.on('failed', ({ finishedOn }) => {
+      if (typeof finishedOn === 'number') resolve();
     });
   });
   queue.process(async () => Promise.resolve(fail()));
@@ -56,6 +56,13 @@ export default proof<{ default: Class<Queue> }>({
       run: ({ options, ...given }) => runJob(given, options, {}),
       asked: { defaultJobOptions: { attempts: 4 } },
       attempts: 'defaultJobOptions.attempts',
+    },
+    // The job would allow a thousand attempts: the strategy ends it. Nothing is added to the time that it gives.
+    strategy: {
+      server: 'redis',
+      run: ({ options: { delay = 0 }, ...given }) =>
+        runJob(given, { settings: { backoffStrategies: { own: (made: number) => (made < 6 ? delay : -1) } } }, { attempts: 1000, backoff: { type: 'own' } }),
+      jitter: { delay: 500 },
     },
   },
 });

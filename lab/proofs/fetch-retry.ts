@@ -9,5 +9,10 @@ export default proof<{ default: (fetch: () => Promise<unknown>, options: object)
       quick: { retryDelay: 1 },
       attempts: 'retries',
     },
+    request: {
+      run: ({ lib, fail, options }) => lib.default(() => new Promise((resolve) => resolve(fail())), {})('http://127.0.0.1/', options),
+      quick: { retryDelay: 1 },
+      attempts: 'retries',
+    },
   },
 });

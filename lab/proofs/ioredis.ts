@@ -1,5 +1,5 @@
 /* eslint-disable fallacies/require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
-import { proof, type Class, type LockProof, type Proof, type RetryProof } from '../harness/proof.ts';
+import { counted, proof, type Class, type LockProof, type Proof, type RetryProof } from '../harness/proof.ts';
 
 interface Redis {
   get(key: string): Promise<unknown>;
@@ -48,14 +48,6 @@ export const reconnect: RetryProof<Ioredis, Readonly<Record<string, never>>> = {
     return new Promise(() => undefined);
   },
 };
-
-function counted(fail: () => unknown): void {
-  try {
-    fail();
-  } catch {
-    // It counts, and throws.
-  }
-}
 
 /** The majors, and the fork iovalkey, are called alike. */
 export const ioredis: Pick<Proof<Ioredis>, 'install' | 'deadlines' | 'retries' | 'locks'> = {

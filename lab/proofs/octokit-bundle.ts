@@ -1,4 +1,5 @@
 import { proof, type Attempt, type Class } from '../harness/proof.ts';
+import { throttled } from './octokit.ts';
 
 interface Octokit {
   readonly Octokit: Class<{ request(route: string, parameters: object): Promise<unknown> }>;
@@ -17,5 +18,6 @@ export default proof<Octokit>({
       attempts: 'retry.retries',
       patience: 20_000,
     },
+    throttle: throttled(({ lib }) => lib.Octokit),
   },
 });

@@ -1,4 +1,4 @@
-import { proof, soon, type Attempt, type Class } from '../harness/proof.ts';
+import { proof, soon, type Attempt, type Class, type RetryProof } from '../harness/proof.ts';
 
 interface Client {
   request(route: string, parameters: object): Promise<unknown>;
@@ -8,6 +8,7 @@ interface Octokit {
 }
 interface Parts {
   readonly '@octokit/plugin-retry': { readonly retry: unknown };
+  readonly '@octokit/plugin-throttling': { readonly throttling: unknown };
 }
 const quiet = { log: { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined } };
 
@@ -22,10 +23,23 @@ const withPlugin = ({ lib, others, url, options }: Attempt<Octokit, Parts>): Cli
 
 const write = (attempt: Attempt<Octokit, Parts>): Promise<unknown> => client(attempt).request('POST /path', {});
 
+/** Handlers that always agree, and a server that always asks for two seconds. */
+export function throttled<Library, With>(classOf: (attempt: Attempt<Library, With>) => Class<Client>): RetryProof<Library, With> {
+  const ask = (route: string) => (attempt: Attempt<Library, With>) => new (classOf(attempt))({ baseUrl: attempt.url, ...quiet, ...attempt.options }).request(route, {});
+  return {
+    fails: { status: 403, headers: { 'retry-after': '2' }, body: '{"message":"secondary rate limit"}' },
+    run: ask('GET /path'),
+    write: ask('POST /path'),
+    options: { throttle: { onRateLimit: () => true, onSecondaryRateLimit: () => true } },
+    quick: { throttle: { retryAfterBaseValue: 1 } },
+    patience: 15_000,
+  };
+}
+
 export default proof<Octokit, Parts>({
   install: '@octokit/core',
   versions: ['7.0.6'],
-  with: { '@octokit/plugin-retry': '8.0.3' },
+  with: { '@octokit/plugin-retry': '8.0.3', '@octokit/plugin-throttling': '11.0.5' },
   deadlines: {
     client: {
       call: ({ lib, url, options }) => new lib.Octokit({ baseUrl: url, ...quiet }).request('GET /path', options),
@@ -47,5 +61,6 @@ export default proof<Octokit, Parts>({
       attempts: 'retry.retries',
       patience: 20_000,
     },
+    throttle: throttled(({ lib, others }) => lib.Octokit.plugin(others['@octokit/plugin-throttling'].throttling)),
   },
 });

@@ -1,8 +1,10 @@
-import { proof, type Call } from '../harness/proof.ts';
+import { counted, proof, type Call } from '../harness/proof.ts';
 
 interface Socket {
   emitWithAck(event: string): Promise<unknown>;
   once(event: 'connect_error', listener: (error: Error) => void): void;
+  on(event: 'connect_error', listener: () => void): void;
+  readonly io: { once(event: 'reconnect_failed', listener: () => void): void };
 }
 interface Library {
   readonly io: (url: string, options: object) => Socket;
@@ -20,6 +22,19 @@ export default proof<Library>({
         ackTimeout: 500,
         timeout: { value: 500, via: (call) => new Promise((_, reject) => open(call).once('connect_error', reject)) },
       },
+    },
+  },
+  retries: {
+    reconnect: {
+      fails: 'reset',
+      run: ({ fail, ...attempt }) => new Promise((resolve) => {
+        const socket = open(attempt);
+        socket.on('connect_error', () => counted(fail));
+        socket.io.once('reconnect_failed', () => setImmediate(resolve, undefined));
+      }),
+      quick: { reconnectionDelay: 1, reconnectionDelayMax: 1 },
+      attempts: 'reconnectionAttempts',
+      patience: 12_000,
     },
   },
 });

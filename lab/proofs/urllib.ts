@@ -14,4 +14,12 @@ export default proof<Library>({
       options: { timeout: 500 },
     },
   },
+  retries: {
+    client: {
+      fails: 'reset',
+      run: ({ lib, url, options }) => lib.request(url, options),
+      write: ({ lib, url, options }) => lib.request(url, { method: 'POST', data: {}, ...options }),
+      attempts: 'socketErrorRetry',
+    },
+  },
 });

@@ -130,6 +130,16 @@ describe('the check of retries', () => {
       'x: retries.run: writes are sent again: the catalog states true, the lab shows false (x@2.0.0)',
     ]);
   });
+
+  it('takes any end for a bounded number, and equal delays for those that the server names', () => {
+    const open = { ...retries.run, attempts: { paths: [], counts: 'retries', byDefault: 'bounded' }, delay: { byDefault: 'server' } } as const;
+    const check = (attempts: number): readonly string[] => {
+      const even = { ...complete, measured: { delays: [[100, 100], [100, 100]], attempts } } as Measurement;
+      return problems([{ ...library, retries: { run: open } }], [{ ...result(), facts: { 'retries.run': [{ ...even, shows: showsOf(even) } as Measurement] } }]);
+    };
+    expect(check(3)).toEqual([]);
+    expect(check(300)).toEqual(['x: retries.run: attempts in all: the catalog states bounded, the lab shows endless (x@2.0.0)']);
+  });
 });
 
 describe('the check of hooks', () => {

@@ -19,6 +19,7 @@ export default {
       },
       jitter: { byDefault: false, path: 'jitter', amount: 100 },
       evidence: [
+        { kind: 'proven', result: 'lab/results/async-await-retry.json#retries.retry' },
         { kind: 'source', version: '2.1.0', file: 'index.js', says: 'retriesMax 3, interval 0, exponential true, factor 2, jitter 0; without an interval it does not wait' },
       ],
     },

@@ -90,7 +90,10 @@ export default {
     },
     strategy: {
       ...bullmq.retries.strategy,
-      evidence: [{ kind: 'source', version: '4.16.5', file: 'lib/job.js', says: 'what one of settings.backoffStrategies gives is the delay; -1 fails the job' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/bull.json#retries.strategy' },
+        { kind: 'source', version: '4.16.5', file: 'lib/job.js', says: 'what one of settings.backoffStrategies gives is the delay; -1 fails the job' },
+      ],
     },
   },
   idempotency: {

@@ -120,7 +120,10 @@ export default {
       attempts: { paths: [], counts: 'attempts', byDefault: 'bounded' },
       delay: { byDefault: 'none', computed: '', over: -1 },
       jitter: { byDefault: false },
-      evidence: [{ kind: 'source', version: '5.58.0', file: 'dist/esm/classes/backoffs.js', says: 'what a strategy of the settings gives is the delay: no jitter is added to it' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/bullmq.json#retries.strategy' },
+        { kind: 'source', version: '5.58.0', file: 'dist/esm/classes/backoffs.js', says: 'what a strategy of the settings gives is the delay: no jitter is added to it' },
+      ],
     },
     flow: {
       asked: 'option',

@@ -34,7 +34,10 @@ export default {
       predicate: 'retryOn',
       inherits: 'fetchRetry',
       optionByOption: true,
-      evidence: [{ kind: 'source', version: '6.0.0', file: 'index.js', says: 'retries, retryDelay and retryOn of the request win over those of the wrapper' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/fetch-retry.json#retries.request' },
+        { kind: 'source', version: '6.0.0', file: 'index.js', says: 'retries, retryDelay and retryOn of the request win over those of the wrapper' },
+      ],
     },
   },
 } as const satisfies LibraryFacts;

@@ -48,7 +48,10 @@ export default {
       delay: { byDefault: 'constant', baseMs: 1000, constant: 'reconnectPeriod' },
       jitter: { byDefault: false },
       unless: { path: 'reconnectPeriod', equals: 0 },
-      evidence: [{ kind: 'source', version: '5.16.0', file: 'build/lib/client.js', says: 'reconnectPeriod 1000, the same each time; at 0 it does not reconnect' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/mqtt.json#retries.reconnect' },
+        { kind: 'source', version: '5.16.0', file: 'build/lib/client.js', says: 'reconnectPeriod 1000, the same each time; at 0 it does not reconnect' },
+      ],
     },
   },
   unstated: {

@@ -49,6 +49,7 @@ export default {
         jitter: 'a subclass of ServerRedis or ClientRedis whose createRetryStrategy has a random part: a retryStrategy among the options is ignored',
       },
       evidence: [
+        { kind: 'proven', result: 'lab/results/nestjs-microservices.json#retries.redis' },
         { kind: 'source', version: '11.1.6', file: 'server/server-redis.js', says: 'its own retryStrategy overwrites that of the options, and gives retryDelay each time, up to retryAttempts' },
         { kind: 'source', version: '8.4.7', file: 'client/client-redis.js', says: 'the same, as retry_strategy' },
       ],

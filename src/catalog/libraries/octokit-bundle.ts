@@ -9,7 +9,7 @@ export default {
   packages: ['octokit'],
   checked: '5.0.5',
   retries: {
-    throttle: octokit.retries.throttle,
+    throttle: { ...octokit.retries.throttle, evidence: [{ kind: 'proven', result: 'lab/results/octokit-bundle.json#retries.throttle' }] },
     plugin: {
       ...octokit.retries.plugin,
       attempts: { ...octokit.retries.plugin.attempts, byDefault: 3 },

@@ -110,7 +110,10 @@ export default {
       jitter: { byDefault: false },
       predicate: '',
       write: { limit: 'return retryCount < 3, by the fourth parameter of the handler' },
-      evidence: [{ kind: 'source', version: '11.0.5', file: '@octokit/plugin-throttling/dist-src/index.js', says: 'whenever the handler returns true it waits as the answer says and asks again: it only counts, for the handler' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/octokit.json#retries.throttle' },
+        { kind: 'source', version: '11.0.5', file: '@octokit/plugin-throttling/dist-src/index.js', says: 'whenever the handler returns true it waits as the answer says and asks again: it only counts, for the handler' },
+      ],
     },
   },
   idempotency: {

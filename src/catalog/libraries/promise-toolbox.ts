@@ -12,8 +12,11 @@ const facts = {
   jitter: { byDefault: false },
   predicate: 'when',
   write: { backoff: 'delays: a list of times that grow, in place of delay and the count', jitter: 'delays: a list of times that are drawn at random, in place of delay and the count' },
-  evidence: [{ kind: 'source', version: '0.21.0', file: 'retry.js', says: 'tries is retries + 1, or 10; delay is 1000, and the same each time; delays goes with none of them' }],
 } as const;
+const evidence = (name: string) => [
+  { kind: 'proven', result: `lab/results/promise-toolbox.json#retries.${name}` },
+  { kind: 'source', version: '0.21.0', file: 'retry.js', says: 'tries is retries + 1, or 10; delay is 1000, and the same each time; delays goes with none of them' },
+] as const;
 
 export default {
   id: 'promise-toolbox',
@@ -24,7 +27,7 @@ export default {
   exports: { retry: 'retry', pRetry: 'retry', '/retry#default': 'retry', '/retry#.': 'retry' },
   kinds: { retry: { call: operations } },
   retries: {
-    tries: { ...facts, attempts: { paths: ['tries'], counts: 'attempts', byDefault: 10, endless: ['Infinity'] } },
-    retries: { ...facts, attempts: { paths: ['retries'], counts: 'retries', byDefault: 9, endless: ['Infinity'] } },
+    tries: { ...facts, attempts: { paths: ['tries'], counts: 'attempts', byDefault: 10, endless: ['Infinity'] }, evidence: evidence('tries') },
+    retries: { ...facts, attempts: { paths: ['retries'], counts: 'retries', byDefault: 9, endless: ['Infinity'] }, evidence: evidence('retries') },
   },
 } as const satisfies LibraryFacts;

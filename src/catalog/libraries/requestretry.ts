@@ -6,7 +6,7 @@ const read = { ...call, effect: 'read' } as const;
 const idempotent = { ...call, effect: 'idempotent' } as const;
 const write = { ...call, effect: 'write' } as const;
 const { request: deadline } = request.deadlines;
-const handsOn = [{ kind: 'source', version: '8.0.0', file: 'index.js', says: 'each attempt is a call of request with the same options' }] as const;
+const proven = (fact: string) => [{ kind: 'proven', result: `lab/results/requestretry.json#deadlines.request.${fact}` }] as const;
 
 export default {
   id: 'requestretry',
@@ -25,7 +25,7 @@ export default {
     },
   },
   deadlines: {
-    request: { ...deadline, byDefault: { kind: 'none', evidence: handsOn }, options: [{ ...deadline.options[0], evidence: handsOn }] },
+    request: { ...deadline, byDefault: { kind: 'none', evidence: proven('byDefault') }, options: [{ ...deadline.options[0], evidence: proven('options[timeout]') }] },
   },
   retries: {
     request: {
@@ -35,7 +35,10 @@ export default {
       delay: { byDefault: 'constant', baseMs: 5000, base: 'retryDelay', computed: 'delayStrategy' },
       jitter: { byDefault: false },
       predicate: 'retryStrategy',
-      evidence: [{ kind: 'source', version: '8.0.0', file: 'index.js', says: 'maxAttempts 5, retryDelay 5000, which is waited each time unless there is a delayStrategy' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/requestretry.json#retries.request' },
+        { kind: 'source', version: '8.0.0', file: 'index.js', says: 'maxAttempts 5, retryDelay 5000, which is waited each time unless there is a delayStrategy' },
+      ],
     },
   },
   notes: ['It repeats any method unasked, POST too: five attempts, five seconds apart.'],

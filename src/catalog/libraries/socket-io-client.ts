@@ -67,7 +67,10 @@ export default {
       attempts: { paths: ['reconnectionAttempts'], counts: 'retries', byDefault: 'endless', endless: ['Infinity'] },
       delay: { byDefault: 'growing', baseMs: 1000, base: 'reconnectionDelay', cap: 'reconnectionDelayMax' },
       jitter: { byDefault: true, path: 'randomizationFactor', amount: 0.5 },
-      evidence: [{ kind: 'source', version: '4.8.4', file: 'build/cjs/manager.js', says: 'reconnectionDelay 1000, max 5000, randomizationFactor 0.5' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/socket-io-client.json#retries.reconnect' },
+        { kind: 'source', version: '4.8.4', file: 'build/cjs/manager.js', says: 'reconnectionDelay 1000, max 5000, randomizationFactor 0.5' },
+      ],
     },
   },
 } as const satisfies LibraryFacts;

@@ -17,7 +17,10 @@ export default {
       attempts: { paths: ['maxAttempts'], counts: 'attempts', byDefault: 3, endless: ['Infinity'] },
       delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeoutInMs', cap: 'maxTimeoutInMs', factor: { path: 'factor', byDefault: 2 } },
       jitter: { byDefault: true, path: 'randomize' },
-      evidence: [{ kind: 'source', version: '3.3.17', file: '@trigger.dev/core/dist/esm/v3/utils/retries.js', says: 'maxAttempts 3, factor 2, minTimeoutInMs 1000, maxTimeoutInMs 60000, randomize true' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/trigger-dev.json#retries.retry' },
+        { kind: 'source', version: '3.3.17', file: '@trigger.dev/core/dist/esm/v3/utils/retries.js', says: 'maxAttempts 3, factor 2, minTimeoutInMs 1000, maxTimeoutInMs 60000, randomize true' },
+      ],
     },
   },
 } as const satisfies LibraryFacts;

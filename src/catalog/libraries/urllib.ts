@@ -43,7 +43,10 @@ export default {
       attempts: { paths: ['socketErrorRetry'], counts: 'retries', byDefault: 1 },
       delay: { byDefault: 'none' },
       jitter: { byDefault: false },
-      evidence: [{ kind: 'source', version: '4.9.2', file: 'dist/commonjs/HttpClient.js', says: 'socketErrorRetry: once more where the connection was closed' }],
+      evidence: [
+        { kind: 'proven', result: 'lab/results/urllib.json#retries.client' },
+        { kind: 'source', version: '4.9.2', file: 'dist/commonjs/HttpClient.js', says: 'socketErrorRetry: once more where the connection was closed' },
+      ],
     },
   },
 } as const satisfies LibraryFacts;
