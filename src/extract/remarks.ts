@@ -18,7 +18,13 @@ export function remarkIn(text: string, block: ts.Block, statement: ts.Node): str
   return within === undefined || before === undefined ? (within ?? before) : `${before} ${within}`;
 }
 
-export function above(text: string, statement: ts.Node): string | undefined {
+export function remarkOf(text: string, { body, parameters }: ts.ArrowFunction | ts.FunctionExpression, statement: ts.Node): string | undefined {
+  if (ts.isBlock(body)) return remarkIn(text, body, statement);
+  // `() => null`.
+  return parameters.length === 0 ? above(text, statement) : undefined;
+}
+
+function above(text: string, statement: ts.Node): string | undefined {
   const remarks = (ts.getLeadingCommentRanges(text, statement.pos) ?? []).map(({ pos, end }) => wordsOf(text.slice(pos, end)));
   return remarks.find((remark) => announced.test(remark));
 }

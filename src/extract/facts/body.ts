@@ -114,6 +114,8 @@ export interface LoopRegion {
   readonly body: Block;
   /** From the keyword to the closing parenthesis of the head. */
   readonly headSpan: Span;
+  /** Where the test ends, if it is written at the top of the body. */
+  readonly testEnd?: number;
   readonly span: Span;
 }
 

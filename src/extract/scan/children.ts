@@ -4,15 +4,7 @@ import type { Scan } from './scan.ts';
 // Kind by kind, and not by the compiler's `forEachChild`: its callback would have to be a closure for each file, and such
 // closures keep the optimised code, and through it whole syntax trees, from settling (measured: three times slower).
 
-export function scanExpressionStatement(scan: Scan, node: ts.ExpressionStatement): void {
-  scan.visit(node.expression);
-}
-
-export function scanAwait(scan: Scan, node: ts.AwaitExpression): void {
-  scan.visit(node.expression);
-}
-
-/** Of rarer kinds; a node of many possible shapes is slower to read, which is why the frequent two stand apart. */
+/** Of rarer kinds; a node of many possible shapes is slower to read, which is why the frequent ones stand apart. */
 export function scanOperand(scan: Scan, node: { readonly expression: ts.Expression }): void {
   scan.visit(node.expression);
 }
@@ -61,8 +53,12 @@ export function scanCase(scan: Scan, node: ts.CaseOrDefaultClause): void {
 }
 
 export function scanTry(scan: Scan, node: ts.TryStatement): void {
+  const { inTry } = scan;
+  scan.inTry = true;
   scan.visit(node.tryBlock);
+  scan.inTry = inTry || node.finallyBlock !== undefined;
   scan.visitOptional(node.catchClause);
+  scan.inTry = inTry;
   scan.visitOptional(node.finallyBlock);
 }
 

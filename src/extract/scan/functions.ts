@@ -1,9 +1,10 @@
 import { ts } from '../parse.ts';
 import { hasModifier, isDeclared, nameText } from '../syntax.ts';
 import type { Scan } from './scan.ts';
+import { scanBody } from './steps.ts';
 import { scanPattern } from './targets.ts';
 
-const { FunctionDeclaration, FunctionExpression, Block, ComputedPropertyName, Decorator, Identifier } = ts.SyntaxKind;
+const { FunctionDeclaration, FunctionExpression, ArrowFunction, AsyncKeyword, ComputedPropertyName, Decorator, Identifier } = ts.SyntaxKind;
 
 export type FunctionNode =
   | ts.FunctionDeclaration | ts.FunctionExpression | ts.ArrowFunction | ts.MethodDeclaration
@@ -31,8 +32,8 @@ function scanArrowInside(scan: Scan, node: ts.ArrowFunction): void {
     scanPattern(scan, name, 'parameter', true);
     scan.visitOptional(initializer);
   }
-  if (ts.isBlock(node.body)) scan.visitAll(node.body.statements);
-  else scan.visit(node.body);
+  scan.isAsync = hasModifier(node.modifiers, AsyncKeyword);
+  scanBody(scan, node.body);
 }
 
 /** Decorators and computed names belong to the place of the declaration. */
@@ -53,8 +54,8 @@ function scanInside(scan: Scan, node: FunctionNode): void {
     scanPattern(scan, parameter.name, 'parameter', true);
     scan.visitOptional(parameter.initializer);
   }
-  if (node.body?.kind === Block) scan.visitAll((node.body as ts.Block).statements);
-  else scan.visitOptional(node.body);
+  scan.isAsync = hasModifier(node.modifiers, AsyncKeyword);
+  if (node.body !== undefined) scanBody(scan, node.body);
   const own = node.kind === FunctionExpression ? node.name : undefined;
   if (own !== undefined && scan.scope.names?.has(nameText(own)) !== true) scan.declare(own, 'function');
 }
@@ -86,7 +87,14 @@ function scanClassBody(scan: Scan, node: ts.ClassLikeDeclaration): void {
 export function scanField(scan: Scan, node: ts.PropertyDeclaration): void {
   scanDecorators(scan, node.modifiers);
   if (node.name.kind === ComputedPropertyName) scan.visit(node.name.expression);
-  if (node.initializer !== undefined) scan.inFunction(node, scan.firstRun(node), scanInitialiser);
+  if (node.initializer === undefined) return;
+  if (isMethod(scan, node)) scan.visit(node.initializer);
+  else scan.inFunction(node, scan.firstRun(node), scanInitialiser);
+}
+
+/** `load = async () => { … }`, unless it has a type that says more, or is a default that the class replaces. */
+function isMethod(scan: Scan, { name, type, initializer }: ts.PropertyDeclaration): boolean {
+  return initializer?.kind === ArrowFunction && type === undefined && ts.isMemberName(name) && !scan.isAssignedToThis(nameText(name));
 }
 
 function scanInitialiser(scan: Scan, node: ts.PropertyDeclaration): void {

@@ -1,7 +1,7 @@
 import { ts } from '../parse.ts';
 import { resolve, type Binding, type FunctionScope } from '../scopes.ts';
 import {
-  scanArray, scanAwait, scanCase, scanConditional, scanExpressionStatement, scanHeritage, scanIf, scanInner, scanJsxAttribute, scanJsxElement, scanJsxFragment, scanJsxOpening,
+  scanArray, scanCase, scanConditional, scanHeritage, scanIf, scanInner, scanJsxAttribute, scanJsxElement, scanJsxFragment, scanJsxOpening,
   scanObject, scanOperand, scanOptionalOperand, scanProperty, scanSwitch, scanTemplate, scanTry, scanWith,
 } from './children.ts';
 import { scanArrow, scanClass, scanClassDeclaration, scanField, scanFunction, scanNamespace, scanStaticBlock } from './functions.ts';
@@ -10,6 +10,7 @@ import {
   scanBlock, scanCaseBlock, scanCatch, scanEnum, scanFor, scanForEach, scanImport, scanImportEquals, scanTypeName,
   scanVariables, scanVariableStatement, scanWhile,
 } from './statements.ts';
+import { scanAwait, scanExpressionStatement, scanReturn } from './steps.ts';
 import { scanBinary, scanChain, scanIncrement } from './targets.ts';
 
 const K = ts.SyntaxKind;
@@ -21,6 +22,7 @@ table[K.Block] = scanBlock;
 table[K.ExpressionStatement] = scanExpressionStatement;
 table[K.VariableStatement] = scanVariableStatement;
 table[K.VariableDeclarationList] = scanVariables;
+table[K.ReturnStatement] = scanReturn;
 table[K.IfStatement] = scanIf;
 table[K.SwitchStatement] = scanSwitch;
 table[K.CaseBlock] = scanCaseBlock;
@@ -63,7 +65,7 @@ for (const kind of [
   K.DeleteExpression, K.SpreadElement, K.SpreadAssignment, K.ComputedPropertyName, K.Decorator, K.TemplateSpan,
   K.ExpressionWithTypeArguments, K.JsxSpreadAttribute,
 ]) table[kind] = scanOperand;
-for (const kind of [K.ReturnStatement, K.YieldExpression, K.JsxExpression]) table[kind] = scanOptionalOperand;
+for (const kind of [K.YieldExpression, K.JsxExpression]) table[kind] = scanOptionalOperand;
 table[K.JsxElement] = scanJsxElement;
 table[K.JsxSelfClosingElement] = scanJsxOpening;
 table[K.JsxFragment] = scanJsxFragment;

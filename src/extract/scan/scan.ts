@@ -1,5 +1,6 @@
 import type { ts } from '../parse.ts';
 import { Binding, FunctionScope, Scope, type BindingKind } from '../scopes.ts';
+import type { Step } from '../steps.ts';
 import { nameText } from '../syntax.ts';
 
 /** A loop, and the bindings from outside that it writes. */
@@ -30,6 +31,10 @@ export type ScannerTable = readonly (Scanner | undefined)[];
 export class Scan {
   readonly scopes = new Map<ts.Node, Scope>();
   readonly loops = new Map<ts.Node, LoopWrites>();
+  /** By the expression that is awaited or returned. */
+  readonly steps = new Map<ts.Node, Step>();
+  /** `Promise.reject(error)` where to return it is to throw, and its error. */
+  readonly rejections = new Map<ts.Node, ts.Expression>();
   readonly bindings: Binding[] = [];
   readonly functions: FunctionScope[] = [];
   readonly pending: PendingWrite[] = [];
@@ -40,11 +45,17 @@ export class Scan {
   /** Where `var` puts its names. */
   varScope: Scope;
   loop: LoopWrites | undefined = undefined;
+  inTry = false;
+  /** What is returned here is waited for. */
+  isAsync = false;
 
   private readonly table: ScannerTable;
+  private readonly text: string;
+  private assignedToThis: ReadonlySet<string | undefined> | undefined = undefined;
 
   constructor(file: ts.SourceFile, table: ScannerTable) {
     this.table = table;
+    this.text = file.text;
     this.owner = new FunctionScope(0, undefined, 0);
     this.functions.push(this.owner);
     this.scope = this.varScope = new Scope(undefined, this.owner, -1);
@@ -104,17 +115,26 @@ export class Scan {
 
   /** Visits as a function of its own. `runsFrom` is where in the enclosing one it may first be called. */
   inFunction<N extends ts.Node>(node: N, runsFrom: number, visit: (scan: Scan, node: N) => void): void {
-    const { owner, scope, varScope, loop } = this;
+    const { owner, scope, varScope, loop, inTry, isAsync } = this;
     this.owner = new FunctionScope(this.functions.length, owner, runsFrom);
     this.functions.push(this.owner);
     this.scope = this.varScope = new Scope(scope, this.owner, node.pos);
     this.scopes.set(node, this.scope);
     this.loop = undefined;
+    this.inTry = false;
     visit(this, node);
     this.owner = owner;
     this.scope = scope;
     this.varScope = varScope;
     this.loop = loop;
+    this.inTry = inTry;
+    this.isAsync = isAsync;
+  }
+
+  /** Anywhere in the file. By its text, for the members further down have not been visited yet. */
+  isAssignedToThis(name: string): boolean {
+    this.assignedToThis ??= new Set(Array.from(this.text.matchAll(/\bthis\.(#?[\w$]+)\s*(?:\?\?|\|\||&&)?=(?!=)/g), ([, written]) => written));
+    return this.assignedToThis.has(name);
   }
 
   /** A closure made in a loop may have run when the loop turns again. */

@@ -8,6 +8,7 @@ import { bindingName, evaluateNamed } from './functions.ts';
 import { performAll } from './hoisting.ts';
 import { declareValue } from './names.ts';
 import { bindPattern } from './patterns.ts';
+import { returnValue } from './steps.ts';
 import { typeFacts } from './types.ts';
 import type { Walk } from './walk.ts';
 
@@ -42,10 +43,8 @@ function walkFunction(walk: Walk, node: FunctionNode, facts: FunctionBuilder): v
   const { body } = node;
   if (body === undefined) return;
   if (body.kind === Block) performAll(walk, (body as ts.Block).statements);
-  else {
-    const value = walk.evaluate(body, 'returned');
-    walk.events.push({ kind: 'return', value, span: walk.span(body) });
-  }
+  else returnValue(walk, body, walk.span(body));
+  if (walk.impliedReturn !== undefined) walk.events.drop(walk.impliedReturn);
 }
 
 /** Inside it, a function expression knows itself by its name. */

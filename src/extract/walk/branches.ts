@@ -50,20 +50,3 @@ export function visitConditional(walk: Walk, node: ts.ConditionalExpression, use
   if (then.length + otherwise.length > 0) events.push({ kind: 'branch', form: '?:', test, then, else: otherwise, span });
   return walk.add({ kind: 'choice', span, operator: '?:', test, options: [whenTrue, whenFalse] });
 }
-
-export function visitIf(walk: Walk, node: ts.IfStatement): void {
-  const test = walk.evaluate(node.expression, 'kept');
-  const { environment, events } = walk;
-  const mark = environment.mark();
-  const { alive } = environment;
-  const span = walk.range(node.pos, node.end);
-  const start = events.open();
-  walk.perform(node.thenStatement);
-  const then = events.close(start);
-  const afterThen = environment.leave(mark, alive);
-  if (node.elseStatement !== undefined) walk.perform(node.elseStatement);
-  const otherwise = events.close(start);
-  const afterElse = environment.leave(mark, alive);
-  environment.join([afterThen, afterElse], node.pos, span);
-  events.push({ kind: 'branch', form: 'if', test, then, else: otherwise, span });
-}

@@ -1,7 +1,6 @@
 import type { ArrayElement, CallAnchors, CallEvent, Span, Value, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { elementsOf } from './arrays.ts';
-import type { Unfinished } from './builders.ts';
 import { visitTemplate } from './literals.ts';
 import { typeArguments } from './types.ts';
 import type { Used, Walk } from './walk.ts';
@@ -51,10 +50,11 @@ function addCall(walk: Walk, event: CallEvent): ValueId {
   return walk.add({ kind: 'result', span: event.span, call: event.id });
 }
 
-/** `const sent = send(); await sent;` is `await send()`, where nothing happens in between. */
-export function useAtOnce(walk: Walk, value: ValueId, used: Used): void {
-  const { last } = walk.events;
-  if (last?.kind === 'call' && last.result === value && last.used === 'kept') (last as Unfinished<CallEvent>).used = used;
+export function awaitValue(walk: Walk, value: ValueId, span: Span): ValueId {
+  walk.events.useAtOnce(value, 'awaited');
+  walk.events.push({ kind: 'await', value, span });
+  if (walk.values[value]?.kind === 'module') return value;
+  return walk.add({ kind: 'awaited', span, value });
 }
 
 /** A member access has just been given a value of its own, with this span. */

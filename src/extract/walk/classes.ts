@@ -105,11 +105,18 @@ function addMember(walk: Walk, builder: ClassBuilder, member: ts.ClassElement, i
 function addField(walk: Walk, builder: ClassBuilder, node: ts.PropertyDeclaration, instance: Self, itself: Self): void {
   const isStatic = hasModifier(node.modifiers, StaticKeyword);
   const name = memberName(walk, node.name);
+  const self = isStatic ? itself : instance;
+  // The first pass gives no scope to a field that is a method.
+  if (node.initializer !== undefined && !walk.scan.scopes.has(node)) {
+    const value = addFunction(walk, node.initializer as ts.ArrowFunction, { kind: 'method', name, self, decorators: decorators(walk, node.modifiers), member: true, declaration: node });
+    builder.methods.push({ name, function: functionOf(walk, value), static: isStatic, kind: 'method' });
+    return;
+  }
   const field: FieldBuilder = { name, static: isStatic, decorators: decorators(walk, node.modifiers), writes: [], span: walk.span(node) };
   if (node.type !== undefined) field.type = typeFacts(walk, node.type);
   builder.fields.push(field);
   if (node.initializer === undefined) return;
-  addFunction(walk, node, { kind: 'field', name, self: isStatic ? itself : instance, decorators: [], member: true, field });
+  addFunction(walk, node, { kind: 'field', name, self, decorators: [], member: true, field });
 }
 
 type Method = ts.MethodDeclaration | ts.AccessorDeclaration;

@@ -1,4 +1,5 @@
-import type { Block, Node } from '../file-facts.ts';
+import type { Block, CallEvent, Node, ValueId } from '../file-facts.ts';
+import type { Unfinished } from './builders.ts';
 
 /** The events of all blocks that are open, one after the other; each block takes its own off the end when it closes. */
 export class Events {
@@ -14,6 +15,17 @@ export class Events {
   /** Of the block at hand. */
   get last(): Node | undefined {
     return this.length === this.opened ? undefined : this.events[this.length - 1];
+  }
+
+  /** `const sent = send(); await sent;` is `await send()`, where nothing happens in between. */
+  useAtOnce(value: ValueId, used: CallEvent['used']): void {
+    const { last } = this;
+    if (last?.kind === 'call' && last.result === value && last.used === 'kept') (last as Unfinished<CallEvent>).used = used;
+  }
+
+  /** Takes back the event, if it is the last. */
+  drop(event: Node): void {
+    if (this.last === event) this.length -= 1;
   }
 
   /** Starts a block; what is given back is for {@link close}. */

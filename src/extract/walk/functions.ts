@@ -1,6 +1,6 @@
 import type { FunctionFacts, Span, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
-import { above, remarkIn } from '../remarks.ts';
+import { remarkOf } from '../remarks.ts';
 import type { FunctionNode } from '../scan/functions.ts';
 import type { Scope } from '../scopes.ts';
 import { hasModifier, isWrapperKind, nameText, type Wrapper } from '../syntax.ts';
@@ -8,7 +8,7 @@ import { Self, type FieldBuilder, type FunctionBuilder } from './builders.ts';
 import { noteAssertion } from './types.ts';
 import type { Used, Walk } from './walk.ts';
 
-const { ArrowFunction, FunctionExpression, ClassExpression, AsyncKeyword, Identifier, Block: BlockKind } = ts.SyntaxKind;
+const { ArrowFunction, FunctionExpression, ClassExpression, AsyncKeyword, Identifier } = ts.SyntaxKind;
 
 export interface FunctionOrigin {
   readonly kind: FunctionFacts['kind'];
@@ -18,6 +18,8 @@ export interface FunctionOrigin {
   /** Of a class's member. */
   readonly member: boolean;
   readonly field?: FieldBuilder;
+  /** Where its name and decorators stand, if not in the function itself. */
+  readonly declaration?: ts.PropertyDeclaration;
 }
 
 type BodyNode = FunctionNode | ts.PropertyDeclaration | ts.ClassStaticBlockDeclaration;
@@ -26,12 +28,13 @@ type BodyNode = FunctionNode | ts.PropertyDeclaration | ts.ClassStaticBlockDecla
 export function addFunction(walk: Walk, node: BodyNode, origin: FunctionOrigin): ValueId {
   const scope = walk.scan.scopes.get(node) as Scope;
   const { id } = scope.owner;
-  const span = walk.span(node);
+  const { declaration = node } = origin;
+  const span = walk.span(declaration);
   const value = walk.add({ kind: 'function', span, function: id });
   const { self, name } = origin;
   const facts: FunctionBuilder = {
     id, kind: origin.kind, async: 'modifiers' in node && hasModifier(node.modifiers, AsyncKeyword), generator: 'asteriskToken' in node && node.asteriskToken !== undefined,
-    parent: walk.owner.id, parameters: [], decorators: origin.decorators, body: [], span, nameSpan: nameSpanOf(walk, node, span), value,
+    parent: walk.owner.id, parameters: [], decorators: origin.decorators, body: [], span, nameSpan: nameSpanOf(walk, declaration, span), value,
   };
   if (name === undefined) noteRemark(walk, node, facts);
   else facts.name = name;
@@ -48,10 +51,7 @@ export function addFunction(walk: Walk, node: BodyNode, origin: FunctionOrigin):
 /** A callback without a name may be an error handler. */
 function noteRemark(walk: Walk, node: BodyNode, facts: FunctionBuilder): void {
   if (node.kind !== ArrowFunction && node.kind !== FunctionExpression) return;
-  const isBlock = node.body.kind === BlockKind;
-  // `() => null`.
-  if (!isBlock && node.parameters.length > 0) return;
-  const remark = isBlock ? remarkIn(walk.text, node.body as ts.Block, walk.statement) : above(walk.text, walk.statement);
+  const remark = remarkOf(walk.text, node, walk.statement);
   if (remark !== undefined) facts.remark = remark;
 }
 

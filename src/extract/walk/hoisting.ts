@@ -14,6 +14,14 @@ export function performAll(walk: Walk, statements: readonly ts.Statement[]): voi
   for (let i = 0, { length } = statements; i < length; i++) walk.perform(statements[i] as ts.Statement);
 }
 
+/** In the scope of a block. */
+export function performIn(walk: Walk, block: ts.Node, statements: readonly ts.Statement[]): void {
+  const outer = walk.scope;
+  walk.scope = walk.scan.scopes.get(block) ?? outer;
+  performAll(walk, statements);
+  walk.scope = outer;
+}
+
 function hoist(walk: Walk, statements: readonly ts.Statement[]): void {
   for (const statement of statements) {
     if (statement.kind === FunctionDeclaration) hoistFunction(walk, statement as ts.FunctionDeclaration);

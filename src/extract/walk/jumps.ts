@@ -1,7 +1,7 @@
 import { ts } from '../parse.ts';
 import { nameText } from '../syntax.ts';
 import type { JumpTarget } from './builders.ts';
-import { useAtOnce } from './calls.ts';
+import { returnValue } from './steps.ts';
 import type { Walk } from './walk.ts';
 
 const { BreakStatement } = ts.SyntaxKind;
@@ -9,11 +9,7 @@ const { BreakStatement } = ts.SyntaxKind;
 export function visitReturn(walk: Walk, node: ts.ReturnStatement): void {
   const span = walk.span(node);
   if (node.expression === undefined) walk.events.push({ kind: 'return', span });
-  else {
-    const value = walk.evaluate(node.expression, 'returned');
-    useAtOnce(walk, value, 'returned');
-    walk.events.push({ kind: 'return', value, span });
-  }
+  else returnValue(walk, node.expression, span);
   walk.environment.alive = false;
 }
 

@@ -3,6 +3,8 @@ import { ts } from '../parse.ts';
 import { assignPattern } from './assignments.ts';
 import type { JumpTarget } from './builders.ts';
 import type { LoopHead } from './environment.ts';
+import { evaluateContrary, testInBody } from './guards.ts';
+import { performIn } from './hoisting.ts';
 import { bindPattern } from './patterns.ts';
 import { visitVariables } from './variables.ts';
 import type { Walk } from './walk.ts';
@@ -54,18 +56,26 @@ function region(turn: Turn, node: LoopNode, parts: Partial<LoopRegion> & Pick<Lo
 }
 
 export function visitWhile(walk: Walk, node: ts.WhileStatement): void {
+  const inBody = node.expression.kind === TrueKeyword ? testInBody(walk, node.statement) : undefined;
+  if (inBody === undefined) loopWhile(walk, node, node.expression);
+  else loopWhile(walk, node, inBody.ends, inBody.rest);
+}
+
+/** With `rest`, the condition is what ends it, and those statements are its body. */
+function loopWhile(walk: Walk, node: ts.WhileStatement | ts.ForStatement, condition: ts.Expression, rest?: readonly ts.Statement[]): void {
   const turn = enter(walk, node, walk.takeLabel());
   const { environment, events } = walk;
   const start = events.open();
-  const test = walk.evaluate(node.expression, 'kept');
+  const test = rest === undefined ? walk.evaluate(condition, 'kept') : evaluateContrary(walk, condition);
   const head = events.close(start);
-  const exit = node.expression.kind === TrueKeyword ? undefined : environment.outcome(turn.target.mark);
-  walk.perform(node.statement);
+  const exit = rest === undefined && condition.kind === TrueKeyword ? undefined : environment.outcome(turn.target.mark);
+  if (rest === undefined) walk.perform(node.statement);
+  else performIn(walk, node.statement, rest);
   const body = events.close(start);
   endBody(walk, turn, node.statement);
   environment.turn(turn.heads);
   leave(walk, turn, node, [exit]);
-  walk.events.push(region(turn, node, { form: 'while', test, head, body, headSpan: headSpan(walk, turn, node.statement) }));
+  walk.events.push(region(turn, node, { form: 'while', test, head, body, headSpan: headSpan(walk, turn, node.statement), ...(rest && { testEnd: condition.end }) }));
 }
 
 export function visitDo(walk: Walk, node: ts.DoStatement): void {
@@ -84,6 +94,12 @@ export function visitDo(walk: Walk, node: ts.DoStatement): void {
 }
 
 export function visitFor(walk: Walk, node: ts.ForStatement): void {
+  const inBody = (node.initializer ?? node.condition ?? node.incrementor) === undefined ? testInBody(walk, node.statement) : undefined;
+  if (inBody === undefined) loopFor(walk, node);
+  else loopWhile(walk, node, inBody.ends, inBody.rest);
+}
+
+function loopFor(walk: Walk, node: ts.ForStatement): void {
   const label = walk.takeLabel();
   const { environment, events, scope: outerScope } = walk;
   walk.scope = walk.scan.scopes.get(node) ?? outerScope;

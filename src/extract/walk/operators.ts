@@ -3,9 +3,10 @@ import { ts } from '../parse.ts';
 import { isAssignmentOperator } from '../syntax.ts';
 import { visitAssignment, visitIncrement } from './assignments.ts';
 import { operandValue } from './branches.ts';
-import { useAtOnce } from './calls.ts';
+import { awaitValue } from './calls.ts';
 import { negativeNumber } from './literals.ts';
 import { operatorText } from './operator-text.ts';
+import { takeSteps } from './steps.ts';
 import type { Used, Walk } from './walk.ts';
 
 const {
@@ -72,8 +73,11 @@ function compute(walk: Walk, node: ts.BinaryExpression, left: ValueId): ValueId 
   const right = walk.evaluate(node.right, 'kept');
   const { kind } = node.operatorToken;
   const operator = operatorText(kind);
+  return comparisons.includes(kind) ? compareAs(walk, node, operator, left, right) : walk.add({ kind: 'binary', span: walk.range(node.pos, node.end), operator, left, right });
+}
+
+export function compareAs(walk: Walk, node: ts.BinaryExpression, operator: string, left: ValueId, right: ValueId): ValueId {
   const span = walk.range(node.pos, node.end);
-  if (!comparisons.includes(kind)) return walk.add({ kind: 'binary', span, operator, left, right });
   const turned = isLiteral(walk, left) && !isLiteral(walk, right) ? mirrored.get(operator) : undefined;
   return turned === undefined ? compare(walk, span, operator, left, right) : compare(walk, span, turned, right, left);
 }
@@ -113,12 +117,8 @@ export function visitVoid(walk: Walk, node: ts.VoidExpression): ValueId {
 }
 
 export function visitAwait(walk: Walk, node: ts.AwaitExpression): ValueId {
-  const value = walk.evaluate(node.expression, 'awaited');
-  const span = walk.range(node.pos, node.end);
-  useAtOnce(walk, value, 'awaited');
-  walk.events.push({ kind: 'await', value, span });
-  if (walk.values[value]?.kind === 'module') return value;
-  return walk.add({ kind: 'awaited', span, value });
+  const step = walk.scan.steps.get(node.expression);
+  return step === undefined ? awaitValue(walk, walk.evaluate(node.expression, 'awaited'), walk.range(node.pos, node.end)) : takeSteps(walk, step);
 }
 
 export function visitYield(walk: Walk, node: ts.YieldExpression): ValueId {

@@ -1,9 +1,9 @@
 import { ts } from '../parse.ts';
-import { visitIf } from './branches.ts';
 import { visitClass, visitFunctionDeclaration, visitInterface, visitTypeAlias } from './declarations.ts';
 import { visitEnum } from './enums.ts';
 import { visitTry } from './exceptions.ts';
-import { performAll } from './hoisting.ts';
+import { performIn } from './hoisting.ts';
+import { visitIf } from './ifs.ts';
 import { visitJump, visitReturn, visitThrow } from './jumps.ts';
 import { visitLabeled } from './labels.ts';
 import { visitDo, visitFor, visitForEach, visitWhile } from './loops.ts';
@@ -49,10 +49,7 @@ function visitExpressionStatement(walk: Walk, node: ts.ExpressionStatement): voi
 }
 
 function visitBlock(walk: Walk, node: ts.Block): void {
-  const outer = walk.scope;
-  walk.scope = walk.scan.scopes.get(node) ?? outer;
-  performAll(walk, node.statements);
-  walk.scope = outer;
+  performIn(walk, node, node.statements);
 }
 
 function visitWith(walk: Walk, node: ts.WithStatement): void {

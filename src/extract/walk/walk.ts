@@ -1,4 +1,4 @@
-import type { AssertionFacts, CallEvent, ExportFacts, ImportFacts, InterfaceFacts, Span, Value, ValueId } from '../file-facts.ts';
+import type { AssertionFacts, CallEvent, ExportFacts, ImportFacts, InterfaceFacts, ReturnEvent, Span, Value, ValueId } from '../file-facts.ts';
 import type { ts } from '../parse.ts';
 import type { Scan } from '../scan/scan.ts';
 import type { Binding, FunctionScope, Scope } from '../scopes.ts';
@@ -60,6 +60,10 @@ export class Walk {
   pendingName: string | undefined = undefined;
   /** Label for the loop that comes next. */
   label: string | undefined = undefined;
+  /** In a step whose failure a `try` gets, what is returned is awaited: the number of open `try` blocks there, else -1. */
+  awaitsReturnsAt = -1;
+  /** Where steps that are returned came to their end last. At the end of a function that goes without saying. */
+  impliedReturn: ReturnEvent | undefined = undefined;
 
   private readonly visitors: Visitors;
   private placed: ts.Node | undefined = undefined;

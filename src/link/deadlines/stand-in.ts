@@ -4,6 +4,7 @@ import { beginning } from '../browser/own-origin.ts';
 import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { atomsOf } from '../retries/flow/atoms.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf, type CallRef, type Ref } from '../values/abstract.ts';
 import { clientOf, clientOutcome, type Client } from './client.ts';
@@ -26,7 +27,7 @@ const EMULATOR = /emulator|localstack/i;
 
 /** Whether some text that it is made with is an address of the machine itself or an emulator's, or has one for a default. */
 function whereabouts(program: Program, { unit, call, frame }: CallRef): 'here' | 'by-default' | 'elsewhere' {
-  if (enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && block === region.then && isForDevelopment(unit, region.test))) return 'here';
+  if (enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && isForDevelopment(unit, region.test, block === region.then))) return 'here';
   const texts = call.arguments.flatMap(({ value: id }) => textsIn({ unit, id, frame }));
   if (texts.some(namesEmulator)) return 'here';
   const given = texts.map((one) => optionsOf(program.evaluate(one)).map((text) => MACHINE.test(beginning(program, text))));
@@ -36,15 +37,19 @@ function whereabouts(program: Program, { unit, call, frame }: CallRef): 'here' |
 
 const STAGE = /^(?:dev|development|local|localhost)$/i;
 
-/** `STAGE === 'DEV'` or `process.env.LOCALSTACK_HOST`, alone or as one part of the test. */
-function isForDevelopment(unit: FileUnit, id: ValueId, depth = 0): boolean {
+/** `STAGE === 'DEV'` or `process.env.LOCALSTACK_HOST`, alone or as one part of the test, where that comes out so. */
+function isForDevelopment(unit: FileUnit, test: ValueId, outcome: boolean): boolean {
+  return atomsOf(unit.facts, test, outcome).some(({ value, truth }) => saysDevelopment(unit, value, truth));
+}
+
+function saysDevelopment(unit: FileUnit, id: ValueId, truth: boolean, depth = 0): boolean {
   const value = unit.facts.values[id];
   if (value === undefined || depth > 6) return false;
-  if (value.kind === 'binary' && /^===?$/.test(value.operator)) return [value.left, value.right].some((side) => isStage(unit.facts.values[side]));
-  if (value.kind === 'choice' && value.operator === '&&') return value.options.some((one) => isForDevelopment(unit, one, depth + 1));
-  if (value.kind !== 'variable') return namesEmulator({ unit, id });
+  if (value.kind === 'binary' && (truth ? /^===?$/ : /^!==?$/).test(value.operator)) return [value.left, value.right].some((side) => isStage(unit.facts.values[side]));
+  if (value.kind === 'choice' && value.operator === '&&') return truth && value.options.some((one) => saysDevelopment(unit, one, truth, depth + 1));
+  if (value.kind !== 'variable') return truth && namesEmulator({ unit, id });
   const [write, ...others] = unit.facts.bindings[value.binding]?.writes ?? [];
-  return write !== undefined && others.length === 0 && isForDevelopment(unit, write.value, depth + 1);
+  return write !== undefined && others.length === 0 && saysDevelopment(unit, write.value, truth, depth + 1);
 }
 
 function namesEmulator(ref: Ref): boolean {

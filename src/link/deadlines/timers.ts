@@ -28,7 +28,7 @@ function isTimerCall(program: Program, unit: FileUnit, call: CallEvent, depth: n
   });
 }
 
-/** A function that gives a timer, or that waits for one and then throws. */
+/** A function that gives a timer, or that waits for one and then throws, or gives what says that the time is up. */
 export function isTimerFunction(program: Program, fn: FunctionValue, depth: number): boolean {
   const facts = fn.unit.facts.functions[fn.function];
   if (facts === undefined) return false;
@@ -36,8 +36,15 @@ export function isTimerFunction(program: Program, fn: FunctionValue, depth: numb
     const returns = returnsOf(program, facts);
     if (returns.some((event) => event.value !== undefined && isTimer(program, fn.unit, event.value, depth + 1))) return true;
     const calls = fn.unit.index.callsOf.get(fn.function) ?? [];
-    return facts.async && calls.length > 0 && facts.body.some((node) => node.kind === 'throw') && calls.some((call) => call.used === 'awaited' && isTimerCall(program, fn.unit, call, depth + 1));
+    const ends = facts.body.some((node) => node.kind === 'throw') || onlyPauses(fn, calls);
+    return facts.async && ends && calls.some((call) => call.used === 'awaited' && isTimerCall(program, fn.unit, call, depth + 1));
   });
+}
+
+/** `sleep(ms).then(() => 'late')`, `sleep(ms).then(() => onLate())`: it waits once, and hands back no work of its own. */
+function onlyPauses({ unit }: FunctionValue, calls: readonly CallEvent[]): boolean {
+  const isWork = ({ used, callee, construct }: CallEvent) => used === 'returned' && !construct && unit.facts.values[callee]?.kind !== 'parameter';
+  return calls.filter(({ used }) => used === 'awaited').length === 1 && calls[0]?.used === 'awaited' && !calls.some(isWork);
 }
 
 function isChainedTimer(program: Program, unit: FileUnit, call: CallEvent, depth: number): boolean {

@@ -8,6 +8,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { failingCall } from './failing.ts';
+import { loneCall } from './lone-call.ts';
 import { fillsCache } from './of-a-cache.ts';
 import type { HandlerBody } from './outcome.ts';
 
@@ -39,15 +40,16 @@ function isProbe(program: Program, { ref }: ReachedCall): boolean {
 }
 
 /** `redis.expire(key, 60).catch(() => {})`: the next use asks for it again. */
-function prolongs({ promise }: HandlerBody, { callee }: ReachedCall): boolean {
-  return promise && callee.library.category === 'cache' && expiring.test(callee.name);
+function prolongs(body: HandlerBody, { callee }: ReachedCall): boolean {
+  return loneCall(body) !== undefined && callee.library.category === 'cache' && expiring.test(callee.name);
 }
 
 const expiring = /^(p?expire(at)?|touch)$/i;
 
 /** `await abort(upload).catch(() => {}); throw new TooLarge();`: the failure that counts is told next. */
-function isOnTheWayOut({ unit, promise, tried: [last] }: HandlerBody): boolean {
-  const block = promise && last !== undefined ? enclosing(unit, last).at(-1)?.block : undefined;
+function isOnTheWayOut(body: HandlerBody): boolean {
+  const last = loneCall(body);
+  const block = last && enclosing(body.unit, last).at(body.promise ? -1 : -2)?.block;
   const after = block?.filter(({ span }) => span[0] >= (last?.span[1] ?? 0)) ?? [];
   const end = after.at(-1);
   return end?.kind === 'throw' && after.every(({ span }) => span[0] >= end.span[0]);

@@ -1,8 +1,9 @@
 /** Entries of a cache that were not written or not read: their source is asked instead. Redis keeps more than caches, so that a name has to say it. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
 import { calleeName, valueName } from '../calls/name.ts';
 import { reachOf, type ReachedCall } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
 import type { HandlerBody } from './outcome.ts';
 
 const storing = /^([hm]?set|p?setex|hmset|put|exec)$/i;
@@ -15,9 +16,14 @@ const filling = /(^|\.)[#_]?((write|set|store|save|put|fill|populate)\w*Cache|ca
 /** `remote`: the tried calls that lead to the others. */
 export function fillsCache({ unit, within }: HandlerBody, remote: readonly CallEvent[], calls: readonly ReachedCall[]): boolean {
   const called = remote.map((call) => calleeName(unit, call));
-  const names = [within.name ?? '', ...called, ...remote.flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => valueName(unit, value)))];
+  const names = [nameOf(unit, within), ...called, ...remote.flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => valueName(unit, value)))];
   if (!calls.every(isOfCache) || !names.some((name) => /cach/i.test(name)) || names.some((name) => invalidating.test(name))) return false;
   return called.every((name) => filling.test(name)) || (calls.some(({ callee }) => storing.test(callee.name)) && calls.every(({ callee: { name } }) => storing.test(name) || accompanying.test(name)));
+}
+
+/** `write` in `rates-cache.ts`: a bare verb leaves it to the file to say of what. */
+function nameOf({ path }: FileUnit, { name = '' }: FunctionFacts): string {
+  return /^(write|set|put|store|save)$/.test(name) ? path.slice(path.lastIndexOf('/') + 1) : name;
 }
 
 const lookingUp = /^[#_]?(read|get|load|lookup)(\w*Cache|Cached\w*)$/;

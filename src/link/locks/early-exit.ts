@@ -26,6 +26,8 @@ interface Around {
   readonly isCaught: boolean;
   /** A loop of the section: `continue` goes on with the lock. */
   readonly isInLoop: boolean;
+  /** Where the region around it ends: a guard that is written as an `else` comes before the work, though its way out stands behind. */
+  readonly end: number;
 }
 
 /** In the function that takes it, or in the callbacks in which it goes on. */
@@ -35,7 +37,7 @@ export function earlyExit(unit: FileUnit, taken: CallEvent, back: readonly CallE
   if (back.some((one) => reachedIn(unit, one, first).function !== first)) return undefined;
   for (const id of next === undefined ? [first] : functionsWithin(unit, first)) {
     const ends = back.map((one) => reachedIn(unit, one, id)).filter((one) => one.function === id && !isInCatch(unit, one));
-    const found = through(unit.facts.functions[id]?.body ?? [], { taken, from: answeredAt(unit, taken), back: ends, asks, isHeld: next === undefined ? isHeld : () => true }, { isCaught: false, isInLoop: false });
+    const found = through(unit.facts.functions[id]?.body ?? [], { taken, from: answeredAt(unit, taken), back: ends, asks, isHeld: next === undefined ? isHeld : () => true }, { isCaught: false, isInLoop: false, end: Infinity });
     if (found !== undefined && found !== 'freed') return found;
   }
   return undefined;
@@ -56,7 +58,7 @@ function at(node: Node, holding: Holding, around: Around): Outcome {
   if (isRegion(node)) return node.span[1] < holding.from ? undefined : inRegion(node, holding, around);
   if (node.kind === 'call') return holding.back.includes(node) ? 'freed' : undefined;
   const isExit = node.kind === 'return' || (node.kind === 'throw' && !around.isCaught) || (node.kind === 'continue' && !around.isInLoop);
-  return isExit && holding.back.some(({ span }) => span[0] > node.span[1]) && holding.isHeld(node.span) ? node.span : undefined;
+  return isExit && holding.back.some(({ span }) => span[0] > Math.min(node.span[1], around.end)) && holding.isHeld(node.span) ? node.span : undefined;
 }
 
 function inRegion(region: Region, holding: Holding, around: Around): Outcome {
@@ -67,7 +69,7 @@ function inRegion(region: Region, holding: Holding, around: Around): Outcome {
   if (own !== undefined) return region.kind !== 'loop' ? through(own, holding, around) : frees(region.body, holding) ? through(region.body, holding, around) : undefined;
   const isAsked = region.kind === 'branch' && holding.asks(region.test);
   const arms = isAsked ? blocks.filter((block) => frees(block, holding)) : blocks;
-  return inArms(arms, holding, { ...around, isInLoop: around.isInLoop || region.kind === 'loop' });
+  return inArms(arms, holding, { ...around, isInLoop: around.isInLoop || region.kind === 'loop', end: Math.min(region.span[1], around.end) });
 }
 
 /** Where one arm gives it back and goes on, nobody can say of the code behind it that it has the lock. */

@@ -23,7 +23,7 @@ export function isMadeWhereMissing(program: Program, { unit, call }: CallRef): b
 /** `if (!row) { row = await create(); await announce(row); }`: what follows the making is passed by with it. */
 function isMadeBefore(unit: FileUnit, asked: ValueId, call: CallEvent): boolean {
   const { values, bindings } = unit.facts;
-  const writes = values[asked]?.kind === 'awaited' ? (bindings.find((one) => one.writes[0]?.value === asked)?.writes ?? []) : [];
+  const writes = callsBehind(unit, asked).some(({ used }) => used === 'awaited') ? (bindings.find((one) => one.writes[0]?.value === asked)?.writes ?? []) : [];
   return writes.slice(1).some(({ value, span }) => {
     const made = span[1] <= call.span[0] ? awaitedCall(unit, value) : undefined;
     return made !== undefined && (making.test(calledName(unit, made) ?? '') || /^\s*insert\s/i.test(textOf(values[made.arguments[0]?.value ?? -1]) ?? ''));

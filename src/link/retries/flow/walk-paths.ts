@@ -138,7 +138,7 @@ export class PathWalk {
     if (what === 'either') return this.either(value, paths);
     if (what === 'nothing') return paths;
     if (what === 'swallows') return this.swallowed(value, paths);
-    this.fail(paths);
+    this.fail(this.afterEvent(value, paths));
     return paths.map((path) => (path.failure === undefined ? path : this.afterFailure(path, value)));
   }
 
@@ -156,8 +156,13 @@ export class PathWalk {
   private swallowed(value: ValueId, paths: Paths): Paths {
     const call = this.meaning.swallowing(value);
     if (call === undefined) return paths;
-    const waited = paths.map((path) => (path.failure !== undefined && this.meaning.waitsForEvent(value) ? { ...path, opaque: [...path.opaque, value] } : path));
+    const waited = this.afterEvent(value, paths);
     return [...waited, ...waited.map((path): Path => ({ ...path, failure: path.failure ?? { by: 'rejected', call } }))];
+  }
+
+  /** A wait for an event that does not come has taken its time, too. */
+  private afterEvent(value: ValueId, paths: Paths): Paths {
+    return paths.map((path) => (path.failure !== undefined && this.meaning.waitsForEvent(value) ? { ...path, opaque: [...path.opaque, value] } : path));
   }
 
   private fail(paths: Paths): void {

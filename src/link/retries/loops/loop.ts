@@ -56,10 +56,10 @@ export function turnOf(unit: FileUnit, region: LoopRegion): Turn {
 }
 
 /** `while (true) { if (attempt >= most) throw last; …`: what ends it before anything is tried belongs to the head. */
-function headEnd({ headSpan, body }: LoopRegion): number {
+function headEnd({ headSpan, testEnd, body }: LoopRegion): number {
   const first = body.findIndex((node) => !(node.kind === 'compare' || isExit(node) || (node.kind === 'write' && node.operator !== '=')));
   const last = body.slice(0, Math.max(0, first)).findLast(isExit);
-  return last?.kind === 'branch' ? last.span[1] : headSpan[1];
+  return last?.kind === 'branch' ? last.span[1] : (testEnd ?? headSpan[1]);
 }
 
 function isExit(node: Node): boolean {

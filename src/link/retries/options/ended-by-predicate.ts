@@ -1,8 +1,9 @@
 /** `retry: () => !this.closed`: whoever is asked before each attempt ends what no number ends. */
+import type { Block } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
 import type { Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { walk } from '../../tree/walk.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import type { FunctionValue, Ref } from '../../values/abstract.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { boundOf, type Bound } from '../turns/bound.ts';
@@ -33,22 +34,20 @@ function endOf(program: Program, fn: FunctionValue): Bound | undefined {
   // The first parameter is the error, in every library that asks.
   const turn: Turn = { unit: fn.unit, parameters: new Map(facts.parameters.flatMap((_, index) => (index === 0 ? [] : [[parameterKey(fn.unit, fn.function, index), 'counter'] as const]))) };
   const passes = (id: number, truth: boolean) => atomsOf(fn.unit.facts, id, truth).map((atom) => boundOf(program, refTo(fn, atom.value), atom.truth, turn)).find((bound) => bound !== undefined);
-  const left = refusals(program, fn).map((test) => passes(test, false)).find((bound) => bound !== undefined);
+  const left = refusals(program, fn).map(({ test, goesOn }) => passes(test, goesOn)).find((bound) => bound !== undefined);
   if (left !== undefined) return left;
   const agreeing = returnsOf(program, facts).filter(({ value }) => value !== undefined && !isNo(program, refTo(fn, value)));
   const bounds = agreeing.map(({ value }) => (value === undefined ? undefined : passes(value, true)));
   return bounds.includes(undefined) ? undefined : bounds[0];
 }
 
-/** The tests of `if (this.closed) return false`. */
-function refusals(program: Program, fn: FunctionValue): readonly number[] {
+/** The tests of `if (this.closed) return false`, and how each comes out where it does not refuse. */
+function refusals(program: Program, fn: FunctionValue): readonly { readonly test: number; readonly goesOn: boolean }[] {
   return (fn.unit.facts.functions[fn.function]?.body ?? []).flatMap((node) => {
     if (node.kind !== 'branch') return [];
-    const found: number[] = [];
-    walk(node.then, (inner) => {
-      if (inner.kind === 'return' && inner.value !== undefined && isNo(program, refTo(fn, inner.value))) found.push(node.test);
-    });
-    return found.slice(0, 1);
+    const refuses = (arm: Block) => nodesIn(arm).some((inner) => inner.kind === 'return' && inner.value !== undefined && isNo(program, refTo(fn, inner.value)));
+    const arm = [node.then, node.else].find(refuses);
+    return arm === undefined ? [] : [{ test: node.test, goesOn: arm === node.else }];
   });
 }
 

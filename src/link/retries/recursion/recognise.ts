@@ -31,6 +31,7 @@ import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 import { argumentAt, waitsOf } from '../waits/wait.ts';
 import { beginsAfresh } from './begins-afresh.ts';
 import { circlesIn, type Circle } from './circles.ts';
+import { servesLoop } from './serves-a-loop.ts';
 import { isImpossible } from './impossible.ts';
 import { frameOver } from './handed-over.ts';
 import { delayedRun } from './own-timers.ts';
@@ -119,7 +120,7 @@ function isCounted(program: Program, { unit, circle, failing, turn }: RecursiveR
 }
 
 function retryOf(program: Program, unit: FileUnit, circle: Circle, failing: readonly Path[]): RecursiveRetry | undefined {
-  if (isPollName(unit, circle.start) || decidesFirst(program, unit, circle) || triesByItself(program, unit, circle)) return undefined;
+  if (isPollName(unit, circle.start) || decidesFirst(program, unit, circle) || triesByItself(program, unit, circle) || servesLoop(unit, circle)) return undefined;
   const turn = turnOf(unit, circle);
   const tried = triedRound(program, unit, circle, failing);
   if (tried.length === 0 || triesAnother(program, { unit, circle, failing, turn, tried })) return undefined;

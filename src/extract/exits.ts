@@ -1,0 +1,36 @@
+/** The ways in which a function's body returns. */
+import { ts } from './parse.ts';
+import { nameText } from './syntax.ts';
+
+/** 'end': nowhere but in its last statement; 'bare': earlier too, and never with a value. */
+export function exitsOf(body: ts.ConciseBody): 'end' | 'bare' | 'any' {
+  if (!ts.isBlock(body)) return 'end';
+  const found: ts.ReturnStatement[] = [];
+  gather(body, found);
+  const last = body.statements.at(-1);
+  if (found.every((one) => one === last)) return 'end';
+  return found.every(({ expression }) => expression === undefined) ? 'bare' : 'any';
+}
+
+function gather(node: ts.Node, found: ts.ReturnStatement[]): void {
+  if (ts.isReturnStatement(node)) found.push(node);
+  else if (!ts.isFunctionLike(node) && !ts.isExpressionStatement(node) && !ts.isVariableStatement(node)) {
+    ts.forEachChild(node, (child) => {
+      gather(child, found);
+    });
+  }
+}
+
+/** `error` of `Promise.reject(error)`. */
+export function rejectedWith(node: ts.Expression): ts.Expression | undefined {
+  if (!ts.isCallExpression(node) || node.arguments.length !== 1 || !ts.isPropertyAccessExpression(node.expression)) return undefined;
+  const { expression: object, name } = node.expression;
+  return nameText(name) === 'reject' && ts.isIdentifier(object) && nameText(object) === 'Promise' ? node.arguments[0] : undefined;
+}
+
+/** What a body with one way out gives, and the statements before that. */
+export function endOf(body: ts.ConciseBody): { readonly statements: readonly ts.Statement[]; readonly result: ts.Expression | undefined } {
+  if (!ts.isBlock(body)) return { statements: [], result: body };
+  const last = body.statements.at(-1);
+  return last !== undefined && ts.isReturnStatement(last) ? { statements: body.statements.slice(0, -1), result: last.expression } : { statements: body.statements, result: undefined };
+}

@@ -1,0 +1,29 @@
+import type { Span, ValueId } from '../file-facts.ts';
+import type { ts } from '../parse.ts';
+import { evaluateContrary, guardsInElse } from './guards.ts';
+import type { Walk } from './walk.ts';
+
+export function visitIf(walk: Walk, node: ts.IfStatement): void {
+  const { expression, thenStatement, elseStatement } = node;
+  if (elseStatement === undefined || !guardsInElse(node)) fork(walk, walk.span(node), walk.evaluate(expression, 'kept'), thenStatement, elseStatement);
+  else {
+    // The guard stands where its test does, before the work.
+    fork(walk, walk.range(node.pos, thenStatement.pos), evaluateContrary(walk, expression), elseStatement, undefined);
+    walk.perform(thenStatement);
+  }
+}
+
+function fork(walk: Walk, span: Span, test: ValueId, whenTrue: ts.Statement, whenFalse: ts.Statement | undefined): void {
+  const { environment, events } = walk;
+  const mark = environment.mark();
+  const { alive } = environment;
+  const start = events.open();
+  walk.perform(whenTrue);
+  const then = events.close(start);
+  const afterThen = environment.leave(mark, alive);
+  if (whenFalse !== undefined) walk.perform(whenFalse);
+  const otherwise = events.close(start);
+  const afterElse = environment.leave(mark, alive);
+  environment.join([afterThen, afterElse], span[0], span);
+  events.push({ kind: 'branch', form: 'if', test, then, else: otherwise, span });
+}
