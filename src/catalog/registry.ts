@@ -82,6 +82,7 @@ import elasticsearch9_ from './libraries/elasticsearch-9.ts';
 import elevenlabs_ from './libraries/elevenlabs.ts';
 import esToolkit_ from './libraries/es-toolkit.ts';
 import etcd3_ from './libraries/etcd3.ts';
+import ethers5_ from './libraries/ethers-5.ts';
 import ethers6_ from './libraries/ethers-6.ts';
 import expoServerSdk_ from './libraries/expo-server-sdk.ts';
 import exponentialBackoff_ from './libraries/exponential-backoff.ts';
@@ -491,6 +492,7 @@ export const libraries: readonly LibraryFacts[] = [
   elevenlabs_,
   esToolkit_,
   etcd3_,
+  ethers5_,
   ethers6_,
   expoServerSdk_,
   exponentialBackoff_,

@@ -2,6 +2,7 @@ import type { LibraryFacts } from '../schema.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1], retry: 'client' } as const;
 const service = { is: 'client', returns: 'service', options: [0], deadline: 'client', retry: 'client', through: { option: 'auth' } } as const;
+const made = { kind: 'Service' } as const;
 
 export default {
   id: 'googleapis',
@@ -9,7 +10,10 @@ export default {
   packages: ['googleapis', '@googleapis/*'],
   category: 'cloud',
   checked: '178.0.0',
-  exports: { google: 'google', GoogleApis: 'GoogleApis', auth: 'Other', AuthPlus: 'Other', VERSIONS: 'Other', '*': 'service.make' },
+  exports: {
+    google: 'google', GoogleApis: 'GoogleApis', auth: 'Other', AuthPlus: 'Other', VERSIONS: 'Other', '*': 'service.make',
+    '*_v1': 'api', '*_v3': 'api', '*_v4': 'api',
+  },
   kinds: {
     Other: {},
     GoogleApis: { construct: { is: 'value', returns: 'google', options: [0], inherits: true } },
@@ -18,6 +22,9 @@ export default {
       notMembers: ['auth', 'discover', 'getSupportedAPIs', 'addAPIs'],
     },
     'service.make': { call: service },
+    // `calendar_v3.Calendar`, one by one: the other types of such a namespace are data.
+    api: { members: { Admin: made, Androidpublisher: made, Calendar: made, Docs: made, Drive: made, Gmail: made, People: made, Sheets: made, Youtube: made } },
+    Service: { construct: service },
     service: { deep: true, members: { '*': call }, notMembers: ['context'] },
   },
   deadlines: {

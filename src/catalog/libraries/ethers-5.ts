@@ -1,0 +1,62 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const read = { is: 'remote-call', effect: 'read', judged: 'client' } as const;
+const unknown = { ...read, effect: 'unknown' } as const;
+const provider = { is: 'client', returns: 'provider', options: [0], deadline: 'client', retry: 'client' } as const;
+const listening = ['on', 'once', 'off', 'emit', 'addListener', 'removeListener', 'removeAllListeners', 'listeners', 'listenerCount'] as const;
+const providers = { JsonRpcProvider: 'JsonRpcProvider', StaticJsonRpcProvider: 'JsonRpcProvider', JsonRpcBatchProvider: 'JsonRpcProvider', Provider: 'Provider', BaseProvider: 'Provider' } as const;
+const web = { kind: 'source', version: '5.8.0', file: '@ethersproject/web/src.ts/index.ts' } as const;
+
+export default {
+  id: 'ethers-5',
+  title: 'ethers',
+  packages: ['ethers', '@ethersproject/providers', '@ethersproject/contracts', '@ethersproject/wallet'],
+  versions: '>=5 <6',
+  category: 'rpc',
+  checked: '5.8.0',
+  exports: {
+    ...Object.fromEntries(['', 'providers.', 'ethers.providers.'].flatMap((within) => Object.entries(providers).map(([name, kind]) => [within + name, kind] as const))),
+    Wallet: 'Wallet',
+    'ethers.Wallet': 'Wallet',
+    Contract: 'Contract',
+    'ethers.Contract': 'Contract',
+  },
+  kinds: {
+    JsonRpcProvider: { construct: provider },
+    Provider: { instance: 'provider' },
+    provider: {
+      // It sends a transaction that is signed already: the chain takes that once.
+      members: { call: read, estimateGas: read, getLogs: { ...read, most: 'all' }, send: unknown, sendTransaction: { ...read, effect: 'idempotent' }, waitForTransaction: { ...read, stream: true }, '*': { ...read, effect: 'by-name' } },
+      notMembers: [...listening, 'getNetwork', 'getSigner', 'getUncheckedSigner', 'resetEventsBlock', 'prepareRequest', 'connection', 'network', 'formatter'],
+    },
+    Wallet: { construct: { is: 'client', returns: 'wallet', adopts: { argument: 1 } } },
+    wallet: { members: { provider: { kind: 'provider' }, sendTransaction: { ...read, effect: 'write' }, call: read, estimateGas: read, getBalance: read, getGasPrice: read, getFeeData: read, getTransactionCount: read } },
+    Contract: { construct: { is: 'client', returns: 'contract', adopts: { argument: 2 } } },
+    contract: {
+      members: { provider: { kind: 'provider' }, callStatic: { kind: 'asking' }, estimateGas: { kind: 'asking' }, queryFilter: read, '*': unknown },
+      notMembers: [...listening, 'connect', 'attach', 'address', 'interface', 'signer', 'filters', 'functions', 'populateTransaction'],
+    },
+    asking: { members: { '*': read } },
+  },
+  deadlines: {
+    client: {
+      byDefault: { kind: 'finite', ms: 120_000, coverage: 'call', evidence: [{ ...web, says: 'let timeout = 2 * 60 * 1000, raced with all attempts of a request' }] },
+      options: [
+        { path: 'timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'call', evidence: [{ ...web, says: 'connection.timeout is taken where it is above 0' }] },
+      ],
+      fix: '{ url, timeout: 10000 } as the first argument of the provider',
+    },
+  },
+  retries: {
+    client: {
+      asked: 'implicit',
+      form: 'operation',
+      attempts: { paths: ['throttleLimit'], counts: 'attempts', byDefault: 12 },
+      delay: { byDefault: 'growing' },
+      jitter: { byDefault: true },
+      writes: 'never',
+      answers: [429],
+      evidence: [{ ...web, says: 'a 429 alone; its Retry-After, else throttleSlotInterval 100 times a random number below 2 ** attempt' }],
+    },
+  },
+} as const satisfies LibraryFacts;
