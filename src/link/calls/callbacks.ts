@@ -34,7 +34,7 @@ function ofList(program: Program, list: Ref): Abstract | undefined {
 }
 
 /** `[new ByMail(), new BySms()]`: any of them. */
-function ofInstances(program: Program, { unit, id, frame }: Ref): Abstract | undefined {
+export function ofInstances(program: Program, { unit, id, frame }: Ref): Abstract | undefined {
   const array = unit.facts.values[id];
   if (array?.kind !== 'array' || array.elements.length > widest || array.elements.some(({ spread }) => spread)) return undefined;
   const each = array.elements.map(({ value }) => program.evaluate({ unit, id: value, frame }));

@@ -66,7 +66,7 @@ function markedByArgument(program: Program, ref: CallRef, { is }: Callee): Calle
   return undefined;
 }
 
-function calleeFrom(program: Program, ref: CallRef, value: Abstract): Callee {
+export function calleeFrom(program: Program, ref: CallRef, value: Abstract): Callee {
   switch (value.is) {
     case 'operation':
       return operationFrom(program, ref, value, value.operations);

@@ -7,6 +7,7 @@ import { elementOf } from '../values/telling.ts';
 import { typedValue } from '../values/typed.ts';
 import { wordIn } from '../values/word.ts';
 import { argument } from './arguments.ts';
+import { ofInstances } from './callbacks.ts';
 import type { Callee } from './callee.ts';
 
 /** Undefined: nothing is declared that helps. */
@@ -38,5 +39,6 @@ const picking = new Set(['get', 'find', 'findLast', 'at']);
 function fromCollection(program: Program, { unit, call, frame }: CallRef): Abstract | undefined {
   const callee = unit.facts.values[call.callee];
   if (call.construct && callee?.kind === 'global') return typedValue(program, unit, { references: [call.callee], arguments: call.typeArguments, members: [], array: false, text: '' });
-  return callee?.kind === 'member' && picking.has(String(callee.property)) ? elementOf(program.evaluate({ unit, id: callee.object, frame })) : undefined;
+  const collection = callee?.kind === 'member' && picking.has(String(callee.property)) ? program.evaluate({ unit, id: callee.object, frame }) : undefined;
+  return collection?.is === 'array' ? ofInstances(program, collection.ref) : collection && elementOf(collection);
 }

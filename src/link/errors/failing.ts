@@ -5,11 +5,13 @@ import { callees, type Callee } from '../calls/callee.ts';
 import { firstOf, type ReachedCall } from '../calls/reach.ts';
 import { methodCalls } from '../calls/search.ts';
 import { callOf } from '../calls/words.ts';
-import { once, type Program } from '../program/program.ts';
+import { once, onceFor, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { askedByWords } from '../reach/by-words.ts';
+import { calleesByCallers } from '../reach/from-callers.ts';
 import { isObserving } from '../reach/indirect.ts';
 import { presumedRemote } from '../reach/presumed.ts';
+import { functionsInTable } from '../reach/table.ts';
 import { isWaitedFor, settles } from '../reach/waited.ts';
 import { walk } from '../tree/walk.ts';
 import { wordIn } from '../values/word.ts';
@@ -19,7 +21,8 @@ import { handsOn, isAtHome, namesakes, type Namesake } from './namesakes.ts';
 import { queriesAwaited } from './awaited-queries.ts';
 import { mostFailNowhere } from '../reach/stay-here.ts';
 import { isOwnError } from './own-error.ts';
-import type { CallRef } from '../values/abstract.ts';
+import { runFor } from './run-for.ts';
+import type { CallRef, Frame, FunctionValue } from '../values/abstract.ts';
 
 export { chainOf };
 
@@ -59,10 +62,10 @@ function begunBefore(unit: FileUnit, within: readonly CallEvent[], awaited: read
   return awaited.flatMap((id) => callOf(unit, id) ?? []).filter((call) => call.used === 'kept' && !within.includes(call));
 }
 
-function failingOf(program: Program, unit: FileUnit, block: Block, { calls, awaited, thrown, told }: Escaping, names: Names = 'followed'): Failing {
+function failingOf(program: Program, unit: FileUnit, block: Block, { calls, awaited, thrown, told }: Escaping, names: Names = 'followed', frame?: Frame): Failing {
   const translated = new Set(thrownInHandlers(block));
   const ownErrors = thrown.some((value) => !translated.has(value) && isOwnError(program, unit, value));
-  const direct = calls.map((call) => outOf(failingCall(program, { unit, call }, names), call));
+  const direct = calls.map((call) => outOf(failingCall(program, { unit, call, frame }, names), call));
   const all = together([{ ...nothing, ownErrors }, ...direct, { ...nothing, calls: direct.some((one) => one.calls.length > 0) ? [] : queriesAwaited(program, unit, awaited) }]);
   // What a function does around the work whose failure it tells is preparation.
   return told ? { ...all, told } : all;
@@ -86,9 +89,9 @@ function thrownInHandlers(block: Block): readonly ValueId[] {
 }
 
 export function failingCall(program: Program, ref: CallRef, names: Names = 'followed'): Failing {
-  const called = callees(program, ref);
+  const called = calleesByCallers(program, ref);
   if (called.some((one) => one.is === 'builtin' && one.name === 'Promise')) return failingInExecutor(program, ref, names);
-  const failing = called.map((callee) => together([failingCallee(program, ref, callee, names), ...handedTo(program, ref, callee).map((id) => failingFunction(program, ref.unit, id, names))]));
+  const failing = called.map((callee) => together([failingCallee(program, ref, callee, names), ...handedTo(program, ref, callee).map((id) => failingFunction(program, ref.unit, id, names)), ...runFor(program, ref, callee).map((fn) => failingAsMade(program, fn, names))]));
   return mostFailNowhere(called, failing.map(({ calls }) => calls)) ? { ...together(failing), calls: [] } : together(failing);
 }
 
@@ -122,7 +125,7 @@ function failingCallee(program: Program, ref: CallRef, callee: Callee, names: Na
     case 'operation':
       return isRemote(callee) ? { calls: [{ ref, callee }], ownErrors: false, told: false } : nothing;
     case 'function':
-      return failingFunction(program, callee.fn.unit, callee.fn.function, names);
+      return failingAsMade(program, callee.fn, names);
     case 'class': {
       const constructor = callee.value.unit.facts.classes[callee.value.class]?.constructor_;
       return constructor === undefined ? nothing : failingFunction(program, callee.value.unit, constructor, names);
@@ -130,9 +133,16 @@ function failingCallee(program: Program, ref: CallRef, callee: Callee, names: Na
     default: {
       const presumed = presumedRemote(program, ref, callee);
       if (presumed !== undefined) return { ...nothing, calls: [{ ref, callee: presumed }] };
-      return names === 'followed' ? failingUnseen(program, ref, callee) : nothing;
+      return failingInTable(program, ref, names) ?? (names === 'followed' ? failingUnseen(program, ref, callee) : nothing);
     }
   }
+}
+
+/** `loaders[kind](id)`, where most of them fail so. */
+function failingInTable(program: Program, ref: CallRef, names: Names): Failing | undefined {
+  const all = functionsInTable(program, ref).map((fn) => failingAsMade(program, fn, names));
+  const failing = all.filter(({ calls }) => calls.length > 0);
+  return failing.length * 2 > all.length ? together(failing) : undefined;
 }
 
 /** Where the program has functions of that name, they say more than its words. */
@@ -214,6 +224,12 @@ function isCommitted(operation: Operation): boolean {
 }
 
 export function failingFunction(program: Program, unit: FileUnit, id: FunctionId, names: Names = 'followed'): Failing {
-  const facts = unit.facts.functions[id];
-  return facts === undefined ? nothing : once(program, `failing, names ${names}`, facts, nothing, () => failingOf(program, unit, facts.body, escaping(program, unit, facts.body), names));
+  return failingAsMade(program, { is: 'function', unit, function: id }, names);
+}
+
+/** Of one that was made by a call also what that was given: `load` of `const timed = (load) => (id) => load(id)`. */
+function failingAsMade(program: Program, fn: FunctionValue, names: Names): Failing {
+  const { unit, frame } = fn;
+  const body = unit.facts.functions[fn.function]?.body ?? [];
+  return onceFor(program, `failing, names ${names}`, fn, nothing, () => failingOf(program, unit, body, escaping(program, unit, body), names, frame));
 }

@@ -5,14 +5,13 @@ import { methodCalls } from '../calls/search.ts';
 import { receiverOf, wordOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isStandIn } from '../reach/stand-in.ts';
 import type { CallRef } from '../values/abstract.ts';
 
 export interface Namesake { readonly unit: FileUnit; readonly facts: FunctionFacts }
 
 /** `getMembers`, and not `get`, which says nothing of the one that is asked. */
 const ownWord = /[a-z]{2}[A-Z]\w*$/;
-/** Those that stand in for others say nothing of them. */
-const standIn = /(^|\/)(__\w+__|tests?|mocks?|fixtures?|stubs?|fakes?|e2e|spec)\/|\.(test|spec|mock|stories)\.|(^|[/.-])(mock|fake|stub|in-?memory)/i;
 /** More of one name are no one thing. */
 const most = 20;
 
@@ -48,7 +47,7 @@ function byName(program: Program): ReadonlyMap<string, readonly Namesake[]> {
   return once(program, 'functions by name', 'program', new Map<string, Namesake[]>(), () => {
     const found = new Map<string, Namesake[]>();
     for (const path of program.files ?? []) {
-      const unit = standIn.test(path) ? undefined : program.unit(path);
+      const unit = isStandIn(path) ? undefined : program.unit(path);
       for (const facts of unit?.facts.functions ?? []) if (unit !== undefined && facts.name !== undefined && ownWord.test(facts.name)) append(found, facts.name, { unit, facts });
     }
     return found;

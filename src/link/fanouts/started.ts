@@ -1,7 +1,7 @@
 /** What a list of promises is made of: the collection that it was made over, and what was started for each element. */
 import type { CallEvent, LoopRegion, Span, Value, ValueId } from '../../extract/file-facts.ts';
 import { chainOf } from '../errors/failing.ts';
-import { outgoingOf, outgoingOfCall, type Outgoing, type Wanted } from '../reach/outgoing.ts';
+import { outgoingOfCall, outgoingOfFunction, type Outgoing, type Wanted } from '../reach/outgoing.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
@@ -66,9 +66,9 @@ function isFunction(program: Program, unit: FileUnit, id: ValueId): boolean {
 export function mapped(program: Program, unit: FileUnit, collection: ValueId, callback: ValueId): readonly Started[] {
   return optionsOf(program.evaluate({ unit, id: callback })).flatMap((one) => {
     if (one.is !== 'function') return [];
-    const seen = outgoingOf(program, one.unit, one.function, 'peers');
+    const seen = outgoingOfFunction(program, one, 'peers');
     const calls = seen.length > 0 ? seen : askedOutOfSight(program, one.unit, one.function);
-    return [{ over: { collection }, calls, all: () => outgoingOf(program, one.unit, one.function, 'any') }];
+    return [{ over: { collection }, calls, all: () => outgoingOfFunction(program, one, 'any') }];
   });
 }
 

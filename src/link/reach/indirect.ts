@@ -1,7 +1,7 @@
 /** Own functions that a call runs though it calls none: the language or a package does it. */
 import { argument, argumentsFrom } from '../calls/arguments.ts';
 import type { Program } from '../program/program.ts';
-import type { Abstract, CallRef, FunctionValue } from '../values/abstract.ts';
+import { optionsOf, type Abstract, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { wordIn } from '../values/word.ts';
 import { dispatchedTo } from './dispatched.ts';
 
@@ -18,6 +18,12 @@ function givenByName(program: Program, ref: CallRef): readonly FunctionValue[] {
   const written = unit.facts.values[call.arguments[0]?.value ?? -1];
   if (written?.kind === 'function' && written.span[0] >= call.span[0] && written.span[1] <= call.span[1]) return [];
   return [argument(program, ref, 0)].filter(isFunction);
+}
+
+/** `this.send.call(undefined, url)` calls what it is called on; undefined: it is no such call. */
+export function borrowedBy(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] | undefined {
+  const callee = unit.facts.values[call.callee];
+  return callee?.kind === 'member' && (callee.property === 'call' || callee.property === 'apply') ? optionsOf(program.evaluate({ unit, id: callee.object, frame })).filter(isFunction) : undefined;
 }
 
 const observing = /trace|span|instrument|measure|timed/i;

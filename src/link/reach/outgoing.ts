@@ -1,15 +1,16 @@
 /** The remote calls that a call leads to, with the calls on the way. */
 import type { Category } from '../../catalog/schema.ts';
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { callees, type Callee } from '../calls/callee.ts';
+import type { Callee } from '../calls/callee.ts';
 import { sqlLocks } from '../locks/sql.ts';
 import { sqlOf } from '../locks/sql-text.ts';
 import { onceFor, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { optionsOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
+import type { CallRef, FunctionValue } from '../values/abstract.ts';
+import { calleesByCallers } from './from-callers.ts';
 import { handedByName, handedOperations } from './handed.ts';
 import { hookedBy } from './hooked.ts';
-import { runIndirectly } from './indirect.ts';
+import { borrowedBy, runIndirectly } from './indirect.ts';
 import { isWayOf } from './receiver.ts';
 import { callsRunNow } from './run-now.ts';
 import { mostStayHere } from './stay-here.ts';
@@ -53,7 +54,7 @@ export function outgoingWithin(program: Program, ref: CallRef, root: FunctionId,
 }
 
 export function outgoingOfCall(program: Program, ref: CallRef, wanted: Wanted): readonly Outgoing[] {
-  const called = callees(program, ref);
+  const called = calleesByCallers(program, ref);
   const reached = called.map((callee) => outgoingOfCallee(program, ref, callee, wanted));
   if (wanted === 'peers' && reached.every(({ length }) => length === 0)) return outOfSight(program, ref, called);
   // Only where some leave the process and some do not is there anything to weigh.
@@ -61,14 +62,10 @@ export function outgoingOfCall(program: Program, ref: CallRef, wanted: Wanted): 
   return differ && mostStayHere(program, called, wanted, (one, callee) => isWanted(program, one, callee, wanted)) ? none : nearest(reached.flat());
 }
 
-/** `this.send.call(undefined, url)` calls what it is called on; of code that is not here what it was given tells. */
+/** Of code that is not here what it was given tells. */
 function outOfSight(program: Program, ref: CallRef, called: readonly Callee[]): readonly Outgoing[] {
-  const { unit, call, frame } = ref;
-  const callee = unit.facts.values[call.callee];
-  if (callee?.kind === 'member' && (callee.property === 'call' || callee.property === 'apply')) {
-    const borrowed = optionsOf(program.evaluate({ unit, id: callee.object, frame })).filter((one) => one.is === 'function');
-    return behind(ref, nearest(borrowed.flatMap((fn) => outgoingOfFunction(program, fn, 'peers'))));
-  }
+  const borrowed = borrowedBy(program, ref);
+  if (borrowed !== undefined) return behind(ref, nearest(borrowed.flatMap((fn) => outgoingOfFunction(program, fn, 'peers'))));
   const sent = mailedOutOfSight(ref, called) ?? sentOutOfSight(program, ref, (fn) => outgoingOfFunction(program, fn, 'peers')[0]?.callee);
   return sent === undefined ? none : [{ ref, callee: sent, hops: [], waited: isWaitedFor(ref) }];
 }

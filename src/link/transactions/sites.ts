@@ -102,7 +102,7 @@ function opens(program: Program, ref: CallRef): boolean {
 /** `await refresh(token)` with what the callers of the function bring. */
 function throughCallers(program: Program, ref: CallRef): Outgoing | undefined {
   for (const parameter of parametersCalled(program, ref)) {
-    if (parameter.path.length > 0) continue;
+    if (parameter.path.length > 1) continue;
     for (const caller of callersOf(program, { is: 'function', unit: parameter.unit, function: parameter.function })) {
       const found = brought(program, caller, parameter);
       if (found !== undefined) return { ...found, hops: [{ unit: ref.unit, call: ref.call }, ...found.hops] };
@@ -111,8 +111,8 @@ function throughCallers(program: Program, ref: CallRef): Outgoing | undefined {
   return undefined;
 }
 
-function brought(program: Program, { unit, call }: CallRef, { index }: ParameterValue): Outgoing | undefined {
+function brought(program: Program, { unit, call }: CallRef, { index, path }: ParameterValue): Outgoing | undefined {
   const given = call.arguments[index];
-  const value = given === undefined || given.spread ? undefined : program.evaluate({ unit, id: given.value });
+  const value = given === undefined || given.spread ? undefined : path.reduce((at, name) => program.property(at, name), program.evaluate({ unit, id: given.value }));
   return value?.is === 'function' ? first(outgoingOf(program, value.unit, value.function, 'peers'), program) : undefined;
 }

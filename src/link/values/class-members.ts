@@ -4,6 +4,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { choose, optionsOf, unknown, type Abstract, type Frame, type InstanceValue } from './abstract.ts';
 import { addedMethod } from './added-methods.ts';
+import { assignedTo } from './assigned.ts';
 import { asConstructed, handedOver } from './constructed.ts';
 import { implementations } from './implementations.ts';
 import { withDefault } from './operators.ts';
@@ -45,13 +46,25 @@ function methodValue(program: Program, instance: InstanceValue, at: InstanceValu
     return choose(implementations(program, instance.unit, own.value).map((one) => program.property(one, name)));
   }
   const method = { is: 'function', unit: at.unit, function: id, receiver: instance } as const;
+  const replaced = own !== undefined && instance.creation === undefined && onlyThrows(at.unit, id) ? replacing(program, instance.unit, own, name) : [];
+  if (replaced.length > 0) return choose(replaced);
   return kind === 'getter' ? program.returns(method, undefined) : method;
 }
 
-/** It has no body, or one that only throws: `throw new Error('not implemented')`. */
+/** JavaScript has no `abstract`: there a method that only throws says it. Heirs that leave it so are not asked for it. */
+function replacing(program: Program, unit: FileUnit, own: ClassFacts, name: string): readonly Abstract[] {
+  return implementations(program, unit, own.value).map((one) => program.property(one, name)).filter((one) => one.is !== 'function' || !onlyThrows(one.unit, one.function));
+}
+
+/** It has no body, or one that only throws. */
 export function isLeftToHeirs(unit: FileUnit, id: FunctionId): boolean {
+  return (unit.facts.functions[id]?.body ?? []).length === 0 || onlyThrows(unit, id);
+}
+
+/** `throw new Error('not implemented')`. */
+function onlyThrows(unit: FileUnit, id: FunctionId): boolean {
   const body = unit.facts.functions[id]?.body ?? [];
-  return body.length === 0 || (body.at(-1)?.kind === 'throw' && body.slice(0, -1).every((node) => node.kind === 'call' && node.construct));
+  return body.at(-1)?.kind === 'throw' && body.slice(0, -1).every((node) => node.kind === 'call' && node.construct);
 }
 
 /** What was assigned to it; where that is not to be seen, what its type says. */
@@ -113,7 +126,11 @@ export function staticMember(program: Program, value: Extract<Abstract, { is: 'c
     const fn = { is: 'function', unit: value.unit, function: method.function, receiver: value } as const;
     return method.kind === 'getter' ? program.returns(fn, undefined) : fn;
   }
-  return facts?.extends === undefined ? unknown(`no static ${name}`) : program.property(classAt(program, value.unit, facts.extends), name);
+  return assignedTo(program, value.unit, facts?.value, name) ?? staticAbove(program, value.unit, facts, name);
+}
+
+function staticAbove(program: Program, unit: FileUnit, facts: ClassFacts | undefined, name: string): Abstract {
+  return facts?.extends === undefined ? unknown(`no static ${name}`) : program.property(classAt(program, unit, facts.extends), name);
 }
 
 function staticField(program: Program, value: Extract<Abstract, { is: 'class' }>, field: FieldFacts): Abstract {

@@ -7,6 +7,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { absent, choose, optionsOf, recursive, settled, unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
 import { anyVerb } from './any-verb.ts';
+import { ofOwnModule } from './assigned.ts';
 import { binaryOf, choiceOf, templateOf, unaryOf, withDefault } from './operators.ts';
 import { parameterValue, restElement } from './parameters.ts';
 import { property } from './property.ts';
@@ -168,7 +169,7 @@ function member(program: Program, ref: Ref, value: Extract<Value, { kind: 'membe
 /** What the object says; of one that another place holds, what this file keeps in it. */
 function byName(program: Program, { unit }: Ref, object: Abstract, id: ValueId, name: string): Abstract {
   const held = property(program, object, name);
-  return optionsOf(held).every(isOpen) ? keptByName(program, unit, id, name) ?? held : held;
+  return optionsOf(held).every(isOpen) ? keptByName(program, unit, id, name) ?? ofOwnModule(program, unit, object, name) ?? held : held;
 }
 
 function isOpen(value: Abstract): boolean {

@@ -30,7 +30,17 @@ export function keptByName(program: Program, unit: FileUnit, object: ValueId, na
 
 /** Kept in a `Map`, where the call reads from one: `clients.get(name)`. */
 export function keptInMap(program: Program, unit: FileUnit, map: ValueId): Abstract | undefined {
-  return isMap(unit, map) ? eachOf(program, unit, puts(program, unit).get(map) ?? []) : undefined;
+  return isMap(unit, map) ? eachOf(program, unit, [...entriesOf(unit, map), ...(puts(program, unit).get(map) ?? [])]) : undefined;
+}
+
+/** The values of `new Map([['card', cards], ['bank', banks]])`. */
+function entriesOf({ facts: { values, calls } }: FileUnit, map: ValueId): readonly ValueId[] {
+  const made = values[map];
+  const list = made?.kind === 'result' ? values[calls[made.call]?.arguments[0]?.value ?? -1] : undefined;
+  return (list?.kind === 'array' ? list.elements : []).map(({ value: id }) => {
+    const entry = values[id];
+    return (entry?.kind === 'array' ? entry.elements[1]?.value : undefined) ?? id;
+  });
 }
 
 function isMap({ facts: { values, calls } }: FileUnit, id: ValueId): boolean {

@@ -5,6 +5,7 @@ import { memberOf } from '../library/catalog-index.ts';
 import { ask, recall, type Answer } from '../program/answers.ts';
 import type { Program } from '../program/program.ts';
 import { absent, choose, optionsOf, settled, unknown, widest, type Abstract, type LibraryOperation, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
+import { assignedTo } from './assigned.ts';
 import { instanceMember, staticMember } from './class-members.ts';
 import { interfaceMember } from './interface-members.ts';
 import { lastWriteTo } from './last-write.ts';
@@ -70,8 +71,12 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
     case 'element':
       return elementMember(program, value, name);
     default:
-      return unknown(`a member of a ${value.is}`);
+      return memberOfFunction(program, value, name) ?? unknown(`a member of a ${value.is}`);
   }
+}
+
+function memberOfFunction(program: Program, value: Abstract, name: string): Abstract | undefined {
+  return value.is === 'function' ? assignedTo(program, value.unit, value.unit.facts.functions[value.function]?.value, name) : undefined;
 }
 
 export function libraryMember(value: LibraryValue, name: string): Abstract {

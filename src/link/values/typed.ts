@@ -1,6 +1,6 @@
 /** What a value is by its annotation. */
 import type { InterfaceFacts, TypeFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { instanceKind } from '../library/catalog-index.ts';
+import { instanceKind, invocation } from '../library/catalog-index.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { choose, optionsOf, type Abstract, type LibraryValue } from './abstract.ts';
@@ -43,8 +43,16 @@ function derived(program: Program, unit: FileUnit, name: string, inner: TypeFact
   const [id] = inner?.query === true ? inner.references : [];
   if (id === undefined) return undefined;
   const typed = program.evaluate({ unit, id });
-  const given = typed.is === 'function' ? sortOf(program.returns(typed, undefined)) : undefined;
+  const given = typed.is === 'function' ? sortOf(program.returns(typed, undefined)) : madeBy(typed.is === 'external' ? externalItself(program, typed) : typed);
   return given && choose(optionsOf(given).map((one) => (one.is === 'library' ? { ...one, injected: true } : one)));
+}
+
+/** `ReturnType<typeof createClient>`: the client that a library's function makes, however it is called. */
+function madeBy(maker: Abstract): Abstract | undefined {
+  if (maker.is !== 'library' && maker.is !== 'operation') return undefined;
+  const [first, ...others] = maker.is === 'operation' ? maker.operations : invocation(maker.library, maker.kind, false);
+  const kind = first?.is === 'client' ? first.returns : undefined;
+  return kind === undefined || others.some(({ returns }) => returns !== kind) ? undefined : { is: 'library', library: maker.library, kind, injected: true };
 }
 
 /** Of values whose type has no name nothing follows. */

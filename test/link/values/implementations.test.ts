@@ -32,7 +32,8 @@ test('heirs of a class that implements an interface implement it too, whatever i
   const program = programOf({ 'provider.ts': provider, 'base.ts': base, 'bucket.ts': bucket, 'service.ts': service });
   const unit = program.unit('service.ts');
   const called = unit?.facts.calls.map((call) => callees(program, { unit, call }).map((callee) => (callee.is === 'function' ? callee.fn.unit.path : callee.is)));
-  expect(called).toEqual([['base.ts', 'bucket.ts'], ['base.ts', 'bucket.ts']]);
+  // The methods of the base class only throw: they are left to its heirs.
+  expect(called).toEqual([['bucket.ts'], ['bucket.ts']]);
 });
 
 test('a class that implements an interface of its own file is one of its implementations', () => {
