@@ -3,6 +3,11 @@ import type { LibraryFacts, Meaning, TermFacts } from './schema.ts';
 /** What each meaning of a term is called for a reader. */
 const said: Readonly<Record<Meaning, string>> = {
   'skips-duplicates': 'option of an insert: a row that is there already is not added again',
+  'update-expression': 'member of a request: the text that says how a stored item is changed',
+  'expression-values': 'member of a request: the values that such a text names',
+  'message-body': 'member of a request: the message itself',
+  'delivered-again': 'type of a handler, or of its event: where it throws, the messages come again',
+  'retried-step': 'call in a job: the function that it is given is run again where it throws',
   'stamped-by-store': 'decorator of a column: the database fills it from its own clock',
   'task-timeout': 'option of the limiter: it gives up on a task after this time',
   'own-error': 'tells the errors of this library from all others',

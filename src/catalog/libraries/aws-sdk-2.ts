@@ -25,7 +25,7 @@ export default {
   kinds: {
     Other: {},
     config: { members: { update: { is: 'setter', argument: 0, option: '' } } },
-    Service: { construct: { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' } },
+    Service: { construct: { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' }, members: { DocumentClient: { kind: 'Service' } } },
     service: {
       members: { '*': { is: 'remote-call', effect: 'by-name', judged: 'client', returns: 'request' } },
       notMembers: ['getSignedUrl', 'getSignedUrlPromise', 'createPresignedPost', 'createSet', 'config', 'endpoint', 'makeRequest'],

@@ -12,6 +12,9 @@ const warning = [
   { kind: 'proven', result: 'lab/results/aws-sdk-3.json#deadlines.client.options[requestHandler.requestTimeout]' },
   { kind: 'source', version: '4.4.0', file: '@smithy/node-http-handler/dist-es/set-request-timeout.js', says: 'warns unless throwOnRequestTimeout' },
 ] as const;
+const updating = [
+  { kind: 'documented', address: 'https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_UpdateItem.html', says: 'ADD adds to a number or joins sets; SET takes + and -, and list_append' },
+] as const;
 
 const client = {
   byDefault: {
@@ -174,6 +177,18 @@ export default {
       { kind: 'documented', address: 'https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_TransactWriteItems.html', says: 'TransactWriteItems alone of its writes gets a ClientRequestToken by itself' },
       { kind: 'source', version: '3.940.0', file: '@aws-sdk/client-athena/dist-cjs/index.js', says: 'members of a request that its service takes for its token are filled in, one for all attempts: StartQueryExecution, CreateSecret and others' },
     ],
+  },
+  terms: {
+    'update-expression': { names: ['UpdateExpression'], evidence: updating },
+    'expression-values': { names: ['ExpressionAttributeValues'], evidence: updating },
+    'delivered-again': {
+      names: ['SQSHandler', 'SQSEvent'],
+      evidence: [{ kind: 'documented', address: 'https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-errorhandling.html', says: 'where the function fails, all messages of its batch become visible again' }],
+    },
+    'message-body': {
+      names: ['MessageBody'],
+      evidence: [{ kind: 'documented', address: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/API_SendMessage.html', says: 'MessageBody is the message to send' }],
+    },
   },
   notes: [
     'requestHandler takes a NodeHttpHandler in every version, and its options alone only since February 2024 (pull request 5820 of aws-sdk-js-v3).',

@@ -14,7 +14,7 @@ export default {
     client: {
       deep: true,
       members: {
-        chatStream: { ...call, effect: 'write', stream: true },
+        chatStream: { ...call, effect: 'read', stream: true },
         embed: { ...call, effect: 'read' },
         rerank: { ...call, effect: 'read' },
         classify: { ...call, effect: 'read' },

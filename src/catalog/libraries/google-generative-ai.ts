@@ -1,6 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const call = { is: 'remote-call', effect: 'write', judged: 'client', options: [1] } as const;
+// Asking a model again costs, and changes nothing.
+const call = { is: 'remote-call', effect: 'read', judged: 'client', options: [1] } as const;
 
 export default {
   id: 'google-generative-ai',
@@ -15,14 +16,14 @@ export default {
     model: {
       members: {
         generateContent: call,
-        embedContent: { ...call, effect: 'read' },
-        batchEmbedContents: { ...call, effect: 'read' },
-        countTokens: { ...call, effect: 'read' },
-        generateContentStream: { ...call, effect: 'write', stream: true },
+        embedContent: call,
+        batchEmbedContents: call,
+        countTokens: call,
+        generateContentStream: { ...call, stream: true },
         startChat: { is: 'value', returns: 'chat' },
       },
     },
-    chat: { members: { sendMessage: call, sendMessageStream: { ...call, effect: 'write', stream: true } } },
+    chat: { members: { sendMessage: call, sendMessageStream: { ...call, stream: true } } },
   },
   deadlines: {
     model: {

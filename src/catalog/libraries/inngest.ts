@@ -51,4 +51,10 @@ export default {
     evidence: [{ kind: 'source', version: '4.24.0', file: 'components/Inngest.js', says: 'one x-inngest-event-id-seed for all attempts of a send; an event may have an id of its own' }],
   },
   notes: ['A function that fails is run again three times by default, step by step.'],
+  terms: {
+    'retried-step': {
+      names: ['step.run'],
+      evidence: [{ kind: 'documented', address: 'https://www.inngest.com/docs/features/inngest-functions/error-retries/retries', says: 'a step that throws is retried four times, unless retries says otherwise' }],
+    },
+  },
 } as const satisfies LibraryFacts;

@@ -4,6 +4,16 @@ import type { Evidence } from './evidence.ts';
 export type Meaning =
   /** An option of an insert: a row that is there already is not added again. */
   | 'skips-duplicates'
+  /** A member of a request: the text that says how a stored item is changed, `SET total = total + :amount`. */
+  | 'update-expression'
+  /** A member of a request: the values that such a text names. */
+  | 'expression-values'
+  /** A member of a request: the message itself, as text or bytes. */
+  | 'message-body'
+  /** The type of a handler, or of its event: where it throws, the messages come again. */
+  | 'delivered-again'
+  /** A call in a job, `step.run(name, work)`: the work is run again where it throws, unless the job has `retries: 0`. */
+  | 'retried-step'
   /** A decorator of a column that the database fills from its own clock when the row is made. */
   | 'stamped-by-store'
   /** An option of a limiter: the time after which it gives up on each task. */

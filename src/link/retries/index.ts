@@ -17,6 +17,7 @@ import { isRunAtStart, isWaitAtStart } from './judge/start-up.ts';
 import { optionRetries } from './options/option-retries.ts';
 import { jobsEnqueuedAgain } from './put-back/enqueued-again.ts';
 import { messagesPutBack } from './put-back/put-back.ts';
+import { redeliveredIn } from './put-back/redelivered.ts';
 import { describeRecursion, recursiveRetries } from './recursion/recognise.ts';
 
 export { retriedParameters } from './helpers/helper.ts';
@@ -26,7 +27,7 @@ export function retriesOf(program: Program, unit: FileUnit): readonly RetryConst
   return retriesIn(program, unit).map((one) => circumstances(program, unit, one)).sort((a, b) => a.location.start.offset - b.location.start.offset);
 }
 
-export const resentIn = (program: Program, unit: FileUnit): readonly RetryConstruct[] => wrapperCalls(program, unit, retriesIn);
+export const resentIn = (program: Program, unit: FileUnit): readonly RetryConstruct[] => [...wrapperCalls(program, unit, retriesIn), ...redeliveredIn(program, unit)];
 
 const retriesIn = (program: Program, unit: FileUnit) => once<readonly RetryConstruct[]>(program, 'retries: all', unit, [], () => findRetries(program, unit));
 

@@ -2,6 +2,7 @@
  * Whether anything says that a write creates, charges, sends or adds. That it is a POST does not: questions, logins and
  * computations are sent so, too. Nor does a method of an SDK whose name is merely none of a reader.
  */
+import type { Effect } from '../../../catalog/schema.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { commandName } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
@@ -9,8 +10,10 @@ import { wordsWithin } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { isKeptNowhere, isPlaceOfDeed, isTransport, namesDeed, namesDelivery } from './deed-words.ts';
+import { isHarmlessTwice } from './once-anyway.ts';
 import { proceduresOf } from './procedure.ts';
 import { addressText, asksOnly, isGeneral, isHarmlessByName } from './question.ts';
+import { memberSent } from './sent.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
 type Names = readonly (string | undefined)[];
@@ -19,9 +22,22 @@ type Names = readonly (string | undefined)[];
 export function isDeed(program: Program, ref: CallRef, callee: OperationCallee, names: Names): boolean {
   const effect = callee.operation.is === 'remote-call' ? callee.operation.effect : undefined;
   if (callee.library.category === 'http') return isRequestForDeed(program, ref, names);
+  const command = commandOf(program, ref, effect);
+  if (offering.has(callee.library.category) && (isHarmlessTwice(ref, command) || isNamed(program, ref, callee, command))) return false;
   if (effect === 'by-name') return isMethodForDeed(ref, callee.name, names);
-  const command = typeof effect === 'object' && 'command' in effect ? commandName(program, ref, effect.command) : undefined;
-  return command === undefined || isSdkDeed(command.replace(/Command$/, ''));
+  return command === undefined || isSdkDeed(command);
+}
+
+/** In a database, `sessions.create` is a row like any other. */
+const offering = new Set(['vendor', 'cloud', 'broker']);
+
+/** `CreateRole({ RoleName })`: of each name a cloud has one. */
+function isNamed(program: Program, ref: CallRef, { library, name }: OperationCallee, command: string | undefined): boolean {
+  return library.category === 'cloud' && /^(create|startExecution)/i.test(command ?? name) && memberSent(program, ref, (key) => /name$/i.test(key)) !== undefined;
+}
+
+function commandOf(program: Program, ref: CallRef, effect: Effect | undefined): string | undefined {
+  return typeof effect === 'object' && 'command' in effect ? commandName(program, ref, effect.command)?.replace(/Command$/, '') : undefined;
 }
 
 /** `AdminCreateUser`; a function that is invoked does what it does once more. */

@@ -3,6 +3,7 @@ import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { libraryRef } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
+import { calledName, callOf, receiverOf } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
@@ -59,8 +60,13 @@ export function effectsOf(program: Program, unit: FileUnit, tried: readonly Call
   const search = newSearch(program, { unit, span: again, functions: new Set(), by: 'caller' });
   // Whoever wrote the function around them says what they are for.
   if (tried[0] !== undefined) search.names.push(nameAround(unit, tried[0].function));
-  for (const call of tried) followInto(search, { unit, call }, tried);
+  for (const call of tried) followInto(search, { unit, call: requestOf(unit, call) }, tried);
   return { runs: [...search.runs.values()], runsKnown: search.known };
+}
+
+/** `sqs.sendMessage(message).promise()`. */
+function requestOf(unit: FileUnit, call: CallEvent): CallEvent {
+  return (calledName(unit, call) === 'promise' ? callOf(unit, receiverOf(unit, call) ?? -1) : undefined) ?? call;
 }
 
 /** Calls that are made again one by one; by the library it keeps a key that it has made by itself. */
@@ -68,7 +74,7 @@ export function effectsOfCalls(program: Program, calls: readonly CallRef[], by: 
   return calls.map((ref) => {
     const search = newSearch(program, { unit: ref.unit, span: by === 'library' ? [0, 0] : ref.call.span, functions: new Set(), by });
     if (by === 'wrapper') search.names.push(nameAround(ref.unit, ref.call.function));
-    visit(search, ref);
+    visit(search, { ...ref, call: requestOf(ref.unit, ref.call) });
     return { runs: [...search.runs.values()], runsKnown: search.known };
   }).reduce(joinEffects, { runs: [], runsKnown: true });
 }

@@ -1,5 +1,5 @@
 /** Whether a write that is made again carries a key by which the receiver knows it. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
 import { optionsArgument } from '../../calls/arguments.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { isKeyed } from '../../calls/effect.ts';
@@ -10,23 +10,40 @@ import { chainOf, methodOf } from '../../locks/section/chain.ts';
 import type { Program } from '../../program/program.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
 import { optionsOf, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
+import { callsBehind } from '../tried/tried-calls.ts';
+import { addsAmount } from './added-amount.ts';
 import type { Attempt } from './attempt.ts';
+import { insertsSameId } from './inserted-id.ts';
 import { setsKeyOnTheWay } from './key-set-later.ts';
 import { isMadeAnew } from './made-anew.ts';
+import { bodiesOf, memberRef, memberSent, partsOf } from './sent.ts';
 
 type Key = RepeatedEffect['key'];
+type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
-export function keyOf(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>, attempt: Attempt): Key {
+export function keyOf(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
+  // An id that goes with it says which row is added to.
+  if (addsAmount(program, ref, callee)) return 'none';
+  return insertsSameId(program, ref, callee, attempt) ? 'stable' : keySent(program, ref, callee, attempt);
+}
+
+function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
   const facts = callee.library.idempotency;
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
-  const found = (facts?.options ?? []).map((path) => optionKey(program, options, path, attempt)).find((key) => key !== 'none');
+  const found = (facts?.options ?? []).map((path) => optionKey(program, options, path, attempt)).find((key) => key !== 'none') ?? commandKey(program, ref, callee, attempt);
   if (found !== undefined) return found;
   if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'none';
   const header = headerKey(program, ref, facts?.headers ?? [], attempt);
   if (header !== 'none') return header;
   if (hasKeyInQuery(program, ref, attempt)) return 'stable';
-  const body = bodyKey(program, ref, attempt);
+  const body = bodyKey(program, ref, callee, attempt);
   return body === 'none' && (isOpen(program, options) || (callee.library.category === 'http' && setsKeyOnTheWay(program, ref))) ? 'unknown' : body;
+}
+
+/** `send(new RunInstancesCommand({ ClientToken }))`: it stands in the command, and not in the options. */
+function commandKey(program: Program, ref: CallRef, { library }: OperationCallee, attempt: Attempt): Key | undefined {
+  const found = library.category === 'cloud' ? memberSent(program, ref, (key) => library.idempotency?.options.includes(key) === true) : undefined;
+  return found && (isMadeAnew(program, found, attempt) ? 'per-attempt' : 'stable');
 }
 
 function optionKey(program: Program, options: Abstract, path: string, attempt: Attempt): Key {
@@ -43,34 +60,10 @@ function writtenRef(program: Program, options: Abstract, path: string): Ref | un
   return memberRef(program, options, (key) => key === path);
 }
 
-function memberRef(program: Program, value: Abstract, wanted: (key: string) => boolean, depth = 0): Ref | undefined {
-  if (depth > 6) return undefined;
-  for (const one of optionsOf(value)) {
-    if (one.is === 'merged') {
-      const found = one.parts.map((part) => memberRef(program, part, wanted, depth + 1)).find((ref) => ref !== undefined);
-      if (found !== undefined) return found;
-    }
-    if (one.is !== 'object') continue;
-    const literal = one.ref.unit.facts.values[one.ref.id];
-    if (literal?.kind !== 'object') continue;
-    for (const member of [...literal.members].reverse()) {
-      if (member.kind === 'property' && wanted(member.key)) return { ...one.ref, id: member.value };
-      if (member.kind === 'computed' && isWantedKey(program, { ...one.ref, id: member.key }, wanted)) return { ...one.ref, id: member.value };
-      const spread = member.kind === 'spread' ? memberRef(program, program.evaluate({ ...one.ref, id: member.value }), wanted, depth + 1) : undefined;
-      if (spread !== undefined) return spread;
-    }
-  }
-  return undefined;
-}
-
-function isWantedKey(program: Program, ref: Ref, wanted: (key: string) => boolean): boolean {
-  const key = program.evaluate(ref);
-  return key.is === 'constant' && wanted(String(key.value));
-}
-
 // ------------------------------------------------------------------------------------------------ headers and bodies
 
-const keyHeader = /^(x-)?(idempotency[-_]?key|idempotency[-_]?token|request[-_]?id|event-?id-?seed|deduplication-?id|message-?id|client-?token)$/i;
+/** Many put their own name in front: `PayPal-Request-Id`, `X-Acme-Delivery`. */
+const keyHeader = /idempoten|(^|[-_])((request|event|delivery|webhook|deduplication|message)[-_]?id|event-?id-?seed|client-?token)$|^x-.*delivery$/i;
 
 function headerKey(program: Program, ref: CallRef, known: readonly string[], attempt: Attempt): Key {
   const wanted = (name: string) => keyHeader.test(name) || known.some((one) => one.toLowerCase() === name.toLowerCase());
@@ -124,25 +117,25 @@ function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   return isOpen(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
 }
 
-const keyMember = /^(id|_id|identifier|uuid|guid|key|nonce|reference|clientToken|jobId|dedup\w*)$|(idempotency|dedup)|(request|message|event|order|payment|external|client|transaction|run|correlation|shipment|delivery|batch|click)_?(id|key|token|ref|reference|hash)(_?prefix)?$|^(raw|signed)_?(tx|transaction)$/i;
+const keyMember = /^(id|_id|identifier|uu?id|guid|key|nonce|reference|clientToken|jobId|dedup\w*)$|(idempotency|dedup)|(request|message|event|order|payment|external|client|transaction|run|correlation|shipment|delivery|batch|click|tx)_?(id|key|token|ref|reference|hash)(_?prefix)?$|^(raw|signed)_?(tx|transaction)$/i;
 
 /** It proves that a request is fresh, and goes with what is signed: made anew it is no key that was meant to last. */
 const proving = /^nonce$/i;
 
 /** An id in what is sent: made by the caller it tells the receiver that it is the same. */
-function bodyKey(program: Program, ref: CallRef, attempt: Attempt): Key {
+function bodyKey(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
   const bodies = [...ref.call.arguments, ...valuesBefore(program, ref)].flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }, 0));
   const memberOf = (wanted: (key: string) => boolean) => bodies.map((body) => memberRef(program, body, wanted)).find((one) => one !== undefined);
   const found = memberOf((key) => keyMember.test(key) && !proving.test(key));
   if (found !== undefined) return isMadeAnew(program, found, attempt) ? 'per-attempt' : 'stable';
   const proof = memberOf((key) => proving.test(key));
   if (proof !== undefined && !isMadeAnew(program, proof, attempt)) return 'stable';
-  return ref.call.arguments.some(({ value }) => sendsOpaque(program, { ...ref, id: value })) ? 'unknown' : 'none';
+  return sendsOpaque(program, ref, callee) ? 'unknown' : 'none';
 }
 
 /** What a caller hands to a wrapper holds an id, however the wrapper comes to send it. */
 export function carriesKey(program: Program, from: CallRef): boolean {
-  return from.call.arguments.some(({ value }) => bodiesOf(program, { ...from, id: value }, 0).some((body) => memberRef(program, body, (key) => keyMember.test(key)) !== undefined));
+  return memberSent(program, from, (key) => keyMember.test(key)) !== undefined;
 }
 
 /** `insertInto('files').values({ id }).execute()`: the row is told further up. */
@@ -151,9 +144,20 @@ function valuesBefore(program: Program, { unit, call }: CallRef): CallEvent['arg
 }
 
 /** `{ body: bytes }`: what was put into them is not in sight, an id perhaps. */
-function sendsOpaque(program: Program, ref: Ref): boolean {
-  const body = memberRef(program, program.evaluate(ref), (key) => key === 'body');
-  return body !== undefined && isOpaque(program, body, 0);
+function sendsOpaque(program: Program, ref: CallRef, { operation: { options }, library }: OperationCallee): boolean {
+  // In the data of `post(url, data, options)` it is a field like any other.
+  const holders = ref.call.arguments.filter((_, index) => library.category !== 'http' || typeof options !== 'object' || options.some((at) => at === index || at < 0));
+  const bodies = holders.map(({ value }) => bodyIn(program, program.evaluate({ ...ref, id: value })));
+  const message = library.category === 'cloud' ? memberSent(program, ref, (key) => program.catalog.terms('message-body').has(key)) : undefined;
+  const encoded = message !== undefined && callsBehind(message.unit, message.id).length > 0 ? message : undefined;
+  return [...bodies, encoded].some((body) => body !== undefined && isOpaque(program, body, 0));
+}
+
+/** Beside these, `body` is a text for somebody to read. */
+const ofLetter = /^(to|subject|title|repo)$/;
+
+function bodyIn(program: Program, given: Abstract): Ref | undefined {
+  return memberRef(program, given, (key) => ofLetter.test(key)) === undefined ? memberRef(program, given, (key) => key === 'body') : undefined;
 }
 
 const legible = new Set<Abstract['is']>(['object', 'array', 'constant', 'undefined', 'template']);
@@ -172,28 +176,13 @@ function isOpaque(program: Program, ref: Ref, depth: number): boolean {
 /** Also `{ events: list.map(…) }`. */
 function isMapped(program: Program, ref: Ref, depth = 0): boolean {
   const given = program.evaluate(ref);
-  if (given.is === 'unknown') return /\.(map|flatMap)\b|what a callback gives/.test(given.reason);
+  if (given.is === 'unknown') return !isFieldOfAnswer(ref) && /\.(map|flatMap)\b|what a callback gives/.test(given.reason);
   const [only, ...others] = partsOf(given);
   return depth === 0 && only !== undefined && others.length === 0 && isMapped(program, only, 1);
 }
 
-/** The argument itself, the objects and lists in it, and what `JSON.stringify` is given. */
-function bodiesOf(program: Program, ref: Ref, depth: number): readonly Abstract[] {
-  if (depth > 4) return [];
-  const value = ref.unit.facts.values[ref.id];
-  const inner: readonly ValueId[] = value?.kind === 'result' ? (ref.unit.facts.calls[value.call]?.arguments.map((argument) => argument.value) ?? []) : [];
-  const given = program.evaluate(ref);
-  const nested = partsOf(given);
-  return [given, ...nested.flatMap((one) => bodiesOf(program, one, depth + 1)), ...inner.flatMap((id) => bodiesOf(program, { ...ref, id }, depth + 1))];
-}
-
-/** The ids in these say which row is meant, or whose it is, and not which write. */
-const ofOthers = /^(headers|where|filter|connect|select|include|author|owner|user|assignee|project|parent|channel|recipient|sender|from|to)$/;
-
-function partsOf(value: Abstract): readonly Ref[] {
-  if (value.is !== 'object' && value.is !== 'array') return [];
-  const literal = value.ref.unit.facts.values[value.ref.id];
-  if (literal?.kind === 'array') return literal.elements.map((element) => ({ ...value.ref, id: element.value }));
-  if (literal?.kind !== 'object') return [];
-  return literal.members.flatMap((member) => (member.kind === 'property' && !ofOthers.test(member.key) ? [{ ...value.ref, id: member.value }] : []));
+/** `const { text } = await request.json()` is no list that is made here. */
+function isFieldOfAnswer({ unit: { facts: { values } }, id }: Ref): boolean {
+  const value = values[id];
+  return value?.kind === 'member' && values[value.object]?.kind === 'awaited';
 }

@@ -76,7 +76,7 @@ function saysPicked(program: Program, ref: Ref, depth: number): boolean {
   return call === undefined ? idempotent.test(wordIn(ref.unit.facts, ref.id) ?? '') : asksForAnswer(program, ref, call, depth);
 }
 
-function comparesWithAnswer(program: Program, unit: FileUnit, { operator, left, right }: Extract<Value, { kind: 'binary' }>, truth: boolean): boolean {
+function comparesWithAnswer(program: Program, unit: FileUnit, { operator, left, right }: Pick<Extract<Value, { kind: 'binary' }>, 'operator' | 'left' | 'right'>, truth: boolean): boolean {
   if (operator === 'instanceof') return truth && wordsIn(program, unit, right, 0).some((word) => turnedAway.test(word));
   if (!/^[!=]==?$/.test(operator) || operator.startsWith('=') !== truth) return false;
   const isAnswer = (subject: ValueId, other: ValueId) => isDetail(unit, subject) && isNamed(program, unit, other) && areAnswers(wordsIn(program, unit, other, 0));
@@ -99,10 +99,12 @@ function isDetail(unit: FileUnit, id: ValueId, depth = 0): boolean {
   return isAboutError(unit, id, 0) || detail.test(wordIn(unit.facts, id) ?? '') || parts.some((part) => part !== undefined && isDetail(unit, part, depth + 1));
 }
 
-/** `message.includes('busy')`, `[429, 503].includes(status)`, `isThrottled(error)`. */
+/** `message.includes('busy')`, `[429, 503].includes(status)`, `isThrottled(error)`, `isEqual(error.code, Codes.Busy)`. */
 function asksForAnswer(program: Program, ref: Ref, call: CallEvent, depth: number): boolean {
   const name = calledName(ref.unit, call) ?? '';
   if (/^(includes|has|test|match|startsWith)$/.test(name)) return looksForAnswer(program, ref, call);
+  const [left, right] = /^(isSame|isEqual|equals)(?![a-z])/.test(name) ? call.arguments : [];
+  if (left !== undefined && right !== undefined) return comparesWithAnswer(program, ref.unit, { operator: '===', left: left.value, right: right.value }, true);
   const asked = optionsOf(program.evaluate({ ...ref, id: call.callee })).filter(({ is }) => is !== 'undefined');
   const own = asked.filter((one) => one.is === 'function');
   if (own.length === 0) return turnedAway.test(name) || (judging.test(name) && asked.some(({ is }) => is === 'unknown'));

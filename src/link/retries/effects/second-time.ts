@@ -5,8 +5,10 @@ import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { PlainEffect } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { addsByExpression } from './added-amount.ts';
 import type { Attempt } from './attempt.ts';
 import { isDeed } from './deed.ts';
+import { isGuardedChange } from './guarded-change.ts';
 import { isCounter, isTaking } from './in-passing.ts';
 import { isMerged } from './merged-insert.ts';
 import { patchAdds } from './patched.ts';
@@ -26,15 +28,20 @@ export interface SecondTime {
 /** `names` are those of the functions that lead to it, the innermost first. */
 export function secondTime(program: Program, ref: CallRef, callee: OperationCallee, names: Names, by: Attempt['by']): SecondTime {
   const alone = worksOutOnly(ref, callee) ? 'read' : effectOf(program, ref, callee);
-  if (alone !== 'write') return { effect: alone, presumed: false };
+  if (alone !== 'write') return { effect: unlessItAdds(program, ref, callee, alone), presumed: false };
   if (isPatch(program, ref, callee)) return { effect: patchAdds(program, ref, names) ? 'write' : 'unknown', presumed: false };
   // What is counted in passing may be a little off.
   const effect = by === 'caller' && (isCounter(ref) || isTaking(ref)) ? 'unknown' : effectOfWrite(program, ref, callee, names);
   return { effect, presumed: effect === 'write' && !isDeed(program, ref, callee, names) };
 }
 
-function effectOfWrite(program: Program, ref: CallRef, { library: { category } }: OperationCallee, names: Names): PlainEffect {
-  if (category === 'database') return isMerged(program, ref) || isSkippedWhereListed(program, ref) ? 'idempotent' : 'write';
+function unlessItAdds(program: Program, ref: CallRef, callee: OperationCallee, effect: PlainEffect): PlainEffect {
+  return effect === 'idempotent' && addsByExpression(program, ref, callee) ? 'write' : effect;
+}
+
+function effectOfWrite(program: Program, ref: CallRef, callee: OperationCallee, names: Names): PlainEffect {
+  const { category } = callee.library;
+  if (category === 'database') return isMerged(program, ref) || isSkippedWhereListed(program, ref) || isGuardedChange(program, ref, callee) ? 'idempotent' : 'write';
   if (category !== 'http') return 'write';
   return asksOnly(program, ref) || isHarmlessByName(names) ? 'unknown' : (procedureEffect(program, ref) ?? 'write');
 }

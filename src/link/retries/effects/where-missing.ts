@@ -64,7 +64,7 @@ function isFetched(program: Program, unit: FileUnit, call: CallEvent, depth: num
 }
 
 /** The value that is nothing, or a list without elements, where the test comes out so. */
-function missing({ facts: { values } }: FileUnit, id: ValueId, truth: boolean): ValueId | undefined {
+export function missing({ facts: { values } }: FileUnit, id: ValueId, truth: boolean): ValueId | undefined {
   const value = values[id];
   if (value?.kind !== 'binary') return truth ? undefined : id;
   const right = values[value.right];

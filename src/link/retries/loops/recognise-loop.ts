@@ -29,7 +29,7 @@ import { sameness, type Sameness } from './same-operation.ts';
 import { changedInBranches } from './met-otherwise.ts';
 import { pagingOf, type Paging } from './same-page.ts';
 import { attemptsUntilDone, reconnectsUntilBack } from './until-done.ts';
-import { triesUntilAnswered } from './until-answered.ts';
+import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { contains } from '../turns/turn.ts';
@@ -92,9 +92,13 @@ function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly 
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
   if (paths.leaves && !goesOnAlike(loop, paths) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
-  if (isHeldUp(loop, paths) || triesUntilAnswered(program, loop, paths)) return true;
+  if (endsWithSuccess(program, loop, paths, tried)) return true;
   // A worker's main loop goes round either way; one that connects, and counts no turns, keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call)) && !countsInHead(program, loop.turn, loop, loop.region);
+}
+
+function endsWithSuccess(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
+  return isHeldUp(loop, paths) || triesUntilAnswered(program, loop, paths) || triesUntilFilled(loop, paths, tried);
 }
 
 /** `waitTurn`, which asks for a lock, waits too, but for somebody else to let go: that is tried again like a failure. */
@@ -139,7 +143,7 @@ export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop
     purpose,
     ...whetherRolledBack(program, unit, paths.failing),
     ...(purpose === 'unknown' && !speaksOfAttempts(loop, paths) && { countsOthers: true }),
-    lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) || paging !== undefined }),
+    lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown, leaves: paths.leaves || isHeldUp(loop, paths) || triesUntilFilled(loop, paths, tried) || paging !== undefined }),
     retries,
     ...effects,
     related: relatedTo(unit, tried),

@@ -1,9 +1,11 @@
 /** `while (!row && failures < 10)`: a success ends it by what it brings, and nothing but failures is counted. */
-import type { Span, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
+import { missing } from '../effects/where-missing.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { handlersOf } from '../flow/path.ts';
 import { countsInHead, variablesIn } from '../judge/attempts.ts';
+import { awaitedCall } from '../tried/answers.ts';
 import { endByName } from '../turns/lifecycle.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop, LoopPaths } from './loop.ts';
@@ -16,6 +18,24 @@ export function triesUntilAnswered(program: Program, loop: Loop, { failing, clea
   return atoms.some(({ value, truth }) => !truth && isAnswer(loop, value))
     && atoms.some(({ value }) => countsFailures(loop, value, handlers))
     && countsInHead(program, turn, loop, region);
+}
+
+/** `while (!stock) { try { stock = await ask(); } catch { … } }`: the head asks for nothing but the answer itself, and only a failure leaves it empty. */
+export function triesUntilFilled({ unit, region }: Loop, { failing, clean }: LoopPaths, tried: readonly CallEvent[]): boolean {
+  if (region.test === undefined || clean.some(({ waits, opaque }) => waits.length + opaque.length > 0) || failing.some(({ failure }) => failure?.by !== 'catch')) return false;
+  return atomsOf(unit.facts, region.test, true).some(({ value: id, truth }) => {
+    const value = unit.facts.values[missing(unit, id, truth) ?? -1];
+    const binding = value?.kind === 'merge' || value?.kind === 'variable' ? unit.facts.bindings[value.binding] : undefined;
+    const writes = binding === undefined || endByName(binding.name, false) !== undefined ? [] : binding.writes.filter(({ span }) => contains(region.span, span));
+    return writes.length > 0 && writes.every((write) => isAnswerOf(unit, write.value, tried));
+  });
+}
+
+/** All of it, or its body: any other member may be one that is not there yet. */
+function isAnswerOf(unit: Loop['unit'], id: ValueId, tried: readonly CallEvent[]): boolean {
+  const value = unit.facts.values[id];
+  const call = awaitedCall(unit, value?.kind === 'member' && (value.property === 'data' || value.property === 'body') ? value.object : id);
+  return call !== undefined && tried.includes(call);
 }
 
 /** A variable that a turn fills, or a field; not one that tells the process to stop. */

@@ -1,0 +1,39 @@
+/** Writes that ask for the state which they themselves end: the second time the row is no longer found, or is there already. */
+import { argument } from '../../calls/arguments.ts';
+import type { Callee } from '../../calls/callee.ts';
+import { sqlText } from '../../calls/effect.ts';
+import type { Program } from '../../program/program.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
+
+export function isGuardedChange(program: Program, ref: CallRef, { operation }: Extract<Callee, { is: 'operation' }>): boolean {
+  const effect = operation.is === 'remote-call' ? operation.effect : undefined;
+  if (typeof effect !== 'object') return false;
+  if ('update' in effect) return isGuardedDocument(program, ref, effect.update);
+  const sql = 'sql' in effect ? argument(program, ref, effect.sql) : undefined;
+  return sql !== undefined && isGuardedStatement(sqlText(sql) ?? '');
+}
+
+const skipping = /\binsert\s+(ignore|or\s+(ignore|replace))\b|\binsert\b.*\b(where|and|if)\s+not\s+exists\b/is;
+
+/** `SET version = version + 1 WHERE version = $2`; `WHERE balance >= $1` may hold twice. */
+function isGuardedStatement(sql: string): boolean {
+  const [, changes = '', filter = ''] = /\bset\b(.*?)\bwhere\b(.*)/is.exec(sql) ?? [];
+  const changed = [...changes.matchAll(/(\w+)["`]?\s*=/g)].map(([, column]) => column);
+  return skipping.test(sql) || [...filter.matchAll(/(\w+)["`]?\s*(?:=|<>|!=|\sis\s+null|\sin\b)/gi)].some(([, column]) => changed.includes(column));
+}
+
+/** `updateOne({ version }, { $inc: { version: 1 } })`, `update({ where, data })`. */
+function isGuardedDocument(program: Program, ref: CallRef, position: number): boolean {
+  const fieldsAt = (index: number) => fieldsOf(program, { ...ref, id: ref.call.arguments[index]?.value ?? -1 });
+  const under = (key: string) => fieldsAt(0).flatMap((field) => (field.key === key ? fieldsOf(program, field.ref) : []));
+  const [filter, change] = position === 0 ? [under('where'), under('data')] : [fieldsAt(position - 1), fieldsAt(position)];
+  const changed = change.flatMap((field) => (field.key.startsWith('$') ? fieldsOf(program, field.ref) : [field])).map(({ key }) => key);
+  return filter.some(({ key, ref: asked }) => changed.includes(key) && !fieldsOf(program, asked).some((test) => /^\$?[gl]te?$/.test(test.key)));
+}
+
+function fieldsOf(program: Program, ref: Ref): readonly { readonly key: string; readonly ref: Ref }[] {
+  const given = ref.id < 0 ? undefined : program.evaluate(ref);
+  const literal = given?.is === 'object' ? given.ref.unit.facts.values[given.ref.id] : undefined;
+  if (given?.is !== 'object' || literal?.kind !== 'object') return [];
+  return literal.members.flatMap((member) => (member.kind === 'property' ? [{ key: member.key, ref: { ...given.ref, id: member.value } }] : []));
+}
