@@ -23,8 +23,6 @@ export interface ItemRequest {
   readonly written: readonly Named[];
   /** Fields of which the condition asks that they be less than something. */
   readonly aged: readonly string[];
-  /** It adds to what is there. */
-  readonly adds: boolean;
 }
 
 export function itemRequest(program: Program, ref: CallRef, callee: OperationCallee): ItemRequest | undefined {
@@ -46,7 +44,6 @@ export function itemRequest(program: Program, ref: CallRef, callee: OperationCal
     condition: [...key.map(asNamed), ...namesIn(condition, compared).map((one) => ({ name: one }))],
     written: [...item.map(asNamed), ...updated(request, update)],
     aged: namesIn(condition, /(\w+)\s*<(?!>)/g),
-    adds: /\badd\s|[+-]\s*:|list_append/i.test(update),
   };
 }
 
