@@ -14,7 +14,7 @@ export default {
   checked: '3.7.2',
   exports: { '.': 'Promise', default: 'Promise', Promise: 'Promise', map: 'map', delay: 'delay' },
   kinds: {
-    Promise: { members: { delay, map, each: { is: 'runs', runs: 1 }, mapSeries: { is: 'runs', runs: 1 } } },
+    Promise: { standsFor: 'Promise', members: { delay, map, each: { is: 'runs', runs: 1 }, mapSeries: { is: 'runs', runs: 1 } } },
     map: { call: map },
     delay: { call: delay },
   },

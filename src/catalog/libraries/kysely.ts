@@ -46,7 +46,7 @@ export default {
     update: { members: { ...execute, '*': { is: 'value', returns: 'update' } }, notMembers: ['compile'] },
     delete: { members: { ...erase, '*': { is: 'value', returns: 'delete' } }, notMembers: ['compile'] },
     transactionBuilder: {
-      members: { execute: { is: 'transaction', runs: 0, handle: 0 }, setIsolationLevel: { is: 'value', returns: 'transactionBuilder' }, setAccessMode: { is: 'value', returns: 'transactionBuilder' } },
+      members: { execute: { is: 'transaction', runs: 0, handle: 0, returns: 'db' }, setIsolationLevel: { is: 'value', returns: 'transactionBuilder' }, setAccessMode: { is: 'value', returns: 'transactionBuilder' } },
     },
     controlled: {
       members: { execute: { is: 'transaction', returns: 'db' }, setIsolationLevel: { is: 'value', returns: 'controlled' }, setAccessMode: { is: 'value', returns: 'controlled' } },

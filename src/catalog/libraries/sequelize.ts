@@ -20,10 +20,11 @@ export default {
   packages: ['sequelize', 'sequelize-typescript'],
   category: 'database',
   checked: '6.37.8',
-  exports: { '.': 'Sequelize', default: 'Sequelize', Sequelize: 'Sequelize', Model: 'Model', ModelStatic: 'Model', ModelCtor: 'Model', Transaction: 'Transaction' },
+  exports: { '.': 'Sequelize', default: 'Sequelize', Sequelize: 'Sequelize', Model: 'Model', ModelStatic: 'ModelStatic', ModelCtor: 'ModelStatic', Transaction: 'Transaction' },
   kinds: {
     Sequelize: { construct: connect, instance: 'sequelize', members: { Model: { kind: 'Model' }, Sequelize: { kind: 'Sequelize' } } },
     Model: { instance: 'row', extends: 'model' },
+    ModelStatic: { instance: 'model' },
     Transaction: { instance: 'transaction' },
     local: {},
     sequelize: {

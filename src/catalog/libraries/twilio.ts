@@ -1,6 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
+/** Every other call picks a resource: `client.verify.v2.services(sid).verifications.create(…)`. */
+const verbs = Object.fromEntries(['create', 'fetch', 'list', 'page', 'getPage', 'update', 'remove', 'request'].flatMap((verb) => [verb, `${verb}WithHttpInfo`]).map((verb) => [verb, call]));
 const construct = { is: 'client', returns: 'client', options: [2], deadline: 'client', retry: 'client' } as const;
 
 export default {
@@ -12,7 +14,7 @@ export default {
   exports: { '.': 'twilio', default: 'twilio', Twilio: 'twilio' },
   kinds: {
     twilio: { call: construct, construct, members: { Twilio: { kind: 'twilio' } } },
-    client: { deep: true, call: { is: 'value', returns: 'client' }, members: { '*': call }, notMembers: ['each'] },
+    client: { deep: true, call: { is: 'value', returns: 'client' }, members: { ...verbs, '*': { is: 'value', returns: 'client' } }, notMembers: ['each'] },
   },
   deadlines: {
     client: {

@@ -35,6 +35,8 @@ export interface Kind {
   readonly instance?: KindName; readonly each?: KindName;
   /** Any chain of members is this kind again (tRPC proxies, loaded gRPC packages, octokit.rest.x.y). */
   readonly deep?: boolean;
+  /** It takes the place of this global: calls of it, and members that its row does not name, are those of the language. */
+  readonly standsFor?: string;
   /** A type of settings or of data, under a pattern of exports that would take it for a client: as an annotation it tells nothing. */
   readonly data?: true;
   /** What waiting for it gives, where that is no longer what it was: the rows of a query. */

@@ -72,6 +72,8 @@ export function calleeFrom(program: Program, ref: CallRef, value: Abstract): Cal
       return operationFrom(program, ref, value, value.operations);
     case 'library': {
       const name = value.from?.kind === value.kind ? value.kind : (lastName(ref) ?? value.kind);
+      const standsFor = value.library.kinds[value.kind]?.standsFor;
+      if (standsFor !== undefined) return { is: 'builtin', name: standsFor };
       return operationFrom(program, ref, { library: value.library, name, on: value }, invocation(value.library, value.kind, ref.call.construct));
     }
     case 'function':

@@ -5,6 +5,7 @@ import { calleeOf, callees, type Callee } from '../calls/callee.ts';
 import { callsWithin, methodCalls } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import type { FunctionValue } from '../values/abstract.ts';
 import { besideTimer } from './beside-timer.ts';
 import { boundByMade } from './bound-by-made.ts';
@@ -62,7 +63,7 @@ function isRace(unit: FileUnit, call: CallEvent, callee: Callee): boolean {
   const value = unit.facts.values[call.callee];
   if (value?.kind !== 'member' || value.property !== 'race') return false;
   const object = unit.facts.values[value.object];
-  return object?.kind === 'global' && object.name === 'Promise';
+  return isPromiseClass(object);
 }
 
 function racedOperands(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
@@ -157,7 +158,7 @@ function settledBesideTimer(program: Program, fn: FunctionValue, call: CallEvent
 /** `Promise.resolve(work)`. */
 function isResolved(unit: FileUnit, callee: Value | undefined): boolean {
   const object = callee?.kind === 'member' && callee.property === 'resolve' ? unit.facts.values[callee.object] : undefined;
-  return object?.kind === 'global' && object.name === 'Promise';
+  return isPromiseClass(object);
 }
 
 function parametersReached(unit: FileUnit, id: number, operand: ValueId, depth: number): readonly number[] {

@@ -6,6 +6,7 @@ import { returnsOf } from '../calls/result.ts';
 import { callsWithin } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import { optionsOf, type Abstract, type FunctionValue } from '../values/abstract.ts';
 
 /** A promise that settles after a time, whatever else happens. */
@@ -55,7 +56,7 @@ function isChainedTimer(program: Program, unit: FileUnit, call: CallEvent, depth
 /** The executor of `new Promise(…)`. */
 export function executorOf(program: Program, unit: FileUnit, call: CallEvent): number | undefined {
   const callee = unit.facts.values[call.callee];
-  if (!call.construct || callee?.kind !== 'global' || callee.name !== 'Promise') return undefined;
+  if (!call.construct || !isPromiseClass(callee)) return undefined;
   const executor = argument(program, { unit, call }, 0);
   return executor?.is === 'function' && executor.unit === unit ? executor.function : undefined;
 }

@@ -4,6 +4,7 @@ import { callees, type Callee } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import type { CallRef } from '../values/abstract.ts';
 
 export interface Gathering {
@@ -30,13 +31,7 @@ function gatheredBy(unit: FileUnit, call: CallEvent): ValueId | undefined {
   const object = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
   const [first] = call.arguments;
   if (callee?.kind !== 'member' || typeof callee.property !== 'string' || !combinators.has(callee.property) || first === undefined || first.spread) return undefined;
-  // Another library's Promise does the same under the same names.
-  return object?.kind === 'global' ? (object.name === 'Promise' ? first.value : undefined) : isPromiseImport(unit, callee.object) ? first.value : undefined;
-}
-
-function isPromiseImport(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  return (value?.kind === 'import' || value?.kind === 'module') && value.specifier === 'bluebird';
+  return isPromiseClass(object) ? first.value : undefined;
 }
 
 interface Handed {

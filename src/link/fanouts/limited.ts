@@ -8,6 +8,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { outgoingOf, type Outgoing } from '../reach/outgoing.ts';
 import { callsInPlace } from '../tree/called-in-place.ts';
 import { enclosing } from '../tree/enclosing.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 
 /** As written: `limit`, `this.semaphore.acquire`. Undefined: nothing is seen that limits. */
 export function limiterOf(program: Program, { ref, hops }: Outgoing): string | undefined {
@@ -85,7 +86,7 @@ const storing = new Set(['push', 'add', 'unshift', 'enqueue', 'set']);
 function isExecutorThatQueues(unit: FileUnit, id: FunctionId): boolean {
   const passed = unit.index.passedTo.get(id);
   const callee = passed && unit.facts.values[passed.call.callee];
-  if (passed?.call.construct !== true || callee?.kind !== 'global' || callee.name !== 'Promise') return false;
+  if (passed?.call.construct !== true || !isPromiseClass(callee)) return false;
   return (unit.index.callsOf.get(id) ?? []).some((call) => {
     const stored = unit.facts.values[call.callee];
     return stored?.kind === 'member' && typeof stored.property === 'string' && storing.has(stored.property);

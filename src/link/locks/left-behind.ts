@@ -5,6 +5,7 @@ import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { Location, LockAcquisition } from '../program-facts.ts';
 import { enclosing } from '../tree/enclosing.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { releaseCalls } from './given-back.ts';
@@ -46,7 +47,7 @@ function isToldToStop({ unit, call }: CallRef): boolean {
 function isRace(unit: FileUnit, one: CallEvent): boolean {
   const callee = unit.facts.values[one.callee];
   const object = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
-  return callee?.kind === 'member' && callee.property === 'race' && object?.kind === 'global' && object.name === 'Promise';
+  return callee?.kind === 'member' && callee.property === 'race' && isPromiseClass(object);
 }
 
 function holds(unit: FileUnit, list: ValueId, call: CallEvent): boolean {

@@ -7,6 +7,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { throwsIn } from '../retries/tried/throws.ts';
 import { callsIn } from '../retries/tried/tried-calls.ts';
 import { enclosing } from '../tree/enclosing.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import { walk } from '../tree/walk.ts';
 import type { CallRef } from '../values/abstract.ts';
 
@@ -52,7 +53,7 @@ function fails(program: Program, unit: FileUnit, block: Block): boolean {
 function rejectsFor(unit: FileUnit, { function: id, used }: CallEvent): boolean {
   const executor = used === 'dropped' || used === 'chained' ? unit.index.passedTo.get(id) : undefined;
   const made = executor && unit.facts.values[executor.call.callee];
-  return executor?.call.construct === true && made?.kind === 'global' && made.name === 'Promise';
+  return executor?.call.construct === true && isPromiseClass(made);
 }
 
 export function isReject(unit: FileUnit, call: CallEvent): boolean {

@@ -2,6 +2,7 @@ import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts
 import { Mentions } from '../passing/mentions.ts';
 import { calledName } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { isInBackground } from './background.ts';
 
@@ -41,7 +42,7 @@ export function isTaken({ unit, call }: Waited, depth = 0): boolean {
 export function settles(unit: FileUnit, call: CallEvent, depth = 0): boolean {
   const passed = unit.index.passedTo.get(call.function);
   const callee = passed && unit.facts.values[passed.call.callee];
-  if (passed === undefined || depth > 12 || !passed.call.construct || callee?.kind !== 'global' || callee.name !== 'Promise') return false;
+  if (passed === undefined || depth > 12 || !passed.call.construct || !isPromiseClass(callee)) return false;
   const mentions = new Mentions(unit, unit.facts.functions[call.function]?.parameters.map(({ value }) => value) ?? [], undefined);
   const tellers = [call, ...listeningOn(unit, call)];
   return tellers.some((one) => one.arguments.some(({ value }) => mentions.in(value))) && !isInBackground(unit, passed.call) && isTaken({ unit, call: passed.call }, depth + 1);

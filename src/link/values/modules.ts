@@ -194,7 +194,8 @@ function kindAt(library: LibraryFacts, key: string): LibraryValue | undefined {
 }
 
 function exportedKind(library: LibraryFacts, kind: string): LibraryValue {
-  return { is: 'library', library, kind, injected: false };
+  const global = library.kinds[kind]?.standsFor;
+  return { is: 'library', library, kind, injected: false, ...(global !== undefined && { global }) };
 }
 
 function memberPath(value: LibraryValue | undefined, names: readonly string[]): Abstract | undefined {

@@ -2,6 +2,7 @@
 import type { TypeFacts } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isPromiseClass } from '../tree/promise.ts';
 import type { ParameterValue } from './abstract.ts';
 import { typedValue } from './typed.ts';
 
@@ -30,7 +31,7 @@ export function isPlainParameter(program: Program, value: ParameterValue): boole
 function settles({ unit, function: id }: ParameterValue): boolean {
   const call = unit.index.passedTo.get(id)?.call;
   const callee = call?.construct === true ? unit.facts.values[call.callee] : undefined;
-  return callee?.kind === 'global' && callee.name === 'Promise';
+  return isPromiseClass(callee);
 }
 
 function isPlain(unit: FileUnit, type: TypeFacts): boolean {
