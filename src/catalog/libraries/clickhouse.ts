@@ -14,7 +14,8 @@ export default {
     Client: { instance: 'client' },
     client: {
       members: {
-        query: { ...call, effect: 'read' }, ping: { ...call, effect: 'read' }, insert: { ...call, effect: 'write' },
+        // Whether rows that come twice are merged is for the engine of their table to say.
+        query: { ...call, effect: 'read' }, ping: { ...call, effect: 'read' }, insert: { ...call, effect: 'unknown' },
         command: { ...call, effect: 'unknown' }, exec: { ...call, effect: 'unknown' },
       },
     },

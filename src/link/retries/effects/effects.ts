@@ -3,6 +3,7 @@ import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import type { Callee } from '../../calls/callee.ts';
 import { libraryRef } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
+import { isOtherCase } from '../../calls/reached.ts';
 import { calledName, callOf, receiverOf } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
@@ -264,7 +265,7 @@ function followInto(search: Search, ref: CallRef, calls: readonly CallEvent[]): 
   search.afterFailure ||= isCalled && isInHandler(ref);
   search.more ||= mayFailAfter(search.program, ref, calls, isQuiet);
   const mayFail = search.more || !(isLeftBehind(ref.unit, ref.call) || isQuiet(ref));
-  if (mayFail && !isMadeWhereMissing(search.program, ref) && !(isCalled && isDoneUnlessRecorded(search.program, ref))) visit(search, ref);
+  if (mayFail && !isOtherCase(search.program, ref) && !isMadeWhereMissing(search.program, ref) && !(isCalled && isDoneUnlessRecorded(search.program, ref))) visit(search, ref);
   search.more = more;
   search.afterFailure = afterFailure;
 }

@@ -15,6 +15,7 @@ import { isToldRefusals, tellsRefusals } from './told-statuses.ts';
 import { errorsPicked } from './errors-picked.ts';
 import { callbackAt, helpersAt, waitsForLock, type Helper, type Judgement } from './helper.ts';
 import { asksWhether } from '../tried/asks-whether.ts';
+import { takesLock } from '../tried/lock.ts';
 
 export function callersIn(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   return callsTo(program, unit, 'function').flatMap((call) => {
@@ -64,8 +65,14 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
 function purposeOfRun(program: Program, helper: Helper, run: readonly FunctionValue[]): RetryConstruct['purpose'] | undefined {
   if (run.length > 0 && run.every(asksWhether)) return undefined;
   const reach = furthest(run.map((one) => reachOfFunction(program, one)));
-  if (waitsForLock(helper)) return reach === 'remote' ? 'contention' : undefined;
+  if (waitsForLock(helper) || (run.length > 0 && run.every((one) => onlyTakesLock(program, one)))) return reach === 'remote' ? 'contention' : undefined;
   return reach === 'remote' ? 'remote' : 'unknown';
+}
+
+/** `() => tryAcquireLock(key)`. */
+function onlyTakesLock(program: Program, { unit, function: id, frame }: FunctionValue): boolean {
+  const waited = (unit.index.callsOf.get(id) ?? []).filter(({ used }) => used === 'awaited' || used === 'returned');
+  return waited.length > 0 && waited.every((call) => takesLock(program, { unit, call, frame }));
 }
 
 function isRefusedOnly(ref: CallRef, fn: FunctionValue): boolean {

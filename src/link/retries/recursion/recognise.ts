@@ -147,7 +147,7 @@ function beforeTrying(unit: FileUnit, { start: id }: Circle, tried: readonly Cal
 
 /** What has gone is opened again by a loop that goes on until it is there: the loop is the retry. */
 function triesByItself(program: Program, unit: FileUnit, { start, chain }: Circle): boolean {
-  return chain.some(({ how }) => how === 'failed-event') && retryLoopsIn(program, unit).some(({ loop, tried }) => loop.function === start && tried.some((call) => connects(unit, call)));
+  return chain.some(({ how }) => how === 'failed-event') && retryLoopsIn(program, unit).some(({ loop, tried }) => loop.function === start && (isRestarting(unit, start) || tried.some((call) => connects(unit, call))));
 }
 
 /** A handler that asks something else before it calls again has reasons of its own. */
