@@ -4,6 +4,15 @@ import type { LibraryFacts, Meaning, TermFacts } from './schema.ts';
 const said: Readonly<Record<Meaning, string>> = {
   'skips-duplicates': 'option of an insert: a row that is there already is not added again',
   'stamped-by-store': 'decorator of a column: the database fills it from its own clock',
+  sends: 'method that sends what it is given to the store or broker',
+  'names-object': 'takes the name under which an object is kept',
+  'sets-field': 'command that writes a field of a hash',
+  'adds-member': 'command that adds a member with a score, once',
+  'sets-if-absent': 'command that writes a key only if it is not there',
+  'before-insert': 'hook that runs before a new row is stored',
+  'column-default': 'takes the function that gives a column its value in a new row',
+  'typed-attribute': 'wraps a value to say its type',
+  'binds-parameter': 'method that gives a named parameter its value',
   'task-timeout': 'option of the limiter: it gives up on a task after this time',
   'own-error': 'tells the errors of this library from all others',
 };

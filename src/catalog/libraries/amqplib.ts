@@ -80,6 +80,9 @@ export default {
       ],
     },
   },
+  terms: {
+    sends: { names: ['sendToQueue'], evidence: [{ kind: 'source', version: '2.3.1', file: 'lib/channel_model.js' }] },
+  },
   unstated: {
     idempotency: { is: 'not-applicable', why: 'RabbitMQ keeps no keys: whoever consumes tells a message from its repetition, by messageId' },
   },

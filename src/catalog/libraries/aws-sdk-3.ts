@@ -175,6 +175,9 @@ export default {
       { kind: 'source', version: '3.940.0', file: '@aws-sdk/client-athena/dist-cjs/index.js', says: 'members of a request that its service takes for its token are filled in, one for all attempts: StartQueryExecution, CreateSecret and others' },
     ],
   },
+  terms: {
+    'typed-attribute': { names: ['S', 'N'], evidence: [{ kind: 'types', version: '3.1169.0' }] },
+  },
   notes: [
     'requestHandler takes a NodeHttpHandler in every version, and its options alone only since February 2024 (pull request 5820 of aws-sdk-js-v3).',
     'From @smithy/node-http-handler 4.4.0 on requestTimeout alone only logs a warning; before, it was the idle timeout of the socket.',

@@ -128,6 +128,9 @@ export default {
     headers: [],
     evidence: [{ kind: 'types', version: '12.32.0', says: 'conditions: { ifNoneMatch: "*" } makes a create safe to repeat' }],
   },
+  terms: {
+    'names-object': { names: ['getBlockBlobClient'], evidence: [{ kind: 'types', version: '12.32.0' }] },
+  },
   notes: [
     'The first retry follows at once, the second after 4 s.',
     'tryTimeoutInMs is a wish to the server, in whole seconds: a silent server is not given up, and 500 becomes timeout=0.',

@@ -80,6 +80,9 @@ export default {
     headers: [],
     evidence: [{ kind: 'proven', result: 'lab/results/cloudinary.json#idempotency' }],
   },
+  terms: {
+    'names-object': { names: ['public_id'], evidence: [{ kind: 'types', version: '2.11.0' }] },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/cloudinary.json#unstated.retries' }] },
   },

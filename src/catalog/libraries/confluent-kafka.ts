@@ -64,4 +64,7 @@ export default {
     headers: [],
     evidence: [{ kind: 'source', version: '1.10.1', file: 'lib/kafkajs/_producer.js', says: 'idempotent: true numbers what it sends again itself; nothing names a message' }],
   },
+  terms: {
+    sends: { names: ['produce'], evidence: [{ kind: 'types', version: '1.10.1' }] },
+  },
 } as const satisfies LibraryFacts;

@@ -59,6 +59,9 @@ export default {
       fix: 'connection: { query_timeout: 5000 }, or a pool of your own with it',
     },
   },
+  terms: {
+    'column-default': { names: ['$default', '$defaultFn'], evidence: [{ kind: 'types', version: '0.45.4' }] },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '0.45.4', file: 'node-postgres/session.js', says: 'it hands the query to the driver, once' }] },
   },

@@ -84,6 +84,9 @@ export default {
     headers: [],
     evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-storage-7.json#idempotency' }],
   },
+  terms: {
+    'names-object': { names: ['file'], evidence: [{ kind: 'types', version: '7.22.0' }] },
+  },
   notes: [
     'timeout is in ms and bounds an attempt; retryOptions.totalTimeout and maxRetryDelay are in seconds.',
     'A timeout in the options of file.save had no effect; that of the client does not bound its resumable upload, which is the default (6.12.0, 7.0.1 and 7.22.0 against a silent server).',

@@ -148,6 +148,12 @@ export default {
     },
   },
   locks: { 'set-nx': setNx, setnx: setnxCommand },
+  terms: {
+    sends: { names: ['lpush', 'rpush', 'xadd'], evidence: [{ kind: 'types', version: '5.11.1' }] },
+    'sets-field': { names: ['hset', 'hsetnx'], evidence: [{ kind: 'types', version: '5.11.1' }] },
+    'adds-member': { names: ['zadd'], evidence: [{ kind: 'types', version: '5.11.1' }] },
+    'sets-if-absent': { names: ['setnx'], evidence: [{ kind: 'types', version: '5.11.1' }] },
+  },
   notes: [
     `A lost reply is sent again: ${resend}.`,
     'maxRetriesPerRequest is 20 by default: on a refused port a command fails after 12.6 s; null waits for ever.',

@@ -77,6 +77,10 @@ export default {
       suggest: { option: 'driverOptions.connection.query_timeout', value: 'ms', argument: 0 },
     },
   },
+  terms: {
+    'before-insert': { names: ['BeforeCreate'], evidence: [{ kind: 'types', version: '6.6.16' }] },
+    'column-default': { names: ['onCreate'], evidence: [{ kind: 'types', version: '6.6.16' }] },
+  },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '6.6.16', file: '@mikro-orm/core/connections/Connection.js', says: 'a query that fails rejects' }] },
   },

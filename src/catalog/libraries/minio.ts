@@ -78,4 +78,8 @@ export default {
     headers: [],
     evidence: [{ kind: 'proven', result: 'lab/results/minio.json#idempotency' }],
   },
+  terms: {
+    sends: { names: ['putObject'], evidence: [{ kind: 'types', version: '8.0.7' }] },
+    'names-object': { names: ['putObject'], evidence: [{ kind: 'types', version: '8.0.7' }] },
+  },
 } as const satisfies LibraryFacts;

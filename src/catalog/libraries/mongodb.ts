@@ -137,6 +137,9 @@ export default {
       ],
     },
   },
+  terms: {
+    sends: { names: ['insertOne', 'insertMany', 'updateOne', 'updateMany', 'replaceOne', 'findOneAndUpdate', 'findOneAndReplace', 'bulkWrite'], evidence: [{ kind: 'types', version: '7.9.0' }] },
+  },
   notes: [
     'maxTimeMS is the work of the server: with a silent server it ends nothing.',
     'A server that has fallen silent is given up after 40 s, and a read is tried once more for 30 s.',

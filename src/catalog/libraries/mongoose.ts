@@ -140,4 +140,8 @@ export default {
     deleteMany: registered('deleteMany', ['pre deleteMany', 'post deleteMany']),
   },
   retries: { driver: mongodb.retries.driver },
+  terms: {
+    'before-insert': { names: ['pre validate', 'pre save'], evidence: [{ kind: 'proven', result: 'lab/results/mongoose.json#hooks.save' }] },
+    'column-default': { names: ['default'], evidence: [{ kind: 'types', version: '9.12.1' }] },
+  },
 } as const satisfies LibraryFacts;

@@ -76,4 +76,7 @@ export default {
       evidence: [{ kind: 'source', version: '12.2.0', file: 'tedious/lib/connection.js', says: 'the login again on six transient errors of the server, every 500 ms; a query that fails rejects' }],
     },
   },
+  terms: {
+    'binds-parameter': { names: ['input'], evidence: [{ kind: 'source', version: '12.7.14', file: 'lib/base/request.js' }] },
+  },
 } as const satisfies LibraryFacts;

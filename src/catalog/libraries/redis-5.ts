@@ -68,6 +68,12 @@ export default {
     },
   },
   locks: redis4.locks,
+  terms: {
+    sends: { names: ['lPush', 'rPush', 'xAdd'], evidence: [{ kind: 'types', version: '5.12.1' }] },
+    'sets-field': { names: ['hSet', 'hSetNX'], evidence: [{ kind: 'types', version: '5.12.1' }] },
+    'adds-member': { names: ['zAdd'], evidence: [{ kind: 'types', version: '5.12.1' }] },
+    'sets-if-absent': { names: ['setNX'], evidence: [{ kind: 'types', version: '5.12.1' }] },
+  },
   notes: [
     'Version 5.9.0 waits for ever for a server that closes the connection during the handshake; 6.3.1 reconnects.',
     'socketTimeout fires on an idle connection too: without a pingInterval below it the client closes itself.',

@@ -114,6 +114,8 @@ export default {
     destroy: decorated('destroy', ['BeforeDestroy', 'AfterDestroy']),
   },
   terms: {
+    'before-insert': { names: ['beforeValidate', 'beforeCreate', 'BeforeValidate', 'BeforeCreate'], evidence: [{ kind: 'types', version: '6.37.8' }] },
+    'column-default': { names: ['defaultValue'], evidence: [{ kind: 'types', version: '6.37.8' }] },
     'skips-duplicates': {
       names: ['ignoreDuplicates', 'updateOnDuplicate'],
       evidence: [{ kind: 'types', version: '6.37.8', says: 'where the key is there already, the first leaves the row as it is and the second updates it' }],

@@ -161,6 +161,8 @@ export default {
     recover: decorated('recover', ['BeforeRecover', 'AfterRecover']),
   },
   terms: {
+    'before-insert': { names: ['BeforeInsert'], evidence: [{ kind: 'types', version: '1.1.1' }] },
+    'binds-parameter': { names: ['setParameter'], evidence: [{ kind: 'types', version: '1.1.1' }] },
     'stamped-by-store': {
       names: ['CreateDateColumn'],
       evidence: [

@@ -6,6 +6,24 @@ export type Meaning =
   | 'skips-duplicates'
   /** A decorator of a column that the database fills from its own clock when the row is made. */
   | 'stamped-by-store'
+  /** A method that sends what it is given to a store or a broker, on whatever it is called. */
+  | 'sends'
+  /** A method or an option that takes the name under which an object is kept. */
+  | 'names-object'
+  /** A command whose second argument is the field of a hash: one of that name is replaced. */
+  | 'sets-field'
+  /** A command that adds a member with a score: one that is there already is not added again. */
+  | 'adds-member'
+  /** A command that writes a key only if it is not there. */
+  | 'sets-if-absent'
+  /** A hook that may fill in a row before it is stored for the first time. */
+  | 'before-insert'
+  /** An option or method of a column that takes a function, which gives the value of each new row. */
+  | 'column-default'
+  /** A key that wraps a value to say its type. */
+  | 'typed-attribute'
+  /** A method that gives a named parameter of a statement its value: the name first, the value last. */
+  | 'binds-parameter'
   /** An option of a limiter: the time after which it gives up on each task. */
   | 'task-timeout'
   /** A class or a test by which code tells the errors of this library from all others. */

@@ -1,5 +1,7 @@
 /** A stored time that is held against the local clock, in code or in a query, with the names that stand around it. */
 import type { CallEvent, FunctionFacts, Span, ValueId } from '../../extract/file-facts.ts';
+import { callsNamed } from '../calls/search.ts';
+import { writtenAlike } from '../locks/same.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Comparison } from './comparisons.ts';
@@ -73,11 +75,21 @@ function storedAt(program: Program, unit: FileUnit, id: ValueId): Stored | undef
   for (const base of basesOf(unit, id)) {
     const kind = unit.facts.values[base]?.kind;
     const names = [wordOf(unit, base) ?? '', ...boundTo(unit, base), ...boundTo(unit, id)];
-    if (kind === 'awaited') return { column: names.findLast((name) => name !== '') ?? 'the stored time', rows: [...names, ...wordsWithin(unit, base), ...keyRead(unit, base)] };
+    if (kind === 'awaited') return { column: names.findLast((name) => name !== '') ?? 'the stored time', rows: [...names, ...wordsWithin(unit, base), ...keyRead(unit, base), ...(isTakenIfAbsent(program, unit, base) ? ['lock'] : [])] };
     const column = kind === 'parameter' ? names.find(isTime) : undefined;
     if (column !== undefined && !handedFor(program, unit, base).some(({ unit: from, value }) => originOf(program, from, value)?.is === 'clock')) return { column, rows: [] };
   }
   return undefined;
+}
+
+/** `setnx(key, now + ttl)` and then `get(key)`: who finds the key taken asks until when. */
+function isTakenIfAbsent(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  const read = value?.kind === 'awaited' ? callOf(unit, value.value) : undefined;
+  return read !== undefined && callsNamed(unit, [...program.catalog.terms('sets-if-absent').keys()]).some(({ function: within, arguments: [key, until] }) => {
+    const origin = within === read.function ? originOf(program, unit, until?.value ?? -1) : undefined;
+    return origin?.is === 'clock' && origin.shifted && writtenAlike(unit, key?.value ?? -1, read.arguments[0]?.value ?? -2);
+  });
 }
 
 /** What the key says by which it was read: `JSON.parse(await redis.get('lock:' + id))`. */
@@ -95,7 +107,7 @@ function keyRead(unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
 function ofRow(unit: FileUnit, { name, of }: StampOrigin, id: ValueId): Stored | undefined {
   const column = /^\d+$/.test(name) ? [id, ...basesOf(unit, id)].flatMap((one) => boundTo(unit, one)).find(isTime) : name;
   const rows = [...keyRead(unit, of), ...wordsOf(unit, of), ...typeOfLock(unit, of)];
-  return column !== undefined && isTime(column) && !rows.some(isOfSettings) ? { column, rows, row: of } : undefined;
+  return column !== undefined && (isTime(column) || column === 'lease') && !rows.some(isOfSettings) ? { column, rows, row: of } : undefined;
 }
 
 /** `isOver(entry: LockRecord)`: a helper calls its parameter anything, and the type says what it is. */

@@ -10,7 +10,7 @@ export interface WrittenColumn {
   readonly call: CallEvent;
   readonly column: string;
   readonly value: ValueId;
-  /** The list of parameters that the value is an element of. */
+  /** The list of parameters that the value is an element of, or the tagged text that it is a part of. */
   readonly within: ValueId;
   readonly span: Span;
 }
@@ -21,13 +21,19 @@ export function columnsWritten(program: Program, unit: FileUnit): readonly Writt
 
 function ofStatement(program: Program, unit: FileUnit, call: CallEvent): readonly WrittenColumn[] {
   const text = argumentsFrom(program, { unit, call }, 0).map(sqlText).find((one) => one !== undefined);
-  const within = call.arguments[1]?.value;
-  const list = within === undefined ? undefined : unit.facts.values[within];
-  if (text === undefined || within === undefined || list?.kind !== 'array' || list.elements.some(({ spread }) => spread)) return [];
+  const within = call.arguments[call.tagged ? 0 : 1]?.value ?? -1;
+  const list = parametersIn(unit, within, call.tagged);
+  if (text === undefined || list.length === 0) return [];
   return [...assigned(text), ...inserted(text)].flatMap(({ column, at }) => {
-    const element = list.elements[positionOf(text, at)];
-    return element === undefined ? [] : [{ call, column, value: element.value, within, span: call.span }];
+    const value = list[positionOf(text, at)];
+    return value === undefined ? [] : [{ call, column, value, within, span: call.span }];
   });
+}
+
+function parametersIn(unit: FileUnit, id: ValueId, tagged: boolean): readonly ValueId[] {
+  const list = unit.facts.values[id];
+  if (list?.kind === 'template') return tagged ? list.parts : [];
+  return list?.kind === 'array' && !list.elements.some(({ spread }) => spread) ? list.elements.map(({ value }) => value) : [];
 }
 
 interface Placed {

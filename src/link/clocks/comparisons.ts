@@ -45,12 +45,39 @@ export function comparisonsIn(unit: FileUnit): readonly Comparison[] {
   return found;
 }
 
-function sides(unit: FileUnit, left: ValueId, right: ValueId): Pick<Comparison, 'left' | 'right' | 'difference' | 'limit'> {
+function sides(unit: FileUnit, left: ValueId, right: ValueId): Pick<Comparison, 'left' | 'right' | 'difference' | 'limit' | 'readsClock'> {
   for (const [id, limit] of [[left, right], [right, left]] as const) {
-    const apart = differenceAt(unit, id, 0);
-    if (apart !== undefined) return { left: apart[0], right: apart[1], difference: true, limit };
+    const measured = withoutUnit(unit, id);
+    const call = callOf(unit, measured);
+    if (call !== undefined && calledName(unit, call) === 'diffNow') return { left: receiverOf(unit, call) ?? id, right: call.result, difference: true, limit, readsClock: call };
+    const ordered = call && orderedBy(unit, call);
+    if (ordered !== undefined) return { left: ordered[0], right: ordered[1], difference: false };
+    const apart = differenceAt(unit, measured, 0);
+    // `a - b > 0` asks which is the later, and not how far.
+    if (apart !== undefined) return { left: apart[0], right: apart[1], ...(isZero(unit, limit) ? { difference: false } : { difference: true, limit }) };
   }
   return { left, right, difference: false };
+}
+
+function isZero(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'constant' && value.value === 0;
+}
+
+/** `compareAsc(a, b)`, `a.localeCompare(b)`: only the sign says something. */
+function orderedBy(unit: FileUnit, call: CallEvent): readonly [ValueId, ValueId] | undefined {
+  const name = calledName(unit, call) ?? '';
+  if (!/^(compare(Asc|Desc)|localeCompare)$/.test(name)) return undefined;
+  const [one, other] = [...(name === 'localeCompare' ? [receiverOf(unit, call)] : []), ...call.arguments.map(({ value }) => value)];
+  return one === undefined || other === undefined ? undefined : [one, other];
+}
+
+/** `a.diff(b)` of `a.diff(b).as('seconds')` and of `a.diff(b, 'seconds').seconds`. */
+function withoutUnit(unit: FileUnit, id: ValueId): ValueId {
+  const value = unit.facts.values[callOf(unit, id)?.callee ?? id];
+  if (value?.kind !== 'member' || !/^(as|toMillis|(milli)?seconds|minutes|hours)$/.test(String(value.property))) return id;
+  const call = callOf(unit, value.object);
+  return call !== undefined && /^diff(Now)?$/.test(calledName(unit, call) ?? '') ? value.object : id;
 }
 
 /** `a - b`, also in other units: `Math.floor((a - b) / 1000)`, `differenceInMinutes(a, b)`, `a.diff(b, 'minute')`. */

@@ -74,13 +74,19 @@ function writtenIn(program: Program, unit: FileUnit): readonly Condition[] {
     const text = textOf(value);
     if (text === undefined || text.length > longest) return [];
     return [...text.matchAll(compared)].flatMap(({ 0: match, 1: column, 2: sign, 3: letter, 4: place = '', index }): readonly Condition[] => {
-      const key = column ?? wordOf(unit, partAt(value, index) ?? -1) ?? '';
+      const key = (text[index - 1] === '#' ? aliasOf(unit, `#${column ?? ''}`) : undefined) ?? column ?? wordOf(unit, partAt(value, index) ?? -1) ?? '';
       const at = index + match.length - place.length;
       const given = isTimeColumn(key) ? (partAt(value, at) ?? boundAt(program, unit, within, text, at, place)) : undefined;
       // A parameter may be given with its type: `{ type, value }`.
       return given === undefined ? [] : [{ span: value.span, within, key, value: memberAt(unit, given, 'value') ?? given, later: sign === '>' || letter === 'g', text }];
     });
   });
+}
+
+/** `{ '#t': 'ttl' }`: a reserved word stands in the condition under another name. */
+function aliasOf(unit: FileUnit, alias: string): string | undefined {
+  const names = new Set(unit.index.objects.flatMap(({ id }) => textOf(unit.facts.values[memberAt(unit, id, alias) ?? -1]) ?? []));
+  return names.size === 1 ? [...names][0] : undefined;
 }
 
 /** What a template is filled with there. */
@@ -96,7 +102,16 @@ function boundAt(program: Program, unit: FileUnit, id: ValueId, text: string, at
   const given = call?.arguments.flatMap(({ value }) => [value, ...membersAt(unit, value).map((member) => member.value)]) ?? [];
   const isIt = ({ key }: Member) => key === place || key === place.slice(1);
   // A text that is put together from pieces gets its parameters somewhere else in the file.
-  if (/^[:@{]/.test(place)) return (given.flatMap((one) => membersAt(unit, one)).find(isIt) ?? unit.index.objects.flatMap((object) => membersAt(unit, object.id)).find(isIt))?.value;
+  if (/^[:@{]/.test(place)) return ([...given.flatMap((one) => membersAt(unit, one)), ...boundByCalls(program, unit, call)].find(isIt) ?? unit.index.objects.flatMap((object) => membersAt(unit, object.id)).find(isIt))?.value;
   const list = given.map((one) => unit.facts.values[one]).find((one) => one?.kind === 'array');
   return list?.kind === 'array' ? list.elements[positionOf(text, at)]?.value : undefined;
+}
+
+/** `request.input('now', value)` in the function that sends the statement. */
+function boundByCalls(program: Program, unit: FileUnit, sent: CallEvent | undefined): readonly Member[] {
+  return callsNamed(unit, [...program.catalog.terms('binds-parameter').keys()]).flatMap(({ function: id, arguments: [name, ...rest] }) => {
+    const key = id === sent?.function ? textOf(unit.facts.values[name?.value ?? -1]) : undefined;
+    const value = rest.at(-1)?.value;
+    return key === undefined || value === undefined ? [] : [{ key, value }];
+  });
 }

@@ -8,15 +8,16 @@ import type { ClockDecision } from '../program-facts.ts';
 import { columnsWritten } from './columns.ts';
 import { decision } from './decision.ts';
 import { holdingOf } from './holding.ts';
+import { columnByDefault } from './new-rows.ts';
 import { isIdentifier, isOnceKey, isRepetitionKey } from './names.ts';
-import { namesDocument, namesObject } from './object-keys.ts';
+import { namesDocument, namesMember, namesObject } from './object-keys.ts';
 import { listMappedTo, sinksOf, type Sink } from './sinks.ts';
 import { memberAt } from './states.ts';
 import { composed, type Text } from './texts.ts';
 import { usesOf, type Use } from './uses.ts';
 import { boundTo, calledName } from '../calls/words.ts';
 import { isWithin } from './work.ts';
-import { membersWritten } from './writes.ts';
+import { isStoredWithRow, membersWritten } from './writes.ts';
 
 export function idsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return operationsIn(program, unit, 'clock').flatMap(({ call, callee }) => {
@@ -59,16 +60,36 @@ function purposeOf(program: Program, text: Text): Purpose | undefined {
   return assignedAs(program, text);
 }
 
-function tellsRepetition(program: Program, { unit, composed: isComposed, entropy }: Text, key: string, within: ValueId): boolean {
-  return isRepetitionKey(key) && isComposed && entropy !== 'enough' && sinksOf(program, unit, within).some(keeps);
+function tellsRepetition(program: Program, { unit, entropy }: Text, key: string, within: ValueId): boolean {
+  return isRepetitionKey(key) && entropy !== 'enough' && sinksOf(program, unit, within).some(keeps);
 }
 
 function keyOf(program: Program, text: Text, use: Use): string | undefined {
   const { unit } = text;
-  if (text.composed && (namesObject(program, unit, use) || namesDocument(program, unit, use))) return use.as === 'property' && isIdentifier(use.key) ? use.key : 'the key';
-  if (use.as === 'property') return isKept(program, text, use.key, use.by) || isSubmitted(program, unit, use.key, use.by) ? use.key : undefined;
-  if (use.as === 'element') return columnOf(program, unit, text.id, use.by);
-  return use.as === 'argument' && isHandedOn(program, text, use.call, use.index) ? 'the key' : undefined;
+  if (namesInStore(program, text, use)) return use.as === 'property' && isIdentifier(use.key) ? use.key : 'the key';
+  switch (use.as) {
+    case 'property':
+      return memberOf(program, text, use);
+    case 'element':
+    case 'part':
+      return columnOf(program, unit, text.id, use.by);
+    case 'return':
+      return columnByDefault(program, unit, use.function, text.composed);
+    default:
+      return use.as === 'argument' && isHandedOn(program, text, use.call, use.index) ? 'the key' : undefined;
+  }
+}
+
+function namesInStore(program: Program, { unit, composed: isComposed }: Text, use: Use): boolean {
+  return (isComposed && namesObject(program, unit, use)) || namesDocument(program, unit, use) || namesMember(program, unit, use, isComposed);
+}
+
+/** Of `{ id: { S: text } }` it is the outer key. */
+function memberOf(program: Program, text: Text, use: Extract<Use, { as: 'property' }>): string | undefined {
+  const { unit } = text;
+  const outer = program.catalog.terms('typed-attribute').has(use.key) ? usesOf(program, unit).get(use.by)?.find((one) => one.as === 'property') : undefined;
+  const { key, by } = outer?.as === 'property' ? outer : use;
+  return isKept(program, text, key, by) || isSubmitted(program, unit, key, by) ? key : undefined;
 }
 
 function isKept(program: Program, { unit, hashed }: Text, key: string, within: ValueId): boolean {
@@ -110,7 +131,7 @@ function isHandedOn(program: Program, text: Text, call: CallEvent, index: number
 
 /** `invoice.number = text` of a row that is saved. */
 function assignedAs(program: Program, text: Text): Purpose | undefined {
-  const assigned = text.composed && !text.apart ? membersWritten(program, text.unit).find(({ property, value }) => value === text.id && isIdentifier(property)) : undefined;
+  const assigned = text.apart ? undefined : membersWritten(program, text.unit).find((one) => one.value === text.id && isIdentifier(one.property) && isStoredWithRow(program, text.unit, one));
   return assigned && { key: assigned.property };
 }
 
@@ -140,8 +161,6 @@ function answersKey(program: Program, unit: FileUnit, call: CallEvent): boolean 
 
 /** The first argument of a store's call, `redis.set(key, …)`; or a text that an own function makes a key of. */
 function handsOnKey(program: Program, unit: FileUnit, call: CallEvent, index: number): boolean {
-  // The field of a hash that all share: nothing but Redis has that name.
-  if (index === 1 && /^hset(nx)?$/i.test(calledName(unit, call) ?? '')) return true;
   const found = callees(program, { unit, call });
   if (found.some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'cache')) return index === 0;
   return found.some((callee) => {

@@ -98,7 +98,7 @@ function sideHanded(program: Program, unit: FileUnit, id: ValueId): Side | undef
 
 /** `update({ where: { changedAt: { lt: at } }, data: { state, changedAt: at } })`, in whatever way the condition is written. Stored alone it is the latest of many, and decides nothing. */
 export function newerQueried(program: Program, unit: FileUnit, { key, value, later, span, within }: Condition): readonly ClockDecision[] {
-  if (later || !(isOfChange(key) || / (event|timestamp|ts) /.test(spelt(key))) || originOf(program, unit, value)?.shifted === true) return [];
+  if (later || !tellsNewer(program, unit, key, value) || originOf(program, unit, value)?.shifted === true) return [];
   const work = workAt(unit, span);
   // The time alone names no row whose state could be replaced: all that are older are swept.
   if (membersAt(unit, within).length === 1 && usesOf(program, unit).get(within)?.some((use) => use.as === 'argument' && (calledName(unit, use.call) ?? '').startsWith('update')) === true) return [];
@@ -106,4 +106,11 @@ export function newerQueried(program: Program, unit: FileUnit, { key, value, lat
   if (conditionsIn(program, unit).some((other) => other.later && other.within === within && other.key === key)) return [];
   const isReplaced = work !== undefined && writtenWithin(program, unit, work.span).some((one) => one.key === key && one.beside > 0 && writtenAlike(unit, one.value, value));
   return isReplaced && readingAt(program, unit, value)?.origin.shifted !== true ? [decision(unit, span, { decides: 'last-write-wins', subject: key })] : [];
+}
+
+/** By its name; or it comes along under that name, and is stamped by the program's own processes. */
+function tellsNewer(program: Program, unit: FileUnit, key: string, value: ValueId): boolean {
+  if (isOfChange(key) || / (event|timestamp|ts) /.test(spelt(key))) return true;
+  const origin = isOfEvent(key) ? originOf(program, unit, value) : undefined;
+  return origin?.is === 'stamp' && origin.name === key && isStampedByClock(program, unit, key);
 }

@@ -77,9 +77,17 @@ function isOthers(unit: FileUnit, stamp: StampOrigin): boolean {
 
 function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison, one: StampOrigin, other: StampOrigin): 'order' | 'last-write-wins' | undefined {
   const places = placesOf(program, unit, comparison.value);
+  if (places.includes('test') && [one, other].some((stamp) => isReplicated(program, unit, comparison.function, stamp))) return 'last-write-wins';
   if (places.includes('test')) return guards(program, unit, comparison) ? behindTest(program, unit, comparison.function, [one.of, other.of]) : undefined;
   // Among the events of one log; rows of two kinds that are matched by their times are minutes apart.
   return places.includes('return') && one.name === other.name && !isCreation(one.name) && isPicked(program, unit, comparison.function) ? 'order' : undefined;
+}
+
+/** `copies.set(key, message)` of a message that a listener has parsed, and whose like this file stamps and sends: each process keeps a copy. */
+function isReplicated(program: Program, unit: FileUnit, id: FunctionId, { name, of }: StampOrigin): boolean {
+  const parsed = callOf(unit, of);
+  if (parsed === undefined || calledName(unit, parsed) !== 'parse' || unit.facts.values[parsed.arguments[0]?.value ?? -1]?.kind !== 'parameter') return false;
+  return stampsOf(program, unit).has(name) && unit.index.callsOf.get(id)?.some((call) => calledName(unit, call) === 'set' && call.arguments[1]?.value === of) === true;
 }
 
 function behindTest(program: Program, unit: FileUnit, id: FunctionId, things: readonly ValueId[]): 'order' | 'last-write-wins' | undefined {

@@ -5,7 +5,7 @@ import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName, receiverOf } from '../calls/words.ts';
+import { calledName, receiverOf, wordOf } from '../calls/words.ts';
 
 export interface Sink {
   readonly unit: FileUnit;
@@ -25,14 +25,22 @@ interface Step {
 }
 
 const most = 120;
-/** Sends on whatever client it is called on: messages, files, lists and streams of Redis, and what only MongoDB's collections and models have. */
-const sending = /^((insert|update|replace)(One|Many)|findOneAnd(Update|Replace)|bulkWrite|publish|sendToQueue|produce|sendMessage|uploadFile|uploadObject|putObject|[lr][pP]ush|x[aA]dd)$/;
+/** Sends on whatever client it is called on; the catalog has the words of single stores. */
+const sending = /^(publish|sendMessage|uploadFile|uploadObject)$/;
 const passing = /^(stringify|from|String|toString|concat|join|replace|toLowerCase|toUpperCase|trim|slice|substring|assign|freeze|valueOf|getTime|toISOString|encode|resolve|create\w*Hash|hash\w*|md5|sha\d*|update|digest)$/;
 
 export function isRemote(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const found = presumedCallees(program, { unit, call });
   if (found.some((callee) => callee.is === 'operation' && (callee.operation.is === 'remote-call' || isLink(callee)))) return true;
-  return found.every((callee) => callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin' || callee.is === 'external') && (sending.test(calledName(unit, call) ?? '') || isSaved(unit, call));
+  return found.every((callee) => callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin' || callee.is === 'external') && (sends(program, calledName(unit, call) ?? '') || isSaved(unit, call) || isPutIntoBinding(unit, call));
+}
+
+const sends = (program: Program, name: string): boolean => sending.test(name) || program.catalog.terms('sends').has(name);
+
+/** `await env.DRAFTS.put(key, value)`: a store that the platform hands in. */
+export function isPutIntoBinding(unit: FileUnit, call: CallEvent): boolean {
+  const store = call.used === 'awaited' && calledName(unit, call) === 'put' ? unit.facts.values[receiverOf(unit, call) ?? -1] : undefined;
+  return store?.kind === 'member' && wordOf(unit, store.object) === 'env';
 }
 
 /** `await orders.save(order)` of a repository out of sight: nobody waits for memory. */
@@ -135,5 +143,10 @@ function argumentOf(program: Program, step: Step, call: CallEvent, index: number
     if (parameter !== undefined) open.push({ unit: callee.fn.unit, id: parameter.value, keys, entered: { unit, call, function: callee.fn.function } });
   }
   if (calledName(unit, call) === 'push') open.push(...holders(step, receiverOf(unit, call) ?? -1));
-  if (call.construct || passing.test(calledName(unit, call) ?? '')) open.push({ ...step, id: call.result });
+  if (call.construct || passing.test(calledName(unit, call) ?? '') || makesEntity(program, unit, call)) open.push({ ...step, id: call.result });
+}
+
+/** `repository.create(fields)` of a mapper that sends nothing yet: the fields are in what it gives. */
+function makesEntity(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return calledName(unit, call) === 'create' && callees(program, { unit, call }).every(({ is }) => is !== 'function');
 }

@@ -9,9 +9,10 @@ import { nodesIn } from '../tree/nodes.ts';
 import { callersOf } from './callers.ts';
 import { decision } from './decision.ts';
 import { isCreation } from './names.ts';
+import { sinksOf } from './sinks.ts';
 import { stampAt } from './stamps.ts';
 import { usesOf, type Use } from './uses.ts';
-import { calledName } from '../calls/words.ts';
+import { calledName, receiverOf, wordOf } from '../calls/words.ts';
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return callsNamed(unit, ['sort', 'toSorted']).flatMap((call) => {
@@ -19,7 +20,8 @@ export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecisio
     if (sorted === undefined) return [];
     const { stamp, oldest } = sorted;
     // The latest row tells a state; the one that has been there longest is a choice among rows, and no clock is that far off.
-    const decides = endDecides(program, { unit, id: call.result, ...(isCreation(stamp) && { oldest }) }, 0, new Set());
+    const list = call.used === 'dropped' ? (receiverOf(unit, call) ?? call.result) : call.result;
+    const decides = endDecides(program, { unit, id: list, ...(isCreation(stamp) && { oldest }) }, 0, new Set());
     return [decision(unit, call.span, decides ? { decides: 'order', subject: stamp } : { decides: 'none', harmless: 'display', subject: stamp })];
   });
 }
@@ -74,6 +76,7 @@ function endDecides(program: Program, at: At, depth: number, seen: Set<string>):
   seen.add(key);
   return (usesOf(program, at.unit).get(at.id) ?? []).some((use) => {
     if (use.as === 'object' && isEnd(use)) return at.oldest !== 'first' && isAsked(program, at.unit, use.by);
+    if (use.as === 'object' && isLast(at, use)) return at.oldest !== 'last' && isAsked(program, at.unit, use.by);
     if (use.as === 'callee') return isEndCall(at.unit, use.call, at.oldest) && isAsked(program, at.unit, use.call.result);
     const oldest = use.as === 'object' && /reverse/i.test(String(use.property)) ? undefined : at.oldest;
     return onward(program, at, use).some((next) => endDecides(program, { ...next, oldest }, depth + 1, seen));
@@ -82,6 +85,13 @@ function endDecides(program: Program, at: At, depth: number, seen: Set<string>):
 
 function isEnd(use: Extract<Use, { as: 'object' }>): boolean {
   return use.property === '0';
+}
+
+/** `list[list.length - 1]`. */
+function isLast({ unit }: At, { property }: Extract<Use, { as: 'object' }>): boolean {
+  const index = typeof property === 'string' ? undefined : unit.facts.values[property];
+  const step = index?.kind === 'binary' && index.operator === '-' && wordOf(unit, index.left) === 'length' ? unit.facts.values[index.right] : undefined;
+  return step?.kind === 'constant' && step.value === 1;
 }
 
 function isEndCall(unit: FileUnit, call: CallEvent, oldest: End | undefined): boolean {
@@ -133,6 +143,11 @@ function isAsked(program: Program, unit: FileUnit, id: ValueId): boolean {
     if (use.as === 'same') return isAsked(program, unit, use.by);
     if (use.as === 'argument') return /^(is|has|can|should|was)[A-Z]/.test(calledName(unit, use.call) ?? '');
     if (use.as !== 'object' || typeof use.property !== 'string' || !/type|status|state|kind|action|event|op$|operation/i.test(use.property)) return false;
-    return (usesOf(program, unit).get(use.by) ?? []).some((inner) => inner.as === 'operand' || inner.as === 'test');
+    return (usesOf(program, unit).get(use.by) ?? []).some((inner) => inner.as === 'operand' || inner.as === 'test' || isStoredAsState(program, unit, inner));
   });
+}
+
+/** `update({ status: last.status })`. */
+function isStoredAsState(program: Program, unit: FileUnit, use: Use): boolean {
+  return use.as === 'property' && /(status|state)$/i.test(use.key) && sinksOf(program, unit, use.by).some((sink) => /^(update|upsert)/.test(calledName(sink.unit, sink.call) ?? ''));
 }

@@ -13,6 +13,10 @@ import { originOf, type Origin } from './origin.ts';
 
 const parameter = String.raw`(?:\$\d+|\?|:\w+|excluded\.)`;
 const guarded = new RegExp(String.raw`\bset\b[\s\S]*\bwhere\b[\s\S]*?\b(\w{1,64})["\`]?\s*<=?\s*${parameter}`, 'i');
+/** `WHERE excluded.at > t.at`; column by column, `IF(VALUES(at) > at, …)`. */
+const incoming = /\b(?:where\s+excluded\.|(?:if\s*\(\s*|when\s+)(?:values\s*\(|excluded\.))["`]?(\w{1,64})["`]?\)?\s*>/i;
+/** CQL keeps of each cell the write with the greatest. */
+const ownTimestamp = /\b(?:using|using ttl \S+ and) timestamp\s+\?/i;
 
 export function statementsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return operationsIn(program, unit, 'remote-call').flatMap(({ call }) => {
@@ -34,7 +38,7 @@ function decidingIn(unit: FileUnit, call: CallEvent, text: string, decides: Cloc
 
 /** What the list holds for `$1` of `updated_at <= $1`: another time beside it decides nothing. */
 function comparedWith(unit: FileUnit, call: CallEvent, text: string): ValueId | undefined {
-  const found = guarded.exec(text);
+  const found = ownTimestamp.exec(text) ?? guarded.exec(text);
   const placed = /(?:\$\d+|\?)$/.exec(found?.[0] ?? '');
   const list = unit.facts.values[call.arguments[1]?.value ?? -1];
   if (found === null || placed === null || list?.kind !== 'array') return undefined;
@@ -65,7 +69,8 @@ const longest = 20_000;
 
 function judge(text: string): Pick<ClockDecision, 'decides' | 'subject'> | undefined {
   if (text.length > longest) return undefined;
-  const newer = /\bwhere\s+excluded\.["`]?(\w{1,64})["`]?\s*>/i.exec(text)?.[1];
+  if (ownTimestamp.test(text)) return { decides: 'last-write-wins', subject: 'timestamp' };
+  const newer = incoming.exec(text)?.[1];
   if (newer !== undefined && isStamp(newer)) return { decides: 'last-write-wins', subject: newer };
   const column = guarded.exec(text)?.[1];
   // From and to: a window of rows.

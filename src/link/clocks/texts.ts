@@ -35,6 +35,7 @@ interface Entry extends Caller {
 }
 
 const textual = /^(toString|getTime|valueOf|toISOString|String|Number|floor|round|toJSON|replace|slice|substring|substr|toMillis|unix|padStart|toUpperCase|toLowerCase|replaceAll)$/;
+const formatting = /^(format|toFormat)$/;
 /** A digest is a mail, too. */
 const hashing = /hash|md5|sha\d|^(hex)?digest$/i;
 
@@ -91,13 +92,17 @@ function listJoined(program: Program, text: Text, id: ValueId): readonly Text[] 
 }
 
 function ofMethod(text: Text, id: ValueId, name: string): readonly Text[] {
-  return textual.test(name) || name === 'format' ? [{ ...text, id, iso: text.iso === true || name === 'toISOString' }] : [];
+  return textual.test(name) || formatting.test(name) ? [{ ...text, id, iso: text.iso === true || name === 'toISOString' }] : [];
 }
 
 /** A day, an hour or a minute, which all share who make it then. */
 function isCoarse({ unit, iso }: Text, call: CallEvent): boolean {
-  if (calledName(unit, call) === 'format') return !/ss|^x$/i.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '');
+  if (formatting.test(calledName(unit, call) ?? '')) return !showsSeconds(unit, call, 0);
   return iso === true && isBeginning(unit, call);
+}
+
+function showsSeconds(unit: FileUnit, call: CallEvent, pattern: number): boolean {
+  return /ss|^x$/i.test(textOf(unit.facts.values[call.arguments[pattern]?.value ?? -1]) ?? '');
 }
 
 /** Back to the call that has brought it; of a generator, to all who call it. */
@@ -146,7 +151,7 @@ function isBeginning(unit: FileUnit, call: CallEvent): boolean {
 /** `String(now)`, `hash(text)`, `path.join(directory, text)`. */
 function converted(program: Program, unit: FileUnit, text: Text, call: CallEvent): readonly Text[] {
   const name = calledName(unit, call) ?? '';
-  if (textual.test(name)) return [{ ...text, id: call.result }];
+  if (textual.test(name) || (name === 'format' && call.arguments[0]?.value === text.id && showsSeconds(unit, call, 1))) return [{ ...text, id: call.result }];
   if (name === 'push') return listJoined(program, text, receiverOf(unit, call) ?? -1);
   if (name === 'join') return joined(program, unit, text, call.result, call.arguments.map(({ value }) => value));
   return hashing.test(name) && call.arguments.length === 1 ? [{ ...text, id: call.result, composed: true, hashed: true }] : entered(program, text, call);

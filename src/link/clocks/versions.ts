@@ -15,7 +15,7 @@ import { isOwnVersion, isSequence, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
 import { boundTo, calledName, wordOf, wordsWithin } from '../calls/words.ts';
-import { membersWritten } from './writes.ts';
+import { isStoredWithRow, membersWritten } from './writes.ts';
 
 export function versionsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   const found = new Map<CallEvent, ClockDecision>();
@@ -79,9 +79,10 @@ function handedOver(program: Program, unit: FileUnit): readonly Handed[] {
 
 /** `row.version = Date.now(); await row.save()`; a `passwordVersion` is only compared for being the same. */
 function assigned(program: Program, unit: FileUnit): readonly Handed[] {
-  return membersWritten(program, unit).flatMap(({ property: key, value }) => {
-    const origin = value !== undefined && isVersion(key) && !isOwnVersion(key) ? originOf(program, unit, value) : undefined;
-    return origin?.is === 'clock' && !origin.shifted ? [{ call: origin.call, key, origin }] : [];
+  return membersWritten(program, unit).flatMap((written) => {
+    const { property: key, value } = written;
+    const origin = isVersion(key) && !isOwnVersion(key) ? originOf(program, unit, value) : undefined;
+    return origin?.is === 'clock' && !origin.shifted && isStoredWithRow(program, unit, written) ? [{ call: origin.call, key, origin }] : [];
   });
 }
 

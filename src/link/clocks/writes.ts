@@ -1,29 +1,32 @@
-/** Members of rows that are assigned, in functions that save. */
-import type { Block, Span, ValueId } from '../../extract/file-facts.ts';
+/** Members of rows that are assigned, and then stored with the row. */
+import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
-import { walk } from '../tree/walk.ts';
+import { fillsNewRow } from './new-rows.ts';
+import { isSaved, sinksOf, type Sink } from './sinks.ts';
 import { calledName } from '../calls/words.ts';
 
 export interface MemberWritten {
   readonly property: string;
-  readonly span: Span;
-  readonly value: ValueId | undefined;
+  readonly value: ValueId;
+  readonly row: ValueId;
+  readonly function: FunctionId;
 }
 
-/** `task.lockedUntil = until; await task.save()`. */
 export function membersWritten(program: Program, unit: FileUnit): readonly MemberWritten[] {
-  if (unit.index.memberWrites.size === 0) return [];
-  return once<readonly MemberWritten[]>(program, 'members written', unit, [], () => {
-    const saved = new Set(unit.facts.calls.flatMap((call) => (/^(save|persist|flush|store)/i.test(calledName(unit, call) ?? '') ? [call.function] : [])));
-    return unit.facts.functions.flatMap((fn) => (saved.has(fn.id) ? writesIn(fn.body) : []));
-  });
+  return once<readonly MemberWritten[]>(program, 'members written', unit, [], () => [...unit.index.memberWrites].flatMap(([row, writes]) =>
+    writes.flatMap(({ property, event: { value }, function: id }) => (typeof property === 'string' && value !== undefined ? [{ property, value, row, function: id }] : []))));
 }
 
-function writesIn(body: Block): readonly MemberWritten[] {
-  const found: MemberWritten[] = [];
-  walk(body, (node) => {
-    if (node.kind === 'write' && node.target.kind === 'member' && typeof node.target.property === 'string') found.push({ property: node.target.property, span: node.span, value: node.value });
-  });
-  return found;
+/** `task.ref = text; await task.save()`, `await tasks.insertOne(task)`; or the mapper stores it after its hook. */
+export function isStoredWithRow(program: Program, unit: FileUnit, { row, function: id }: MemberWritten): boolean {
+  const saves = unit.index.callsOf.get(id)?.some((call) => /^(save|persist|flush|store)/i.test(calledName(unit, call) ?? '')) === true;
+  return saves || fillsNewRow(program, unit, id) || sinksOf(program, unit, row).some((sink) => storesRow(program, sink));
+}
+
+/** The row itself, and not a request or a context of which some part is stored. */
+function storesRow(program: Program, { unit, call, keys }: Sink): boolean {
+  if (keys.some((key) => !/^(data|\$set|Item)$/.test(key)) || /^(find|count|delete|remove)/.test(calledName(unit, call) ?? '')) return false;
+  return isSaved(unit, call) || callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.library.category === 'database');
 }
