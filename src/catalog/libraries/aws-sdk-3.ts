@@ -186,6 +186,7 @@ export default {
       names: ['MessageBody'],
       evidence: [{ kind: 'documented', address: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/API_SendMessage.html', says: 'MessageBody is the message to send' }],
     },
+    'typed-attribute': { names: ['S', 'N'], evidence: [{ kind: 'types', version: '3.1169.0' }] },
   },
   notes: [
     'requestHandler takes a NodeHttpHandler in every version, and its options alone only since February 2024 (pull request 5820 of aws-sdk-js-v3).',
