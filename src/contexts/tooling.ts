@@ -35,8 +35,8 @@ const COMMANDS = /^(s?bin|commands?|cmd|cli|one-?off)$/i;
 const SCRIPTS = /^(scripts?|tools?)$/i;
 const GIVES = /^[ \t]*export\b|\bexports\b/m;
 
-const MIGRATIONS = /^(data-?)?(migrations?|seeders?|seeds?)([-_]?scripts?)?$/i;
-const MIGRATION_NAME = /^(\d{8,}|V\d+|Migration\d+)|[-_.]migration\.[cm]?[jt]s$/i;
+const MIGRATIONS = /^((data|db|manual)[-_]?)?(migrations?|seeders?|seeds?)([-_]?scripts?)?$/i;
+const MIGRATION_NAME = /^(\d{8,}|\d{4}-\d\d-\d\d|V\d+|Migration\d+)|[-_.]migration\.[cm]?[jt]s$/i;
 const MIGRATION_TEXT = /\b(MigrationInterface|QueryRunner|queryInterface|extends Migration\b|addSql|knex|pgm\.|exports\.up\b|export (const|async function|function) up\b|up\s*[:(=])/;
 
 /** Why a file is tooling by its path, whoever imports it, if it is. */

@@ -51,6 +51,8 @@ describe('tooling', () => {
     expect(contextOf(service, 'src/jobs/migration/prices.ts', "import { connect } from '../db';\nexport const prices = () => connect(fill);\n")).toBe('server');
     expect(contextOf(service, 'src/migrations/20240101-add-index.ts')).toBe('tooling');
     expect(contextOf(service, 'src/migrations/add-index.ts', 'export async function up(db) {}')).toBe('tooling');
+    expect(contextOf(service, 'src/manualMigrations/2025-08-19-import-events.ts', 'export default register({ action });')).toBe('tooling');
+    expect(contextOf(service, 'src/manualMigrations/register.ts', 'export function register() {}')).toBe('server');
     expect(contextOf(service, 'src/migrations/runner.ts', 'export const runner = new Runner();')).toBe('server');
   });
 

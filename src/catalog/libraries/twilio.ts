@@ -46,7 +46,9 @@ export default {
       attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 0 },
       delay: { byDefault: 'growing', baseMs: 100, cap: 'maxRetryDelay' },
       jitter: { byDefault: true },
-      evidence: [{ kind: 'proven', result: 'lab/results/twilio.json#retries.client' }],
+      answers: [429],
+      writes: 'never',
+      evidence: [{ kind: 'proven', result: 'lab/results/twilio.json#retries.client' }, { kind: 'source', version: '6.2.0', file: 'lib/base/RequestClient.js', says: 'a 429 alone' }],
     },
   },
   idempotency: {

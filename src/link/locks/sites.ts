@@ -49,7 +49,7 @@ function findLocks(program: Program, unit: FileUnit): Locks {
     const ref: CallRef = { unit, call };
     const acquisition = acquisitionAt(program, ref);
     if (acquisition === undefined || !isMeantAsLock(program, ref, acquisition)) continue;
-    if (acquisition.primitive.column?.flag === true) flags.add(call.span[0]);
+    if (isFlag(acquisition)) flags.add(call.span[0]);
     const forMakers = ownerForMakers(program, ref);
     const owner = forMakers ?? ownerOf(program, unit, call);
     const isForOthers = owner !== undefined && (owner === forMakers || isForCallers(program, unit, owner.function));
@@ -63,9 +63,16 @@ function findLocks(program: Program, unit: FileUnit): Locks {
   for (const [one, primitive] of deletedForOthers(program, unit)) {
     if (!given.has(one.site.call)) given.set(one.site.call, siteAt(program, unit, one.site.call, primitive, ownerOfDeletion(program, one)));
   }
+  const cleared = clearedRows(program, unit).filter(({ location: { start } }) => ![...given.keys()].some(({ span }) => span[0] === start.offset));
+  return { locks: [...locks.values(), ...otherRows(program, unit, flags)], releases: [...given.values(), ...cleared] };
+}
+
+const isFlag = ({ primitive }: Acquisition) => primitive.column?.flag === true;
+
+/** Marked rows, each once, without those that are known as flags already. */
+function otherRows(program: Program, unit: FileUnit, flags: ReadonlySet<number>): readonly LockAcquisition[] {
   const marked = markedRows(program, unit).filter(({ location }) => !flags.has(location.start.offset));
-  const rows = marked.filter(({ location }, index) => marked.findIndex((one) => one.location.start.offset === location.start.offset) === index);
-  return { locks: [...locks.values(), ...rows], releases: [...given.values(), ...clearedRows(program, unit).filter(({ location: { start } }) => ![...given.keys()].some(({ span }) => span[0] === start.offset))] };
+  return marked.filter(({ location }, index) => marked.findIndex((one) => one.location.start.offset === location.start.offset) === index);
 }
 
 /** Functions that hand a lock on to their callers. */
