@@ -115,7 +115,7 @@ export default {
     destroy: decorated('destroy', ['BeforeDestroy', 'AfterDestroy']),
   },
   terms: {
-    'before-insert': { names: ['beforeValidate', 'beforeCreate', 'BeforeValidate', 'BeforeCreate'], evidence: [{ kind: 'types', version: '6.37.8' }] },
+    'before-insert': { names: ['beforeValidate', 'beforeCreate', 'BeforeValidate', 'BeforeCreate'], evidence: [{ kind: 'types', version: '6.37.8', says: 'the decorators are those of sequelize-typescript 2.1.6' }] },
     'column-default': { names: ['defaultValue'], evidence: [{ kind: 'types', version: '6.37.8' }] },
     'skips-duplicates': {
       names: ['ignoreDuplicates', 'updateOnDuplicate'],
