@@ -12,6 +12,7 @@ const said: Readonly<Record<Meaning, string>> = {
   'sets-field': 'command that writes a field of a hash',
   'adds-member': 'command that adds a member with a score, once',
   'sets-if-absent': 'command that writes a key only if it is not there',
+  'asks-field': 'method of a row: whether the named field has changed, or what it was',
   'before-insert': 'hook that runs before a new row is stored',
   'column-default': 'takes the function that gives a column its value in a new row',
   'typed-attribute': 'wraps a value to say its type',

@@ -142,6 +142,7 @@ export default {
   retries: { driver: mongodb.retries.driver },
   terms: {
     'before-insert': { names: ['pre validate', 'pre save'], evidence: [{ kind: 'proven', result: 'lab/results/mongoose.json#hooks.save' }] },
+    'asks-field': { names: ['isModified'], evidence: [{ kind: 'types', version: '9.12.1' }] },
     'column-default': { names: ['default'], evidence: [{ kind: 'types', version: '9.12.1' }] },
   },
 } as const satisfies LibraryFacts;

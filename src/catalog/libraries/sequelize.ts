@@ -116,6 +116,7 @@ export default {
   },
   terms: {
     'before-insert': { names: ['beforeValidate', 'beforeCreate', 'BeforeValidate', 'BeforeCreate'], evidence: [{ kind: 'types', version: '6.37.8', says: 'the decorators are those of sequelize-typescript 2.1.6' }] },
+    'asks-field': { names: ['changed', 'previous'], evidence: [{ kind: 'types', version: '6.37.8' }] },
     'column-default': { names: ['defaultValue'], evidence: [{ kind: 'types', version: '6.37.8' }] },
     'skips-duplicates': {
       names: ['ignoreDuplicates', 'updateOnDuplicate'],

@@ -24,6 +24,8 @@ export type Meaning =
   | 'sets-if-absent'
   /** A hook that may fill in a row before it is stored for the first time. */
   | 'before-insert'
+  /** A method by which a hook learns whether the field that it names has changed. */
+  | 'asks-field'
   /** An option or method of a column that takes a function, which gives the value of each new row. */
   | 'column-default'
   /** A key that wraps a value to say its type. */

@@ -9,12 +9,13 @@ import type { CallRef, FunctionValue, InstanceValue } from '../values/abstract.t
 import { lineage } from '../values/parent.ts';
 import { registeredHooks } from './registered.ts';
 import { classesOf, modelsOf } from './rows.ts';
+import { watchesOtherFields } from './watched-fields.ts';
 
 export function hookedBy(program: Program, ref: CallRef, { operation, library }: Extract<Callee, { is: 'operation' }>): readonly FunctionValue[] {
   const hooks = operation.is === 'remote-call' && operation.hooks !== undefined ? library.hooks?.[operation.hooks] : undefined;
   if (hooks === undefined) return [];
   const found = hooks.declared === 'registered' ? modelsOf(program, ref).flatMap((model) => registeredHooks(program, model, hooks)) : classesOf(program, ref).flatMap((row) => declaredHooks(program, row, hooks));
-  return found.filter(({ unit, function: id }) => !waitsForCommit(unit, id));
+  return found.filter((hook) => !waitsForCommit(hook.unit, hook.function) && !watchesOtherFields(program, hook, ref));
 }
 
 function declaredHooks(program: Program, row: InstanceValue, { declared, runs }: HookFacts): readonly FunctionValue[] {
