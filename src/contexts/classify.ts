@@ -18,6 +18,7 @@ import { testByPath, testByText } from './tests.ts';
 import { actsOnPage, fetchesPath, isInteractive, livesOnWindow, queriesTables, readText, usesBrowser, usesExtension, usesHooks } from './text-signals.ts';
 import type { TextSignals } from './text-signals.ts';
 import { toolingByPath, toolingByPlace, toolingByText } from './tooling.ts';
+import { bringsTypesAlone } from './types-alone.ts';
 import { isLeftBehind } from './unpublished.ts';
 
 /** Tells the context of a file from its path and text; `signals` are what was read of the text already. */
@@ -66,7 +67,7 @@ function ownSide(host: ContextHost, place: Place, home: Package, signals: TextSi
   if (told !== undefined) return told;
   if (home.device !== undefined) return certainly('browser', `part of an application for ${home.device}`);
   if (home.kind === 'server') return runsInPage(signals) ?? partOfPage(host, place, home, signals);
-  return byConvention(place, home, signals) ?? servesByImports(signals) ?? byDirectory(host, place, home) ?? drawsByText(place, home, signals);
+  return byConvention(place, home, signals) ?? servesByImports(home, signals) ?? byDirectory(host, place, home) ?? drawsByText(place, home, signals);
 }
 
 /** What a file can do in a page alone, whatever its package depends on. */
@@ -104,17 +105,19 @@ function byServedFolder(host: ContextHost, place: Place, signals: TextSignals): 
   return folder === undefined || signals.imports().some(isServerOnly) ? undefined : certainly('browser', `in ${folder}/`);
 }
 
-function servesByImports(signals: TextSignals): Classification | undefined {
-  const serves = signals.imports().find((specifier) => isServerJsx(specifier) || isServerOnly(specifier));
+function servesByImports({ kind }: Package, signals: TextSignals): Classification | undefined {
+  const isLoaded = (specifier: string): boolean => kind !== 'browser' || !bringsTypesAlone(signals.text, specifier);
+  const serves = signals.imports().find((specifier) => (isServerJsx(specifier) || isServerOnly(specifier)) && isLoaded(specifier));
   if (serves !== undefined) return certainly('server', `imports ${serves}`);
   return queriesTables(signals) ? certainly('server', 'writes conditions of drizzle-orm') : undefined;
 }
 
-function drawsByText({ name }: Place, home: Package, signals: TextSignals): Classification | undefined {
+function drawsByText({ name, inPackage }: Place, home: Package, signals: TextSignals): Classification | undefined {
   const draws = signals.imports().find((specifier) => isUi(specifier) && !(home.serverComponents && isRenderedOnServer(specifier)));
   if (draws !== undefined) return certainly('browser', `imports ${draws}`);
   if (fetchesPath(signals)) return certainly('browser', 'fetches a path of its own origin');
   if (usesBrowser(signals)) return certainly('browser', 'uses what only browsers have');
+  if (inPackage.at(-1) === 'hooks' && /^use[A-Z]/.test(name)) return certainly('browser', 'a hook of components');
   return isInteractive(signals, name.endsWith('x')) ? certainly('browser', 'a component with state or events') : undefined;
 }
 

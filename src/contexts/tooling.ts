@@ -6,13 +6,13 @@ import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
 /** Directories of what is run by developers and pipelines, or by nobody, as long as they stand outside a package's own sources. */
 const DIRECTORY =
-  /^(\.[a-z].*|script|scripts([-_].+)?|tooling|dev-?(tools|scripts)|k6|bruno|(dev|local)-?(server|env|infra|stack)|build-(scripts|tools|utils)|bench|benches|benchmarks?|load-?test(s|ing)?|(.+[-_])?migrations?|one[-_]?off([-_].+)?|seed(s|ers?|ing)?|codemods?|codegen|gulp|docs?|documentation|(.+[-_])?(examples?|demos?)([-_].+)?|playgrounds?|__templates?__|disabled|boilerplates?|starters?|scaffold(s|ing)?|eslint-.*|tsconfig|config-(eslint|prettier|typescript|ts|tailwind|jest|vitest)|(eslint|prettier|typescript|ts|tailwind|jest|vitest)-config)$/i;
+  /^(\.[a-z].*|script|scripts([-_].+)?|(init|setup|db|deploy|ops|admin)[-_]scripts|tooling|dev-?(tools|scripts)|k6|bruno|(dev|local)-?(server|env|infra|stack)|build-(scripts|tools|utils)|bench|benches|benchmarks?|load-?test(s|ing)?|(.+[-_])?migrations?|one[-_]?off([-_].+)?|seed(s|ers?|ing)?|codemods?|codegen|gulp|docs?|documentation|(.+[-_])?(examples?|demos?)([-_].+)?|playgrounds?|__templates?__|disabled|boilerplates?|starters?|scaffold(s|ing)?|eslint-.*|tsconfig|config-(eslint|prettier|typescript|ts|tailwind|jest|vitest)|(eslint|prettier|typescript|ts|tailwind|jest|vitest)-config)$/i;
 /** Code that shows how something is used, also among the sources that it uses. */
 const EXAMPLES = /^examples?$/i;
 /** The same for names that a package may have for what it does, or a layer of a service. */
 const TOP_DIRECTORY = /^(dev|tools?|build|ci|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?)$/i;
 /** The same for names that mean it at the top of a repository alone. */
-const ROOT_DIRECTORY = /^(dev|tools?|build|ci|dev-?ops|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?|templates?)$/i;
+const ROOT_DIRECTORY = /^(dev|tools?|build|releases|ci|dev-?ops|hack|perf|terraform|generators?|deploy(ment)?s?|webpack|vite|rollup|esbuild|samples?|sandbox(es)?|templates?)$/i;
 
 /** The same for directories in which a repository keeps packages. */
 const GROUP_DIRECTORY = /^(tools?|hack)$/i;

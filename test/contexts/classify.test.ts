@@ -205,10 +205,28 @@ describe('a package with both sides', () => {
   });
 });
 
+describe('an import from a library of servers, in a package of pages', () => {
+  const upload = "import { PresignedPost } from 'aws-sdk/clients/s3';\nexport const upload = (post: PresignedPost) => send(post.url);\n";
+
+  it('tells nothing where it brings types alone', () => {
+    expect(contextOf(site, 'src/upload.ts', upload)).toBe('browser');
+  });
+
+  it.each(['new PresignedPost();', 'PresignedPost.of(url);', 'register(PresignedPost);', 'class Own extends PresignedPost {}'])('tells the server beside %s', (use) => {
+    expect(contextOf(site, 'src/upload.ts', `${upload}${use}\n`)).toBe('server');
+  });
+});
+
 describe('Next.js', () => {
   it.each([
     ['app/api/pay/route.ts', '', 'server'],
     ['app/api/pay/limits.ts', '', 'server'],
+    ['app/(shop)/api/pay/limits.ts', '', 'server'],
+    ['app/lib/api/session.ts', "export const leave = () => fetch('/api/session', { method: 'DELETE' });", 'browser'],
+    ['app/lib/api/limits.ts', '', 'server, perhaps'],
+    ['lib/hooks/useOrders.ts', '', 'browser'],
+    ['lib/hooks/user-created.ts', '', 'server, perhaps'],
+    ['lib/orders/useCases.ts', '', 'server, perhaps'],
     ['app/page.tsx', '', 'server'],
     ['app/error.tsx', '', 'browser'],
     ['middleware.ts', '', 'server'],
