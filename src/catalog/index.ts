@@ -7,6 +7,7 @@ export { validate } from './validate.ts';
 
 /** What is known of each library; sorted by id. */
 export const catalog: readonly LibraryFacts[] = libraries;
+export { isDurationParser } from './duration-parsers.ts';
 export { handedIn, type HandedClient } from './handed-in.ts';
 export { listTerms, type Term } from './meanings.ts';
 export { isMemoiser } from './memoisers.ts';

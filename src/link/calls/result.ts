@@ -1,11 +1,12 @@
 /** What a call gives. */
-import { isMemoiser } from '../../catalog/index.ts';
+import { isDurationParser, isMemoiser } from '../../catalog/index.ts';
 import type { Operation } from '../../catalog/schema.ts';
 import type { FunctionFacts, ReturnEvent, ValueId } from '../../extract/file-facts.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { walk } from '../tree/walk.ts';
 import { absent, choose, unknown, type Abstract, type CallRef, type FunctionValue } from '../values/abstract.ts';
+import { parseDuration } from '../values/duration-text.ts';
 import { instanceOf } from '../values/instances.ts';
 import { orDeclared } from '../values/telling.ts';
 import { wordIn } from '../values/word.ts';
@@ -65,12 +66,19 @@ function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {
     case 'builtin':
       return builtinResult(program, ref, callee.name);
     case 'external':
-      return callee.package.startsWith('node:') ? builtinResult(program, ref, callee.name.replace(/^default\./, '')) : unknown(`what ${callee.package} gives`);
+      return callee.package.startsWith('node:') ? builtinResult(program, ref, callee.name.replace(/^default\./, '')) : externalResult(program, ref, callee.package);
     case 'parameter':
       return unknown('what a callback gives');
     case 'unknown':
       return unknown(callee.reason);
   }
+}
+
+/** Of a package without a row nothing is known, but for `ms('5s')`. */
+function externalResult(program: Program, ref: CallRef, name: string): Abstract {
+  const text = isDurationParser(name) ? argument(program, ref, 0) : undefined;
+  const ms = text?.is === 'constant' && typeof text.value === 'string' ? parseDuration(text.value) : undefined;
+  return ms === undefined ? unknown(`what ${name} gives`) : { is: 'constant', value: ms };
 }
 
 function operationResult(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): Abstract {

@@ -1,5 +1,6 @@
 import type { DeadlineOption } from '../../catalog/schema.ts';
 import { optionsOf, type Abstract } from '../values/abstract.ts';
+import { parseDuration } from '../values/duration-text.ts';
 import { absentOutcome, either, type Outcome } from './outcome.ts';
 
 type DurationOption = Pick<DeadlineOption, 'path' | 'unit' | 'off' | 'zero' | 'coverage'>;
@@ -41,13 +42,4 @@ function constant(value: string | number | boolean | null, option: DurationOptio
   if (number === undefined) return { kind: 'set', coverage: option.coverage, how: option.path };
   if (Number.isNaN(number)) return { kind: 'unknown', reason: `${option.path} is not a number` };
   return { kind: 'set', ms: option.unit === 's' && typeof value === 'number' ? number * 1000 : number, coverage: option.coverage, how: option.path };
-}
-
-const units: Readonly<Record<string, number>> = { '': 1, ms: 1, milli: 1, millis: 1, s: 1000, sec: 1000, second: 1000, seconds: 1000, m: 60_000, min: 60_000, minute: 60_000, minutes: 60_000, h: 3_600_000, hour: 3_600_000, hours: 3_600_000 };
-
-/** `10s`, `500 ms`, `5000`: milliseconds; undefined when the text is none of these. */
-export function parseDuration(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim());
-  const unit = match && units[(match[2] ?? '').toLowerCase()];
-  return match && unit !== null && unit !== undefined ? Number(match[1]) * unit : undefined;
 }

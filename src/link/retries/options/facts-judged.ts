@@ -1,7 +1,7 @@
 /** What a library does with the options that it is given: attempts, delay and jitter, by the catalog. */
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import { argument } from '../../calls/arguments.ts';
-import { parseDuration } from '../../deadlines/duration.ts';
+import { parseDuration } from '../../values/duration-text.ts';
 import { madeOf } from '../../locks/told.ts';
 import type { Delay, RetryConstruct } from '../../program-facts.ts';
 import type { Abstract, FunctionValue, LibraryValue, Ref } from '../../values/abstract.ts';

@@ -29,7 +29,7 @@ export function shapeOfCall(reading: Reading, ref: Ref, id: number): Shape {
   return found.every(isMethod) ? ofImplementations(counted) : eitherShape(counted);
 }
 
-/** `config.get('retry.delay')`, `ms('2s')`: whatever it is, it is the same each time. */
+/** `config.get('retry.delay')`: whatever it is, it is the same each time. */
 function readsSetting({ unit, call }: CallRef): boolean {
   const key = unit.facts.values[call.arguments[0]?.value ?? -1];
   return key?.kind === 'constant' && typeof key.value === 'string' && /^ms$|(config|settings|env)\w*\.get(OrThrow|Number|Int)?$/i.test(calleeName(unit, call));

@@ -10,7 +10,7 @@ import { isDrawnAnew } from './drawn-anew.ts';
 import { dependsOnTurn, type Reading } from './reading.ts';
 import { isSettled } from './settled.ts';
 import { constantShape, eitherShape, serverShape, steady, unknownShape, type Shape } from './shape.ts';
-import { parseDuration } from '../../deadlines/duration.ts';
+import { parseDuration } from '../../values/duration-text.ts';
 
 type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
 
