@@ -29,8 +29,8 @@ function placeIn(file: string, convention: RouteFiles): readonly RoutePlace[] {
   return [{ convention, from, path: pathOf([at, ...parts].join('/')) }];
 }
 
-/** Groups and slots are no part of the path; in Remix a dot stands for a slash. */
+/** Groups and slots are no part of the path; in Remix a dot stands for a slash, unlike those of `[...rest]`. */
 function pathOf(place: string): string {
-  const parts = place.split(/[/.]/).filter((part) => part !== '' && !/^(\(.*\)|@.*)$/.test(part));
+  const parts = place.split(/\/|(?<!\[\.{0,2})\./).filter((part) => part !== '' && !/^(\(.*\)|@.*)$/.test(part));
   return `/${parts.join('/')}`;
 }

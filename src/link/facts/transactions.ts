@@ -11,7 +11,7 @@ export interface TransactionSite {
   readonly opened: Location;
   /** Statements inside that lead to a call of another service and wait for it. */
   readonly calls: readonly LeavingCall[];
-  /** False when something inside could not be followed. */
+  /** False when something that it waits for could not be followed. */
   readonly complete: boolean;
   /** Callers that are not in sight bring a part of the code. */
   readonly callersUnseen?: boolean;

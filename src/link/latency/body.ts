@@ -11,6 +11,8 @@ import { callTime, layerTime, type Timing } from './call.ts';
 import { answersAfter } from '../reach/answers-after.ts';
 import { outgoingOf } from '../reach/outgoing.ts';
 import { isWaitedFor } from '../reach/waited.ts';
+import { alwaysLeaves } from '../tree/never-run.ts';
+import { nodesIn } from '../tree/nodes.ts';
 import { calledAgain, folded, forEach, most, noTime, plus, unfolded, type Time } from './time.ts';
 
 export function timingOf(program: Program, atOnce = false): Timing {
@@ -55,17 +57,40 @@ interface Part {
 }
 
 function blockTime(part: Part, block: Block): Time {
-  return block.map((node) => nodeTime(part, node)).reduce(plus, noTime);
+  // What takes a way out takes it in place of all that follows.
+  let [whole, going] = [noTime, noTime];
+  for (const node of block) {
+    const [leaving, staying] = waysOf(part, node);
+    if (leaving.formula !== '') whole = most(whole, plus(going, leaving));
+    going = plus(going, staying);
+  }
+  return most(whole, going);
+}
+
+/** The worse of the arms that leave the block, and of those that go on in it. */
+function waysOf(part: Part, node: Node): readonly [leaving: Time, staying: Time] {
+  if (node.kind !== 'branch') return [noTime, nodeTime(part, node)];
+  const worst = (leaves: boolean): Time => [node.then, node.else].filter((arm) => arm.some(alwaysLeaves) === leaves).map((arm) => blockTime(part, arm)).reduce(most, noTime);
+  return [worst(true), worst(false)];
+}
+
+/** A case that does not leave goes on into the next. */
+function switchTime(part: Part, { cases }: Extract<Node, { kind: 'switch' }>): Time {
+  let [worst, going] = [noTime, noTime];
+  for (const { body } of cases) {
+    going = plus(going, blockTime(part, body));
+    worst = most(worst, going);
+    if (body.some(alwaysLeaves)) going = noTime;
+  }
+  return worst;
 }
 
 function nodeTime(part: Part, node: Node): Time {
   switch (node.kind) {
     case 'call':
       return isCounted(part, node) ? callTime(part.timing, { unit: part.unit, call: node, frame: part.frame }) : noTime;
-    case 'branch':
-      return most(blockTime(part, node.then), blockTime(part, node.else));
     case 'switch':
-      return node.cases.map(({ body }) => blockTime(part, body)).reduce(most, noTime);
+      return switchTime(part, node);
     case 'try':
       return [node.block, node.catch?.body ?? [], node.finally ?? []].map((block) => blockTime(part, block)).reduce(plus, noTime);
     case 'loop':
@@ -85,8 +110,15 @@ function isCounted({ unit, side, span }: Part, call: CallEvent): boolean {
 
 function loopTime(part: Part, region: Extract<Node, { kind: 'loop' }>): Time {
   const layer = codeLayersIn(part.program, part.unit).find((one) => one.region === region);
-  if (layer !== undefined) return triedTime(part, layer);
+  if (layer !== undefined) return plus(triedTime(part, layer), besideAttempts(part, region, layer));
   return plus(blockTime(part, region.init), forEach([region.head, region.body, region.update].map((block) => blockTime(part, block)).reduce(plus, noTime)));
+}
+
+/** What else a retrying loop asks, before an attempt or after one: how often cannot be told, and the longest of it counts once. */
+function besideAttempts(part: Part, { body }: Extract<Node, { kind: 'loop' }>, { tried }: CodeLayer): Time {
+  const calls = nodesIn(body).flatMap((node) => (node.kind === 'call' && !tried.includes(node) && isCounted(part, node) ? [node] : []));
+  const time = calls.map((call) => callTime(part.timing, { unit: part.unit, call, frame: part.frame })).filter(({ requests }) => requests > 0).reduce(most, noTime);
+  return time.end === 'known' && time.requests > 0 ? { ...time, end: 'unknown', because: 'more is asked beside the attempts', more: true } : time;
 }
 
 function triedTime(part: Part, layer: CodeLayer): Time {

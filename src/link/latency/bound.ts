@@ -16,7 +16,8 @@ export function boundMs(program: Program, ref: CallRef, { outcome }: BoundOperan
   return found.length === 1 ? found[0] : undefined;
 }
 
-function msOf(program: Program, ref: CallRef, callee: Callee): number | undefined {
+/** By one of the functions that the call may call. */
+export function msOf(program: Program, ref: CallRef, callee: Callee): number | undefined {
   if (callee.is === 'function') return helperMs(program, ref, callee.fn);
   if (callee.is === 'builtin') return racedMs(program, ref);
   if (callee.is !== 'operation' || callee.operation.is !== 'bound') return undefined;

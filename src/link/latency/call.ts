@@ -1,7 +1,8 @@
 /** How long it takes to wait for a call. */
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { argument } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
+import { calleeName } from '../calls/name.ts';
+import { calledName } from '../calls/words.ts';
 import { boundedOperands } from '../deadlines/bounded.ts';
 import type { RemoteCallee } from '../deadlines/call.ts';
 import { entriesIn } from '../entries/entries.ts';
@@ -9,12 +10,15 @@ import { codeLayersIn } from '../nested-retries/code-layers.ts';
 import type { CodeLayer } from '../nested-retries/layer.ts';
 import type { Program } from '../program/program.ts';
 import { handedByName } from '../reach/handed.ts';
+import { isAwaitedMethod } from '../reach/waits-unseen.ts';
+import { isOfLanguage } from '../reach/of-language.ts';
 import { registers } from '../reach/run-now.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../values/abstract.ts';
-import { boundMs } from './bound.ts';
+import { boundMs, msOf } from './bound.ts';
+import { delayTime, promiseTime } from './paused.ts';
 import { remoteTime } from './remote.ts';
-import { beside, inWords, most, noTime, plus, repeated, unknownTime, within, type Time } from './time.ts';
+import { beside, most, noTime, plus, repeated, soonest, unknownTime, within, type Time } from './time.ts';
 
 /** How long a function takes is asked from here, and answered with what is said here. */
 export interface Timing {
@@ -68,18 +72,30 @@ function calleeTime(timing: Timing, ref: CallRef, callee: Callee): Time {
     case 'function':
       return plus(functionTime(timing, ref, callee.fn), handedTime(timing, ref, callee));
     case 'builtin':
-      return builtinTime(timing, ref, callee.name);
+      return plus(builtinTime(timing, ref, callee.name), callee.name.startsWith('.') ? methodTime(timing, ref) : noTime);
     case 'class': {
       const constructor = callee.value.unit.facts.classes[callee.value.class]?.constructor_;
       return constructor === undefined ? noTime : timing.body(unframed(callee.value.unit, constructor));
     }
     case 'parameter':
-      return isWaited(timing, ref) && !isOfEntry(timing.program, callee.value) ? unknownTime('callers bring what it waits for') : noTime;
+      return isOfLanguage(callee.value.path.at(-1) ?? '') && hasCallback(ref) ? writtenInto(timing, ref) : givenTime(timing, ref, callee.value);
     case 'external':
       return isWaited(timing, ref) && !callee.package.startsWith('node:') ? unknownTime(`what ${callee.package} does is not known`) : noTime;
     case 'unknown':
       return isWaited(timing, ref) ? unknownTime('a call that cannot be followed') : noTime;
   }
+}
+
+/** Of a method of something that is not known. */
+function methodTime(timing: Timing, ref: CallRef): Time {
+  return isWaited(timing, ref) && isAwaitedMethod(timing.program, ref) ? unknownTime(`what ${calleeName(ref.unit, ref.call)} does is not known`) : noTime;
+}
+
+/** Request and answer take no time by themselves; what somebody has hung on them may: `request.services.billing.charge()`. */
+function givenTime(timing: Timing, ref: CallRef, given: ParameterValue): Time {
+  if (!isWaited(timing, ref)) return noTime;
+  if (!isOfEntry(timing.program, given)) return unknownTime('callers bring what it waits for');
+  return given.path.length > 1 ? methodTime(timing, ref) : noTime;
 }
 
 /** Seen from this call only where callers decide of it. */
@@ -119,40 +135,53 @@ function operationTime(timing: Timing, ref: CallRef, callee: Extract<Callee, { i
   switch (operation.is) {
     case 'remote-call':
       return remoteTime(timing.program, ref, callee as RemoteCallee);
-    case 'delay': {
-      if (operation.runs !== undefined) return noTime;
-      const given = argument(timing.program, ref, operation.duration.argument);
-      const ms = given?.is === 'constant' && typeof given.value === 'number' ? given.value * (operation.unit === 's' ? 1000 : 1) : undefined;
-      return ms === undefined ? unknownTime('a delay that is not known') : { ms, end: 'known', requests: 0, formula: inWords(ms) };
-    }
+    case 'delay':
+      return operation.runs === undefined ? delayTime(timing.program, ref, operation) : noTime;
     case 'retry':
       return unknownTime('a retry whose work is not in sight');
-    default:
-      return plus(handedTime(timing, ref, callee), writtenInto(timing, ref));
+    default: {
+      const work = handedTime(timing, ref, callee);
+      return isWaited(timing, ref) ? guardedTime(timing.program, ref, callee, work) : work;
+    }
   }
 }
 
-/** What it is given by name and runs. */
-function handedTime(timing: Timing, ref: CallRef, callee: Callee): Time {
-  const named = handedByName(timing.program, ref, callee).map((fn) => timing.body(unframed(fn.unit, fn.function))).reduce(plus, noTime);
-  return callee.is === 'function' ? plus(named, writtenInto(timing, ref)) : named;
+/** What a lock, a limiter or a breaker makes of the time of the work behind it. */
+function guardedTime(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>, work: Time): Time {
+  const { is } = callee.operation;
+  if (is === 'lock' || is === 'lock-section') return plus(unknownTime('how long it waits for the lock is not known'), work);
+  if (is === 'limit' && work.formula !== '') return plus(unknownTime('it waits for its turn in a limiter'), work);
+  const ms = is === 'bound' && callee.on?.creation !== undefined ? msOf(program, ref, callee) : undefined;
+  return ms === undefined ? work : within(work.formula === '' ? unknownTime('what it waits for is not in sight') : work, ms);
 }
 
-/** Functions that are written into the call, unless it only registers them. */
-function writtenInto(timing: Timing, { unit, call }: CallRef): Time {
+/** What it is given, by name or written into the call, and runs. */
+function handedTime(timing: Timing, ref: CallRef, callee: Callee): Time {
+  const named = handedByName(timing.program, ref, callee);
+  return named.map((fn) => timing.body(unframed(fn.unit, fn.function))).reduce(plus, writtenInto(timing, ref, named));
+}
+
+function hasCallback({ unit, call }: CallRef): boolean {
+  return call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function');
+}
+
+/** Functions that are written into the call, unless it only registers them. Those of a `map` run side by side, as many as there are. */
+function writtenInto(timing: Timing, { unit, call }: CallRef, counted: readonly FunctionValue[] = []): Time {
   if (registers(unit, call)) return noTime;
-  return call.arguments.map(({ value }) => {
+  const time = call.arguments.map(({ value }) => {
     const given = unit.facts.values[value];
-    return given?.kind === 'function' ? timing.body(unframed(unit, given.function)) : noTime;
+    return given?.kind === 'function' && !counted.some((one) => one.unit === unit && one.function === given.function) ? timing.body(unframed(unit, given.function)) : noTime;
   }).reduce(plus, noTime);
+  return time.requests > 0 && /^(?:map|flatMap)$/.test(calledName(unit, call) ?? '') ? { ...time, more: true } : time;
 }
 
 function builtinTime(timing: Timing, ref: CallRef, name: string): Time {
-  if (/^Promise\.(all|allSettled|any|race)$/.test(name)) {
-    const [list] = ref.call.arguments;
-    return list === undefined ? noTime : operandTime(timing, { ...at(ref), id: list.value }, 0);
-  }
-  return name === 'Promise' && ref.call.construct ? unknownTime('a promise that is settled by hand') : writtenInto(timing, ref);
+  if (name === 'Promise' && ref.call.construct) return promiseTime(timing.program, ref);
+  if (!/^Promise\.(all|allSettled|any|race)$/.test(name)) return writtenInto(timing, ref);
+  const id = ref.call.arguments[0]?.value ?? -1;
+  const list = ref.unit.facts.values[id];
+  const timeOf = (operand: ValueId): Time => operandTime(timing, { ...at(ref), id: operand }, 0);
+  return name === 'Promise.race' && list?.kind === 'array' ? soonest(list.elements.map(({ value }) => timeOf(value))) : timeOf(id);
 }
 
 function at({ unit, frame }: CallRef): Pick<Ref, 'unit' | 'frame'> {

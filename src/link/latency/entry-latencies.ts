@@ -2,6 +2,7 @@
 import { libraryRef } from '../calls/effect.ts';
 import { calleeName } from '../calls/name.ts';
 import { entriesIn, type Entry } from '../entries/entries.ts';
+import { nameOfEntry } from '../entries/name-of-entry.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { EntryLatency, Related } from '../program-facts.ts';
@@ -20,15 +21,6 @@ export function entryLatenciesOf(program: Program, unit: FileUnit): readonly Ent
 export function timeOfEntry(program: Program, entry: Entry): Time {
   return handlersOf(program, entry).map(({ handler }) => bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function })).reduce(plus, noTime);
 }
-
-/** `app.post /orders`; with koa-router `router.post documents.list`. */
-export function nameOfEntry(unit: FileUnit, { what, paths: [path], call }: Entry): string {
-  const first = unit.facts.values[call?.arguments[0]?.value ?? -1];
-  const name = path ?? (first?.kind === 'constant' && typeof first.value === 'string' && first.value.length <= longestName ? first.value : undefined);
-  return name === undefined || name === '' ? what : `${what} ${name}`;
-}
-
-const longestName = 80;
 
 /** What only wraps a handler makes no call of its own. */
 function handlersOf(program: Program, { handlers }: Entry): readonly { readonly handler: FunctionValue; readonly calls: readonly Outgoing[] }[] {

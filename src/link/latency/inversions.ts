@@ -2,6 +2,7 @@
 import { boundedOperands } from '../deadlines/bounded.ts';
 import { calleeName } from '../calls/name.ts';
 import { entriesIn } from '../entries/entries.ts';
+import { nameOfEntry } from '../entries/name-of-entry.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { TimeoutBound } from '../program-facts.ts';
@@ -10,7 +11,7 @@ import type { CallRef } from '../values/abstract.ts';
 import { timingOf } from './body.ts';
 import { boundMs } from './bound.ts';
 import { operandTime } from './call.ts';
-import { nameOfEntry, timeOfEntry } from './entry-latencies.ts';
+import { timeOfEntry } from './entry-latencies.ts';
 import { most, noTime, type Construct } from './time.ts';
 
 /** Those whose inner construct stands in the file: in a closed world the deadline around it may stand in any other. */

@@ -11,14 +11,15 @@ import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteLatency } from '../program-facts.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { layerTime } from './call.ts';
-import { remoteTime } from './remote.ts';
+import { remoteTime, waitsOnPurpose } from './remote.ts';
 import { most, within, type Time } from './time.ts';
 
 export function remoteLatenciesOf(program: Program, unit: FileUnit): readonly RemoteLatency[] {
   return callsTo(program, unit, 'operation').flatMap((call) => {
     const ref: CallRef = { unit, call };
     const callee = callees(program, ref).find((one): one is RemoteCallee => one.is === 'operation' && one.operation.is === 'remote-call');
-    return callee === undefined ? [] : [latencyOf(program, ref, callee)];
+    // A subscription has no worst case, and would hide that of the other calls of its client.
+    return callee === undefined || waitsOnPurpose(callee.operation) ? [] : [latencyOf(program, ref, callee)];
   });
 }
 

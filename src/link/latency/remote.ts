@@ -7,10 +7,11 @@ import { defaultDeadline, ownOutcome, unboundedOutcome, type RemoteCallee } from
 import { clientOf, deadlineFacts } from '../deadlines/client.ts';
 import { byCaller, toDeadline } from '../deadlines/outcome.ts';
 import { areOptionsFilled, setAside } from '../deadlines/set-aside.ts';
-import { libraryLayer } from '../nested-retries/library-layer.ts';
+import { libraryRetry } from '../nested-retries/library-layer.ts';
 import type { Program } from '../program/program.ts';
 import { locate } from '../program/unit.ts';
 import type { Deadline } from '../program-facts.ts';
+import { attemptsAsked, delayTimesAsked } from '../retries/options/facts-judged.ts';
 import { optionsOf, type CallRef } from '../values/abstract.ts';
 import { inWords, repeated, unboundedTime, type Time } from './time.ts';
 
@@ -24,10 +25,16 @@ export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee)
   const until = own ? signalOf(program, ref) : undefined;
   const once: Time = { ...timeOf(program, ref, deadline, own), ...(until === undefined ? {} : { until }) };
   const covers = deadline.kind === 'set' || deadline.kind === 'default' ? deadline.coverage : 'call';
-  const layer = covers === 'call' ? undefined : libraryLayer(program, ref, callee);
-  if (layer?.attempts === undefined) return once;
-  const delays = { growth: 'same', first: 0 } as const;
-  return repeated(once, { attempts: layer.attempts, delays, location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call) });
+  return covers === 'call' ? once : withAttempts(program, ref, callee, once);
+}
+
+/** All that the library makes by itself, with its delays between them. */
+function withAttempts(program: Program, ref: CallRef, callee: RemoteCallee, once: Time): Time {
+  const asked = libraryRetry(program, ref, callee)?.asked;
+  const attempts = asked && attemptsAsked(asked);
+  const count = attempts?.kind === 'finite' ? attempts.count : undefined;
+  if (asked === undefined || (count !== undefined && count < 2)) return once;
+  return repeated(once, { attempts: count, delays: delayTimesAsked(asked), location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call) });
 }
 
 function unlessSetAside(program: Program, deadline: Deadline, facts: DeadlineFacts | undefined, places: readonly (CallRef | undefined)[]): Deadline {
@@ -46,7 +53,7 @@ function signalOf(program: Program, ref: CallRef): CallEvent | undefined {
   return undefined;
 }
 
-function waitsOnPurpose({ stream, blocking }: RemoteCallOperation): boolean {
+export function waitsOnPurpose({ stream, blocking }: RemoteCallOperation): boolean {
   return stream === true || blocking === true;
 }
 

@@ -121,6 +121,13 @@ function longerOf(a: Time, b: Time, requests: (a: number, b: number) => number):
   return { ms: Math.max(a.ms, b.ms), formula: longest.formula, requests: requests(a.requests, b.requests), ...joined(a, b) };
 }
 
+/** A race is over with the first of them that is known to end. */
+export function soonest(times: readonly Time[]): Time {
+  const all = times.reduce(beside, noTime);
+  const [first] = times.filter(({ end, formula }) => end === 'known' && formula !== '').sort((a, b) => a.ms - b.ms);
+  return first === undefined ? all : { ...first, requests: all.requests, ...(all.more && { more: true }) };
+}
+
 /** A deadline around it. */
 export function within(time: Time, ms: number): Time {
   if (time.end === 'known' && time.ms <= ms) return time;

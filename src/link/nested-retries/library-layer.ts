@@ -25,16 +25,33 @@ type OperationCallee = Extract<Callee, { is: 'operation' }>;
 /** A driver that asks another node once is no load on a peer that is down. */
 const failingOver = new Set(['database', 'cache']);
 
+/** What a library was told of trying again, and where; `by: 'default'`: nothing, and the place is the call itself. */
+export interface LibraryRetry {
+  readonly asked: Asked;
+  readonly at: CallRef;
+  readonly by: 'option' | 'default';
+  readonly library: string;
+}
+
+/** As a layer of a nest: one that makes more than one attempt, and where it is told how many, a known number. */
 export function libraryLayer(program: Program, ref: CallRef, callee: OperationCallee): RetryLayer | undefined {
+  const retry = libraryRetry(program, ref, callee);
+  if (retry === undefined) return undefined;
+  const { asked, at: { unit, call }, by, library } = retry;
+  const factor = factorOf(attemptsAsked(asked));
+  if (factor === 'none' || (by === 'option' && factor.attempts === undefined)) return undefined;
+  return { location: locate(unit, call.span), what: calleeName(unit, call), by, library, ...factor, ...toldBy(asked.facts) };
+}
+
+export function libraryRetry(program: Program, ref: CallRef, callee: OperationCallee): LibraryRetry | undefined {
   const configured = configuredBy(program, callee.on, ref.unit);
-  if (configured !== undefined) return isSentOnce(program, configured, ref) ? undefined : writtenLayer(program, configured);
+  if (configured !== undefined) return isSentOnce(program, configured, ref) ? undefined : writtenRetry(program, configured);
   const facts = factsOf(program, callee);
   if (facts?.form !== 'operation' || failingOver.has(callee.library.category)) return undefined;
   const place = placesOf(program, ref, callee).find(({ options }) => says(program, facts, options));
-  if (place === undefined) return isOwnMaking(callee.on) ? defaultLayer(program, ref, callee, facts) : undefined;
-  const asked: Asked = { program, facts, options: place.options };
-  if (!isRepeated(program, ref, callee, asked)) return undefined;
-  return optionLayer(asked, { unit: place.ref.unit, call: place.ref.call }, callee.library.title);
+  if (place === undefined && !isOwnMaking(callee.on)) return undefined;
+  const asked: Asked = { program, facts, options: place?.options ?? { is: 'undefined' } };
+  return isRepeated(program, ref, callee, asked) ? { asked, at: place?.ref ?? ref, by: place === undefined ? 'default' : 'option', library: callee.library.title } : undefined;
 }
 
 // ------------------------------------------------------------------------------------------------ where it is set
@@ -89,20 +106,6 @@ function isOwnMaking(on: LibraryValue | undefined): boolean {
 }
 
 // ------------------------------------------------------------------------------------------------ as layers
-
-function optionLayer(asked: Asked, { unit, call }: CallRef, library: string): RetryLayer | undefined {
-  const attempts = attemptsAsked(asked);
-  const factor = factorOf(attempts);
-  if (factor === 'none' || factor.attempts === undefined) return undefined;
-  return { location: locate(unit, call.span), what: calleeName(unit, call), by: 'option', library, ...factor, ...toldBy(asked.facts) };
-}
-
-function defaultLayer(program: Program, ref: CallRef, callee: OperationCallee, facts: RetryFacts): RetryLayer | undefined {
-  const asked: Asked = { program, facts, options: { is: 'undefined' } };
-  const factor = factorOf(attemptsAsked(asked));
-  if (factor === 'none' || !isRepeated(program, ref, callee, asked)) return undefined;
-  return { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'default', library: callee.library.title, ...factor, ...toldBy(facts) };
-}
 
 function toldBy({ attempts, answers }: RetryFacts): Pick<RetryLayer, 'off' | 'answers'> {
   const [path] = attempts.paths;
@@ -159,6 +162,6 @@ function recordConfigured(program: Program, ref: CallRef, index: Map<object, Opt
   }
 }
 
-function writtenLayer(program: Program, { ref, facts, options, callee }: OptionSite): RetryLayer | undefined {
-  return optionLayer({ program, facts, options }, ref, callee.library.title);
+function writtenRetry(program: Program, { ref, facts, options, callee }: OptionSite): LibraryRetry {
+  return { asked: { program, facts, options }, at: ref, by: 'option', library: callee.library.title };
 }

@@ -10,7 +10,15 @@ import { isWaitedFor } from './waited.ts';
 
 /** Those that are written into the call are read with the function around it; members of an object are not. */
 export function handedByName(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
-  return handedByNameFor(program, ref, callee, 'waited for', callsWaitedFor);
+  const handed = handedByNameFor(program, ref, callee, 'waited for', callsWaitedFor);
+  return callee.is === 'operation' && callee.operation.is === 'bound' && handed.length === 0 ? madeWith(program, callee.on?.creation) : handed;
+}
+
+/** `breaker.fire(id)` runs what `new CircuitBreaker(load)` was given. */
+function madeWith(program: Program, creation: CallRef | undefined): readonly FunctionValue[] {
+  if (creation === undefined) return [];
+  const given = callees(program, creation).flatMap((made) => (made.is === 'operation' && made.operation.is === 'bound' ? argumentsRun(program, creation, made) : []));
+  return given.flatMap((one) => optionsOf(one)).filter((one) => one.is === 'function');
 }
 
 function callsWaitedFor({ unit, function: id }: FunctionValue): readonly CallEvent[] {

@@ -1,11 +1,11 @@
 /** Transactions of a file, and the calls in them that leave for another service. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
-import { reachOfCall } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { TransactionSite } from '../program-facts.ts';
 import { callersOf } from '../reach/callers.ts';
+import { waitsUnseen } from '../reach/waits-unseen.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../reach/outgoing.ts';
 import { isForWantOfMemory } from '../reach/remembered.ts';
 import { firstOpen, stepsOf, type Closes } from '../reach/ruled-out.ts';
@@ -40,7 +40,7 @@ function siteOf(program: Program, unit: FileUnit, body: Body, told: Set<CallEven
     what: opening.what,
     opened: locate(opening.ref.unit, opening.ref.call.span),
     calls: byStatement(body.calls, calls.map(({ call, reached }) => ({ call, told: leavingCall(program, unit, call, reached) }))),
-    complete: found.length > 0 || statements.every((call) => reachOfCall(program, { unit, call }).complete),
+    complete: found.length > 0 || !statements.some((call) => waitsUnseen(program, { unit, call })),
     ...(calls.length === 0 && excused !== undefined ? { excused } : {}),
     ...(opening.unused === true ? { unused: true } : {}),
     ...(program.files === undefined && doesMore(program, unit, body) && statements.some((call) => parametersCalled(program, { unit, call }).length > 0) ? { callersUnseen: true } : {}),

@@ -28,7 +28,7 @@ function leavesWhenDeployed(unit: FileUnit, node: Node): boolean {
 }
 
 /** Loops, cases and labels are left by jumps that go on behind them. */
-function alwaysLeaves(node: Node): boolean {
+export function alwaysLeaves(node: Node): boolean {
   switch (node.kind) {
     case 'return':
     case 'throw':

@@ -43,6 +43,7 @@ describe('registrations', () => {
 describe('files', () => {
   test.each<[string, string, string, string[]]>([
     ['a route file', 'app/(shop)/orders/[id]/route.ts', `export async function GET() {} export const POST = async () => undefined; export const dynamic = 'auto';`, ['request /orders/[id] 1', 'request /orders/[id] 1']],
+    ['one that takes the rest of the path', 'app/files/[...key]/route.ts', 'export async function GET() {}', ['request /files/[...key] 1']],
     ['a wrapped one', 'app/orders/route.ts', `import { withSession } from 'x'; export const GET = withSession(async () => undefined);`, ['request /orders 1']],
     ['an API page', 'src/pages/api/health/live.ts', `export default function handler() {}`, ['request /api/health/live 1']],
     ['the page of a folder', 'pages/api/orders/index.ts', `export default function handler() {}`, ['request /api/orders 1']],

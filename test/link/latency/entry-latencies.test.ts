@@ -37,6 +37,33 @@ describe('the worst case of an entry point', () => {
     });
   });
 
+  it.each([
+    'await request.services.billing.charge(id);',
+    'await request.services.billing.charge(id).catch(() => undefined);',
+    'await new Orders(request.services.billing).pay(id);',
+  ])('is not known where it waits for a method of something that is not known: %s', (statement) => {
+    const orders = 'class Orders { constructor(private readonly billing: unknown) {} pay(id: string) { return this.billing.charge(id); } }';
+    expect(latencyOf(`${orders} app.post('/orders', async (request, response) => { await read('a', 2000); ${statement} response.end(); });`)).toMatchObject({
+      ms: 2000, end: 'unknown', because: expect.stringMatching(/^what \S+\.charge does is not known$/) as string, more: true,
+    });
+  });
+
+  it('stays known where it reads a body, works on lists and answers', () => {
+    const handler = `async (request, response) => { const rows = await (await read('a', 2000)).json(); return response.status(200).send(rows.filter(Boolean).map(String)); }`;
+    expect(latencyOf(`app.get('/stock', ${handler});`)).toMatchObject({ ms: 2000, end: 'known' });
+  });
+
+  it('is called by the name under which a procedure is kept', () => {
+    const router = `import { initTRPC } from '@trpc/server'; const t = initTRPC.create();`;
+    const procedure = `t.procedure.input(z.string()).mutation(({ input }) => read(input, 2000))`;
+    expect(latencyOf(`${router} export const orders = t.router({ cancelOrder: ${procedure} });`).entry.what).toBe('mutation cancelOrder');
+    expect(latencyOf(`${router} export const cancelOrder = ${procedure};`).entry.what).toBe('mutation cancelOrder');
+  });
+
+  it('is called by its method where a decorator gives no name', () => {
+    expect(latencyOf(`import { Mutation } from '@nestjs/graphql'; class Orders { @Mutation(() => String) cancelOrder() { return read('a', 2000); } }`).entry.what).toBe('Mutation cancelOrder');
+  });
+
   it('says where it has no bound, and why it is not known', () => {
     const open = latencyOf(`app.post('/orders', async (request, response) => { await read('a', 2000); await fetch('https://pay.acme.dev'); response.end(); });`);
     expect(open).toMatchObject({ ms: 2000, end: 'unbounded', because: 'fetch has no deadline', formula: '2 s + ∞', requests: 2 });
@@ -105,5 +132,34 @@ describe('the time after which a server gives up', () => {
     ['a value that is not known', `import timeout from 'connect-timeout'; app.use(timeout(process.env.TIMEOUT)); app.get('/stock', ${slow});`],
   ])('is not told by %s', (_name, text) => {
     expect(latencyOf(text)).not.toHaveProperty('bound');
+  });
+});
+
+describe('how the pieces of a handler are nested', () => {
+  const around = `import pLimit from 'p-limit'; import Redlock from 'redlock'; import CircuitBreaker from 'opossum';
+    const one = () => read('a', 1000); const two = () => read('b', 2000);
+    const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+    const all = (ids: string[]) => Promise.all(ids.map(() => two()));
+    const limit = pLimit(2); const redlock = new Redlock([]); const breaker = new CircuitBreaker(two, { timeout: 1500 });`;
+
+  it.each([
+    ['if (request.query.fast) { await one(); return; } await two();', { ms: 2000, end: 'known', requests: 1 }],
+    ['await one(); if (request.query.bad) { await two(); throw new Error(); } await one();', { ms: 3000, formula: '1 s + 2 s', requests: 2 }],
+    ['if (request.query.more) await one(); await two();', { ms: 3000, requests: 2 }],
+    ['switch (request.query.by) { case 1: await one(); case 2: await two(); break; default: await two(); }', { ms: 3000 }],
+    ['await Promise.race([one(), two()]);', { ms: 1000, end: 'known', requests: 2 }],
+    ["await Promise.race([two(), fetch('https://pay.acme.dev')]);", { ms: 2000, end: 'known' }],
+    ['await Promise.any([one(), two()]);', { ms: 2000 }],
+    ['await Promise.all(request.body.ids.map(() => two()));', { ms: 2000, end: 'known', more: true }],
+    ['await all(request.body.ids);', { ms: 2000, end: 'known', more: true }],
+    ['await one(); await wait(500);', { ms: 1500, end: 'known', formula: '1 s + 500 ms' }],
+    ['await one(); await wait(request.body.pause);', { ms: 1000, end: 'unknown', because: 'a delay that is not known' }],
+    ['await limit(two);', { ms: 2000, requests: 1 }],
+    ['for (let n = 0; n < 2; n++) { await two(); try { return await one(); } catch { await wait(100); } }', { ms: 4100, end: 'unknown', formula: '2 × 1 s + 100 ms + 2 s', more: true }],
+    ['await limit(() => two());', { ms: 2000, end: 'unknown', because: 'it waits for its turn in a limiter' }],
+    ["await redlock.acquire(['stock'], 5000); await one();", { ms: 1000, end: 'unknown', because: 'how long it waits for the lock is not known' }],
+    ['await breaker.fire();', { ms: 1500, end: 'known' }],
+  ])('%s', (body, expected) => {
+    expect(latencyOf(`${around} app.get('/stock', async (request, response) => { ${body} response.end(); });`)).toMatchObject(expected);
   });
 });

@@ -19,6 +19,10 @@ describe('the worst case of a remote call', () => {
     expect(latencyIn(`export const read = (signal: AbortSignal) => fetch('https://stock.acme.dev', { signal });`).end).toBe('unknown');
   });
 
+  it('is not asked of a subscription', () => {
+    expect(latencyIn(`import Redis from 'ioredis'; const redis = new Redis({ commandTimeout: 500 }); await redis.subscribe('orders'); await redis.get('open');`)).toMatchObject({ ms: 500 });
+  });
+
   it('is capped by a race around it', () => {
     expect(latencyIn(`export const read = () => Promise.race([fetch('https://stock.acme.dev'), new Promise((_, reject) => setTimeout(reject, 3000))]);`)).toMatchObject({ ms: 3000, end: 'known' });
   });
@@ -38,6 +42,11 @@ describe('the worst case of a remote call', () => {
 
   it('multiplies what the library does by itself', () => {
     const text = `import OpenAI from 'openai'; const client = new OpenAI({ timeout: 10_000 }); export const ask = () => client.chat.completions.create({ model: 'small', messages: [] });`;
-    expect(latencyIn(text)).toMatchObject({ ms: 30_000, formula: '3 × 10 s', requests: 3 });
+    expect(latencyIn(text)).toMatchObject({ ms: 31_500, end: 'known', formula: '3 × 10 s + 1.5 s', requests: 3 });
+  });
+
+  it('is not known where the library is told from outside how often to try', () => {
+    const text = `import OpenAI from 'openai'; const client = new OpenAI({ timeout: 10_000, maxRetries: Number(process.env.RETRIES) }); export const ask = () => client.models.list();`;
+    expect(latencyIn(text)).toMatchObject({ ms: 10_000, end: 'unknown', because: 'how often it is tried is not known' });
   });
 });

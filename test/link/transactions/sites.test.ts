@@ -116,3 +116,35 @@ describe('calls in a transaction', () => {
     `)).toEqual(['walk']);
   });
 });
+
+describe('a transaction without a call to another service', () => {
+  const isComplete = (work: string) => transactionsIn(`
+    import { pick, later } from 'some-helpers';
+    const brief = (order) => pick(order, 'id');
+    const settle = async (context) => { await context.billing.charge(); };
+    export const save = (order, context) => prisma.$transaction(async (tx) => { ${work} });
+  `).map(({ complete }) => complete);
+
+  it.each([
+    "await tx.order.create({ data: pick(order, 'id') });",
+    'await tx.order.create({ data: brief(order) });',
+    'context.logger.info(order.lines.length); await tx.order.deleteMany();',
+  ])('is seen whole though it calls what is not known, and does not wait for that: %s', (work) => {
+    expect(isComplete(work)).toEqual([true]);
+  });
+
+  it.each([
+    'await later(order);',
+    'await context.billing.charge(order);',
+    'await settle(context);',
+    'await Promise.all([tx.order.deleteMany(), context.billing.charge(order)]);',
+    'await Promise.all(order.lines.map((line) => context.billing.charge(line)));',
+  ])('is not seen whole where it waits for what is not known: %s', (work) => {
+    expect(isComplete(work)).toEqual([false]);
+  });
+});
+
+it('what is asked of the handle of a transaction goes to its database, whichever that is', () => {
+  const sites = transactionsIn(`import { db } from '@acme/db'; export const save = (id) => db.transaction(async (tx) => { await tx.update(orders).set({ id }); await tx.query.orders.findFirst(); });`);
+  expect(sites.map(({ complete }) => complete)).toEqual([true]);
+});
