@@ -9,7 +9,7 @@ import { timeoutsOf } from './timeouts-of-dependency.ts';
 /** One row for each client that is made, and one for the ad-hoc calls of each function. Sorted by library, name and place. */
 export function dependencyTable({ sites }: Reviewed): readonly Dependency[] {
   const groups = new Map<string, [DeadlineSite, ...DeadlineSite[]]>();
-  for (const site of sites.flatMap((file) => file.deadlines)) {
+  for (const site of sites.flatMap((file) => file.deadlines).filter((one) => !handsOn(one))) {
     const key = rowKey(site);
     const group = groups.get(key);
     if (group) group.push(site);
@@ -19,6 +19,11 @@ export function dependencyTable({ sites }: Reviewed): readonly Dependency[] {
   const rows = [...groups.values()];
   const latencies = sites.flatMap((file) => file.latencies);
   return rows.map((group) => rowOf(group, { constructs, latencies }, rows)).sort(compareRows);
+}
+
+/** An own function between the caller that sets the deadline and the call that gets it: both of those have a row. */
+function handsOn({ subject, deadline }: DeadlineSite): boolean {
+  return subject === 'wrapper' && deadline.kind === 'unknown' && deadline.elsewhere === true;
 }
 
 function rowKey({ subject, library, callee, kind, location }: DeadlineSite): string {

@@ -23,6 +23,8 @@ export function textOf({ end, ms, formula, because }: Pick<RemoteLatency, 'end' 
   const shown = formula === figure || formula === '' ? figure : `${figure} = ${formula}`;
   if (end === 'known') return shown;
   const reason = because === undefined ? end : `${end === 'unbounded' ? 'unbounded' : 'unknown'}: ${because}`;
-  // A formula without a figure says no more than the reason does.
-  return ms > 0 ? `at least ${figure}, ${formula}; ${reason}` : /\d/.test(formula) ? `${reason}, ${formula}` : reason;
+  // A formula without a figure says no more than the reason does, and `5 s + ?` no more than 'at least 5 s'.
+  if (ms === 0) return /\d/.test(formula) ? `${reason}, ${formula}` : reason;
+  const saysMore = /\d/.test(formula) && formula.replace(/(?: \+ [?∞])+$/, '') !== figure;
+  return `at least ${figure}${saysMore ? `, ${formula}` : ''}; ${reason}`;
 }

@@ -1,5 +1,5 @@
 import { duration } from '../rules/define-rule.ts';
-import type { FileSites } from '../src/link/program-facts.ts';
+import type { Deadline, FileSites } from '../src/link/program-facts.ts';
 import type { LeanName } from './item.ts';
 import type { Lean } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
@@ -9,7 +9,7 @@ type LeanFunction = (reviewed: Reviewed) => Lean;
 /** What the recognised sites suggest where no rule judges. */
 export const factLeans = {
   'effective-timeouts': ({ sites }) => {
-    const deadlines = sites.flatMap((file) => file.deadlines).map(({ deadline }) => deadline);
+    const deadlines = sites.flatMap((file) => file.deadlines).map(({ deadline }) => deadline).filter(isAsked);
     const finite = deadlines.flatMap((one) => ((one.kind === 'set' || one.kind === 'default') && one.ms !== undefined ? [one.ms] : []));
     const none = deadlines.filter(({ kind }) => kind === 'none').length;
     const longest = finite.length > 0 ? [`The longest known deadline is ${duration(Math.max(...finite))}.`] : [];
@@ -20,7 +20,8 @@ export const factLeans = {
     return noBecause(unique(quiet.map(({ title }) => `${title} retries by itself, without jitter.`)));
   },
   'retried-errors': ({ sites }) => {
-    const all = sites.flatMap((file) => file.retries);
+    // To connect again after any failure is what a connection's keeper is there for.
+    const all = sites.flatMap((file) => file.retries).filter(({ purpose }) => purpose !== 'connection');
     const blind = all.filter(({ retries }) => retries === 'all').length;
     return blind > 0 ? noBecause([`${blind} of ${all.length} retry constructs run again whatever fails.`]) : { towards: 'neither', because: [] };
   },
@@ -44,6 +45,11 @@ export const factLeans = {
   },
   'policy-places': ({ sites }) => policyPlaces(sites),
 } as const satisfies Partial<Record<LeanName, LeanFunction>>;
+
+/** As item 1.1 counts them. */
+function isAsked(deadline: Deadline): boolean {
+  return deadline.kind !== 'not-applicable' && (deadline.kind !== 'unknown' || deadline.elsewhere !== true);
+}
 
 /** Stores that are no lock service; a lock on them is the repository's own. */
 const GENERAL_STORES = /^(ioredis|redis|mongo|pg|mysql|prisma|typeorm|knex|sequelize)/;

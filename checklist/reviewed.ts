@@ -1,6 +1,7 @@
 import type { Analysis } from '../src/engine-result.ts';
 import type { FileSites, Location } from '../src/link/program-facts.ts';
 import type { FileContext, Finding, Judgement } from '../rules/finding.ts';
+import { asJudged } from './as-judged.ts';
 import { siteKey } from './place.ts';
 import type { Repository, Tool } from './review.ts';
 
@@ -48,7 +49,7 @@ export function selectReviewed(analysis: Analysis, meta: ReviewMeta): Reviewed {
     judgements: analysis.judgements.filter(({ location }) => inside.has(location.path)),
     findings,
     findingAt: new Map(findings.map((finding) => [findingKey(finding.rule, finding.location), finding])),
-    sites: analysis.sites.filter(({ path }) => inside.has(path)),
+    sites: asJudged(analysis.sites.filter(({ path }) => inside.has(path)), analysis.judgements),
     unread: analysis.warnings.map(({ path }) => path).filter((path) => SOURCE.test(path) && !read.has(path)),
     artefacts: meta.artefacts,
     date: meta.date,

@@ -22,7 +22,7 @@ function timeoutOf(deadline: Deadline): TimeoutFacts {
     case 'default': return { state: 'default', ...limitOf(deadline.coverage, deadline.ms), text: `${textOf(deadline.coverage, deadline.ms, '')}, the library's default` };
     case 'none': return { state: 'none', text: NONE[deadline.cause] };
     case 'not-applicable': return { state: 'not-applicable', text: NO_NEED[deadline.why] };
-    case 'unknown': return { state: 'unknown', text: `unknown: ${deadline.reason}` };
+    case 'unknown': return deadline.elsewhere === true ? { state: 'not-applicable', text: 'as its callers set it' } : { state: 'unknown', text: `unknown: ${deadline.reason}` };
   }
 }
 

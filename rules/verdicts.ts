@@ -11,8 +11,9 @@ export function notApplicable(location: Location, reason: string): SiteVerdict<n
   return { verdict: 'not-applicable', location, reason };
 }
 
-export function unknown(location: Location, { reason, seen }: Pick<Unknown, 'reason' | 'seen'>): SiteVerdict<never> {
-  return { verdict: 'unknown', location, reason, ...(seen && { seen }) };
+/** What another site answers for is not counted as unknown a second time. */
+export function unknown(location: Location, { reason, seen, elsewhere }: Omit<Unknown, 'kind'>): SiteVerdict<never> {
+  return elsewhere === true ? notApplicable(location, reason) : { verdict: 'unknown', location, reason, ...(seen && { seen }) };
 }
 
 type Break<MessageId extends string> = Extract<SiteVerdict<MessageId>, { verdict: 'breaks' }>;

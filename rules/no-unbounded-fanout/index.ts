@@ -48,7 +48,7 @@ export default defineRule<Options, MessageId>({
 function judgeFanOut({ location, what, collection, call, underWay, pooled, size, related }: FanOut, { unseen }: Options): SiteVerdict<MessageId> {
   switch (size.kind) {
     case 'bounded': return holds(location, `bounded by ${size.by}`);
-    case 'unknown': return unknown(location, size);
+    case 'unknown': return unknown(location, { ...size, reason: `the length of the list is not known: ${size.reason}` });
     case 'unbounded':
       if (size.unseen === true && !unseen) return unknown(location, { reason: `${size.why}, and nothing shows that it is long` });
       if (pooled === true && !unseen) return unknown(location, { reason: 'they are queries, which wait for a connection of the pool' });

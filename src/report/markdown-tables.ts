@@ -78,5 +78,5 @@ function protectsText({ seen, complete, effects }: Lock['section']): string {
   if (seen === 'elsewhere') return 'what its callers bring';
   const shown = effects.slice(0, PLACES).map(({ callee, fence }) => `${code(callee)} (fence: ${fence})`);
   const more = effects.length > PLACES ? [`${effects.length - PLACES} more`] : [];
-  return [...shown, ...more, ...(complete ? [] : ['and what could not be followed'])].join('<br>') || 'no write that was seen';
+  return [...shown, ...more, ...(complete ? [] : [`${shown.length > 0 ? 'and ' : ''}what could not be followed`])].join('<br>') || 'no write that was seen';
 }

@@ -36,6 +36,18 @@ describe('the dependency table', () => {
     expect(row).toMatchObject({ calls: 3, timeouts: [{ state: 'none', text: 'none', sites: 2 }, { state: 'unknown', text: 'unknown: timeout comes from env HTTP_TIMEOUT', sites: 1 }] });
   });
 
+  it('has no row for an own function that only hands the deadline on', () => {
+    const deadline = { kind: 'unknown', reason: 'it is judged at its callers', elsewhere: true } as const;
+    const deadlines = [deadlineSite(at('a.ts', 1), { callee: 'fetch', deadline }), deadlineSite(at('a.ts', 5), { subject: 'wrapper', callee: 'getJson', deadline })];
+    expect(review({ sites: [sites('a.ts', { deadlines })] }).dependencies).toMatchObject([{ name: 'fetch', timeouts: [{ state: 'not-applicable', text: 'as its callers set it' }] }]);
+  });
+
+  it('leaves open what the items leave open: a call in code that nobody uses', () => {
+    const reason = 'nothing here imports this file';
+    const judgements = [judgement('require-timeout', 'unknown', at('a.ts', 1), { reason })];
+    expect(review({ sites: [sites('a.ts', { deadlines: [deadlineSite(at('a.ts', 1))] })], judgements }).dependencies).toMatchObject([{ timeouts: [{ state: 'unknown', text: `unknown: ${reason}` }] }]);
+  });
+
   it('shows the code that tries a call again, and whether its writes carry a key', () => {
     const post = at('a.ts', 1);
     const construct = retry(at('a.ts', 9), { runs: [{ location: post, callee: 'fetch', library: fetch, effect: 'write', key: 'stable' }] });
@@ -61,6 +73,7 @@ describe('the dependency table', () => {
     const place = at('a.ts', 1);
     const textOf = (end: 'unknown' | 'unbounded', because: string, ms: number, formula: string) =>
       review({ sites: [sites('a.ts', { deadlines: [deadlineSite(place)], latencies: [{ location: place, library: 'fetch', ms, end, because, formula }] })] }).dependencies[0]?.latency?.text;
+    expect(textOf('unbounded', 'fetch has no deadline', 5000, '5 s + ∞')).toBe('at least 5 s; unbounded: fetch has no deadline');
     expect(textOf('unbounded', 'fetch has no deadline', 0, '∞')).toBe('unbounded: fetch has no deadline');
     expect(textOf('unknown', 'how often it is tried is not known', 5000, '? × 5 s')).toBe('at least 5 s, ? × 5 s; unknown: how often it is tried is not known');
   });

@@ -85,7 +85,7 @@ describe('artefacts', () => {
     const root = scratch({
       'docs/adr/0001-queues.md': '', 'docs/adr/README.md': '', 'docs/adr/template.md': '',
       'k8s/orders.yaml': 'apiVersion: apps/v1\nkind: Deployment\n', 'k8s/mesh.yaml': 'apiVersion: networking.istio.io/v1\nkind: DestinationRule\n',
-      'compose.yaml': '', 'chart/Chart.yaml': '', 'config.yaml': 'kind: Deployment\n',
+      'compose.yaml': '', 'test/setup/compose.yaml': '', 'docker-compose.e2e.yml': '', 'chart/Chart.yaml': '', 'config.yaml': 'kind: Deployment\n',
       'package.json': '{"dependencies":{"opossum":"^8"}}', 'sub/package.json': '{"devDependencies":{"nock":"1","opossum":"8"}}', 'broken/package.json': '{',
     });
     expect(findArtefacts(root)).toEqual({

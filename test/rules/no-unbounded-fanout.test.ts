@@ -30,6 +30,6 @@ describe('no-unbounded-fanout', () => {
   });
 
   it('is silent where it cannot see', () => {
-    expect(judge({ size: { kind: 'unknown', reason: 'where the list is filled' } })).toMatchObject({ verdict: 'unknown', reason: 'where the list is filled' });
+    expect(judge({ size: { kind: 'unknown', reason: 'where the list is filled' } })).toMatchObject({ verdict: 'unknown', reason: 'the length of the list is not known: where the list is filled' });
   });
 });

@@ -23,11 +23,14 @@ function listFiles(host: DiskHost, directory = ''): readonly string[] {
 const DECISION = /(^|\/)(adrs?|decisions|decision-records|rfcs?)\/[^/]+\.(md|mdx|adoc|rst)$/i;
 const NO_DECISION = /(^|\/)(readme|index|template[^/]*|\d*-?template)\.\w+$/i;
 const COMPOSE = /(^|\/)(docker-)?compose[^/]*\.ya?ml$/i;
+/** What starts the neighbours of a test says nothing of how the service is run. */
+const FOR_TESTS = /(^|[/._-])(tests?|e2e|fixtures)[/._-]/i;
 const MESH = /^kind:\s*(DestinationRule|VirtualService|ServiceProfile|BackendTrafficPolicy|CiliumEnvoyConfig)\s*$/m;
 const WORKLOAD = /^kind:\s*(Deployment|StatefulSet|DaemonSet|CronJob|Job|PodDisruptionBudget|HorizontalPodAutoscaler)\s*$/m;
 
 function kindOf(path: string, host: DiskHost): ArtefactKind | undefined {
   if (DECISION.test(path)) return NO_DECISION.test(path) ? undefined : 'decision-record';
+  if (FOR_TESTS.test(path)) return undefined;
   if (COMPOSE.test(path)) return 'compose';
   if (/(^|\/)Chart\.yaml$/.test(path)) return 'helm';
   return /\.ya?ml$/.test(path) ? kindOfManifest(host.readText(path) ?? '') : undefined;

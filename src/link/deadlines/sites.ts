@@ -21,6 +21,7 @@ import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwa
 import { withCallers } from './given-by-callers.ts';
 import { isHandedIn } from './handed-in.ts';
 import { ineffectiveAt } from './ineffective.ts';
+import { unlessJudgedAtCallers } from './judged-at-callers.ts';
 import { absentOutcome, toDeadline, type Outcome } from './outcome.ts';
 import { listedSites } from './listed.ts';
 import { isLetGo, needsNone } from './needs-none.ts';
@@ -56,13 +57,13 @@ export function deadlinesOf(program: Program, unit: FileUnit): DeadlineFindings 
     if (call.construct || found.some(({ is }) => is === 'parameter')) deadlines.push(...ownCauseSites(program, ref), ...givenFactorySites(program, ref, callee));
     if (callee === undefined) continue;
     if (callee.is === 'function') {
-      deadlines.push(...wrapperSites(program, ref, callee));
+      deadlines.push(...wrapperSites(program, ref, callee).map((site) => unlessJudgedAtCallers(program, ref, site)));
       continue;
     }
     const options = ineffectiveAt(program, ref, callee);
     ineffective.push(...options);
     const site = siteAt(program, ref, callee, options);
-    if (site !== undefined) direct.set(call, site);
+    if (site !== undefined) direct.set(call, unlessJudgedAtCallers(program, ref, site));
   }
   deadlines.push(...joinAlternatives(unit, direct), ...listedSites(program, unit));
   return { deadlines: asRunHere(program, unit, deadlines), ineffective };

@@ -26,4 +26,6 @@ export interface Unknown {
   readonly reason: string;
   /** Why a host may see less (architecture.md, decision 1); absent: no host knows. */
   readonly seen?: 'injected' | 'only-from-importers' | 'process-wide' | 'importer-exempts';
+  /** Another site answers for it, so that it is no open question. */
+  readonly elsewhere?: true;
 }

@@ -46,7 +46,7 @@ function triedBy(around: Around, reached: readonly Outgoing[], { retries, decide
   if (retries === 'some' || retries === 'listed' || retries === 'nothing-done') return { kind: 'some' };
   if (retries === 'unknown') return { kind: 'unknown', reason: 'which errors are tried again' };
   const tried = triedAgain(around, reached);
-  return tried.kind === 'all' && decidedIn !== undefined ? { kind: 'unknown', reason: `it is judged in ${decidedIn}, once` } : tried;
+  return tried.kind === 'all' && decidedIn !== undefined ? { kind: 'unknown', reason: `it is judged in ${decidedIn}, once`, elsewhere: true } : tried;
 }
 
 // ------------------------------------------------------------------------------------------------ where it stands

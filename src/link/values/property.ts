@@ -28,7 +28,7 @@ export function property(program: Program, value: Abstract, name: string): Abstr
     case 'global':
       return globalMember(program, value, name);
     case 'unknown':
-      return byType(program, value.type, name, (type) => ({ ...value, reason: `a member of ${value.reason}`, type }));
+      return byType(program, value.type, name, (type) => ({ ...value, reason: value.reason.startsWith('a member of ') ? value.reason : `a member of ${value.reason}`, type }));
     case 'undefined':
       return absent;
     case 'constant':
@@ -72,7 +72,7 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
     case 'element':
       return elementMember(program, value, name);
     default:
-      return memberOfFunction(program, value, name) ?? unknown(`a member of a ${value.is}`);
+      return memberOfFunction(program, value, name) ?? unknown(value.is === 'environment' ? 'a member of a setting of the environment' : `a member of a ${value.is}`);
   }
 }
 
@@ -191,7 +191,7 @@ function lastWrite(program: Program, ref: Ref, name: string): Abstract | undefin
 function interfaceProperty(program: Program, value: Extract<Abstract, { is: 'interface' }>, name: string): Abstract {
   const member = interfaceMember(program, value, name);
   if (member !== undefined && member.is !== 'unknown') return member;
-  return unknown(`${value.name} is an interface whose implementation is chosen elsewhere`);
+  return unknown(`the interface ${value.name}, whose implementation is chosen elsewhere`);
 }
 
 function inlineMember(program: Program, value: Extract<Abstract, { is: 'typed' }>, name: string): Abstract {

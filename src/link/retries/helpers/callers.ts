@@ -81,7 +81,7 @@ function isRefusedOnly(ref: CallRef, fn: FunctionValue): boolean {
 
 /** What is wrong in the helper's own body is said there, once. */
 function forCaller(own: Judgement, here: Judgement, name: string): Judgement {
-  const judged: Unknown = { kind: 'unknown', reason: `it is judged in ${name}, once` };
+  const judged: Unknown = { kind: 'unknown', reason: `it is judged in ${name}, once`, elsewhere: true };
   const delay = own.delay.kind === 'none' || own.delay.kind === 'constant' ? judged : here.delay;
   return {
     attempts: own.attempts.kind === 'endless' ? judged : here.attempts,
