@@ -2,6 +2,7 @@ import type { LibraryFacts } from '../schema.ts';
 
 const read = { is: 'remote-call', effect: 'read', judged: 'client' } as const;
 const idempotent = { ...read, effect: 'idempotent' } as const;
+const conditional = { ...idempotent, repeatedWithKey: true } as const;
 const write = { ...read, effect: 'write' } as const;
 const byName = { ...read, effect: 'by-name' } as const;
 const stream = { ...read, effect: 'unknown', stream: true } as const;
@@ -23,7 +24,7 @@ export default {
     File: { instance: 'file' },
     storage: { members: { bucket: { is: 'value', returns: 'bucket' }, '*': byName }, notMembers: [...local, 'hmacKey', 'channel'] },
     bucket: {
-      members: { getSignedUrl: signs, file: { is: 'value', returns: 'file' }, upload: idempotent, combine: idempotent, '*': byName },
+      members: { getSignedUrl: signs, file: { is: 'value', returns: 'file' }, upload: conditional, combine: idempotent, '*': byName },
       notMembers: [...local, 'notification', 'acl', 'iam'],
     },
     file: {
@@ -31,10 +32,10 @@ export default {
         getSignedUrl: signs,
         generateSignedPostPolicyV2: signs,
         generateSignedPostPolicyV4: signs,
-        save: idempotent,
+        save: conditional,
         download: read,
         exists: read,
-        copy: idempotent,
+        copy: conditional,
         move: write,
         createReadStream: stream,
         createWriteStream: stream,
@@ -75,6 +76,8 @@ export default {
       evidence: [
         { kind: 'proven', result: 'lab/results/google-cloud-storage-7.json#retries.client' },
         { kind: 'source', version: '7.22.0', file: 'build/esm/src/storage.js', says: 'maxRetryDelay 64 and totalTimeout 600 are seconds' },
+        { kind: 'source', version: '7.22.0', file: 'build/esm/src/file.js', says: 'save and copy switch their retries off unless they are given a precondition, or the strategy is RetryAlways' },
+        { kind: 'source', version: '7.22.0', file: 'build/esm/src/bucket.js', says: 'so does upload' },
       ],
     },
   },

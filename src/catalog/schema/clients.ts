@@ -7,6 +7,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly effect?: Effect;
   /** It carries a key that the library makes, a new one for each call; for all of its writes `idempotency` says so. */
   readonly keyed?: true;
+  /** The library sends it again only where it is given one of the options of `idempotency`. */
+  readonly repeatedWithKey?: true;
   /** The most items that its answer holds, whatever is asked for; 'all': as many as there are. */
   readonly most?: number | 'all';
   /** Name in `deadlines`; absent: the client's construction answers for it. */

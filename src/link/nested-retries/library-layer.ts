@@ -1,5 +1,5 @@
 /** How the library behind a remote call retries by itself: by options of the call or of its client, or unasked. */
-import { argument } from '../calls/arguments.ts';
+import { argument, optionsArgument } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
@@ -29,12 +29,19 @@ export function libraryLayer(program: Program, ref: CallRef, callee: OperationCa
   const configured = configuredBy(program, callee.on, ref.unit);
   if (configured !== undefined) return isSentOnce(program, configured, ref) ? undefined : writtenLayer(program, configured);
   const facts = factsOf(program, callee);
-  if (facts?.form !== 'operation' || failingOver.has(callee.library.category)) return undefined;
+  if (facts?.form !== 'operation' || failingOver.has(callee.library.category) || lacksKey(program, ref, callee)) return undefined;
   const place = placesOf(program, ref, callee).find(({ options }) => says(program, facts, options));
   if (place === undefined) return isOwnMaking(callee.on) ? defaultLayer(program, ref, callee, facts) : undefined;
   const asked: Asked = { program, facts, options: place.options };
   if (!isRepeated(program, ref, callee, asked)) return undefined;
   return optionLayer(asked, { unit: place.ref.unit, call: place.ref.call }, callee.library.title);
+}
+
+/** An upload that is repeated only under a precondition, and is not seen to have one. */
+function lacksKey(program: Program, ref: CallRef, { operation, library }: OperationCallee): boolean {
+  if (operation.is !== 'remote-call' || operation.repeatedWithKey !== true) return false;
+  const options = optionsArgument(program, ref, 'any');
+  return library.idempotency?.options.every((path) => writtenAt(program, options, path).written.length === 0) ?? true;
 }
 
 // ------------------------------------------------------------------------------------------------ where it is set
