@@ -11,6 +11,6 @@ export { handedIn, type HandedClient } from './handed-in.ts';
 export { listTerms, type Term } from './meanings.ts';
 export { isMemoiser } from './memoisers.ts';
 export { objectHelpers } from './object-helpers.ts';
-export { functionShapes, objectShapes, type FunctionShape, type ObjectShape, type Standing } from './option-shapes.ts';
+export { functionShapes, objectShapes, requeueShape, type FunctionShape, type ObjectShape, type Standing } from './option-shapes.ts';
 export { streams } from './streams.ts';
 export { dispatchers, resolvers, type Dispatcher } from './wiring.ts';

@@ -16,6 +16,8 @@ export interface ObjectShape extends Known {
   readonly holds: Readonly<Record<string, Standing>>;
   /** One of these names too, where the others are words that anybody might use. */
   readonly beside?: readonly string[];
+  /** Only as a member of one of these names, which a framework hands on: settings have the same words. */
+  readonly as?: readonly string[];
   /** Not as that member of an object which has this name too: a framework reads it there, and not the library. */
   readonly notAs?: { readonly member: string; readonly beside: string };
   /** Where the library is in sight, the place is its call and not the option. */
@@ -47,6 +49,7 @@ export const objectShapes: readonly ObjectShape[] = [
   { packages: ['@nestjs/microservices'], retry: 'redis', holds: { transport: { named: 'REDIS' }, 'options.retryAttempts': 'any', 'options.retryDelay': 'any' } },
   { ...nats, holds: { reconnectDelayHandler: 'function' } },
   { ...nats, holds: { reconnectTimeWait: 'any', maxReconnectAttempts: 'any' } },
+  { packages: ['amqp-connection-manager'], retry: 'reconnect', holds: { reconnectTimeInSeconds: 'any' }, as: ['socketOptions', 'connectionManagerOptions'] },
   { ...trigger, holds: { minTimeoutInMs: 'any' } },
   { ...trigger, holds: { randomize: 'any', maxAttempts: 'any' } },
   { packages: ['axios-retry'], retry: 'axiosRetry', holds: { retryDelay: 'function', retries: 'any' }, atCall: true },
@@ -60,3 +63,21 @@ export const functionShapes: readonly FunctionShape[] = [
   { ...throttling, at: 'onSecondaryRateLimit' },
   { ...throttling, at: 'onAbuseLimit' },
 ];
+
+/** Calls by which a consumer gives a message back, to be delivered again without any delay. */
+export interface RequeueShape extends Pick<Known, 'packages'> {
+  /** What they are called on goes by such a name, for a framework often hands it over without a type. */
+  readonly on: RegExp;
+  /** By name, the argument that must be true or left out. */
+  readonly calls: Readonly<Record<string, number>>;
+  /** The member of a message that tells a repeat. */
+  readonly seenBefore: string;
+}
+
+/** amqplib 2.3.1: lib/channel_model.js says where `requeue` stands, and lib/api_args.js that it is true when it is left out. */
+export const requeueShape: RequeueShape = {
+  packages: ['amqplib', 'amqp-connection-manager'],
+  on: /channel(Ref|Wrapper)?$|^ch$/i,
+  calls: { nack: 2, nackAll: 0, reject: 1 },
+  seenBefore: 'redelivered',
+};

@@ -16,6 +16,7 @@ import { isWaitedByNobody } from './judge/nobody-waits.ts';
 import { isRunAtStart, isWaitAtStart } from './judge/start-up.ts';
 import { optionRetries } from './options/option-retries.ts';
 import { jobsEnqueuedAgain } from './put-back/enqueued-again.ts';
+import { messagesGivenBack } from './put-back/given-back.ts';
 import { messagesPutBack } from './put-back/put-back.ts';
 import { redeliveredIn } from './put-back/redelivered.ts';
 import { describeRecursion, recursiveRetries } from './recursion/recognise.ts';
@@ -39,6 +40,7 @@ function findRetries(program: Program, unit: FileUnit): readonly RetryConstruct[
     ...optionRetries(program, unit),
     ...callersIn(program, unit),
     ...messagesPutBack(program, unit),
+    ...messagesGivenBack(program, unit),
     ...jobsEnqueuedAgain(program, unit),
   ];
   return distinctPlaces(found.filter((one) => one !== undefined));

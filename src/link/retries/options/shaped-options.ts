@@ -35,10 +35,11 @@ function stands(unit: FileUnit, written: Written, standing: Standing): boolean {
   return ref !== undefined && wordOf(ref.unit, ref.id) === standing.named;
 }
 
-function isPlaced(unit: FileUnit, id: ValueId, { beside, notAs }: ObjectShape): boolean {
+function isPlaced(unit: FileUnit, id: ValueId, { as, beside, notAs }: ObjectShape): boolean {
   // An enum names figures, for options that stand elsewhere.
   if (unit.facts.bindings.some(({ kind, writes }) => kind === 'enum' && writes.some(({ value }) => value === id))) return false;
   if (beside?.some((name) => memberOf(unit, id, name) !== undefined) === false) return false;
+  if (as?.some((name) => unit.index.objects.some((outer) => memberOf(unit, outer.id, name) === id)) === false) return false;
   return notAs === undefined || !unit.index.objects.some((outer) => memberOf(unit, outer.id, notAs.member) === id && memberOf(unit, outer.id, notAs.beside) !== undefined);
 }
 

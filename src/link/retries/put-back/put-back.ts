@@ -23,7 +23,7 @@ export function messagesPutBack(program: Program, unit: FileUnit): readonly Retr
     if (!sending.test(methodOf(unit, call)) || !isAfterFailure(program, unit, call)) return [];
     const message = messageIn(unit, call);
     if (message === undefined || goesElsewhere(program, unit, call) || !isReceived(program, unit, call, message) || !isSentBack(program, unit, call, message)) return [];
-    return [describe(unit, call)];
+    return [describePutBack(unit, call)];
   });
 }
 
@@ -82,7 +82,7 @@ function namesAnother(program: Program, unit: FileUnit, id: ValueId, destination
   return elsewhere.test(valueName(unit, id)) || (told.is === 'constant' && elsewhere.test(String(told.value)));
 }
 
-function describe(unit: FileUnit, call: CallEvent): RetryConstruct {
+export function describePutBack(unit: FileUnit, call: CallEvent): RetryConstruct {
   return {
     location: locate(unit, call.span),
     form: 'queue',
