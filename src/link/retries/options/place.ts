@@ -4,6 +4,7 @@ import type { Span } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { contains } from '../turns/turn.ts';
 import { writtenAt, type Written } from './written.ts';
 import type { OptionSite } from './site.ts';
 
@@ -13,13 +14,20 @@ export function askingOption(program: Program, site: Pick<OptionSite, 'facts' | 
     const shown = site.facts.form === 'operation' ? (path.split('.')[0] ?? path) : path;
     const asked = writtenAt(program, site.options, path).written;
     // What is only handed through is written by the caller.
-    if (asked.every(({ value }) => value.is === 'parameter')) continue;
+    if (asked.every(isHandedThrough)) continue;
     const [found] = writtenAt(program, site.options, shown).written.filter(({ span }) => span !== undefined);
     const [value] = writtenAt(program, site.options, path).written;
     const written = found ?? value;
     if (written !== undefined) return { ...written, path: shown };
   }
   return undefined;
+}
+
+/** Not `attempts: this.settings.attempts`: another function was given that, and its caller has written no option. */
+function isHandedThrough({ value, unit, span }: Written): boolean {
+  if (value.is !== 'parameter') return false;
+  const given = value.unit.facts.functions[value.function]?.span;
+  return span === undefined || given === undefined || unit !== value.unit || contains(given, span);
 }
 
 /** Not the time after which it ends: that bounds what the library does anyway. */
