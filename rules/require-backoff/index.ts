@@ -116,7 +116,7 @@ function judgeFlat(retry: RetryConstruct, delay: Flat): SiteVerdict<MessageId> {
 /** Of a call that cannot be seen through: who waits before the next attempt waits for somebody else, and so does who counts attempts at whatever is thrown. */
 function triesPeer({ purpose, delay, form, attempts, retries, countsOthers }: RetryConstruct): boolean {
   if (purpose !== 'unknown' || (delay.kind !== 'none' && form !== 'timer')) return true;
-  return attempts.kind === 'finite' && attempts.by === 'count' && retries === 'all' && countsOthers !== true;
+  return attempts.kind === 'finite' && attempts.by === 'count' && (retries === 'all' || form === 'recursion') && countsOthers !== true;
 }
 
 function withoutDelay({ seconds, partly }: Extract<Delay, { kind: 'none' }>): MessageId {

@@ -8,6 +8,7 @@ import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-te
 import { isRunByEngine } from '../judge/by-engine.ts';
 import { delayOf } from '../judge/delay.ts';
 import { unlessEndedByThrow } from '../judge/ended-by-throw.ts';
+import { textsOf } from '../judge/in-words.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
 import { forgets } from '../judge/left-out.ts';
 import { isNotThereYet, tellsNotThere } from '../judge/not-yet.ts';
@@ -152,7 +153,8 @@ export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop
 
 function speaksOfAttempts({ unit, region: { test } }: Loop, { failing }: LoopPaths): boolean {
   const tests = [...(test === undefined ? [] : atomsOf(unit.facts, test, true)), ...failing.flatMap(testsOf)];
-  return tests.some(({ value }) => asksAttempts(unit, value));
+  const said = failing.flatMap(({ failure }) => (failure?.by === 'catch' ? textsOf(unit, callsIn(failure.region.catch?.body ?? [])) : []));
+  return tests.some(({ value }) => asksAttempts(unit, value)) || said.some((text) => /\bretr(?:y|ies)/i.test(text));
 }
 
 function relatedTo(unit: Loop['unit'], tried: readonly CallEvent[]): RetryConstruct['related'] {

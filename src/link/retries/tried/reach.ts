@@ -91,8 +91,15 @@ function isOfLanguage(name: string, call: CallEvent): boolean {
   return languageMethods.has(name) && (!waitedFor(call) || ofTexts.test(name));
 }
 
+/** Stores have these too, and nobody awaits those of a list or a map: `await this.clients.cache.set(key, text)`. */
+const ofStores = /^(?:set|find|push|has|keys)$/;
+
+function isOfOthers(name: string, call: CallEvent): boolean {
+  return languageMethods.has(name) ? call.used === 'awaited' && ofStores.test(name) : waitedFor(call);
+}
+
 function builtinReach(program: Program, ref: CallRef, name: string): Reach | AsReceiver {
-  if (name.startsWith('.')) return !languageMethods.has(name.slice(1)) && waitedFor(ref.call) ? 'unknown' : chainReach(name);
+  if (name.startsWith('.')) return isOfOthers(name.slice(1), ref.call) ? 'unknown' : chainReach(name);
   if (/^Promise\.(race|all|any|allSettled)$/.test(name)) return 'unknown';
   const resolved = name === 'Promise.resolve' ? callOf(ref.unit, ref.call.arguments[0]?.value ?? -1) : undefined;
   if (resolved !== undefined) return reachOfCall(program, { ...ref, call: resolved });
