@@ -83,7 +83,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'default':
       return into(value.value);
     case 'object':
-      return worst(value.members.map((member) => ('value' in member && !isCredential(member) && !isOwnId(loop, member) ? into(member.value) : 'same')));
+      return worst(value.members.map((member) => ('value' in member && !isCredential(member) && !isOfAttempt(member) && !isOwnId(loop, member) ? into(member.value) : 'same')));
     case 'array':
       return isAddedTo(loop, id) ? 'differs' : worst(value.elements.map((element) => into(element.value)));
     case 'rest':
@@ -137,6 +137,11 @@ function isOwnId({ unit }: Again, member: ObjectMember): boolean {
   const value = member.kind === 'property' && /^_?(id|uuid|guid)$/i.test(member.key) ? facts.values[member.value] : undefined;
   const call = value?.kind === 'result' ? facts.calls[value.call] : undefined;
   return call !== undefined && (call.construct || makesIds.test(valueName(unit, call.callee)));
+}
+
+/** `{ attempt: n }` tells a log or an error which turn it is; a nonce and a fee are what one and the same transaction is sent with. */
+function isOfAttempt(member: ObjectMember): boolean {
+  return member.kind === 'property' && /^(attempts?|retry|retries|nonce|gas(Price|Limit)?|max(Priority)?FeePerGas)$/.test(member.key);
 }
 
 /** Something that is looked up or made by the counter. */
