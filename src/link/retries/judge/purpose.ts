@@ -3,6 +3,7 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { callees } from '../../calls/callee.ts';
+import { calledName } from '../../calls/words.ts';
 import { askedByWords } from '../../reach/by-words.ts';
 import { presumedRemote } from '../../reach/presumed.ts';
 import type { CallRef, Frame, FunctionValue } from '../../values/abstract.ts';
@@ -51,7 +52,7 @@ export function purposeOf(program: Program, unit: FileUnit, tried: readonly Call
 
 /** `redlock.using(…)` takes it, runs what is to be done under it, and gives it back. */
 function asksForLock(program: Program, ref: CallRef): boolean {
-  return takesLock(program, ref) || callees(program, ref).some((callee) => callee.is === 'operation' && callee.operation.is === 'lock-section');
+  return takesLock(program, ref) || /^lock|Lock(?![a-z])/.test(calledName(ref.unit, ref.call) ?? '') || callees(program, ref).some((callee) => callee.is === 'operation' && callee.operation.is === 'lock-section');
 }
 
 /** `work()`, where `work` is a parameter of the function around it. */
@@ -72,7 +73,7 @@ const transient = /^(429|503|ECONNREFUSED)$|rate_?limit|too_?many_?requests|thro
 export function isPutRight(program: Program, unit: FileUnit, path: Path): boolean {
   if (path.failure?.by !== 'catch') return false;
   const words = wordsOf(program, unit, path);
-  return (path.repaired && words.some((word) => word !== '') && !words.some(mayLast)) || isOnMachine(words);
+  return (path.repaired && path.waits.length === 0 && words.some((word) => word !== '') && !words.some(mayLast)) || isOnMachine(words);
 }
 
 /** It is the peer's to put right. */

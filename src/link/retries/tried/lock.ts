@@ -4,7 +4,7 @@ import type { Program } from '../../program/program.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { wordIn } from '../../values/word.ts';
 
-const lockers = /^(try)?_?(acquire|lock|obtainLock|getLock|takeLock|setnx)(Lock|_)?$/i;
+const lockers = /^(try)?_?(acquire|lock|obtainLock|getLock|takeLock|setnx|setIf(Absent|NotExists?))(Lock|_)?$/i;
 /** `getOrderLock`, and neither `getBlock` nor `getClock`. */
 const lockersOf = /^[_#]?(try|attempt|acquire|obtain|get|take|insert)\w*(Lock|_lock)$/;
 

@@ -66,7 +66,7 @@ function standsInLine(program: Program, unit: FileUnit, call: CallEvent): boolea
 }
 
 const locking = /^[#_]?(try|with|acquire|obtain|get|take)?_?(lock|mutex)$|^[#_]?(try|with|acquire|obtain|take)\w*(Lock|Mutex|Semaphore)$/;
-const lockText = /(acquir|obtain)\w* .{0,40}\b(lock|mutex|semaphore)\b|\block acquisition/i;
+const lockText = /(acquir|obtain)\w* .{0,40}\b(lock|mutex|semaphore)\b|\block (acquisition|not (acquir|obtain)ed)/i;
 const looking = /^(get|exists|find|read|is|has|check)/;
 
 /** Not who waits for what the holder of the lock will leave in a cache: that one only looks, or has been refused before. */
@@ -81,7 +81,7 @@ function asksForLock(program: Program, { unit, function: id }: Round, call: Call
 
 const underWay = /pending|processing|progress|running|queued|ready|complete|finished|done|succeeded|confirm|active|exist|found|until|poll|check|verif|condition|predicate/i;
 /** What a peer that is overloaded hands back of a batch. */
-const leftOver = /^Unprocessed(Items|Keys)$/;
+const leftOver = /^unprocessed(Items|Keys)?$/i;
 
 /** It goes round where a 429 or a 503 was found, however that is wrapped, or with what was handed back. */
 function isOfPeer(program: Program, unit: FileUnit, call: CallEvent, clean: readonly Path[]): boolean {
