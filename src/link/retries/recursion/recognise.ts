@@ -131,7 +131,7 @@ function retryOf(program: Program, unit: FileUnit, circle: Circle, failing: read
 
 function triesAnother(program: Program, retry: RecursiveRetry): boolean {
   const { unit, circle, failing, turn, tried } = retry;
-  return sameness(program, { unit, turn }, tried) === 'differs' && !isPaced(program, retry) && !handsOnTheSame(program, unit, circle, failing);
+  return sameness(program, { unit, turn }, tried) === 'differs' && !failing.every(({ failure }) => failure?.by === 'test' && failure.contention) && !isPaced(program, retry) && !handsOnTheSame(program, unit, circle, failing);
 }
 
 /** It counts its retries, and waits before each: whatever else it hands on anew, it waits for whoever has failed to recover. */
