@@ -71,7 +71,7 @@ function mayClose(unit: FileUnit, { how, from, to }: Invocation): boolean {
   return how === 'call' && (encloses(unit, to, from) || unit.facts.functions[to]?.kind === 'method');
 }
 
-function encloses(unit: FileUnit, outer: FunctionId, inner: FunctionId): boolean {
+export function encloses(unit: FileUnit, outer: FunctionId, inner: FunctionId): boolean {
   for (let at: FunctionId | undefined = inner; at !== undefined; at = unit.facts.functions[at]?.parent) if (at === outer) return true;
   return false;
 }
@@ -83,7 +83,8 @@ function circlesThrough(unit: FileUnit, net: Net, closing: Invocation): readonly
 
 /** What the timer's callback calls, where it is written in place; else the callback itself. */
 function startsBehind(unit: FileUnit, from: ByFunction, closing: Invocation): readonly FunctionId[] {
-  const inPlace = unit.facts.functions[closing.to]?.parent === closing.from && unit.facts.functions[closing.to]?.kind === 'arrow';
+  const { parent, kind, name } = unit.facts.functions[closing.to] ?? {};
+  const inPlace = parent === closing.from && (kind === 'arrow' || name === undefined);
   const called = inPlace ? (from.get(closing.to) ?? []).filter(({ how }) => how === 'call').map(({ to }) => to) : [];
   return [...new Set([...called, closing.to])];
 }

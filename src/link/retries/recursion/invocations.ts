@@ -55,7 +55,8 @@ function retriesByItself(program: Program, unit: FileUnit, call: CallEvent): boo
   return found.is === 'operation' && found.operation.is === 'retry';
 }
 
-const failures = /^(error|close|closed|end|exit|disconnect|disconnected|abort|aborted|timeout|failed|failure|connectFailed|unexpected-response|connect(ion)?_error|crash)$/i;
+/** Also with what they are said of: `connectFailed`, `connection-lost`, `socket_closed`. */
+const failures = /^(?:(?:connect(?:ion)?|socket|channel|stream|ws)[-_:.]?)?(?:error|closed?|end|exit|disconnect(?:ed)?|abort(?:ed)?|timeout|failed|failure|lost|dropped|reconnecting|unexpected-response|crash)$/i;
 
 function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['how'] {
   const callee = unit.facts.values[call.callee];

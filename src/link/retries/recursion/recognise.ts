@@ -30,13 +30,15 @@ import { callsBehind, callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 import { argumentAt, waitsOf } from '../waits/wait.ts';
 import { beginsAfresh } from './begins-afresh.ts';
-import { circlesIn, type Circle } from './circles.ts';
+import { circlesIn, encloses, type Circle } from './circles.ts';
 import { servesLoop } from './serves-a-loop.ts';
 import { isImpossible } from './impossible.ts';
 import { frameOver } from './handed-over.ts';
 import { delayedRun } from './own-timers.ts';
 import type { Invocation } from './invocations.ts';
-import { isNoPoll } from './no-poll.ts';
+import { isNoPoll, isPutOff } from './no-poll.ts';
+import { asNamed } from './named-again.ts';
+import { intervalsIn } from './intervals.ts';
 import { isFirstAfterLoss } from './once-there.ts';
 import { handsOnTheSame } from './same-again.ts';
 import { unlessToldApart } from './told-apart.ts';
@@ -64,7 +66,7 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
   for (const circle of circlesIn(program, unit)) {
     const paths = presumedRound(program, unit, circle, ways.through(circle)).map((path) => (isRefuted({ program, unit, function: circle.start }, path) ? { ...path, failure: undefined } : path)).filter((path) => !isPutRight(program, unit, path) && !isOvertaken(program, unit, path) && !isImpossible(program, unit, circle, path) && !leavesOut(program, unit, circle, path) && !makesMissing(program, unit, circle, path));
     const failing = paths.filter(({ failure }) => failure !== undefined);
-    if (failing.length < paths.length) periodic.add(circle.start);
+    if (failing.length < paths.length && !isPutOff(program, unit, circle)) periodic.add(circle.start);
     const retry = failing.length > 0 && (failing.length === paths.length || isNoPoll(unit, circle, paths)) ? retryOf(program, unit, circle, failing) : undefined;
     if (retry !== undefined) candidates.push(retry);
   }
@@ -74,12 +76,13 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
     found.set(call, retry);
   }
   const retries = [...found.values()];
-  return onceEach(retries.filter((retry) => !isFirstAfterLoss(retry, retries)), candidates);
+  const byInterval = intervalsIn(program, unit).flatMap(({ circle, failing }) => (found.has(circle.closing.call) ? [] : (retryOf(program, unit, circle, failing) ?? [])));
+  return [...onceEach(retries.filter((retry) => !isFirstAfterLoss(retry, retries)), candidates), ...byInterval];
 }
 
 function presumedRound(program: Program, unit: FileUnit, { start, closing }: Circle, paths: readonly Path[]): readonly Path[] {
   const isDirect = closing.how === 'call' && closing.from === start;
-  return isDirect ? withPresumed(program, { unit, function: start, body: unit.facts.functions[start]?.body ?? [] }, paths) : paths;
+  return isDirect ? withPresumed(program, { unit, function: start, body: unit.facts.functions[start]?.body ?? [] }, paths) : asNamed(unit, closing, paths);
 }
 
 /** `connect` calls `reconnect`, which waits and calls `connect`: one circle, whichever call of it closes it. */
@@ -153,7 +156,9 @@ function triesByItself(program: Program, unit: FileUnit, { start, chain }: Circl
 /** A handler that asks something else before it calls again has reasons of its own. */
 function decidesFirst(program: Program, unit: FileUnit, { start, chain, closing }: Circle): boolean {
   if (closing.how === 'timer' || !chain.some(({ how }) => how === 'failed-event')) return false;
-  if (chain.length > 2 && !(isConnecting(unit, start) && isRestarting(unit, closing.from))) return true;
+  // Callbacks within callbacks are the function's own doing.
+  const isFar = chain.length > 2 && !chain.every(({ to }) => encloses(unit, start, to));
+  if (isFar && !(isConnecting(unit, start) && isRestarting(unit, closing.from))) return true;
   const call = closing.call?.span[0] ?? 0;
   let asks = false;
   walk(unit.facts.functions[closing.from]?.body ?? [], (node) => {
@@ -176,7 +181,8 @@ function triedRound(program: Program, unit: FileUnit, circle: Circle, failing: r
   const body = unit.facts.functions[circle.start]?.body ?? [];
   const all = callsIn(body).filter((call) => call !== circle.closing.call && !leadsRound(program, unit, circle, call));
   const far = all.filter((call) => reachOfCall(program, { unit, call }) !== 'local');
-  if (far.length > 0 || !circle.chain.some(({ how }) => how === 'failed-event')) return far;
+  if (far.length > 0) return far;
+  if (!circle.chain.some(({ how }) => how === 'failed-event')) return circle.closing.how === 'timer' ? all.filter((call) => connects(unit, call)) : [];
   // What an event tells of may be a socket of any make.
   return (circle.closing.how === 'timer' ? all : all.filter((call) => call.construct && /Socket|Connection$|^EventSource$/.test(calledName(unit, call) ?? ''))).slice(0, 1);
 }

@@ -26,8 +26,17 @@ export function attemptsUntil(program: Program, test: CountingTest, turn: Turn):
   const at = counterAt(program, test.counter, turn, 0);
   const limit = test.limit === undefined ? 0 : constant(program, test.limit);
   if (at === undefined || limit === undefined) return undefined;
-  for (let turns = 0; turns < most; turns++) if (compareNumbers(test.operator, at(turns), limit) !== test.truth) return Math.max(1, turns + madeAfter(test, turn));
+  const ahead = isCountedBefore(test, turn) ? 1 : 0;
+  for (let turns = 0; turns < most; turns++) if (compareNumbers(test.operator, at(turns + ahead), limit) !== test.truth) return Math.max(1, turns + madeAfter(test, turn));
   return undefined;
+}
+
+/** `tries += 1; try { … } catch { if (tries < 3) … }`, with a variable from outside the function: the test sees this turn counted already. */
+function isCountedBefore({ at, counter }: CountingTest, { unit, before }: Turn): boolean {
+  const value = counter.unit === unit ? unit.facts.values[counter.id] : undefined;
+  if (value?.kind !== 'variable' || before === undefined) return false;
+  const [declaration, ...writes] = unit.facts.bindings[value.binding]?.writes ?? [];
+  return declaration !== undefined && writes.some(({ span, value: id }) => before[0] <= span[0] && span[1] <= at && unit.facts.values[id]?.kind === 'binary');
 }
 
 /** A test in the head, or at the beginning of a function that calls itself, is made before the attempt of its turn, any other after it. */
