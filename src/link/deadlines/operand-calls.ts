@@ -19,7 +19,8 @@ export function callsReached(program: Program, unit: FileUnit, operand: ValueId,
       const call = unit.facts.calls[value.call];
       if (call === undefined) return [];
       const callee = unit.facts.values[call.callee];
-      const chained = callee?.kind === 'member' ? into(callee.object) : [];
+      // Of `service.read()` that method is waited for, and none of the others that the object has.
+      const chained = callee?.kind === 'member' && unit.facts.values[callee.object]?.kind !== 'object' ? into(callee.object) : [];
       const inline = callee?.kind === 'function' ? into(call.callee) : localBody(program, unit, call);
       return [call.id, ...chained, ...inline, ...executorCalls(program, unit, call), ...ranCalls(program, unit, call), ...pending(unit, call).flatMap(into)];
     }
