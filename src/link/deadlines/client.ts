@@ -7,6 +7,7 @@ import type { Program } from '../program/program.ts';
 import { optionsOf, type Abstract, type CallRef, type LibraryValue } from '../values/abstract.ts';
 import { setLater } from './ambient.ts';
 import { derivedDeadline, isKept } from './derived.ts';
+import { unlessNeverNamed } from './never-named.ts';
 import { optionsOutcome } from './rows.ts';
 import { absentOutcome, strongest, type Outcome } from './outcome.ts';
 
@@ -61,14 +62,14 @@ export function deadlineFacts(library: LibraryFacts, operation: Operation): Dead
 }
 
 /** What the construction, and whatever is set on the client afterwards, says. */
-export function clientOutcome(program: Program, client: Client): Outcome {
+export function clientOutcome(program: Program, client: Client, isLast = false): Outcome {
   const { facts, creation, value } = client;
   if (facts === undefined) return absentOutcome;
   const overlaid = overlayOutcome(program, client);
   if (overlaid.kind !== 'absent') return overlaid;
   const options = creationOptions(program, creation);
   const packageName = value.library.packages[0];
-  const written = optionsOutcome(program, facts, { place: 'client', options, call: creation, packageName });
+  const written = optionsOutcome(program, facts, { place: 'client', options, call: creation, packageName, isLast });
   const outcomes = [written, ...setLater(program, value, facts, creation), ...urlOutcome(program, client)];
   const outcome = strongest(outcomes);
   if (outcome.kind !== 'absent') return outcome;
@@ -132,8 +133,22 @@ function urlOutcome(program: Program, client: Client): readonly Outcome[] {
   if (url?.carriesOptions !== true || client.creation.call.arguments.length > (url.amongAtMost ?? Infinity)) return [];
   if (url.argument === undefined && url.option === undefined) return [{ kind: 'unknown', reason: 'the connection URL, which is not in the code, may carry a timeout' }];
   const value = urlValue(program, client.creation, url);
-  const open = value !== undefined && optionsOf(value).some(({ is }) => is === 'environment' || is === 'unknown' || is === 'parameter' || is === 'template' || is === 'external' || is === 'computed');
-  return open ? [{ kind: 'unknown', reason: 'the connection URL may carry a timeout' }] : [];
+  const open = value !== undefined && optionsOf(value).some(isOpenAddress);
+  if (!open) return [];
+  const outcome: Outcome = { kind: 'unknown', reason: 'the connection URL may carry a timeout' };
+  return [isByName(program, client.creation, url) ? unlessNeverNamed(program, client.creation.unit, url.option ?? '', value, outcome) : outcome];
+}
+
+/** Of `Sequelize | string` the annotation tells the first alone. */
+function isOpenAddress(value: Abstract): boolean {
+  return ['environment', 'unknown', 'parameter', 'template', 'external', 'computed'].includes(value.is) || (value.is === 'library' && value.injected);
+}
+
+/** It can only stand under its name: what holds that option is no URL itself. */
+function isByName(program: Program, creation: CallRef, { argument: position, option = '' }: { readonly argument?: number; readonly option?: string }): boolean {
+  const steps = option.split('.').slice(0, -1);
+  if (position === undefined && steps.length === 0) return true;
+  return optionsOf(optionAt(program, creationOptions(program, creation), steps.join('.'))).every(({ is }) => is === 'object' || is === 'merged');
 }
 
 /** `new Client(url)`, `new Client({ connectionString: url })`. */

@@ -34,6 +34,11 @@ export function hasCommonCause(program: Program, unit: FileUnit, { ref }: Wrappe
   return causes(program, unit).roots.has(ref.call);
 }
 
+/** Whether some caller is seen to leave out what this call leaves to it. */
+export function isLeftOutBySome(program: Program, { unit, call }: CallRef): boolean {
+  return causes(program, unit).leftOutBySome.has(call);
+}
+
 /**
  * An own client that is injected may be the cause for all its callers, and one file sees too few of them to tell. Where one
  * of its calls sets a deadline, it is meant to be set by each.
@@ -49,6 +54,7 @@ interface Causes {
   readonly roots: ReadonlySet<CallEvent>;
   /** Requests and clients to which some caller gives a deadline. */
   readonly setBySome: ReadonlySet<CallEvent>;
+  readonly leftOutBySome: ReadonlySet<CallEvent>;
 }
 
 interface Callers {
@@ -65,12 +71,12 @@ interface Callers {
 /** A closed world has one index; in an open one a file knows its own calls. */
 function causes(program: Program, unit: FileUnit): Causes {
   const { files } = program;
-  return once(program, 'common causes', files === undefined ? unit : 'program', { at: new Map(), roots: new Set(), setBySome: new Set() }, () => {
+  return once(program, 'common causes', files === undefined ? unit : 'program', { at: new Map(), roots: new Set(), setBySome: new Set(), leftOutBySome: new Set() }, () => {
     const units = files === undefined ? [unit] : files.map((path) => program.unit(path)).filter((one) => one !== undefined);
     const all = [...callersByRoot(program, units).values()];
     const common = all.filter(isCommon);
     const at = common.flatMap((cause) => placesOf(program, cause).map((place) => [place, cause] as const));
-    return { at: new Map(at), roots: rootsOf(common), setBySome: rootsOf(all.filter(({ set }) => set > 0)) };
+    return { at: new Map(at), roots: rootsOf(common), setBySome: rootsOf(all.filter(({ set }) => set > 0)), leftOutBySome: rootsOf(all.filter(({ silent }) => silent.length > 0)) };
   });
 }
 

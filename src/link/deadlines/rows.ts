@@ -9,6 +9,7 @@ import { absent, choose, optionsOf, type Abstract, type CallRef } from '../value
 import { truthOf } from '../values/operators.ts';
 import { durationOutcome } from './duration.ts';
 import { destroysOnTimeout } from './destroy.ts';
+import { unlessNeverNamed } from './never-named.ts';
 import { absentOutcome, either, strongest, type Outcome } from './outcome.ts';
 import { isRuledOut } from './ruled-out.ts';
 import { signalOutcome } from './signal.ts';
@@ -19,10 +20,16 @@ export interface OptionsAt {
   readonly options: Abstract;
   readonly call: CallRef;
   readonly packageName: string | undefined;
+  /** No caller is judged for what it gives. */
+  readonly isLast?: boolean;
 }
 
 export function optionsOutcome(program: Program, facts: DeadlineFacts, at: OptionsAt): Outcome {
-  const all = rowsThatMayHold(program, facts, at).map((row) => ({ row, outcome: rowOutcome(program, row, at) }));
+  const all = rowsThatMayHold(program, facts, at).map((row) => {
+    const outcome = rowOutcome(program, row, at);
+    const isOpen = facts.byDefault.kind === 'none' && (outcome.kind === 'unknown' || (outcome.kind === 'parameter' && at.isLast === true));
+    return { row, outcome: isOpen ? unlessNeverNamed(program, at.call.unit, row.path, rowValue(program, row, at), outcome) : outcome };
+  });
   return strongest(all.map(({ row, outcome }) => (isDisputed(program, row, at, all, outcome) ? versionDecides(row) : outcome)));
 }
 

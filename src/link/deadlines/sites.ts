@@ -16,8 +16,8 @@ import { isToldToCallers } from './bare-branch.ts';
 import { callOutcome, defaultDeadline, leavesItToClient, type RemoteCallee } from './call.ts';
 import { carriedByUses, writesTime } from './carried.ts';
 import { carrierOf, clientOf, clientOutcome, deadlineFacts, type Client } from './client.ts';
-import { commonCauseAt } from './common-cause.ts';
-import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
+import { commonCauseAt, isLeftOutBySome } from './common-cause.ts';
+import { callersSettle, isCalledHere, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
 import { withCallers } from './given-by-callers.ts';
 import { isHandedIn } from './handed-in.ts';
 import { ineffectiveAt } from './ineffective.ts';
@@ -270,5 +270,14 @@ function asLeftAlone(program: Program, client: Client, outcome: Outcome): Outcom
   const made = client.creation;
   if (outcome.kind === 'unknown' && writesTime(program, client)) return outcome;
   if (outcome.kind === 'parameter' && callersSettle(program, made, outcome.value)) return outcome;
-  return (outcome.kind === 'parameter' || outcome.kind === 'unknown') && outcome.otherwise === 'absent' && !areTested(made) ? absentOutcome : outcome;
+  if ((outcome.kind !== 'parameter' && outcome.kind !== 'unknown') || areTested(made)) return outcome;
+  return outcome.otherwise === 'absent' || isGivenByNobody(program, client, outcome) ? absentOutcome : outcome;
+}
+
+/** Its callers cannot be followed to the end, and none of them has the name of a deadline to give. A function that nobody here calls is for users of the project; a class may be made by a container. */
+function isGivenByNobody(program: Program, client: Client, outcome: Outcome): boolean {
+  if (outcome.kind !== 'parameter') return false;
+  const { value } = outcome;
+  const isUsedHere = value.unit.facts.functions[value.function]?.class !== undefined || isCalledHere(program, client.creation.unit, value);
+  return isUsedHere && !isLeftOutBySome(program, client.creation) && clientOutcome(program, client, true).kind === 'absent';
 }

@@ -190,7 +190,7 @@ describe('options that cannot be followed', () => {
   test.each<[string, string, string[]]>([
     ['options of the caller', `export const f = (o: RedisOptions) => new Redis(o);`, ['unknown']],
     ['behind an address', `export const f = (o: RedisOptions) => new Redis('redis://cache', o);`, ['unknown']],
-    ['of another package', `import { load } from 'settings'; new Redis(load());`, ['unknown']],
+    ['of another package', `import { load } from '@acme/settings'; new Redis(load());`, ['unknown']],
     ['an annotated text', `export const f = (at: string) => new Redis(at);`, ['nothing-set']],
     ['an annotated address', `export const f = (at: URL | string) => new Redis(at);`, ['nothing-set']],
     ['a member with a text for a type', `interface Where { at: string } export const f = (o: Where) => new Redis(o.at);`, ['nothing-set']],
