@@ -10,6 +10,8 @@ import { defaultDeadline } from './call.ts';
 import { constructionsIn, madeOfGiven } from './constructed-with.ts';
 import { isCalledHere, isRemote } from './forwarding.ts';
 import { toDeadline } from './outcome.ts';
+import { isPassedThrough } from './passed-through.ts';
+import { isWrittenIn } from './set-aside.ts';
 import { wrappedAt, type Wrapped } from './wrapped.ts';
 
 /** So many callers make a request the one request of a whole library; a client is the cause at its construction anyway. */
@@ -84,10 +86,23 @@ function rootsOf(some: readonly Callers[]): ReadonlySet<CallEvent> {
   return new Set(some.map(({ wrapped }) => wrapped.ref.call));
 }
 
-function isCommon({ wrapped, constructed, silent, set, open }: Callers): boolean {
-  if (constructed) return silent.length > 0 && set + open === 0;
+function isCommon(callers: Callers): boolean {
+  const { wrapped, constructed, silent, set, open } = callers;
+  if (silent.length > 0 && set + open === 0 && (constructed || ownsItsOptions(wrapped))) return true;
+  if (constructed) return false;
   if (wrapped.fixed) return silent.length > 0 && set === 0;
+  if (isForItsFile(callers)) return true;
   return silent.length >= many[isRemote(wrapped.callee) ? 'call' : 'client'] && silent.length >= (set + open) * exceptional;
+}
+
+/** A client, and none of several queues that are given one connection: for those the caller is the one place. */
+function ownsItsOptions({ callee }: Wrapped): boolean {
+  return !isRemote(callee) && !('adopts' in callee.operation);
+}
+
+/** `request(path, init)` beside all that call it, in a file that never speaks of a deadline: it hands on methods and bodies, and was not meant to be given one. */
+function isForItsFile({ wrapped: { ref: { unit, call }, facts }, silent, set, open }: Callers): boolean {
+  return silent.length > 0 && set + open === 0 && silent.every((from) => from.unit === unit) && !isWrittenIn(unit, facts) && !isPassedThrough(unit, call);
 }
 
 function callersByRoot(program: Program, units: readonly FileUnit[]): ReadonlyMap<CallEvent, Callers> {
@@ -114,9 +129,10 @@ function record(program: Program, index: Map<CallEvent, Callers>, from: CallRef,
 }
 
 /** Where the program makes the objects whose method sends the request; the request itself where it makes none. */
-function placesOf(program: Program, { wrapped }: CommonCause): readonly CallEvent[] {
+function placesOf(program: Program, callers: Callers): readonly CallEvent[] {
+  const { wrapped } = callers;
   const { unit, call } = wrapped.ref;
-  const owner = isRemote(wrapped.callee) && !wrapped.fixed ? ownerOf(unit, call.function) : undefined;
+  const owner = isRemote(wrapped.callee) && !wrapped.fixed && !isForItsFile(callers) ? ownerOf(unit, call.function) : undefined;
   const made = owner === undefined ? [] : constructionsOf(program, unit, owner);
   return made.length > 0 ? made.map((one) => one.call) : [call];
 }
