@@ -8,8 +8,12 @@ const put = { ...onInstance, effect: 'idempotent', options: [2], body: 1 } as co
 const post = { ...onInstance, effect: 'write', options: [2], body: 1 } as const;
 const request = { ...onInstance, effect: { option: 'method', otherwise: 'GET' }, options: [0, 1] } as const;
 
-/** An answer that is read as it comes begins a stream, like `got.stream`. */
-const orStream = <Call extends object>(one: Call) => [{ ...one, stream: true, when: { option: 'responseType', equals: 'stream' } }, one] as const;
+/** Server-sent events may be silent for long. A download is none: `timeout` bounds the silence, and cuts nothing that flows. */
+const orStream = <Call extends object>(one: Call) => [
+  { ...one, stream: true, when: { option: 'headers.Accept', equals: 'text/event-stream' } },
+  { ...one, stream: true, when: { option: 'headers.accept', equals: 'text/event-stream' } },
+  one,
+] as const;
 
 const adHoc = { judged: 'call', deadline: 'request', url: 0, base: { option: 'baseURL', write: 'defaults.baseURL' } } as const;
 
