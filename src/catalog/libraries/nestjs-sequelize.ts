@@ -15,7 +15,7 @@ export default {
     SequelizeModule: {
       members: {
         forRoot: [
-          { is: 'client', returns: 'local', options: [0], when: { option: 'dialect', equals: 'sqlite' } },
+          { is: 'client', returns: 'local', options: [0], when: { option: 'dialect', oneOf: ['sqlite'] } },
           { is: 'client', returns: 'sequelize', options: [0], deadline: 'query', url: { option: 'uri', carriesOptions: true } },
         ],
         forRootAsync: { is: 'client', returns: 'sequelize', options: [0], deadline: 'factory' },

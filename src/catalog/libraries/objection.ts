@@ -17,8 +17,11 @@ export default {
   packages: ['objection'],
   category: 'database',
   checked: '3.1.5',
-  exports: { Model: 'Model', transaction: 'run' },
+  exports: { Model: 'Model', transaction: 'run', knexSnakeCaseMappers: 'mappers', knexIdentifierMapping: 'mappers' },
   kinds: {
+    // What is spread into the options of Knex: wrapIdentifier and postProcessResponse, and nothing else (lib/utils/identifierMapping.js of 4.4.3).
+    mappers: { call: { is: 'value', returns: 'mapping' } },
+    mapping: { closed: true },
     knex: knex.kinds.knex,
     transaction: knex.kinds.transaction,
     provider: knex.kinds.provider,

@@ -9,7 +9,7 @@ const found = { ...read, returns: 'row' } as const;
 const row = { ...write, returns: 'row', hooks: 'create' } as const;
 const decorated = (name: string, runs: readonly string[]) => ({ declared: 'decorated', runs, evidence: [{ kind: 'proven', result: `lab/results/sequelize.json#hooks.${name}` }] }) as const;
 const connect = [
-  { is: 'client', returns: 'local', options: [0, 1, 3], when: { option: 'dialect', equals: 'sqlite' } },
+  { is: 'client', returns: 'local', options: [0, 1, 3], when: { option: 'dialect', oneOf: ['sqlite'] } },
   // lib/sequelize.js of 6.37.5 parses a URL where it has one argument or two; before a user and a password stands the name of the database.
   { is: 'client', returns: 'sequelize', keeps: 'connections', options: [0, 1, 3], deadline: 'query', url: { argument: 0, amongAtMost: 2, carriesOptions: true } },
 ] as const;

@@ -39,6 +39,8 @@ export interface Kind {
   readonly standsFor?: string;
   /** A type of settings or of data, under a pattern of exports that would take it for a client: as an annotation it tells nothing. */
   readonly data?: true;
+  /** It has no members that matter beside those that are named: spread into options, it sets none. */
+  readonly closed?: true;
   /** What waiting for it gives, where that is no longer what it was: the rows of a query. */
   readonly awaited?: KindName;
   /** What a class is that the program does not hold, and that is constructed with a value of this kind: generated gRPC stubs take credentials. */

@@ -66,7 +66,7 @@ function leftToCaller(ref: CallRef, position: number): Abstract | undefined {
 /** `request(url, { method })`: where the options stand behind it, the first argument is an address, whatever is not known of it. */
 function besideAddress(given: readonly (Abstract | undefined)[]): readonly (Abstract | undefined)[] {
   const last = given.findLastIndex((value) => value !== undefined && isObject(value));
-  return given.filter((value, index) => index >= last || value === undefined || !optionsOf(value).every(isOpen));
+  return given.filter((value, index) => index >= last || value === undefined || !optionsOf(value).every((one) => isOpen(one) || nothingOf.has(one.is)));
 }
 
 /** The same where an argument that cannot be followed counts as options, unless its name says that it is a text: with 'any' it may be what sets them. */

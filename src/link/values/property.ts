@@ -82,6 +82,7 @@ function memberOfFunction(program: Program, value: Abstract, name: string): Abst
 
 export function libraryMember(value: LibraryValue, name: string): Abstract {
   const found = memberOf(value.library, value.kind, name);
+  if (found === undefined && value.library.kinds[value.kind]?.closed === true) return absent;
   if (found === undefined) return value.global === undefined ? unknown(`${value.library.title} has no known ${name}`) : { is: 'global', name: value.global, path: [name] };
   if (!('kind' in found)) return { is: 'operation', library: value.library, operations: found, name, on: value };
   const { library, creation, injected } = value;
