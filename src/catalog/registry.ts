@@ -28,6 +28,7 @@ import auth04_ from './libraries/auth0-4.ts';
 import awsPresigner_ from './libraries/aws-presigner.ts';
 import awsSdk2_ from './libraries/aws-sdk-2.ts';
 import awsSdk3_ from './libraries/aws-sdk-3.ts';
+import aws4fetch_ from './libraries/aws4fetch.ts';
 import axios_ from './libraries/axios.ts';
 import axiosMockAdapter_ from './libraries/axios-mock-adapter.ts';
 import axiosRetry_ from './libraries/axios-retry.ts';
@@ -61,6 +62,7 @@ import connectrpc_ from './libraries/connectrpc.ts';
 import consul_ from './libraries/consul.ts';
 import contentful_ from './libraries/contentful.ts';
 import contentfulManagement_ from './libraries/contentful-management.ts';
+import cosmjs_ from './libraries/cosmjs.ts';
 import cron_ from './libraries/cron.ts';
 import crossFetch_ from './libraries/cross-fetch.ts';
 import cubejsClientCore_ from './libraries/cubejs-client-core.ts';
@@ -139,6 +141,7 @@ import ioredis_ from './libraries/ioredis.ts';
 import ioredis4_ from './libraries/ioredis-4.ts';
 import ioredis6_ from './libraries/ioredis-6.ts';
 import iovalkey_ from './libraries/iovalkey.ts';
+import ipfsHttpClient_ from './libraries/ipfs-http-client.ts';
 import isomorphicFetch_ from './libraries/isomorphic-fetch.ts';
 import isomorphicUnfetch_ from './libraries/isomorphic-unfetch.ts';
 import jayson_ from './libraries/jayson.ts';
@@ -161,6 +164,7 @@ import kysely_ from './libraries/kysely.ts';
 import langchainOpenai_ from './libraries/langchain-openai.ts';
 import ldapjs_ from './libraries/ldapjs.ts';
 import ldapts_ from './libraries/ldapts.ts';
+import lemonsqueezy_ from './libraries/lemonsqueezy.ts';
 import liaoliaotsNestjsRedis_ from './libraries/liaoliaots-nestjs-redis.ts';
 import lifeomicAttempt_ from './libraries/lifeomic-attempt.ts';
 import lightning_ from './libraries/lightning.ts';
@@ -185,6 +189,7 @@ import meilisearch_ from './libraries/meilisearch.ts';
 import memcached_ from './libraries/memcached.ts';
 import memjs_ from './libraries/memjs.ts';
 import messagebird_ from './libraries/messagebird.ts';
+import meteorFetch_ from './libraries/meteor-fetch.ts';
 import microfleetIoredisLock_ from './libraries/microfleet-ioredis-lock.ts';
 import microsoftGraphClient_ from './libraries/microsoft-graph-client.ts';
 import middy_ from './libraries/middy.ts';
@@ -216,6 +221,7 @@ import nestjsAxios_ from './libraries/nestjs-axios.ts';
 import nestjsBull_ from './libraries/nestjs-bull.ts';
 import nestjsBullmq_ from './libraries/nestjs-bullmq.ts';
 import nestjsCommon_ from './libraries/nestjs-common.ts';
+import nestjsCommon7_ from './libraries/nestjs-common-7.ts';
 import nestjsGraphql_ from './libraries/nestjs-graphql.ts';
 import nestjsLogger_ from './libraries/nestjs-logger.ts';
 import nestjsMailer_ from './libraries/nestjs-mailer.ts';
@@ -338,6 +344,7 @@ import shopifyApiNode_ from './libraries/shopify-api-node.ts';
 import sibApi_ from './libraries/sib-api.ts';
 import simpleOauth2_ from './libraries/simple-oauth2.ts';
 import simpleRedisMutex_ from './libraries/simple-redis-mutex.ts';
+import slackBolt_ from './libraries/slack-bolt.ts';
 import slackWebApi7_ from './libraries/slack-web-api-7.ts';
 import slackWebApi8_ from './libraries/slack-web-api-8.ts';
 import slackWebhook_ from './libraries/slack-webhook.ts';
@@ -397,6 +404,7 @@ import urllib_ from './libraries/urllib.ts';
 import urql_ from './libraries/urql.ts';
 import uuid_ from './libraries/uuid.ts';
 import uuidv7_ from './libraries/uuidv7.ts';
+import vercelBlob_ from './libraries/vercel-blob.ts';
 import viem_ from './libraries/viem.ts';
 import vonage_ from './libraries/vonage.ts';
 import weaviateClient_ from './libraries/weaviate-client.ts';
@@ -441,6 +449,7 @@ export const libraries: readonly LibraryFacts[] = [
   awsPresigner_,
   awsSdk2_,
   awsSdk3_,
+  aws4fetch_,
   axios_,
   axiosMockAdapter_,
   axiosRetry_,
@@ -474,6 +483,7 @@ export const libraries: readonly LibraryFacts[] = [
   consul_,
   contentful_,
   contentfulManagement_,
+  cosmjs_,
   cron_,
   crossFetch_,
   cubejsClientCore_,
@@ -552,6 +562,7 @@ export const libraries: readonly LibraryFacts[] = [
   ioredis4_,
   ioredis6_,
   iovalkey_,
+  ipfsHttpClient_,
   isomorphicFetch_,
   isomorphicUnfetch_,
   jayson_,
@@ -574,6 +585,7 @@ export const libraries: readonly LibraryFacts[] = [
   langchainOpenai_,
   ldapjs_,
   ldapts_,
+  lemonsqueezy_,
   liaoliaotsNestjsRedis_,
   lifeomicAttempt_,
   lightning_,
@@ -598,6 +610,7 @@ export const libraries: readonly LibraryFacts[] = [
   memcached_,
   memjs_,
   messagebird_,
+  meteorFetch_,
   microfleetIoredisLock_,
   microsoftGraphClient_,
   middy_,
@@ -629,6 +642,7 @@ export const libraries: readonly LibraryFacts[] = [
   nestjsBull_,
   nestjsBullmq_,
   nestjsCommon_,
+  nestjsCommon7_,
   nestjsGraphql_,
   nestjsLogger_,
   nestjsMailer_,
@@ -751,6 +765,7 @@ export const libraries: readonly LibraryFacts[] = [
   sibApi_,
   simpleOauth2_,
   simpleRedisMutex_,
+  slackBolt_,
   slackWebApi7_,
   slackWebApi8_,
   slackWebhook_,
@@ -810,6 +825,7 @@ export const libraries: readonly LibraryFacts[] = [
   urql_,
   uuid_,
   uuidv7_,
+  vercelBlob_,
   viem_,
   vonage_,
   weaviateClient_,

@@ -1,5 +1,11 @@
 import type { LibraryFacts } from '../schema.ts';
 
+const wrap = { is: 'retry', retry: 'fetchRetry', runs: 0, options: [1] } as const;
+const request = {
+  is: 'remote-call', effect: { option: 'method', otherwise: 'GET' }, judged: 'call', options: [1], retry: 'request', failureIn: ['ok', 'status'],
+} as const;
+const evidence = [{ kind: 'source', version: '6.0.0', file: 'index.js', says: 'hands the options to the fetch that it was given, and sets no time of its own' }] as const;
+
 export default {
   id: 'fetch-retry',
   title: 'fetch-retry',
@@ -8,11 +14,22 @@ export default {
   checked: '6.0.0',
   exports: { '.': 'fetchRetry', default: 'fetchRetry' },
   kinds: {
-    fetchRetry: { call: { is: 'retry', retry: 'fetchRetry', runs: 0, options: [1], returns: 'fetch' } },
-    fetch: {
-      call: {
-        is: 'remote-call', effect: { option: 'method', otherwise: 'GET' }, judged: 'call', options: [1], retry: 'request', failureIn: ['ok', 'status'],
-      },
+    // A fetch of the program's own may bring a deadline along; that of a library brings none.
+    fetchRetry: { call: [{ ...wrap, returns: 'fetch', when: { argument: { kind: 'fetch' } } }, { ...wrap, returns: 'ownFetch' }] },
+    fetch: { call: { ...request, deadline: 'request', url: 0 } },
+    ownFetch: { call: request },
+  },
+  deadlines: {
+    request: {
+      byDefault: { kind: 'none', evidence },
+      options: [
+        { path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call', evidence },
+        // Of node-fetch 2, and of undici.
+        { path: 'timeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], evidence },
+        { path: 'dispatcher', at: 'call', form: 'agent', coverage: 'idle', evidence },
+      ],
+      fix: 'signal: AbortSignal.timeout(15000) in the options',
+      suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },
   },
   retries: {

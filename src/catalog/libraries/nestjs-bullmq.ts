@@ -2,6 +2,10 @@ import bullmq from './bullmq.ts';
 import type { LibraryFacts } from '../schema.ts';
 
 const register = { is: 'client', returns: 'module', options: 'any', retry: 'queue', reconnects: 'reconnect', registers: true } as const;
+const { byDefault, options: [command] } = bullmq.deadlines.command;
+const shared = { kind: 'source', version: '12.0.0', file: 'dist/bull.explorer.js', says: 'a worker gets the connection of its queue, unless the options of @Processor have another' } as const;
+const fix = 'connection: { commandTimeout: 5000 } here, and a connection without it in the options of each @Processor';
+const byClass = { at: 'client', form: 'function', coverage: 'attempt', evidence: [{ kind: 'types', version: '12.0.0', says: 'the class makes the options with createSharedConfiguration' }] } as const;
 
 export default {
   id: 'nestjs-bullmq',
@@ -13,14 +17,21 @@ export default {
   wraps: bullmq.id,
   exports: { BullModule: 'BullModule', Processor: 'Processor' },
   kinds: {
-    BullModule: { members: { registerQueue: register, forRoot: register, registerQueueAsync: register, forRootAsync: register } },
+    BullModule: {
+      members: { registerQueue: register, registerQueueAsync: register, forRoot: { ...register, deadline: 'root' }, forRootAsync: { ...register, deadline: 'factory' } },
+    },
     // Of the class that it decorates, `process` is run.
     Processor: { call: { is: 'handler', entry: 'job', runs: 'decorated', redelivers: true } },
     module: {},
   },
   retries: { queue: bullmq.retries.queue, reconnect: bullmq.retries.reconnect },
   idempotency: bullmq.idempotency,
-  unstated: {
-    deadlines: { is: 'not-applicable', why: 'bullmq connects to Redis, and its options say how long it waits' },
+  deadlines: {
+    root: { byDefault, options: [{ ...command, evidence: [...command.evidence, shared] }], fix },
+    factory: {
+      byDefault,
+      options: [{ ...command, path: `useFactory().${command.path}`, evidence: [...command.evidence, shared] }, { ...byClass, path: 'useClass' }, { ...byClass, path: 'useExisting' }],
+      fix,
+    },
   },
 } as const satisfies LibraryFacts;

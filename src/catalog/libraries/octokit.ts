@@ -3,11 +3,12 @@ import type { LibraryFacts } from '../schema.ts';
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: 'any', retry: 'plugin' } as const;
 const retrying = { is: 'value', returns: 'Retrying' } as const;
 const construct = { is: 'client', returns: 'octokit', options: [0], deadline: 'client', retry: 'plugin' } as const;
+const ofApp = [{ kind: 'source', version: '16.1.5', file: '@octokit/app/dist-src/index.js', says: 'makes its clients of the class in Octokit, else of the plain one, without options for requests' }] as const;
 
 export default {
   id: 'octokit',
   title: 'octokit',
-  packages: ['@octokit/core', '@octokit/rest', '@octokit/action', '@octokit/plugin-retry'],
+  packages: ['@octokit/core', '@octokit/rest', '@octokit/action', '@octokit/app', '@octokit/plugin-retry'],
   category: 'vendor',
   checked: '7.0.8',
   exports: { Octokit: 'Octokit', App: 'App', retry: 'retryPlugin' },
@@ -21,7 +22,7 @@ export default {
     },
     Retrying: { construct: { ...construct, retry: 'withPlugin' }, members: { plugin: retrying, defaults: { ...retrying, options: [0], inherits: true } } },
     retryPlugin: {},
-    App: { construct: { is: 'value', returns: 'app' } },
+    App: { construct: { is: 'client', returns: 'app', options: [0], deadline: 'app' } },
     app: { members: { octokit: { kind: 'octokit' }, getInstallationOctokit: { is: 'value', returns: 'octokit' } } },
     octokit: {
       deep: true,
@@ -35,6 +36,11 @@ export default {
     },
   },
   deadlines: {
+    app: {
+      byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: ofApp },
+      options: [{ path: 'Octokit', at: 'client', form: 'function', coverage: 'call', evidence: ofApp }],
+      fix: 'Octokit: Octokit.defaults({ request: { fetch } }) in the options, with a fetch that adds AbortSignal.timeout(10000)',
+    },
     client: {
       byDefault: {
         kind: 'none',

@@ -1,0 +1,29 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const evidence = [{ kind: 'source', version: '1.0.20', file: 'dist/aws4fetch.esm.js', says: 'signs, and calls the global fetch with the options that it is given' }] as const;
+
+export default {
+  id: 'aws4fetch',
+  title: 'aws4fetch',
+  packages: ['aws4fetch'],
+  category: 'http',
+  checked: '1.0.20',
+  exports: { AwsClient: 'AwsClient' },
+  kinds: {
+    AwsClient: { construct: { is: 'value', returns: 'client' } },
+    client: {
+      members: {
+        fetch: { is: 'remote-call', effect: { option: 'method', otherwise: 'GET' }, judged: 'call', deadline: 'request', options: [1], failureIn: ['ok', 'status'] },
+      },
+    },
+  },
+  deadlines: {
+    request: {
+      byDefault: { kind: 'none', says: 'only the fetch underneath ends an attempt, after 300 s', on: 'node', evidence },
+      options: [{ path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call', evidence }],
+      fix: 'signal: AbortSignal.timeout(5000) in the options',
+      suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
+    },
+  },
+  notes: ['It asks again by itself after an answer of 429 or 5xx, whatever the method.'],
+} as const satisfies LibraryFacts;

@@ -1,0 +1,31 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: 'any' } as const;
+const evidence = [{ kind: 'source', version: '60.0.1', file: 'ipfs-http-client/src/lib/core.js', says: 'timeout is undefined unless the options give one' }] as const;
+
+export default {
+  id: 'ipfs-http-client',
+  title: 'the HTTP client of IPFS',
+  packages: ['ipfs-http-client', 'kubo-rpc-client'],
+  category: 'vendor',
+  checked: '60.0.1',
+  exports: { create: 'create', createKuboRPCClient: 'create', IPFSHTTPClient: 'client', KuboRPCClient: 'client' },
+  kinds: {
+    create: { call: { is: 'client', returns: 'client', options: [0], deadline: 'request' } },
+    client: { deep: true, members: { subscribe: { ...call, stream: true }, '*': call }, notMembers: ['getEndpointConfig', 'codecs', 'hashers', 'bases'] },
+  },
+  deadlines: {
+    request: {
+      byDefault: {
+        kind: 'none',
+        says: 'a node that does not find a block goes on looking for it',
+        evidence: [...evidence, { kind: 'source', version: '7.1.0', file: 'kubo-rpc-client/dist/src/lib/core.js', says: 'the same' }],
+      },
+      options: [
+        { path: 'timeout', at: 'both', form: 'duration', unit: 'ms', coverage: 'headers', evidence },
+        { path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call', evidence: [{ kind: 'source', version: '7.1.0', file: 'kubo-rpc-client/dist/src/lib/http.js', says: 'the signal of a call goes to fetch' }] },
+      ],
+      fix: 'signal: AbortSignal.timeout(30000) in the options of each call',
+    },
+  },
+} as const satisfies LibraryFacts;

@@ -1,0 +1,28 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const call = { is: 'remote-call', effect: 'by-name', judged: 'call', deadline: 'request' } as const;
+
+export default {
+  id: 'lemonsqueezy',
+  title: 'Lemon Squeezy',
+  packages: ['@lemonsqueezy/lemonsqueezy.js'],
+  category: 'vendor',
+  checked: '4.0.0',
+  exports: {
+    'get*': 'request', 'list*': 'request', 'create*': 'request', 'update*': 'request', 'delete*': 'request', 'generate*': 'request', 'issue*': 'request',
+    activateLicense: 'request', deactivateLicense: 'request', validateLicense: 'request', archiveCustomer: 'request', cancelSubscription: 'request',
+  },
+  kinds: { request: { call } },
+  deadlines: {
+    request: {
+      byDefault: {
+        kind: 'none',
+        says: 'only the fetch underneath ends it, after 300 s',
+        on: 'node',
+        evidence: [{ kind: 'source', version: '4.0.0', file: 'dist/index.js', says: 'calls the global fetch, and has neither a signal nor a timeout' }],
+      },
+      options: [],
+      fix: 'a race with a timer around the call: it has no option for one',
+    },
+  },
+} as const satisfies LibraryFacts;
