@@ -2,10 +2,11 @@
 import { frameOfCall } from '../calls/frames.ts';
 import { isRuledOut } from '../calls/reached.ts';
 import type { Program } from '../program/program.ts';
+import { callerIndex } from '../reach/callers.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { defaultDeadline } from './call.ts';
 import { hasCommonCause } from './common-cause.ts';
-import { callersOf, forwardedBy } from './forwarding.ts';
+import { forwardedBy } from './forwarding.ts';
 import { toDeadline } from './outcome.ts';
 import { wrappedAt } from './wrapped.ts';
 
@@ -13,7 +14,7 @@ import { wrappedAt } from './wrapped.ts';
 export function isToldToCallers(program: Program, { unit, call }: CallRef): boolean {
   const facts = unit.facts.functions[call.function];
   if (facts === undefined || forwardedBy(program, unit, call.function).length === 0) return false;
-  const callers = callersOf(program, program.files ?? [unit.path]).get(facts) ?? [];
+  const callers = callerIndex(program, unit).get(facts) ?? [];
   return callers.length > 0 && callers.every(({ from, fn }) => {
     const frame = frameOfCall(fn, from);
     if (frame !== undefined && isRuledOut(program, { unit, call }, frame, call.function)) return true;

@@ -1,12 +1,13 @@
 /** Own functions that leave the deadline of a remote call to their callers: those are judged instead. */
 import type { ClientOperation } from '../../catalog/schema.ts';
-import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { frameOfCall } from '../calls/frames.ts';
 import { isReached } from '../calls/reached.ts';
-import { callsTo, callsWithin } from '../calls/search.ts';
+import { callsWithin } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { callerIndex } from '../reach/callers.ts';
 import type { CallRef, FunctionValue, ParameterValue } from '../values/abstract.ts';
 import { boundAround } from './bounded.ts';
 import { callOutcome, type RemoteCallee } from './call.ts';
@@ -79,7 +80,7 @@ export function madeHere(ref: CallRef, { operation, library, on }: OperationCall
 /** Some caller in the project settles what this call leaves to its callers; or each of them gives something that is not known. */
 export function callersSettle(program: Program, made: CallRef, value: ParameterValue): boolean {
   const facts = value.unit.facts.functions[value.function];
-  const callers = facts === undefined ? undefined : callersOf(program, program.files ?? [made.unit.path]).get(facts);
+  const callers = facts === undefined ? undefined : callerIndex(program, made.unit).get(facts);
   const left = (callers ?? []).map(({ from, fn }) => ({
     kind: outcomeAt(program, from, fn, { call: made.call, unit: made.unit })?.outcome.kind,
     given: from.call.arguments.length > value.index,
@@ -91,34 +92,7 @@ export function callersSettle(program: Program, made: CallRef, value: ParameterV
 /** Whether anybody in the project calls the function that the parameter is of: without, it is for users of the project. */
 export function isCalledHere(program: Program, from: FileUnit, { unit, function: id }: ParameterValue): boolean {
   const facts = unit.facts.functions[id];
-  return facts !== undefined && callersOf(program, program.files ?? [from.path]).has(facts);
-}
-
-interface Caller {
-  readonly from: CallRef;
-  readonly fn: FunctionValue;
-}
-
-/** Calls of the project's functions, over these files. */
-export function callersOf(program: Program, files: readonly string[]): ReadonlyMap<FunctionFacts, readonly Caller[]> {
-  const key = program.files === undefined ? files.join() : 'program';
-  return once(program, 'callers', key, new Map<FunctionFacts, Caller[]>(), () => {
-    const found = new Map<FunctionFacts, Caller[]>();
-    for (const unit of files.map((path) => program.unit(path)).filter((one) => one !== undefined)) {
-      for (const call of callsTo(program, unit, 'function')) recordCaller(program, { unit, call }, found);
-    }
-    return found;
-  });
-}
-
-function recordCaller(program: Program, from: CallRef, found: Map<FunctionFacts, Caller[]>): void {
-  for (const callee of callees(program, from)) {
-    const facts = callee.is === 'function' ? callee.fn.unit.facts.functions[callee.fn.function] : undefined;
-    if (callee.is !== 'function' || facts === undefined) continue;
-    const list = found.get(facts);
-    if (list) list.push({ from, fn: callee.fn });
-    else found.set(facts, [{ from, fn: callee.fn }]);
-  }
+  return facts !== undefined && callerIndex(program, from).has(facts);
 }
 
 export function isRemote(callee: Callee): callee is RemoteCallee {

@@ -3,8 +3,8 @@ import type { FunctionId } from '../../extract/file-facts.ts';
 import { frameOfCall } from '../calls/frames.ts';
 import { isNotFallenBackOn, isRuledOut } from '../calls/reached.ts';
 import type { Program } from '../program/program.ts';
+import { callerIndex } from '../reach/callers.ts';
 import type { CallRef } from '../values/abstract.ts';
-import { callersOf } from './forwarding.ts';
 
 export function isNeverTaken(program: Program, ref: CallRef): boolean {
   return isRuledOutByAll(program, ref, isRuledOut);
@@ -17,7 +17,7 @@ export function isNeverNeeded(program: Program, ref: CallRef): boolean {
 
 /** Callers that are not in sight may take it: that is why nothing follows where there are none. */
 function isRuledOutByAll(program: Program, { unit, call }: CallRef, isOut: typeof isRuledOut): boolean {
-  const callers = callersOf(program, program.files ?? [unit.path]);
+  const callers = callerIndex(program, unit);
   for (let id: FunctionId | undefined = call.function; id !== undefined; id = unit.facts.functions[id]?.parent) {
     const root = id;
     const facts = unit.facts.functions[root];

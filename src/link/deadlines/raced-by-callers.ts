@@ -4,11 +4,11 @@ import { usesOf } from '../clocks/uses.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Deadline } from '../program-facts.ts';
+import { callerIndex } from '../reach/callers.ts';
 import { registers } from '../reach/run-now.ts';
 import { isWaitedFor } from '../reach/waited.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { boundAround } from './bounded.ts';
-import { callersOf } from './forwarding.ts';
 import { mayBeBounded } from './named-bounds.ts';
 import { queuesWithTime } from './timed-queues.ts';
 
@@ -26,7 +26,7 @@ export function isRacedByCallers(program: Program, ref: CallRef, depth = 0): boo
   const passed = unit.index.passedTo.get(fn.id)?.call;
   // A function may hand itself on: outwards alone the search ends.
   if (passed !== undefined) return passed.function === fn.parent && isBoundWhereHanded(program, { unit, call: passed }, depth);
-  const callers = callersOf(program, program.files ?? [unit.path]).get(fn) ?? [];
+  const callers = callerIndex(program, unit).get(fn) ?? [];
   const isRaced = (from: CallRef) => boundAround(program, from.unit, from.call) !== undefined || isRacedByCallers(program, from, depth + 1);
   return callers.length > 0 && callers.every(({ from }) => isRaced(from)) && !isHandedOn(program, unit, fn);
 }

@@ -3,12 +3,12 @@ import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { callsWithin } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { callerIndex } from '../reach/callers.ts';
 import { registers } from '../reach/run-now.ts';
 import { callsInPlace } from '../tree/called-in-place.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { clears } from './cleared.ts';
-import { callersOf } from './forwarding.ts';
 
 /** A caller's callers, and theirs. */
 const deepest = 5;
@@ -16,7 +16,7 @@ const deepest = 5;
 /** The call, or every call that is seen to lead to it, stands behind such a timer. */
 export function isUnderWatchdog(program: Program, { unit, call }: CallRef, depth = 0): boolean {
   if (isBehindOne(program, unit, call)) return true;
-  const callers = depth < deepest ? callersOf(program, program.files ?? [unit.path]) : undefined;
+  const callers = depth < deepest ? callerIndex(program, unit) : undefined;
   for (let id: FunctionId | undefined = call.function; id !== undefined; id = unit.facts.functions[id]?.parent) {
     const facts = unit.facts.functions[id];
     const from = facts && callers?.get(facts);
