@@ -6,6 +6,7 @@ import { callersOf } from '../reach/callers.ts';
 import type { CallRef, FunctionValue } from '../values/abstract.ts';
 import { forwardedBy, type Forwarded } from './forwarding.ts';
 import { byCaller } from './outcome.ts';
+import { isHandedOn } from './raced-by-callers.ts';
 import { wrappedAt } from './wrapped.ts';
 
 export function unlessJudgedAtCallers(program: Program, ref: CallRef, site: DeadlineSite): DeadlineSite {
@@ -19,7 +20,7 @@ function areCallersSites(program: Program, { unit, call }: CallRef): boolean {
     const forwarded = forwardedBy(program, unit, fn.id).find((one) => one.call === call);
     if (forwarded === undefined) continue;
     const callers = callersOf(program, { is: 'function', unit, function: fn.id });
-    return callers.length > 0 && callers.every((caller) => isSiteOf(program, caller, forwarded));
+    return callers.length > 0 && callers.every((caller) => isSiteOf(program, caller, forwarded)) && !isHandedOn(program, unit, fn);
   }
   return false;
 }

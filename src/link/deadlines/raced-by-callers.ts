@@ -36,6 +36,6 @@ function isBoundWhereHanded(program: Program, to: CallRef, depth: number): boole
 }
 
 /** `texts.map(spell)`: a way to it that is no call. */
-function isHandedOn(program: Program, unit: FileUnit, { value }: FunctionFacts): boolean {
+export function isHandedOn(program: Program, unit: FileUnit, { value }: FunctionFacts): boolean {
   return (usesOf(program, unit).get(value) ?? []).some(({ as }) => as === 'argument');
 }

@@ -37,7 +37,7 @@ import { adoptsClient, usesOf, type ClientUse } from './uses.ts';
 import { standsIn } from './stand-in.ts';
 import { areTested } from './tested-options.ts';
 import { isTimedBySettings } from './timed-by-settings.ts';
-import { isUnderWatchdog } from './watchdog.ts';
+import { isCutWhenSilent, isUnderWatchdog } from './watchdog.ts';
 import { constructedSites, ownCauseSites, unlessLeftOut, wrapperSites } from './wrapper-sites.ts';
 
 export interface DeadlineFindings {
@@ -231,6 +231,7 @@ function doubtOf(program: Program, client: Client, facts: DeadlineFacts, uses: r
   if (isNeverNeeded(program, client.creation)) return neverTaken;
   if (areOptionsFilled(program, client.creation, facts) || (client.value.library.category === 'database' && isSetForSessions(client.creation.unit))) return setAside;
   if (areMethodsReplaced(client.creation, uses) || isTimedBySettings(program, client)) return setAside;
+  if (isCutWhenSilent(program, client.creation)) return { kind: 'unknown', reason: 'a watchdog cuts its connection when a ping is late' };
   if (standsIn(program, client, uses)) return { kind: 'unknown', reason: "it stands in for another on a developer's machine" };
   if (asksNobody(program, client)) return { kind: 'unknown', reason: 'as far as is seen it asks nobody', seen: 'importer-exempts' };
   return byUses(program, uses.flatMap((use) => throughAdopter(program, use)));

@@ -1,6 +1,7 @@
-/** Timers that end the process unless they are put out in time: `const late = setTimeout(() => process.exit(1), 20_000)`. */
+/** Timers that end the process, or a connection, unless they are put out in time: `const late = setTimeout(() => process.exit(1), 20_000)`. */
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { callsWithin } from '../calls/search.ts';
+import { callsNamed, callsWithin } from '../calls/search.ts';
+import { calledName } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callerIndex } from '../reach/callers.ts';
@@ -8,6 +9,7 @@ import { registers } from '../reach/run-now.ts';
 import { callsInPlace } from '../tree/called-in-place.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import type { CallRef } from '../values/abstract.ts';
+import { boundAround } from './bounded.ts';
 import { clears } from './cleared.ts';
 
 /** A caller's callers, and theirs. */
@@ -24,6 +26,17 @@ export function isUnderWatchdog(program: Program, { unit, call }: CallRef, depth
     if (placeOf(unit, id) === undefined) return false;
   }
   return false;
+}
+
+/** `setInterval(() => race([this.ping(), late]).catch(() => this.disconnect()))` where a client is made: what hangs on it fails with the next turn. */
+export function isCutWhenSilent(program: Program, { unit, call }: CallRef): boolean {
+  const around = callsWithin(unit, call.function);
+  return callsNamed(unit, ['setInterval']).filter((timer) => around.includes(timer)).some(({ arguments: [first] }) => {
+    const run = unit.facts.values[first?.value ?? -1];
+    const calls = run?.kind === 'function' ? callsWithin(unit, run.function) : [];
+    const isRacedPing = (one: CallEvent): boolean => calledName(unit, one) === 'ping' && boundAround(program, unit, one) !== undefined;
+    return calls.some(isRacedPing) && calls.some((one) => /^(?:disconnect|destroy)$/.test(calledName(unit, one) ?? ''));
+  });
 }
 
 /** The call that runs a nested function where it stands; undefined for one that is kept or registered: `new Worker('mails', async (job) => …)`. */
