@@ -81,7 +81,8 @@ function verbOf(text: string): string | undefined {
   return /\binsert\s+into\b|\bdelete\s+from\b|(?<!\b(?:for|do|key)\s+)\bupdate\s+["`\w]/i.exec(text)?.[0].toLowerCase().split(/\s/)[0] ?? 'select';
 }
 
-const additions = /^\$?(inc|increment|decrement|push|mul|multiply|divide|pop)$/;
+/** Operators of an update that change what is there once more each time. `$addToSet` is none: what is in the set is not added again. */
+export const additions = /^\$?(inc|increment|decrement|push|mul|multiply|divide|pop)$/;
 
 function byUpdate({ unit, call }: CallRef, position: number): PlainEffect {
   const document = call.arguments[position];

@@ -1,5 +1,6 @@
 /** What a write does to the state when it comes late. */
 import { callees } from '../../calls/callee.ts';
+import { additions } from '../../calls/effect.ts';
 import { calleeName } from '../../calls/name.ts';
 import { wordOf } from '../../calls/words.ts';
 import { comparisonsIn } from '../../clocks/comparisons.ts';
@@ -15,16 +16,14 @@ import type { Statement } from './statement.ts';
 import { mayBeSame } from './store.ts';
 import type { Visit } from './visit.ts';
 
-const adding = /^\$?(inc|increment|decrement|push|addToSet|mul|multiply|divide|pop)$/;
-
 /** Of an update whose document is to be seen: setting is repeatable, adding to what is there is not. */
 export function changes(program: Program, { written }: Statement): PlainEffect {
-  return written.some(({ name, value }) => adding.test(name) || (value !== undefined && adds(program, value))) ? 'write' : 'idempotent';
+  return written.some(({ name, value }) => additions.test(name) || (value !== undefined && adds(program, value))) ? 'write' : 'idempotent';
 }
 
 /** `{ increment: 1 }`, `` sql`${t.count} + 1` ``, `db.raw('count + 1')`. */
 function adds(program: Program, ref: Ref): boolean {
-  if (fieldsOf(program, ref).some(({ key }) => adding.test(key))) return true;
+  if (fieldsOf(program, ref).some(({ key }) => additions.test(key))) return true;
   const value = ref.unit.facts.values[ref.id];
   const call = value?.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
   const [first] = call?.arguments ?? [];
