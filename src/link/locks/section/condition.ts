@@ -7,9 +7,18 @@ import { comparesAndSets, plainName, type Statement } from './statement.ts';
 
 const guards = /^(v|version|lockversion|rev|revision|status|state|etag|epoch|term|generation|token|fencing\w*|updatedat|ifmatch)$/;
 
-/** The condition names a version or status, or asks for what the write changes. */
+const holders = /^((lease|lock|claim|processing)(token|owner|holder)|(lease|claim)id|(locked|claimed|leased)by)$/;
+
+const asksForHolder = ({ condition }: Statement) => condition.some(({ name }) => holders.test(plainName(name)));
+
+/** `SELECT … WHERE lease_token = $2 FOR UPDATE`: who finds the row still has the claim, and nobody takes it over until the transaction ends. */
+export function holdsClaim(program: Program, ref: CallRef, statement: Statement): boolean {
+  return /\bfor\s+update\b/i.test(statement.sql ?? '') && asksForHolder(statement) && isLookedAt(program, ref);
+}
+
+/** The condition names a version, a status or the holder, or asks for what the write changes. */
 export function isConditional(statement: Statement): boolean {
-  return statement.condition.some(({ name }) => guards.test(plainName(name))) || comparesAndSets(statement);
+  return statement.condition.some(({ name }) => guards.test(plainName(name))) || asksForHolder(statement) || comparesAndSets(statement);
 }
 
 const counting = new Set(['modifiedCount', 'nModified']);

@@ -22,7 +22,7 @@ import { renewsByName } from '../renewed.ts';
 import { scriptAt, scriptEffect, type Script } from '../script.ts';
 import { sqlOf } from '../sql-text.ts';
 import { answersEarly, isRecord, runsLater, startsOver } from './aside.ts';
-import { handsOutToken } from './condition.ts';
+import { handsOutToken, holdsClaim } from './condition.ts';
 import { isDetached } from './detached.ts';
 import { calledOnAnother, filledInByHeirs } from './further.ts';
 import { presumedIn } from './out-of-sight.ts';
@@ -233,7 +233,7 @@ function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): bo
     visit.read.push(store);
     visit.readers.add(ref.call);
     if (library.category === 'database' || library.category === 'cache') visit.look?.read.push(store);
-    return false;
+    return holdsClaim(program, ref, statement);
   }
   return !handsOutToken(program, ref) && !isRecord(store.table) && !isOfLocks(visit, store) && visitWrite(visit, { ref, callee, statement, effect, store });
 }
