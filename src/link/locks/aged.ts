@@ -22,17 +22,23 @@ const atWork = /(claim(ed)?|started)(at|on|since)$|(processing|running|syncing|i
 const isOfHolder = (name: string) => speaksOfLocks(name) || atWork.test(plainName(name));
 
 export function agedBy(program: Program, { unit, call }: CallRef, sql: string | undefined, item: ItemRequest | undefined): readonly string[] {
-  const where = /^\s*update\b[\s\S]*?\bwhere\b([\s\S]*)$/i.exec(sql ?? '')?.[1];
-  const asked = where === undefined ? item?.aged : olderIn(where);
+  const isUpdate = /\bupdate\s+\S+\s+(?:(?:as\s+)?\w+\s+)?set\b|^\s*update\b/i.test(sql ?? '');
+  const asked = isUpdate ? [sql ?? '', ...pickedBefore({ unit, call })].flatMap((text) => olderIn(/\bwhere\b([\s\S]*)$/i.exec(text)?.[1] ?? '')) : item?.aged;
   if (asked !== undefined) return asked.filter((name) => isLeaseColumn(name) || isOfHolder(name)).map(plainName);
   const all = agedInConditions(program, unit);
   const end = all.length === 0 ? 0 : (chainOf(program, unit, call).at(-1) ?? call).span[1];
   return all.filter(({ span }) => span[0] >= call.span[0] && span[1] <= end).map(({ column }) => column);
 }
 
-/** `lease_expires_at < now()`. */
+/** `SELECT … FOR UPDATE` in the same function: nobody gets between that look and the update. */
+function pickedBefore({ unit, call }: CallRef): readonly string[] {
+  const before = (unit.index.callsOf.get(call.function) ?? []).filter(({ span }) => span[1] <= call.span[0]);
+  return before.flatMap(({ arguments: [first] }) => textOf(unit.facts.values[first?.value ?? -1]) ?? []).filter((text) => /^\s*select\b/i.test(text) && /\bfor\s+update\b/i.test(text));
+}
+
+/** `lease_expires_at < now()`, `coalesce(locked_at, 0) < $1`. */
 function olderIn(text: string): readonly string[] {
-  return [...text.matchAll(/\b(\w{1,64})["`]?\s*<(?!>)/g)].flatMap(([, name]) => name ?? []);
+  return [...text.matchAll(/\b(\w{1,64})["`]?(?:, ?0\))?\s*<(?!>)/g)].flatMap(([, name]) => name ?? []);
 }
 
 const asking = ['where', 'andWhere', 'orWhere', 'whereRaw', 'orWhereRaw'];

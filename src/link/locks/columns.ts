@@ -15,7 +15,7 @@ import { takesByName } from './lock-words.ts';
 import { calleesOrQuery } from './own-query.ts';
 import { countsFailures, isCleared } from './rows.ts';
 import { itemRequest } from './section/item.ts';
-import { plainName, statementOf, type Named, type Statement } from './section/statement.ts';
+import { comparesAndSets, plainName, statementOf, type Named, type Statement } from './section/statement.ts';
 import { sqlOf } from './sql-text.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
@@ -24,6 +24,8 @@ export interface ColumnLock {
   /** As names are compared. */
   readonly column: string;
   readonly library: string;
+  /** What the claim writes with it. */
+  readonly beside?: readonly string[];
   /** It holds no time: it is set or clear. */
   readonly flag?: true;
 }
@@ -43,10 +45,15 @@ export function columnLock(program: Program, ref: CallRef, callee: OperationCall
   const agedHere = new Set([...agedIn(program, ref.unit), ...asked]);
   if (agedHere.size === 0) return undefined;
   const statement = updateAt(program, ref, callee);
-  if (statement === undefined || countsFailures(statement)) return undefined;
+  if (statement === undefined || isLockout(program, statement)) return undefined;
   const taken = statement.written.find((named) => agedHere.has(plainName(named.name)) && !isCleared(program, named, statement) && (asked.includes(plainName(named.name)) || isLookedAt(program, ref, statement, plainName(named.name))));
-  const lock = taken && { column: plainName(taken.name), library: callee.library.id };
+  const lock = taken && { column: plainName(taken.name), library: callee.library.id, beside: statement.written.map(({ name }) => plainName(name)) };
   return lock !== undefined && (namesHolder(program, statement) || (asked.includes(lock.column) && plainlyLock.test(lock.column) && isAnswerUsed(program, ref)) || isClearedSomewhere(program, ref.unit, lock)) ? lock : undefined;
+}
+
+/** A job's attempts are counted when it is claimed, too: beside a holder, a lease or a claim. */
+function isLockout(program: Program, statement: Statement): boolean {
+  return countsFailures(statement) && !namesHolder(program, statement) && !statement.written.some(({ name }) => /^(lease|claimed)/.test(plainName(name)));
 }
 
 /** Of a row that is done with nobody needs to clear it. */
@@ -109,10 +116,16 @@ export function clearsColumn(program: Program, ref: CallRef, callee: OperationCa
 const owners = /owner|holder|by$|token|worker|(lock|lease|claim)id|instance/;
 
 /** The condition names the holder, or asks for the very value of what is cleared: the time at which it was taken, the id of the lease. */
-export function columnOwner(program: Program, ref: CallRef, callee: OperationCallee, { column }: ColumnLock): LockRelease['owner'] {
+export function columnOwner(program: Program, ref: CallRef, callee: OperationCallee, { column, beside = [] }: ColumnLock): LockRelease['owner'] {
   const statement = updateAt(program, ref, callee);
   const ofLock = new Set([column, ...(statement?.written.flatMap((named) => (/id$/i.test(named.name) && isCleared(program, named, statement) ? [plainName(named.name)] : [])) ?? [])]);
-  return (statement?.condition ?? []).some((named) => (ofLock.has(plainName(named.name)) && !isMereLook(named)) || owners.test(plainName(named.name))) ? { kind: 'checked' } : { kind: 'unchecked', why: 'plain-delete' };
+  if ((statement?.condition ?? []).some((named) => (ofLock.has(plainName(named.name)) && !isMereLook(named)) || owners.test(plainName(named.name)))) return { kind: 'checked' };
+  return statement !== undefined && leavesState(statement, beside) ? { kind: 'unknown', reason: 'whether anybody takes the row in its new state is not known' } : { kind: 'unchecked', why: 'plain-delete' };
+}
+
+/** From `active` to `cancelled`, where the claim sets no state: a step of the row's own, whoever holds it. */
+function leavesState(statement: Statement, claimed: readonly string[]): boolean {
+  return comparesAndSets({ ...statement, condition: statement.condition.filter(({ name }) => /stat(e|us)$/i.test(name) && !claimed.includes(plainName(name))) });
 }
 
 /** `{ lockedAt: { $ne: null } }` holds for whoever has the lock. */

@@ -139,7 +139,8 @@ function fromOperation(program: Program, ref: CallRef, callee: OperationCallee):
     const key = at(ref, 0);
     return (key !== undefined && marksWork(key)) || (library.category === 'cache' && !isAnswerUsed(program, ref)) ? undefined : withFacts(base, operation.lock, key);
   }
-  return fromScript(program, base) ?? fromSql(program, base) ?? fromTable(program, base, callee);
+  // A claim picks its rows `FOR UPDATE`, and what it sets in them outlasts that lock.
+  return fromScript(program, base) ?? fromTable(program, base, callee) ?? fromSql(program, base);
 }
 
 type Base = Pick<Primitive, 'ref' | 'library' | 'operation' | 'on'>;
