@@ -10,7 +10,7 @@ import type { CallRef } from '../values/abstract.ts';
 import { deletionsAt, keyOfLock, mayDelete, type Deletion } from './deletions.ts';
 import { deletionsBy, givesBack, releaseCalls } from './given-back.ts';
 import type { KeyText } from './key-text.ts';
-import { isForLocking, speaksOfLock } from './lock-words.ts';
+import { isForLocking, speaksOfLock, speaksOfWork } from './lock-words.ts';
 import { primitiveAt, type Primitive } from './primitive.ts';
 import { acquisitionAt, type Acquisition } from './roles.ts';
 import { rootOf } from './rows.ts';
@@ -39,9 +39,16 @@ function deleting(unit: FileUnit): readonly CallEvent[] {
 
 /** The text of both says that it is a lock; or it says nothing, and the one function is there for taking and the other for giving back. */
 function isOfSort(one: KeyText, key: KeyText, site: CallRef, taken: CallRef): boolean {
+  if (isEndOfWork(one, key, functionOf(site))) return true;
   if (!isOfPattern(one, key)) return false;
   if (speaksOfLock(key.pattern) || ((one.exact === key.exact || /[a-z]/i.test(key.pattern)) && speaksOfLock(one.words) && speaksOfLock(key.words))) return true;
   return givesBack(functionOf(site)) && isForLocking(functionOf(taken)) && classOf(site) === classOf(taken) && speaksOfLock(`${functionOf(site)} ${classOf(site)} ${one.words}`);
+}
+
+/** `clearInFlight(id)`, `releaseLock(processingKey)`: the function is there to take away the key that says that somebody works. */
+function isEndOfWork(one: KeyText, key: KeyText, name: string): boolean {
+  if (!speaksOfWork(key.words) || !speaksOfWork(one.words)) return false;
+  return one.pattern === '*' ? givesBack(name) && speaksOfLock(name) : one.pattern === key.pattern && (givesBack(name) || (mayDelete(name) && speaksOfWork(name)));
 }
 
 /** Of `locks:` a script makes the whole key. */

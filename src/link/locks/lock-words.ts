@@ -36,5 +36,10 @@ const atWork = /(processing|running|syncing|busy|in_?progress)$/i;
 /** `isSyncing`, `billing_in_progress`: a flag that is set while somebody works. */
 export const saysAtWork = (column: string): boolean => atWork.test(column);
 
+/** `upload:in-flight:42`, `processingKey`: a key that is there while somebody works. */
+export function speaksOfWork(text: string): boolean {
+  return /(^|[^a-z])(processing|running|busy|in[_-]?(progress|flight))([^a-z]|$)/.test(text.replace(/([a-z\d])([A-Z])/g, '$1_$2').toLowerCase());
+}
+
 /** That, or `payoutsLocked`; not `blocked`. */
 export const isFlag = (column: string): boolean => saysAtWork(column) || /(^|^is|_)locked$|[a-z]Locked$/.test(column);

@@ -8,7 +8,7 @@ import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf, type CallRef } from '../values/abstract.ts';
 import { boundTo } from '../calls/words.ts';
 import { classAround } from '../tree/class-around.ts';
-import { clearsColumn } from './columns.ts';
+import { clearsColumn, type ColumnLock } from './columns.ts';
 import { comesFrom } from './flow.ts';
 import { resultsOf } from './leaves.ts';
 import { isForLocking } from './lock-words.ts';
@@ -49,9 +49,15 @@ function byOperation(program: Program, ref: CallRef, callee: OperationCallee, pr
   if (callee.operation.is === 'unlock') return callee.library === primitive.library && isOfLock(program, ref, callee, primitive);
   if (isReleaser(program, ref, callee, primitive) && namesResource(ref, primitive) && !deletesAnyKey(ref, primitive)) return true;
   if (primitive.facts.scope === 'session') return sqlUnlock.test(sqlOf(program, ref) ?? '') && isNear(ref, primitive);
-  if (primitive.column !== undefined) return clearsColumn(program, ref, callee, primitive.column) && isNear(ref, primitive);
+  if (primitive.column !== undefined) return clearsColumn(program, ref, callee, primitive.column) && (isNear(ref, primitive) || isThereToClear(ref, primitive.column));
   if (primitive.row !== undefined) return erasesRow(program, ref, callee, primitive.row) && isNear(ref, primitive);
   return primitive.script === true && releaseScript(program, ref) !== undefined && namesResource(ref, primitive);
+}
+
+/** `clearImportInProgress` of `importInProgressAt`: the function is called after the column. */
+function isThereToClear({ unit, call }: CallRef, { column }: ColumnLock): boolean {
+  const subject = /^(?:clear|release|unset|end|finish)(\w{4,})$/.exec(unit.facts.functions[call.function]?.name ?? '')?.[1];
+  return subject !== undefined && column.includes(subject.toLowerCase());
 }
 
 /** What the lock's own entry names; a key that a library made can be deleted round it, too. */

@@ -17,7 +17,9 @@ import { resultsOf } from './leaves.ts';
 import { isDisposed, releasePaths } from './release-paths.ts';
 import { releaseSites, siteAt, type ReleaseSite } from './release-sites.ts';
 import { deletedForOthers } from './deleted-here.ts';
+import { keyOfLock } from './deletions.ts';
 import { isInFinally } from './flow.ts';
+import { speaksOfWork } from './lock-words.ts';
 import { keptWork } from './made-with-work.ts';
 import { endsWork } from './mark-of-work.ts';
 import { markedRows } from './marked-rows.ts';
@@ -92,14 +94,18 @@ function isMeantAsLock(program: Program, ref: CallRef, acquisition: Acquisition,
   });
 }
 
-/** A key that is left to expire is no lock: who gives it up early frees nobody else's. */
+/** A key that is left to expire is no lock: who gives it up early frees nobody else's. One that says that somebody is at work is given back by another function. */
 function releasesOf(program: Program, ref: CallRef, acquisition: Acquisition, lock: LockAcquisition | undefined): readonly ReleaseSite[] {
-  if (lock?.purpose === 'cooldown' || lock?.purpose === 'claim') return [];
+  if (isMeantToStay(program, acquisition, lock)) return [];
   // Nobody else can have a counter or a flag that never runs out.
   const { counted, column } = acquisition.primitive;
   if ((counted ?? column?.flag) === true && isForEver(ttlOf(program, acquisition))) return [];
   const found = releaseSites(program, ref, acquisition);
   return lock?.purpose === 'leadership' ? found.map((one) => ({ ...one, site: { ...one.site, elects: lock.location } })) : found;
+}
+
+function isMeantToStay(program: Program, { primitive }: Acquisition, lock: LockAcquisition | undefined): boolean {
+  return lock?.purpose === 'claim' || (lock?.purpose === 'cooldown' && !speaksOfWork(keyOfLock(program, primitive)?.words ?? ''));
 }
 
 const isForEver = (ttl: LockAcquisition['ttl']) => ttl.kind === 'none' && ttl.later !== true;
