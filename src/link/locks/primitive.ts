@@ -23,7 +23,7 @@ import { sqlLocks } from './sql.ts';
 import { sqlOf } from './sql-text.ts';
 import { columnFacts, columnLock, type ColumnLock } from './columns.ts';
 import { rowLock, type RowLock } from './tables.ts';
-import { unseenLock } from './unseen-helper.ts';
+import { unseenLock, type UnseenLock } from './unseen-helper.ts';
 import { judgeTtl } from './judge-ttl.ts';
 
 export interface Primitive {
@@ -75,9 +75,12 @@ function fromWords(program: Program, ref: CallRef): Primitive | undefined {
   if (ttl !== undefined) return isAnswerUsed(program, ref) ? fromShape(program, ref, ttl.kind === 'unknown' && isGivenTime(program, ref) ? leaseTold(program, ref) : ttl) : undefined;
   if (isCountedLock(program, ref)) return fromShape(program, ref, { kind: 'none' }, { counted: true });
   const unseen = unseenLock(program, ref);
-  if (unseen === undefined) return undefined;
-  const { ms, ...found } = unseen;
-  return fromShape(program, ref, ms === undefined ? { kind: 'finite' } : judgeTtl(program.evaluate(ms), 'ms'), { ...found, unseen: true, plain: ms !== undefined });
+  return unseen && fromUnseen(program, ref, unseen);
+}
+
+function fromUnseen(program: Program, ref: CallRef, { ms, isTimed, ...found }: UnseenLock): Primitive | undefined {
+  const ttl = ms === undefined ? undefined : judgeTtl(program.evaluate(ms), 'ms');
+  return fromShape(program, ref, ttl ?? (isTimed ? { kind: 'finite' } : { kind: 'unknown', reason: 'how long the store keeps it is not seen' }), { ...found, unseen: true, plain: ms !== undefined });
 }
 
 /** `setIfAbsent(key, owner, 30)`. */

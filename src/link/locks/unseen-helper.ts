@@ -6,12 +6,16 @@ import type { Program } from '../program/program.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 import { continuationOf } from './continuation.ts';
 import { keyText } from './key-text.ts';
+import { isAnswerUsed } from './leaves.ts';
 import { speaksOfLock } from './lock-words.ts';
+import { writtenAlike } from './same.ts';
 import { isUnseen } from './shaped.ts';
 
 export interface UnseenLock {
   readonly resource: Ref;
   readonly runs: Ref | undefined;
+  /** It is told a time to live. */
+  readonly isTimed: boolean;
   /** The lease, of a `redlock` that is asked for a lock and no more: it counts in milliseconds, and renews nothing. */
   readonly ms: Ref | undefined;
 }
@@ -28,10 +32,30 @@ export function unseenLock(program: Program, ref: CallRef): UnseenLock | undefin
   const given = call.arguments.map(({ value }) => value);
   const named = keyInOptions(unit, given[0] ?? -1);
   const [resource, ...others] = [...named, ...given].map((id): Ref => ({ unit, id, frame }));
-  if (resource === undefined || !isKey(program, resource) || !others.some((one) => isTimeToLive(program, one))) return undefined;
+  if (resource === undefined) return undefined;
+  const isTimed = isKey(program, resource) && others.some((one) => isTimeToLive(program, one));
+  if (!isTimed && !isShared(program, ref)) return undefined;
   const isRunning = continuationOf(unit, call) === undefined;
-  const isRedlock = /^(acquire|lock)$/.test(calledName(unit, call) ?? '') && wordsOf(unit, receiverOf(unit, call) ?? -1).slice(-1).some((word) => /^_?redlock$/i.test(word));
-  return { resource, runs: isRunning ? others.find((one) => program.evaluate(one).is === 'function') : undefined, ms: isRedlock ? others[0] : undefined };
+  return { resource, isTimed, runs: isRunning ? others.find((one) => program.evaluate(one).is === 'function') : undefined, ms: isRedlock(ref) ? others[0] : undefined };
+}
+
+function isRedlock({ unit, call }: CallRef): boolean {
+  return /^(acquire|lock)$/.test(calledName(unit, call) ?? '') && wordsOf(unit, receiverOf(unit, call) ?? -1).slice(-1).some((word) => /^_?redlock$/i.test(word));
+}
+
+/** Not a database's, whose locks may end with a session. */
+const sharedStore = /(distributed|redis|datastore|firestore|dynamo(db)?)_?(lock|mutex)/i;
+
+/**
+ * Without a time to live: the name says where it is kept; or a package says whether the key was free, and is waited for when it takes
+ * it back. A mutex of this process makes one wait, and is given back at once.
+ */
+function isShared(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  if (wordsOf(unit, call.callee).slice(-2).some((word) => sharedStore.test(word))) return true;
+  const [on, key] = [receiverOf(unit, call), call.arguments[0]?.value];
+  if (on === undefined || key === undefined || call.used !== 'awaited' || !isAnswerUsed(program, ref) || !callees(program, ref).every(({ is }) => is === 'external')) return false;
+  return (unit.index.callsNamed.get('release') ?? []).some((one) => one.used === 'awaited' && writtenAlike(unit, on, receiverOf(unit, one) ?? -1) && writtenAlike(unit, key, one.arguments[0]?.value ?? -1));
 }
 
 /** `acquire({ key, ttl })`. */
