@@ -15,6 +15,10 @@ describe('a section of many calls', () => {
     expect(writesAfterQuery(2)).toEqual(['api.post']);
   });
 
+  it('is judged for what the holder writes through a function that it calls itself', () => {
+    expect(writesAfterQuery(0)).toEqual(['pool.query', 'api.post']);
+  });
+
   it('is left to a further lock that is taken in it', () => {
     expect(writesAfterQuery(2, 'await billing.acquire(id);')).toEqual([]);
   });

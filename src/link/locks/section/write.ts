@@ -36,10 +36,10 @@ function traitsOf({ statement }: Write, undoesNewer: boolean): Partial<SectionEf
   return { ...(undoesNewer && { undoesNewer }), ...(statement.verb === 'delete' && { deletes: true }) };
 }
 
-/** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer is judged. */
+/** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer, or by the holder and what it calls itself, is judged. */
 function fenceIn(visit: Visit, write: Write): SectionEffect['fence'] {
   const fence = visit.inTime ? 'earlier-check' : signalFence(visit, write.store) ?? fenceOf(visit.program, write, visit.primitive, visit.way);
-  return fence === 'none' && visit.calls > mostFarCalls && /^(database|cache)$/.test(write.callee.library.category) ? 'unknown' : fence;
+  return fence === 'none' && visit.calls > mostFarCalls && visit.way.length > 1 && /^(database|cache)$/.test(write.callee.library.category) ? 'unknown' : fence;
 }
 
 function savesOlder({ program, readers }: Visit, ref: CallRef, { library, name, on }: Write['callee']): boolean {
