@@ -76,12 +76,14 @@ function speaksOfKeys({ unit, frame }: CallRef): boolean {
 }
 
 /** Who comes this far is not late: what refuses the write also stops its writer. */
-export function stopsLate(program: Program, fence: Fence, ref: CallRef): boolean {
+export function stopsLate(program: Program, fence: Fence, { ref, callee }: Write): boolean {
   switch (fence) {
     case 'signal-checked':
     case 'token':
-    case 'unique':
       return true;
+    // A peer that knows the key answers as it did the first time, and the late holder goes on.
+    case 'unique':
+      return keepsRows(program, ref, callee) || callee.library.category === 'cache';
     case 'version':
       return isLookedAt(program, ref);
     default:

@@ -29,7 +29,7 @@ export function visitWrite(visit: Visit, given: Write): boolean {
   if (known === undefined || (known.effect === 'unknown' && effect === 'write')) {
     visit.effects.set(key, { location, callee: calleeName(ref.unit, ref.call), effect, fence, hops: visit.way.length, ...traitsOf(write, undoesNewer) });
   }
-  return stopsLate(program, fence, ref);
+  return stopsLate(program, fence, write);
 }
 
 function traitsOf({ statement }: Write, undoesNewer: boolean): Partial<SectionEffect> {
