@@ -1,8 +1,10 @@
 /** Entities that are read, changed and saved: `wallet.balance -= amount; await wallet.save()`. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { calledName, callOf, receiverOf } from '../../calls/words.ts';
+import { memberAt } from '../../clocks/states.ts';
 import type { Program } from '../../program/program.ts';
 import type { MemberWrite } from '../../program/unit.ts';
+import { isMadeAnew } from '../../retries/effects/made-anew.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { comesFromRead } from './derived.ts';
 import type { Write } from './fence.ts';
@@ -33,15 +35,22 @@ function follows({ unit }: CallRef, { event }: MemberWrite, isFromRead: (id: Val
   return event.value !== undefined && ((value?.kind === 'constant' && typeof value.value === 'string') || isFromRead(event.value));
 }
 
-/** `orders.save(orders.create({ … }))`, `new Order({ … }).save()`: what was made here and has no id is inserted. */
-export function effectOfSaving({ ref, callee, effect }: Write): Write['effect'] {
+/** `orders.save(orders.create({ … }))`, `new Order({ … }).save()`: what was made here and has no id, or one that was drawn here, is inserted. */
+export function effectOfSaving(program: Program, { ref, callee, effect }: Write): Write['effect'] {
   if (effect !== 'unknown' || callee.library.category !== 'database' || callee.name !== 'save') return effect;
   const { unit, call } = ref;
   const entity = call.arguments.at(-1)?.value ?? receiverOf(unit, call) ?? -1;
   const made = callOf(unit, entity);
   if (made === undefined || !(made.construct || calledName(unit, made) === 'create')) return effect;
+  if (made.arguments.some(({ value }) => drawsId(program, ref, value))) return 'write';
   const keys = [...made.arguments.flatMap(({ value }) => keysOf(ref, value)), ...(unit.index.memberWrites.get(entity) ?? []).map(({ property }) => String(property))];
   return keys.some((key) => /^(_?id|\.\.\.)$/.test(key)) ? effect : 'write';
+}
+
+function drawsId(program: Program, { unit, call, frame }: CallRef, fields: ValueId): boolean {
+  const id = memberAt(unit, fields, 'id');
+  const span = unit.facts.functions[call.function]?.span ?? call.span;
+  return id !== undefined && isMadeAnew(program, { unit, id, frame }, { unit, span, functions: new Set(), by: 'caller' });
 }
 
 /** What is not written out may hold an id. */

@@ -27,6 +27,7 @@ import { isDetached } from './detached.ts';
 import { calledOnAnother, filledInByHeirs } from './further.ts';
 import { presumedIn } from './out-of-sight.ts';
 import { leadsThrough, pathTo, type Path } from './path.ts';
+import { queued } from './queued.ts';
 import { looksIn } from './signal.ts';
 import { statementOf } from './statement.ts';
 import { storeOf, type Store } from './store.ts';
@@ -178,7 +179,7 @@ function calleesOf(visit: Visit, ref: CallRef): readonly [CallRef, readonly Call
 function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
   switch (callee.is) {
     case 'operation':
-      return visitOperation(visit, ref, callee);
+      return visitOperation(visit, ref, queued(ref, callee) ?? callee);
     case 'function':
       return [callee.fn, ...filledInByHeirs(visit.program, callee.fn)].map((fn) => visitCalled(visit, ref, fn)).every(Boolean);
     case 'class':

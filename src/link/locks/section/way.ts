@@ -27,11 +27,16 @@ export function namesOn(way: Way, ref: CallRef): readonly (string | undefined)[]
 export function effectAt(program: Program, way: Way, ref: CallRef, callee: OperationCallee, statement: Statement): PlainEffect {
   if (addsByExpression(program, ref, callee)) return 'write';
   const effect = effectOf(program, ref, callee);
-  if (effect === 'unknown' && statement.written.length > 0) return changes(program, statement);
+  if (effect === 'unknown' && statement.written.length > 0) return callee.name === 'insert' ? inserts(ref) : changes(program, statement);
   if (effect !== 'write' || callee.library.category === 'database') return effect;
   if ((countsByOne(program, ref) && !isReadBefore(ref)) || isTaking(ref)) return 'unknown';
   const names = namesOn(way, ref);
   return isDeed(program, ref, callee, names) || spendsToken(program, ref, callee, names) ? 'write' : 'unknown';
+}
+
+/** A store that only appends removes a row by another that says so, and that may come twice. */
+function inserts({ unit, call }: CallRef): PlainEffect {
+  return /delet|remov/i.test(nameAround(unit, call.function) ?? '') ? 'unknown' : 'write';
 }
 
 /** `if ((await redis.get(used)) < limit) await redis.incr(used)`: a count that decides is no mere tally. */

@@ -18,7 +18,7 @@ export function visitWrite(visit: Visit, given: Write): boolean {
   const { program } = visit;
   const { ref, callee } = given;
   const saves = given.effect === 'unknown' && savesOlder(visit, ref, callee);
-  const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(given) };
+  const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(program, given) };
   const { effect } = write;
   const fence = fenceIn(visit, write);
   const location = locate(ref.unit, ref.call.span);
