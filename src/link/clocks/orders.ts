@@ -14,9 +14,9 @@ import { guards } from './decides-stored.ts';
 import { decision } from './decision.ts';
 import { readingAt } from './handed.ts';
 import { holdingOf } from './holding.ts';
-import { isAsked, isCreation, isNeighbour, isWatermark, speaksOfProgress, speaksOfReading } from './names.ts';
+import { isAsked, isCreation, isNeighbour, isOfEvent, isWatermark, speaksOfProgress, speaksOfReading } from './names.ts';
 import type { StampOrigin } from './origin.ts';
-import { areAtRest } from './read-rows.ts';
+import { areAtRest, fetchingOf } from './read-rows.ts';
 import { isSaved, sinksOf } from './sinks.ts';
 import { usesOf } from './uses.ts';
 import { calledName, callOf, receiverOf, wordsOf } from '../calls/words.ts';
@@ -142,7 +142,8 @@ const asking = /^(find|findOne|findFirst|findAll|findMany|update|updateOne|updat
 
 /** `{ updatedAt: { $gt: comment.createdAt } }`: rows that others stamped, against a stamp of one more. */
 export function orderQueried(program: Program, unit: FileUnit, query: QueryComparison): readonly ClockDecision[] {
-  if (!holdsTime(program, unit, query.key)) return [];
+  // `validFrom` is now only where nobody has chosen another day.
+  if (!isOfEvent(query.key) || !holdsTime(program, unit, query.key)) return [];
   const holding = holdingOf(program, unit, query.within);
   if (holding === undefined || listing.some((key) => holding.keys.has(key)) || isBetween(unit, query) || marksReading(unit, holding.call)) return [];
   if (!asking.test(calledName(unit, holding.call) ?? '') || isChained(program, unit, holding.call.result)) return [];
@@ -182,13 +183,19 @@ function isChained(program: Program, unit: FileUnit, id: ValueId): boolean {
 /** The value is a stamp of a thing; or an argument that a caller fills with one. */
 function carriedStamp(program: Program, unit: FileUnit, { key, value: id }: QueryComparison): boolean {
   const own = stampAt(program, unit, id);
-  if (own !== undefined) return isOthers(unit, own) && !isWatermark(own.name) && !speaksOfProgress(own.name) && !speaksOfReading(own.name) && !wordsOf(unit, own.of).slice(-1).some(isNeighbour);
+  if (own !== undefined) return isOthers(unit, own) && !isOfLastRow(unit, own) && !isWatermark(own.name) && !speaksOfProgress(own.name) && !speaksOfReading(own.name) && !wordsOf(unit, own.of).slice(-1).some(isNeighbour);
   const value = unit.facts.values[id];
   // What was made after a time that is handed in is a part of a list.
   if (value?.kind !== 'parameter' || isCreation(key)) return false;
   return callersOf(program, unit, value.function).some(({ unit: from, call }) => {
     const given = call.arguments[value.index];
     const stamp = given && stampAt(program, from, given.value);
-    return stamp !== undefined && isOthers(from, stamp);
+    return stamp !== undefined && isOthers(from, stamp) && !isOfLastRow(from, stamp);
   });
+}
+
+/** `findFirst({ orderBy: { createdAt: 'desc' } })`: how far the rows go, and what is asked for by it is the rest of a list. */
+function isOfLastRow(unit: FileUnit, { of, name }: StampOrigin): boolean {
+  const given = fetchingOf(unit, of)?.arguments.flatMap(({ value }) => membersAt(unit, value)) ?? [];
+  return given.some(({ key, value }) => /^(order|orderBy|sort)$/.test(key) && membersAt(unit, value).some((member) => member.key === name));
 }

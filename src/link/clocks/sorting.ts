@@ -16,40 +16,22 @@ import { calledName, receiverOf, wordOf } from '../calls/words.ts';
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return callsNamed(unit, ['sort', 'toSorted']).flatMap((call) => {
-    const sorted = sortedBy(program, unit, call);
-    if (sorted === undefined) return [];
-    const { stamp, oldest } = sorted;
-    // The latest row tells a state; the one that has been there longest is a choice among rows, and no clock is that far off.
+    const stamp = sortedBy(program, unit, call);
+    if (stamp === undefined) return [];
     const list = call.used === 'dropped' ? (receiverOf(unit, call) ?? call.result) : call.result;
-    const decides = endDecides(program, { unit, id: list, ...(isCreation(stamp) && { oldest }) }, 0, new Set());
+    // Rows that are picked by when they were made are mostly made by people, and no clock is that far off.
+    const decides = !isCreation(stamp) && endDecides(program, { unit, id: list }, 0, new Set());
     return [decision(unit, call.span, decides ? { decides: 'order', subject: stamp } : { decides: 'none', harmless: 'display', subject: stamp })];
   });
 }
 
-type End = 'first' | 'last';
-
-interface Sorted {
-  readonly stamp: string;
-  /** Where the oldest stands. */
-  readonly oldest: End;
-}
-
 /** `(a, b) => a.at - b.at`, over one member of both. */
-function sortedBy(program: Program, unit: FileUnit, call: CallEvent): Sorted | undefined {
+function sortedBy(program: Program, unit: FileUnit, call: CallEvent): string | undefined {
   const comparator = call.arguments[0] && unit.facts.values[call.arguments[0].value];
   const value = comparator?.kind === 'function' ? givenBy(unit, comparator.function) : undefined;
   if (comparator?.kind !== 'function' || value?.kind !== 'binary' || value.operator !== '-') return undefined;
   const [stamp, other] = [value.left, value.right].map((id) => stampAt(program, unit, id)?.name);
-  const isRising = rootOf(unit, value.left) === unit.facts.functions[comparator.function]?.parameters[0]?.value;
-  return stamp === undefined || stamp !== other ? undefined : { stamp, oldest: isRising ? 'first' : 'last' };
-}
-
-/** `a` of `a.createdAt.getTime()`. */
-function rootOf(unit: FileUnit, id: ValueId): ValueId {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'member') return rootOf(unit, value.object);
-  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-  return call === undefined ? id : rootOf(unit, call.construct ? (call.arguments[0]?.value ?? call.callee) : call.callee);
+  return stamp === other ? stamp : undefined;
 }
 
 /** What a function of a single return gives: behind other returns the stamp only breaks a tie. */
@@ -63,8 +45,6 @@ function givenBy(unit: FileUnit, id: FunctionId): Value | undefined {
 interface At {
   readonly unit: FileUnit;
   readonly id: ValueId;
-  /** The end that decides nothing. */
-  readonly oldest?: End | undefined;
 }
 
 const deepest = 7;
@@ -75,16 +55,10 @@ function endDecides(program: Program, at: At, depth: number, seen: Set<string>):
   if (depth > deepest || seen.has(key)) return false;
   seen.add(key);
   return (usesOf(program, at.unit).get(at.id) ?? []).some((use) => {
-    if (use.as === 'object' && isEnd(use)) return at.oldest !== 'first' && isAsked(program, at.unit, use.by);
-    if (use.as === 'object' && isLast(at, use)) return at.oldest !== 'last' && isAsked(program, at.unit, use.by);
-    if (use.as === 'callee') return isEndCall(at.unit, use.call, at.oldest) && isAsked(program, at.unit, use.call.result);
-    const oldest = use.as === 'object' && /reverse/i.test(String(use.property)) ? undefined : at.oldest;
-    return onward(program, at, use).some((next) => endDecides(program, { ...next, oldest }, depth + 1, seen));
+    if (use.as === 'object' && (use.property === '0' || isLast(at, use))) return isAsked(program, at.unit, use.by);
+    if (use.as === 'callee') return isEndCall(at.unit, use.call) && isAsked(program, at.unit, use.call.result);
+    return onward(program, at, use).some((next) => endDecides(program, next, depth + 1, seen));
   });
-}
-
-function isEnd(use: Extract<Use, { as: 'object' }>): boolean {
-  return use.property === '0';
 }
 
 /** `list[list.length - 1]`. */
@@ -94,13 +68,11 @@ function isLast({ unit }: At, { property }: Extract<Use, { as: 'object' }>): boo
   return step?.kind === 'constant' && step.value === 1;
 }
 
-function isEndCall(unit: FileUnit, call: CallEvent, oldest: End | undefined): boolean {
+function isEndCall(unit: FileUnit, call: CallEvent): boolean {
   const name = calledName(unit, call);
-  if (name === 'pop') return oldest !== 'last';
-  if (name === 'shift') return oldest !== 'first';
+  if (name === 'pop' || name === 'shift') return true;
   const index = call.arguments[0] && unit.facts.values[call.arguments[0].value];
-  if (name !== 'at' || index?.kind !== 'constant') return false;
-  return (index.value === 0 && oldest !== 'first') || (index.value === -1 && oldest !== 'last');
+  return name === 'at' && index?.kind === 'constant' && (index.value === 0 || index.value === -1);
 }
 
 function onward(program: Program, { unit, id }: At, use: Use): readonly At[] {

@@ -131,7 +131,7 @@ function isInSeconds(unit: FileUnit, id: ValueId): boolean {
 }
 
 /** `message.id || Date.now()`: only where an identifier is missing. An order's number is no such one: who brings none is given one. */
-function standsIn(unit: FileUnit, id: ValueId, by: ValueId): boolean {
+export function standsIn(unit: FileUnit, id: ValueId, by: ValueId): boolean {
   const isId = (option: ValueId) => wordsOf(unit, option).slice(-1).some((word) => isIdentifier(word) && !isNumber(word));
   return optionsIn(unit, by).some((option) => option !== id && (isId(option) || optionsIn(unit, option).some(isId)));
 }

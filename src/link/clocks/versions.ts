@@ -14,6 +14,7 @@ import { stepsOf } from './margins.ts';
 import { isOwnVersion, isSequence, isVersion } from './names.ts';
 import { originOf, type ClockOrigin } from './origin.ts';
 import { sinksOf } from './sinks.ts';
+import { standsIn } from './texts.ts';
 import { boundTo, calledName, wordOf, wordsWithin } from '../calls/words.ts';
 import { isStoredWithRow, membersWritten } from './writes.ts';
 
@@ -35,6 +36,8 @@ export function versionsIn(program: Program, unit: FileUnit): readonly ClockDeci
 function readingFor(program: Program, unit: FileUnit, key: string, id: ValueId): ClockOrigin | undefined {
   const origin = originOf(program, unit, id);
   if (origin?.is !== 'clock') return latestHanded(program, unit, id);
+  // In place of a missing identifier it is a label, and nobody asks which is the greater.
+  if (standsIn(unit, origin.call.result, id)) return undefined;
   return !origin.shifted || isSequence(key) || isSpread(unit, id) ? origin : undefined;
 }
 
