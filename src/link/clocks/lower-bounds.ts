@@ -1,6 +1,7 @@
 /** The places where a time says from when on things are wanted: in a query, in the parameters of a peer, in a filter over what was fetched. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
+import { reachOfCall } from '../calls/reach.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { conditionsIn } from './conditions.ts';
@@ -33,7 +34,7 @@ function isAskedOfPeer(program: Program, unit: FileUnit, id: ValueId, use: Use):
     case 'part':
       return isFilledIn(program, unit, id, use.by);
     case 'argument':
-      return (use.index === 1 && setsParameter(unit, use.call)) || listsFrom(program, unit, use.call);
+      return (use.index === 1 && setsParameter(unit, use.call)) || listsFrom(program, unit, use.call) || fetchesFrom(program, unit, use.call, use.index);
     case 'element':
       return isSearchTerm(unit, use.by);
     default:
@@ -60,6 +61,13 @@ function setsParameter(unit: FileUnit, call: CallEvent): boolean {
 /** `await shop.listOrders(value)`, `await feed.changesSince(value)` of a client that cannot be looked into. */
 function listsFrom(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return call.used === 'awaited' && /^(list|fetch|pull|poll)[A-Z]|[a-z](Since|After)$|^get(New|Updated|Changed|Modified|Changes)/.test(calledName(unit, call) ?? '') && callees(program, { unit, call }).every(({ is }) => is !== 'function');
+}
+
+/** `getOrders(fromDate)` of one's own, which asks a peer: the parameter says it, however the request spells it. */
+function fetchesFrom(program: Program, unit: FileUnit, call: CallEvent, index: number): boolean {
+  if (!/^(get|list|fetch|pull|poll)[A-Z]/.test(calledName(unit, call) ?? '')) return false;
+  const isNamed = callees(program, { unit, call }).some((callee) => callee.is === 'function' && isFrom(callee.fn.unit.facts.functions[callee.fn.function]?.parameters[index]?.name ?? ''));
+  return isNamed && reachOfCall(program, { unit, call }).calls.some(({ callee }) => /^(http|vendor)$/.test(callee.library.category));
 }
 
 const isFrom = (key: string): boolean => from.test(spelt(key));

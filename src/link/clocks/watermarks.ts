@@ -53,9 +53,10 @@ function isStampOfRows(program: Program, unit: FileUnit, { name }: Kept): boolea
   return !anyTime.test(name) && conditionsIn(program, unit).some(({ key, later }) => later && spelt(key) === spelt(name));
 }
 
-/** Several files write what a further one asks by: the last of them speaks. */
+/** Several files write what a further one asks by: that one speaks if it moves it on, else the last of them. */
 function isMovedOnElsewhere(program: Program, unit: FileUnit, { name, where }: Asked): boolean {
   if (where === 'here' || where === unit) return false;
+  if (askedIn(program, where).some((one) => one.name === name && one.where === 'here')) return true;
   const writes = ({ index }: FileUnit) => index.objects.some(({ members }) => members.some((member) => member.kind === 'property' && member.key === name));
   return (program.files ?? []).some((path) => {
     const other = path > unit.path ? program.unit(path) : undefined;
