@@ -92,8 +92,11 @@ function memberOf(program: Program, text: Text, use: Extract<Use, { as: 'propert
   return isKept(program, text, key, by) || isSubmitted(program, unit, key, by) ? key : undefined;
 }
 
+/** Of a slug or a user's name a table has each once, too. */
+const namesRow = (key: string): boolean => isIdentifier(key) || /^(slug|user_?name)$/i.test(key);
+
 function isKept(program: Program, { unit, hashed }: Text, key: string, within: ValueId): boolean {
-  return isIdentifier(key) && !isOfOneCall(unit, within) && !isBehindAlias(unit, key, within) && !isOfSchedule(unit, key, within) && (hashed || sinksOf(program, unit, within).some((sink) => keeps(sink) && !isMereLabel(program, key, sink)));
+  return namesRow(key) && !isOfOneCall(unit, within) && !isBehindAlias(unit, key, within) && !isOfSchedule(unit, key, within) && (hashed || sinksOf(program, unit, within).some((sink) => keeps(sink) && !isMereLabel(program, key, sink)));
 }
 
 /** `await queue.add({ dedupeKey })`: the name says what it is for, in a header too, wherever the store is. Nobody waits for a log. */
@@ -131,7 +134,7 @@ function isHandedOn(program: Program, text: Text, call: CallEvent, index: number
 
 /** `invoice.number = text` of a row that is saved. */
 function assignedAs(program: Program, text: Text): Purpose | undefined {
-  const assigned = text.apart ? undefined : membersWritten(program, text.unit).find((one) => one.value === text.id && isIdentifier(one.property) && isStoredWithRow(program, text.unit, one));
+  const assigned = text.apart ? undefined : membersWritten(program, text.unit).find((one) => one.value === text.id && namesRow(one.property) && isStoredWithRow(program, text.unit, one));
   return assigned && { key: assigned.property };
 }
 
