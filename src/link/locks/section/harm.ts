@@ -18,7 +18,7 @@ import type { Visit } from './visit.ts';
 
 /** Of an update whose document is to be seen: setting is repeatable, adding to what is there is not. */
 export function changes(program: Program, { written }: Statement): PlainEffect {
-  return written.some(({ name, value }) => additions.test(name) || (value !== undefined && adds(program, value))) ? 'write' : 'idempotent';
+  return written.some(({ name, value, added }) => added === true || additions.test(name) || (value !== undefined && adds(program, value))) ? 'write' : 'idempotent';
 }
 
 /** `{ increment: 1 }`, `` sql`${t.count} + 1` ``, `db.raw('count + 1')`. */

@@ -1,6 +1,7 @@
 /** What a write asks of what is there, and what it sets: the columns or fields by name. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { Callee } from '../../calls/callee.ts';
+import { additions } from '../../calls/effect.ts';
 import type { Program } from '../../program/program.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { writtenAlike } from '../same.ts';
@@ -30,6 +31,8 @@ export interface Named {
   readonly unset?: true;
   /** Written to a new row alone: what is there stays as it is. */
   readonly onInsert?: true;
+  /** Under `$inc` or the like. */
+  readonly added?: true;
 }
 
 const asking = /^(and|or)?where|^(match|filter|eq|is|in|andWhere|orWhere)$/i;
@@ -113,7 +116,8 @@ function operated(program: Program, fields: readonly Field[]): readonly Named[] 
   return fields.flatMap((field) => {
     if (field.key === '$unset') return fieldsOf(program, field.ref).map(({ key }) => ({ name: key, unset: true as const }));
     if (field.key === '$setOnInsert') return fieldsOf(program, field.ref).map((one) => ({ ...asNamed(one), onInsert: true as const }));
-    return field.key.startsWith('$') ? fieldsOf(program, field.ref).map(asNamed) : [asNamed(field)];
+    if (!field.key.startsWith('$')) return [asNamed(field)];
+    return fieldsOf(program, field.ref).map((one) => ({ ...asNamed(one), ...(additions.test(field.key) && { added: true as const }) }));
   });
 }
 
