@@ -22,11 +22,12 @@ import { renewsByName } from '../renewed.ts';
 import { scriptAt, scriptEffect, type Script } from '../script.ts';
 import { sqlOf } from '../sql-text.ts';
 import { answersEarly, isRecord, runsLater, startsOver } from './aside.ts';
-import { handsOutToken } from './condition.ts';
+import { handsOutToken, holdsClaim } from './condition.ts';
 import { isDetached } from './detached.ts';
 import { calledOnAnother, filledInByHeirs } from './further.ts';
 import { presumedIn } from './out-of-sight.ts';
 import { leadsThrough, pathTo, type Path } from './path.ts';
+import { queued } from './queued.ts';
 import { looksIn } from './signal.ts';
 import { statementOf } from './statement.ts';
 import { storeOf, type Store } from './store.ts';
@@ -178,7 +179,7 @@ function calleesOf(visit: Visit, ref: CallRef): readonly [CallRef, readonly Call
 function visitCallee(visit: Visit, ref: CallRef, callee: Callee): boolean {
   switch (callee.is) {
     case 'operation':
-      return visitOperation(visit, ref, callee);
+      return visitOperation(visit, ref, queued(ref, callee) ?? callee);
     case 'function':
       return [callee.fn, ...filledInByHeirs(visit.program, callee.fn)].map((fn) => visitCalled(visit, ref, fn)).every(Boolean);
     case 'class':
@@ -233,7 +234,7 @@ function visitOperation(visit: Visit, ref: CallRef, callee: OperationCallee): bo
     visit.read.push(store);
     visit.readers.add(ref.call);
     if (library.category === 'database' || library.category === 'cache') visit.look?.read.push(store);
-    return false;
+    return holdsClaim(program, ref, statement);
   }
   return !handsOutToken(program, ref) && !isRecord(store.table) && !isOfLocks(visit, store) && visitWrite(visit, { ref, callee, statement, effect, store });
 }

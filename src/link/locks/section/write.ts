@@ -18,7 +18,7 @@ export function visitWrite(visit: Visit, given: Write): boolean {
   const { program } = visit;
   const { ref, callee } = given;
   const saves = given.effect === 'unknown' && savesOlder(visit, ref, callee);
-  const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(given) };
+  const write: Write = { ...given, effect: saves ? 'idempotent' : effectOfSaving(program, given) };
   const { effect } = write;
   const fence = fenceIn(visit, write);
   const location = locate(ref.unit, ref.call.span);
@@ -29,17 +29,17 @@ export function visitWrite(visit: Visit, given: Write): boolean {
   if (known === undefined || (known.effect === 'unknown' && effect === 'write')) {
     visit.effects.set(key, { location, callee: calleeName(ref.unit, ref.call), effect, fence, hops: visit.way.length, ...traitsOf(write, undoesNewer) });
   }
-  return stopsLate(program, fence, ref);
+  return stopsLate(program, fence, write);
 }
 
 function traitsOf({ statement }: Write, undoesNewer: boolean): Partial<SectionEffect> {
   return { ...(undoesNewer && { undoesNewer }), ...(statement.verb === 'delete' && { deletes: true }) };
 }
 
-/** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer is judged. */
+/** So far into a section stores are mostly written for bookkeeping, a counter or a tag: only what is done at a peer, or by the holder and what it calls itself, is judged. */
 function fenceIn(visit: Visit, write: Write): SectionEffect['fence'] {
   const fence = visit.inTime ? 'earlier-check' : signalFence(visit, write.store) ?? fenceOf(visit.program, write, visit.primitive, visit.way);
-  return fence === 'none' && visit.calls > mostFarCalls && /^(database|cache)$/.test(write.callee.library.category) ? 'unknown' : fence;
+  return fence === 'none' && visit.calls > mostFarCalls && visit.way.length > 1 && /^(database|cache)$/.test(write.callee.library.category) ? 'unknown' : fence;
 }
 
 function savesOlder({ program, readers }: Visit, ref: CallRef, { library, name, on }: Write['callee']): boolean {
