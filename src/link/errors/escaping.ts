@@ -10,6 +10,7 @@ import type { CallRef } from '../values/abstract.ts';
 import { wordIn } from '../values/word.ts';
 import { isLog } from './log.ts';
 import { isNoop } from './noop.ts';
+import { isThrownAfter } from './thrown-after.ts';
 import { usesError } from './uses-error.ts';
 
 export interface Escaping {
@@ -31,7 +32,7 @@ export function escaping(program: Program, unit: FileUnit, block: Block): Escapi
       if (node.kind === 'throw') thrown.push(node.value);
       if (node.kind === 'await') awaited.push(node.value);
       if (!isRegion(node)) continue;
-      const escapes = node.kind === 'try' ? escapingBlocks(program, unit, node) : innerBlocks(node);
+      const escapes = node.kind === 'try' ? escapingBlocks(program, unit, node, block) : innerBlocks(node);
       told ||= node.kind === 'try' && node.catch !== undefined && !escapes.includes(node.catch.body);
       escapes.forEach(visit);
     }
@@ -47,12 +48,12 @@ function tellsAndThrows(program: Program, ref: CallRef): boolean {
   return callback?.is === 'function' && facts !== undefined && mayThrow(facts.body) && isTold(program, callback.unit, facts.body, facts.parameters[0]?.value);
 }
 
-/** What is caught and not thrown again does not come out; what somebody hears of on the way has been told. */
-function escapingBlocks(program: Program, unit: FileUnit, region: TryRegion): readonly Block[] {
+/** What is caught and not thrown again, there or after the last attempt, does not come out; what somebody hears of on the way has been told. */
+function escapingBlocks(program: Program, unit: FileUnit, region: TryRegion, within: Block): readonly Block[] {
   const { catch: handler } = region;
   const last = region.finally ? [region.finally] : [];
   if (handler === undefined) return [region.block, ...last];
-  if (!mayThrow(handler.body)) return [handler.body, ...last];
+  if (!mayThrow(handler.body) && !isThrownAfter(within, region.block, handler.body)) return [handler.body, ...last];
   // What fails while it is told fails for the same reason.
   return isTold(program, unit, handler.body, handler.parameter) ? last : [region.block, handler.body, ...last];
 }

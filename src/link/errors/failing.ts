@@ -21,6 +21,7 @@ import { handsOn, isAtHome, namesakes, type Namesake } from './namesakes.ts';
 import { queriesAwaited } from './awaited-queries.ts';
 import { mostFailNowhere } from '../reach/stay-here.ts';
 import { isOwnError } from './own-error.ts';
+import { rejecting } from './rejecting.ts';
 import { runFor } from './run-for.ts';
 import type { CallRef, Frame, FunctionValue } from '../values/abstract.ts';
 
@@ -96,13 +97,19 @@ export function failingCall(program: Program, ref: CallRef, names: Names = 'foll
 }
 
 /** `new Promise((resolve, reject) => client.get(key, (error, row) => (error ? reject(error) : resolve(row))))`. */
-function failingInExecutor(program: Program, { unit, call }: CallRef, names: Names): Failing {
-  const executor = unit.facts.values[call.arguments[0]?.value ?? -1];
-  const rejects = executor?.kind === 'function' && (unit.facts.functions[executor.function]?.parameters.length ?? 0) > 1;
-  const calls = rejects ? unit.index.callsOf.get(executor.function) ?? [] : [];
+function failingInExecutor(program: Program, { unit, call, frame }: CallRef, names: Names): Failing {
+  const written = unit.facts.values[call.arguments[0]?.value ?? -1];
+  const executor = written?.kind === 'function' ? unit.facts.functions[written.function] : undefined;
+  const reject = executor?.parameters[1];
+  if (executor === undefined || reject === undefined) return nothing;
+  const calls = unit.index.callsOf.get(executor.id) ?? [];
   // An own function that tells a callback has its own ways with a failure, which are not followed.
   const asked = calls.filter((one) => settles(unit, one) && callees(program, { unit, call: one }).every(({ is }) => is === 'operation'));
-  return together(asked.map((one) => failingCall(program, { unit, call: one }, names)));
+  const handedOn = rejecting(program, unit, executor, reject.value);
+  return together([
+    ...[...asked, ...handedOn.calls].map((one) => failingCall(program, { unit, call: one, frame }, names)),
+    ...handedOn.blocks.map((block) => failingOf(program, unit, block, escaping(program, unit, block), names, frame)),
+  ]);
 }
 
 export function together(parts: readonly Failing[]): Failing {
