@@ -12,7 +12,7 @@ import type { CallRef } from '../values/abstract.ts';
 import { failingFunction } from './failing.ts';
 import { fallbackHandedOver } from './handed-over.ts';
 import { isFilledElsewhere } from './left-empty.ts';
-import { mayBeMissing } from './may-be-missing.ts';
+import { insists, mayBeMissing } from './may-be-missing.ts';
 import type { HandlerBody } from './outcome.ts';
 import { emptied, isEmpty, simple, type Answer } from './plain-answers.ts';
 import { isLookup, isQuestion } from './questions.ts';
@@ -58,8 +58,9 @@ function givesList({ within: { returnType } }: HandlerBody): boolean {
 
 const services: ReadonlySet<string> = new Set(['vendor', 'cloud', 'rpc', 'http']);
 
-/** Clients of services throw a 404 as well: a handler that looks at no error takes every other one for 'not there'. `fetch` gives it as an answer, on which the program may throw. */
+/** Clients of services throw a 404 as well, and `findOneOrFail` for a row that is missing: a handler that looks at no error takes every other one for 'not there'. `fetch` gives it as an answer, on which the program may throw. */
 function failsWithout(program: Program, { ref, callee }: ReachedCall): boolean {
+  if (insists(callee.name)) return true;
   if (!services.has(callee.library.category) || effectOf(program, ref, callee) === 'write') return false;
   return !('failureIn' in callee.operation) || throws(ref.unit.facts.functions[ref.call.function]?.body ?? []);
 }

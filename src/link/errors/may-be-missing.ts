@@ -2,9 +2,17 @@
 import type { ValueId } from '../../extract/file-facts.ts';
 import { calleeName } from '../calls/name.ts';
 import type { FileUnit } from '../program/unit.ts';
+import type { CallRef } from '../values/abstract.ts';
 
 /** Of caches it is no news that something is not in there. */
 const lookups = /^(find(One|First|Unique|ById|ByPk|OneBy\w*|ByEmail|ByName)|maybeSingle|first|getFirst)$/;
+
+/** `findUniqueOrThrow`, `findOneOrFail`: that there is none is an error there. */
+export const insists = (name: string): boolean => /Or(Throw|Fail)$/.test(name);
+
+export function mayFindNone({ unit, call }: CallRef): boolean {
+  return mayBeMissing(unit, call.result) || insists(calleeName(unit, call));
+}
 
 export function mayBeMissing(unit: FileUnit, id: ValueId | undefined, depth = 0): boolean {
   const value = id === undefined ? undefined : unit.facts.values[id];

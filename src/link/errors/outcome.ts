@@ -1,8 +1,9 @@
 /** What becomes of a caught failure. */
 import type { Block, CallEvent, FunctionFacts, Node, Span, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
+import { effectOf } from '../calls/effect.ts';
 import type { ReachedCall } from '../calls/reach.ts';
-import { wordOf } from '../calls/words.ts';
+import { callOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { RemoteErrorHandler } from '../program-facts.ts';
@@ -17,6 +18,7 @@ import { leftOver } from './left-empty.ts';
 import { isLog } from './log.ts';
 import { isMadeAnew } from './made-anew.ts';
 import { isTriedAgain } from './looped.ts';
+import { mayFindNone } from './may-be-missing.ts';
 import { dealsWithOneKind } from './one-kind.ts';
 import { resolvedWith, simple } from './plain-answers.ts';
 import { putInstead } from './put-instead.ts';
@@ -151,7 +153,14 @@ function returned(program: Program, body: HandlerBody, nodes: readonly Node[]): 
 }
 
 function isNobodysAnswer(program: Program, body: HandlerBody, { outcome, gives }: Outcome): boolean {
-  return body.promise && (gives === 'undefined' || (outcome === 'indistinguishable' && gives !== 'false' && isLetFall(program, body)));
+  if (!body.promise) return false;
+  if (isLetFall(program, body)) return gives === 'undefined' || gives === 'null' || (outcome === 'indistinguishable' && gives !== 'false');
+  // Who keeps what always has an answer, such as a list, can tell `undefined` from it.
+  return gives === 'undefined' && !isKeptRead(program, body);
+}
+
+function isKeptRead(program: Program, { unit, gives, failing }: HandlerBody): boolean {
+  return [...gives].every((id) => callOf(unit, id)?.used !== 'returned') && failing.every(({ ref, callee }) => effectOf(program, ref, callee) === 'read' && !mayFindNone(ref));
 }
 
 /** `try { return await ask(); } catch {} return [];`: what stands after it is the answer then, be it another way to get one. */
