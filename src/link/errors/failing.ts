@@ -9,7 +9,7 @@ import { once, onceFor, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { askedByWords } from '../reach/by-words.ts';
 import { calleesByCallers } from '../reach/from-callers.ts';
-import { isObserving } from '../reach/indirect.ts';
+import { isObserving, isWrapping } from '../reach/indirect.ts';
 import { presumedRemote } from '../reach/presumed.ts';
 import { functionsInTable } from '../reach/table.ts';
 import { isWaitedFor, settles } from '../reach/waited.ts';
@@ -175,14 +175,11 @@ function handedTo(program: Program, { unit, call }: CallRef, callee: Callee): re
   });
 }
 
-/** What is awaited under such a name runs the function that it is given, and fails with it. */
-const wrapping = /^(with[A-Z]|run(?![a-z])|getOr[A-Z])|^(wrap|execute|cached?|memoize|remember|transaction|retry)$/;
-
 /** `token().then((one) => load(one))`, `tracer.trace('load', () => load())`, `cache.getOrSet(key, () => load())`. */
 function isContinuation(ref: CallRef, callee: Callee, index: number): boolean {
   const name = wordIn(ref.unit.facts, ref.call.callee) ?? '';
   const isOutOfSight = callee.is === 'external' || callee.is === 'unknown' || callee.is === 'parameter' || callee.is === 'builtin';
-  const runs = isObserving(ref) || (index === 0 && name === 'then') || (isOutOfSight && (ref.call.used === 'awaited' || ref.call.used === 'chained') && wrapping.test(name));
+  const runs = isObserving(ref) || (index === 0 && name === 'then') || (isOutOfSight && (ref.call.used === 'awaited' || ref.call.used === 'chained') && isWrapping(ref));
   return callee.is !== 'function' && runs && isWaitedFor(ref);
 }
 

@@ -37,8 +37,13 @@ function limitsAt(program: Program, unit: FileUnit, id: FunctionId): string | un
     const isInPlace = passed !== undefined && passed.call.span[0] <= facts.span[0] && facts.span[1] <= passed.call.span[1];
     const calls = [...(isInPlace ? [passed.call] : []), ...(unit.index.callsOf.get(id) ?? [])];
     const found = calls.find((call) => limits(program, unit, call));
-    return found && calleeName(unit, found);
+    return found === undefined ? (isInPlace ? limitsWhatItRuns(program, unit, passed.call) : undefined) : calleeName(unit, found);
   });
+}
+
+/** `paced(() => send(row))` of `async function paced(work) { await limiter(); return work(); }`. */
+function limitsWhatItRuns(program: Program, unit: FileUnit, call: CallEvent): string | undefined {
+  return callees(program, { unit, call }).map((callee) => (callee.is === 'function' ? limitsAt(program, callee.fn.unit, callee.fn.function) : undefined)).find((one) => one !== undefined);
 }
 
 /** Words by which limiters that are out of sight are called, and what is asked of one. */

@@ -1,36 +1,25 @@
 /** Whether the code bounds how many elements a collection has, as far as its text tells. */
-import type { CallEvent, LoopRegion, Value, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionFacts, LoopRegion, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { returnsOf } from '../calls/result.ts';
 import { callersOf } from '../clocks/callers.ts';
 import { boundTo, wordOf, wordsOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
-import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { allPages, grownIn } from './all-pages.ts';
 import { askedFor } from './asked-for.ts';
 import { countsPages, everyPage } from './every-page.ts';
+import { isForEach, pushesTo } from './filled.ts';
+import { runForItsResult, writtenAt } from './given-back.ts';
 import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
 import { keepsAdministrators, keepsOfOne } from './of-one-person.ts';
 import { isFilterGiven } from './narrowing.ts';
+import type { Entered, Place } from './place.ts';
 import { narrowedBy, queriedSize } from './queried.ts';
 import { inPayload, readsPayload, requestedSize } from './requested.ts';
 import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 import { pathThrough, shapeOfCall } from './shape-of-call.ts';
 import { keepsStep } from './states.ts';
-
-/** The call that a function was entered by, so that its parameters are what was given. */
-interface Entered {
-  readonly unit: FileUnit;
-  readonly function: number;
-  readonly call: CallEvent;
-  readonly from: Place;
-}
-
-export interface Place {
-  readonly unit: FileUnit;
-  readonly entered?: Entered | undefined;
-}
 
 /** Steps from a collection to where it comes from. */
 const longest = 24;
@@ -146,7 +135,7 @@ export class Sizes {
     if (loop !== undefined) return allPages(place.unit, list, loops, [this.ofLoop(place, loop), ...spread]);
     const passed = place.unit.index.passedTo.get(push.function);
     const callee = passed && place.unit.facts.values[passed.call.callee];
-    return callee?.kind === 'member' && callee.property === 'forEach' ? either([this.of(place, callee.object), ...spread]) : either([bounded('a list in the code'), ...spread]);
+    return callee?.kind === 'member' && isForEach(callee.property) ? either([this.of(place, callee.object), ...spread]) : either([bounded('a list in the code'), ...spread]);
   }
 
   private ofMember(place: Place, value: Extract<Value, { kind: 'member' }>, id: ValueId, path: readonly string[]): Size {
@@ -245,14 +234,32 @@ export class Sizes {
     if (queried !== undefined && isSeenLong(queried) && isFilterGiven(place.unit, call)) return this.ofGivenFilter(place, queried);
     if (queried !== undefined) return this.narrowed(place, call, queried);
     if (isRegistration(wordOf(place.unit, call.callee) ?? '')) return unknownSize('how many were registered');
+    const work = runForItsResult(this.program, place.unit, call);
+    return (work && this.ofReturned(place, work, path)) ?? this.ofHanded(place, call, path) ?? this.ofOwn(place, call, path);
+  }
+
+  private ofOwn(place: Place, call: CallEvent, path: readonly string[]): Size {
     for (const callee of callees(this.program, { unit: place.unit, call })) {
       const facts = callee.is === 'function' ? callee.fn.unit.facts.functions[callee.fn.function] : undefined;
       if (callee.is !== 'function' || facts === undefined || facts.generator) continue;
       const entered: Entered = { unit: callee.fn.unit, function: callee.fn.function, call, from: place };
-      const values = returnsOf(this.program, facts).map(({ value }) => value).filter((value) => value !== undefined);
-      if (values.length > 0) return this.narrowed(place, call, either(values.map((value) => this.of({ unit: callee.fn.unit, entered }, value, path))));
+      const size = this.ofReturned({ unit: callee.fn.unit, entered }, facts, path);
+      if (size !== undefined) return this.narrowed(place, call, size);
     }
     return unknownSize('what the call gives');
+  }
+
+  /** `work()` in `retrying(work)`: what the function gives that it was entered with. */
+  private ofHanded({ unit, entered }: Place, call: CallEvent, path: readonly string[]): Size | undefined {
+    const called = unit.facts.values[call.callee];
+    if (called?.kind !== 'parameter' || entered?.unit !== unit || entered.function !== called.function) return undefined;
+    const work = writtenAt(entered.from.unit, entered.call.arguments[called.index]?.value ?? -1);
+    return work && this.ofReturned(entered.from, work, path);
+  }
+
+  private ofReturned(place: Place, facts: FunctionFacts, path: readonly string[]): Size | undefined {
+    const values = returnsOf(this.program, facts).map(({ value }) => value).filter((value) => value !== undefined);
+    return values.length === 0 ? undefined : either(values.map((value) => this.of(place, value, path)));
   }
 
   /** `find(options) { return repository.find(options); }`: a filter that the caller gives may ask for few. */
@@ -283,15 +290,3 @@ export class Sizes {
 const isInRow = (path: readonly string[]): boolean => path.slice(0, -1).some((name) => /^\d+$/.test(name));
 
 const listening = /^(on|once|process|subscribe|addListener|addEventListener)$/;
-
-/** `byId.set(row.id, row)`, and not under a condition that may pick few. */
-function setsEach(unit: FileUnit, call: CallEvent): boolean {
-  return /^_?id$/.test(wordOf(unit, call.arguments[0]?.value ?? -1) ?? '') && !enclosing(unit, call).some(({ region }) => region.kind === 'branch');
-}
-
-function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
-  return unit.facts.calls.filter((call) => {
-    const callee = unit.facts.values[call.callee];
-    return callee?.kind === 'member' && callee.object === list && (/^(push|unshift|add)$/.test(String(callee.property)) || (callee.property === 'set' && setsEach(unit, call)));
-  });
-}

@@ -1,5 +1,6 @@
 /** What a list of promises is made of: the collection that it was made over, and what was started for each element. */
 import type { CallEvent, LoopRegion, Span, Value, ValueId } from '../../extract/file-facts.ts';
+import { calledName } from '../calls/words.ts';
 import { chainOf } from '../errors/failing.ts';
 import { outgoingOfCall, outgoingOfFunction, type Outgoing, type Wanted } from '../reach/outgoing.ts';
 import type { Program } from '../program/program.ts';
@@ -7,6 +8,9 @@ import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { optionsOf } from '../values/abstract.ts';
 import { askedOutOfSight } from '../reach/out-of-sight.ts';
+import { callsRunNow } from '../reach/run-now.ts';
+import { isForEach } from './filled.ts';
+import { writtenAt } from './given-back.ts';
 
 export interface Started {
   /** What the work is done for each element of: a collection, or the loop that pushes. */
@@ -76,10 +80,19 @@ function pushedTo(program: Program, unit: FileUnit, list: ValueId, made: Span): 
   return pushesOf(unit, list).flatMap((push) => {
     const over = repeatedBy(unit, push, made);
     if (over === undefined) return [];
-    const pushed = push.arguments.flatMap(({ value, spread }) => (spread ? [] : chainOf(unit, value)));
+    const pushed = push.arguments.flatMap(({ value, spread }) => (spread ? [] : callsBehind(unit, value)));
     const reached = (wanted: Wanted) => pushed.flatMap((call) => outgoingOfCall(program, { unit, call }, wanted));
     return pushed.length === 0 ? [] : [{ over, calls: reached('peers'), all: () => reached('any') }];
   });
+}
+
+/** What a promise is made by: the links of its chain, and the functions that are written into them, `new Promise((resolve) => …)`, `retry(() => send(row))`. */
+function callsBehind(unit: FileUnit, id: ValueId): readonly CallEvent[] {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'choice') return value.options.flatMap((one) => callsBehind(unit, one));
+  const chain = chainOf(unit, id);
+  const written = chain.flatMap((call) => (calledName(unit, call) === 'catch' ? [] : call.arguments)).flatMap((one) => writtenAt(unit, one.value) ?? []);
+  return [...chain, ...written.flatMap((fn) => callsRunNow(unit, fn.id))];
 }
 
 function pushesOf(unit: FileUnit, list: ValueId): readonly CallEvent[] {
@@ -104,7 +117,7 @@ function repeatedBy(unit: FileUnit, push: CallEvent, made: Span): Started['over'
   if (loop !== undefined) return { loop };
   const passed = unit.index.passedTo.get(push.function);
   const callee = passed && unit.facts.values[passed.call.callee];
-  return callee?.kind === 'member' && callee.property === 'forEach' ? { collection: callee.object } : undefined;
+  return callee?.kind === 'member' && isForEach(callee.property) ? { collection: callee.object } : undefined;
 }
 
 function holds([start, end]: Span, inner: Span): boolean {

@@ -33,6 +33,13 @@ export function isObserving({ unit, call }: CallRef): boolean {
   return observing.test(wordIn(unit.facts, call.callee) ?? '');
 }
 
+const wrapping = /^(with[A-Z]|run(?![a-z])|getOr[A-Z])|^(wrap|execute|cached?|memoize|remember|\$?transaction|retry)$/;
+
+/** What is awaited under such a name runs the function that it is given, and gives what that gives or fails with it. */
+export function isWrapping({ unit, call }: CallRef): boolean {
+  return wrapping.test(wordIn(unit.facts, call.callee) ?? '');
+}
+
 /** `charge(order)` after `const charge = traced('charge', async (order) => …)` of a package. */
 function instrumented(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] {
   const called = program.evaluate({ unit, id: call.callee, frame });
