@@ -43,9 +43,16 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
     const effect = effectOf(program, { unit, call }, callee);
     if (effect === 'write' || effect === 'idempotent') return unknownSize('what a write gives');
     if (isOfPerson(unit, call, given)) return unknownSize('how many one person has');
-    return many.test(callee.name) || (call.tagged && effect === 'read') ? withoutLimit(program, unit, call, given, callee.name) : unknownSize(`how many ${callee.name} gives`);
+    return many.test(callee.name) || (call.tagged && effect === 'read') || readsCollection(unit, call) ? withoutLimit(program, unit, call, given, callee.name) : unknownSize(`how many ${callee.name} gives`);
   }
   return byItsLinks(program, unit, call, given);
+}
+
+/** `db.collection('orders').where('open', '==', true).get()`; not one document, nor what is kept under one. */
+function readsCollection(unit: FileUnit, call: CallEvent): boolean {
+  const links = [...linksBefore(unit, call)].map((link) => wordOf(unit, link.callee) ?? '');
+  const isWritten = links.some((link) => /^collection(Group)?$/.test(link)) && !links.some((link) => /^(doc|count|aggregate)$/.test(link));
+  return isWritten && wordOf(unit, call.callee) === 'get' && !tableOf(unit, call).includes('/');
 }
 
 /** The call itself is no remote one, and what it hangs on or is called says that it is a query. */
