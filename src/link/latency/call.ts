@@ -10,7 +10,7 @@ import { codeLayersIn } from '../nested-retries/code-layers.ts';
 import type { CodeLayer } from '../nested-retries/layer.ts';
 import type { Program } from '../program/program.ts';
 import { handedByName } from '../reach/handed.ts';
-import { isAwaitedMethod } from '../reach/waits-unseen.ts';
+import { isAwaitedMethod, leadsOutOfSight } from '../reach/waits-unseen.ts';
 import { isOfLanguage } from '../reach/of-language.ts';
 import { registers } from '../reach/run-now.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -88,7 +88,11 @@ function calleeTime(timing: Timing, ref: CallRef, callee: Callee): Time {
 
 /** Of a method of something that is not known. */
 function methodTime(timing: Timing, ref: CallRef): Time {
-  return isWaited(timing, ref) && isAwaitedMethod(timing.program, ref) ? unknownTime(`what ${calleeName(ref.unit, ref.call)} does is not known`) : noTime;
+  return isWaited(timing, ref) && isAwaitedMethod(timing.program, ref) ? unknownOf(ref) : noTime;
+}
+
+function unknownOf({ unit, call }: CallRef): Time {
+  return unknownTime(`what ${calleeName(unit, call)} does is not known`);
 }
 
 /** Request and answer take no time by themselves; what somebody has hung on them may: `request.services.billing.charge()`. */
@@ -200,7 +204,9 @@ export function operandTime(timing: Timing, ref: Ref, depth: number): Time {
       if (call === undefined) return noTime;
       const callee = unit.facts.values[call.callee];
       const before = callee?.kind === 'member' ? into(callee.object) : noTime;
-      return plus(before, callTime(timing, { unit, call, frame }));
+      const time = plus(before, callTime(timing, { unit, call, frame }));
+      const isUnseen = time.formula === '' && call.used === 'kept' && leadsOutOfSight(timing.program, { unit, call, frame });
+      return isUnseen ? unknownOf({ unit, call }) : time;
     }
     case 'function':
       return timing.body(unframed(unit, value.function));

@@ -64,6 +64,11 @@ export function waitsUnseen(program: Program, ref: CallRef, atOnce = false): boo
   return callees(program, ref).some((callee) => (callee.is === 'function' ? functionWaits(program, callee.fn, !isPromised) : isPromised && isUnseen(program, ref, callee)));
 }
 
+/** Of a call whose promise is known to be waited for: whether it leads out of sight by itself. */
+export function leadsOutOfSight(program: Program, ref: CallRef): boolean {
+  return callees(program, ref).some((callee) => callee.is !== 'function' && isUnseen(program, ref, callee));
+}
+
 function isUnseen(program: Program, ref: CallRef, callee: Exclude<Callee, { is: 'function' }>): boolean {
   switch (callee.is) {
     case 'builtin': return callee.name === 'Promise' || (callee.name.startsWith('.') && isAwaitedMethod(program, ref, ref.call.used === 'kept'));
