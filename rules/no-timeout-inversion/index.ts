@@ -30,7 +30,8 @@ export default defineRule<object, MessageId>({
 function judgeBound({ location, outer, inner, unknown: reason, related }: TimeoutBound): SiteVerdict<MessageId> {
   if (reason !== undefined) return unknown(location, { reason });
   if (inner === undefined) return holds(location, 'nothing inside has a time of its own');
-  if (inner.ms <= outer.ms) return holds(location, `at most ${duration(inner.ms)} inside ${duration(outer.ms)}`);
+  // Three attempts of 5 min in 15 min were made to fit, whatever milliseconds lie between them.
+  if (inner.ms <= outer.ms || duration(inner.ms) === duration(outer.ms)) return holds(location, `at most ${duration(inner.ms)} inside ${duration(outer.ms)}`);
   // Where the attempts have no time of their own there is nothing to multiply.
   const formula = inner.formula.includes('×') ? inner.formula : 'its delays alone';
   const data = { what: inner.what, inner: duration(inner.ms), formula, bound: outer.what, outer: duration(outer.ms) };

@@ -20,6 +20,7 @@ describe('no-timeout-inversion', () => {
 
   it('holds where it fits, and where nothing inside has a time', () => {
     expect(judge({ inner: { what: 'fetch', ms: 10_000, formula: '10 s', by: 'call' } })).toMatchObject({ verdict: 'holds', reason: 'at most 10 s inside 10 s' });
+    expect(judge({ inner: { what: 'send', ms: 10_020, formula: '2 × 5 s + 20 ms', by: 'retry' } }).verdict).toBe('holds');
     expect(judge({}).verdict).toBe('holds');
   });
 

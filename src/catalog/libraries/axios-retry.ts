@@ -30,7 +30,11 @@ export default {
       },
       jitter: { byDefault: false, path: 'retryDelay', on: ['exponentialDelay'] },
       predicate: 'retryCondition',
-      evidence: [{ kind: 'proven', result: 'lab/results/axios-retry.json#retries.axiosRetry' }],
+      oneTimeoutUnless: 'shouldResetTimeout',
+      evidence: [
+        { kind: 'proven', result: 'lab/results/axios-retry.json#retries.axiosRetry' },
+        { kind: 'source', version: '4.5.0', file: 'dist/esm/index.js', says: 'without shouldResetTimeout the next attempt gets what is left of the timeout' },
+      ],
     },
   },
   notes: [

@@ -24,6 +24,8 @@ export interface RetryFacts {
   };
   /** Path of a budget of elapsed time, ms. */
   readonly elapsed?: string;
+  /** The client's timeout runs on through all attempts and delays, unless the switch at this path begins it anew for each. */
+  readonly oneTimeoutUnless?: string;
   readonly delay: {
     /** 'server': as long as the answer says. */
     readonly byDefault: 'none' | 'constant' | 'growing' | 'server';

@@ -7,10 +7,12 @@ import { defaultDeadline, ownOutcome, unboundedOutcome, type RemoteCallee } from
 import { clientOf, deadlineFacts } from '../deadlines/client.ts';
 import { byCaller, toDeadline } from '../deadlines/outcome.ts';
 import { areOptionsFilled, setAside } from '../deadlines/set-aside.ts';
+import { optionAt } from '../library/option-path.ts';
 import { libraryRetry } from '../nested-retries/library-layer.ts';
 import type { Program } from '../program/program.ts';
 import { locate } from '../program/unit.ts';
 import type { Deadline } from '../program-facts.ts';
+import type { Asked } from '../retries/options/asked.ts';
 import { attemptsAsked, delayTimesAsked } from '../retries/options/facts-judged.ts';
 import { optionsOf, type CallRef } from '../values/abstract.ts';
 import { inWords, repeated, unboundedTime, type Time } from './time.ts';
@@ -34,7 +36,12 @@ function withAttempts(program: Program, ref: CallRef, callee: RemoteCallee, once
   const attempts = asked && attemptsAsked(asked);
   const count = attempts?.kind === 'finite' ? attempts.count : undefined;
   if (asked === undefined || (count !== undefined && count < 2)) return once;
+  if (hasOneTimeout(asked) && once.end === 'known') return { ...once, requests: count ?? 1, ...(count === undefined && { more: true }) };
   return repeated(once, { attempts: count, delays: delayTimesAsked(asked), location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call) });
+}
+
+function hasOneTimeout({ program, facts: { oneTimeoutUnless: path }, options }: Asked): boolean {
+  return path !== undefined && optionsOf(optionAt(program, options, path)).every((one) => one.is === 'undefined' || (one.is === 'constant' && one.value === false));
 }
 
 function unlessSetAside(program: Program, deadline: Deadline, facts: DeadlineFacts | undefined, places: readonly (CallRef | undefined)[]): Deadline {

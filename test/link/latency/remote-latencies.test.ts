@@ -45,6 +45,13 @@ describe('the worst case of a remote call', () => {
     expect(latencyIn(text)).toMatchObject({ ms: 31_500, end: 'known', formula: '3 × 10 s + 1.5 s', requests: 3 });
   });
 
+  it('is the one timeout where that runs on through the attempts', () => {
+    const text = (more: string) => `import axios from 'axios'; import axiosRetry from 'axios-retry';
+      const http = axios.create({ timeout: 1000 }); axiosRetry(http, { retries: 2, retryDelay: () => 500, ${more} }); export const read = () => http.get('/stock');`;
+    expect(latencyIn(text(''))).toMatchObject({ ms: 1000, end: 'known', requests: 3 });
+    expect(latencyIn(text('shouldResetTimeout: true'))).toMatchObject({ ms: 4000, formula: '3 × 1 s + 1 s', requests: 3 });
+  });
+
   it('is not known where the library is told from outside how often to try', () => {
     const text = `import OpenAI from 'openai'; const client = new OpenAI({ timeout: 10_000, maxRetries: Number(process.env.RETRIES) }); export const ask = () => client.models.list();`;
     expect(latencyIn(text)).toMatchObject({ ms: 10_000, end: 'unknown', because: 'how often it is tried is not known' });
