@@ -57,7 +57,7 @@ function inPages({ stem, roots, signals }: Convention): Classification {
 
 function inApp({ stem, roots }: Convention): Classification | undefined {
   // `app/lib/api` holds what pages ask the routes with.
-  if (roots.find((segment, depth) => depth > 0 && !/^[([]/.test(segment)) === 'api') return certainly('server', 'in api/');
+  if (roots.find((segment, depth) => depth > 0 && !/^[([]/.test(segment)) === 'api') return { ...certainly('server', 'in api/'), ...(stem !== 'route' && { byPlace: true }) };
   if (/^(route|sitemap|robots|manifest|opengraph-image|twitter-image|icon)$/.test(stem)) return certainly('server', `${stem} runs on the server`);
   if (/^(page|layout|template|default|loading|not-found)$/.test(stem)) return certainly('server', 'a server component');
   return /^(error|global-error)$/.test(stem) ? certainly('browser', `${stem} runs in the browser`) : undefined;

@@ -1,6 +1,6 @@
 import type { Place } from './path-parts.ts';
 
-const DIRECTORY = /^(__generated__|_?generated|\.prisma|codegen-output|dist|third[-_]?party|3rd[-_]?party|bower_components)$/i;
+const DIRECTORY = /^(__generated__|_?generated|\.prisma|codegen(-output)?|dist|third[-_]?party|3rd[-_]?party|bower_components)$/i;
 /** A library as it was released: `charts.4.5.1.js`. */
 const RELEASE = /[.-]\d{1,4}\.\d{1,4}\.\d{1,4}(\.[a-z]{1,12})?\.js$/;
 /** At the top of a package this is code of others; deeper it may be about people who sell. */

@@ -227,6 +227,7 @@ describe('Next.js', () => {
     ['lib/hooks/useOrders.ts', '', 'browser'],
     ['lib/hooks/user-created.ts', '', 'server, perhaps'],
     ['lib/orders/useCases.ts', '', 'server, perhaps'],
+    ['lib/codegen/client.ts', '', 'generated'],
     ['app/page.tsx', '', 'server'],
     ['app/error.tsx', '', 'browser'],
     ['middleware.ts', '', 'server'],

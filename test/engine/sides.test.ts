@@ -133,3 +133,12 @@ describe('what the server imports', () => {
     expect(await found({ ...service, ...page })).toEqual([]);
   });
 });
+
+it('what lies among the routes of Next.js, is none, and is imported by a page alone is the browser\'s', async () => {
+  const files = {
+    'package.json': manifest({ dependencies: { next: '16', react: '19', 'react-dom': '19' } }), 'app/api/orders.ts': asks,
+    'app/orders/page.tsx': "'use client';\nimport { orders } from '../api/orders';\norders();\n",
+  };
+  expect(await found(files)).toEqual([]);
+  expect(await found({ ...files, 'app/api/sync/route.ts': "import { orders } from '../orders';\nexport const GET = () => orders();\n" })).toEqual(['app/api/orders.ts']);
+});

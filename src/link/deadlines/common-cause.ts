@@ -122,7 +122,9 @@ function callersByRoot(program: Program, units: readonly FileUnit[]): ReadonlyMa
 function record(program: Program, index: Map<CallEvent, Callers>, from: CallRef, wrapped: Wrapped, constructed: boolean): void {
   const callers = index.get(wrapped.ref.call) ?? { wrapped, constructed, silent: [], set: 0, open: 0 };
   const { kind } = toDeadline(wrapped.outcome, () => defaultDeadline(wrapped.facts));
-  if (kind === 'none') callers.silent.push(from);
+  // Who switches it off has not left it out: that is said where it is written.
+  if (wrapped.outcome.kind === 'off') callers.open++;
+  else if (kind === 'none') callers.silent.push(from);
   if (kind === 'set' || kind === 'default') callers.set++;
   if (kind === 'unknown' && (wrapped.outcome.kind !== 'parameter' || !isCalledHere(program, from.unit, wrapped.outcome.value))) callers.open++;
   index.set(wrapped.ref.call, callers);

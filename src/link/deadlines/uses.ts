@@ -42,6 +42,12 @@ export function usesOf(program: Program, unit: FileUnit, creation: CallEvent): r
   return indexOfUses(program, unit).get(creation) ?? [];
 }
 
+/** Those of the one that was made for the call which it is seen from. */
+export function usesAsMade(program: Program, unit: FileUnit, creation: CallRef): readonly ClientUse[] {
+  const made = maker(creation);
+  return usesOf(program, unit, creation.call).filter(({ madeBy, local }) => !local && (madeBy === '' || madeBy === made));
+}
+
 /** A closed world has one index; in an open one each file has that of its own calls. */
 function indexOfUses(program: Program, unit: FileUnit): ReadonlyMap<CallEvent, readonly ClientUse[]> {
   const table = program.memo<Map<CallEvent, ClientUse[]>>('client uses');

@@ -7,6 +7,7 @@ import { locate } from '../program/unit.ts';
 import type { Deadline, DeadlineSite, Related } from '../program-facts.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { defaultDeadline } from './call.ts';
+import { carriedByUses } from './carried.ts';
 import { commonCauseAt, hasCommonCause, mayHaveCommonCause, type CommonCause } from './common-cause.ts';
 import { madeOfGiven } from './constructed-with.ts';
 import { fixByCaller } from './fix-by-caller.ts';
@@ -15,6 +16,7 @@ import { unlessConfigured } from './never-configured.ts';
 import { unlessOnPurpose } from './on-purpose.ts';
 import { absentOutcome, toDeadline, type Outcome } from './outcome.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
+import { usesAsMade } from './uses.ts';
 import { wrappedAt, type Wrapped } from './wrapped.ts';
 
 /** A call of an own function that leaves the deadline to its caller, and this caller leaves it out (or not). */
@@ -46,7 +48,7 @@ function siteOf(program: Program, ref: CallRef, [found]: readonly Wrapped[]): re
       subject: 'wrapper',
       callee: name,
       library: libraryRef(program, found.callee.library, found.ref.unit.path, found.ref.call.callee),
-      deadline,
+      deadline: deadline.kind === 'none' && !isRemote(found.callee) ? (byItsUses(program, ref, found) ?? deadline) : deadline,
       related: [{ location: locate(found.ref.unit, found.ref.call.span), message: isRemote(found.callee) ? 'the remote call that it leads to' : 'the client that it makes' }],
       uses: 1,
       remedy: { fix: fixByCaller(name, found) },
@@ -56,6 +58,13 @@ function siteOf(program: Program, ref: CallRef, [found]: readonly Wrapped[]): re
       kind: 'sync',
     },
   ];
+}
+
+/** The client that this caller gets only listens, or each call on it has a deadline of its own. */
+function byItsUses(program: Program, { unit }: CallRef, { ref }: Wrapped): Deadline | undefined {
+  const uses = usesAsMade(program, unit, ref);
+  if (uses.length === 0 || !uses.every(({ blocking, bounded }) => blocking || bounded)) return undefined;
+  return uses.every(({ blocking }) => blocking) ? { kind: 'not-applicable', why: 'blocking-connection' } : carriedByUses(uses);
 }
 
 /** Where every caller leaves out what is left to them, nothing is set, and what leaves it to them is the cause. */
