@@ -56,15 +56,9 @@ function withoutFinally(program: Program, ref: CallRef, back: readonly CallEvent
   const caught = throughCatch(ref, back, acquisition, ttl);
   if (returnsIt(unit, call)) return caught ?? { kind: 'unknown', reason: 'whoever asked for the lock gives it back' };
   if (caught === undefined && ttl.kind === 'finite' && isOnlyUndone(program, ref, back, acquisition.primitive)) return { kind: 'unknown', reason: 'it is given back only where the work is called off, and may be meant to stay' };
-  if (isKeptOnSuccess(unit, back, acquisition)) return { kind: 'unknown', reason: 'it is cleared here only after a failure: whoever ends the work may do the rest' };
   const isHeld = heldIn(ref, back, acquisition.primitive);
   const found = caught ?? leaking(program, ref, back, acquisition, isHeld);
   return found.kind === 'every-path' ? leavingEarly(ref, back, acquisition, isHeld) : found;
-}
-
-/** A flag stays set while work goes on that was only begun here, such as a payment. */
-function isKeptOnSuccess(unit: CallRef['unit'], back: readonly CallEvent[], { primitive }: Acquisition): boolean {
-  return primitive.column?.flag === true && back.every((one) => isInCatch(unit, one));
 }
 
 function leavingEarly({ unit, call }: CallRef, back: readonly CallEvent[], acquisition: Acquisition, isHeld: IsHeld): Release {
