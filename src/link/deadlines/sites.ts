@@ -22,7 +22,7 @@ import { withCallers } from './given-by-callers.ts';
 import { isHandedIn } from './handed-in.ts';
 import { ineffectiveAt } from './ineffective.ts';
 import { unlessJudgedAtCallers } from './judged-at-callers.ts';
-import { absentOutcome, toDeadline, type Outcome } from './outcome.ts';
+import { absentOutcome, byCaller, toDeadline, type Outcome } from './outcome.ts';
 import { listedSites } from './listed.ts';
 import { isLetGo, needsNone } from './needs-none.ts';
 import { unlessOnPurpose } from './on-purpose.ts';
@@ -273,7 +273,8 @@ function asLeftAlone(program: Program, client: Client, outcome: Outcome): Outcom
   if (outcome.kind === 'unknown' && writesTime(program, client)) return outcome;
   if (outcome.kind === 'parameter' && callersSettle(program, made, outcome.value)) return outcome;
   if ((outcome.kind !== 'parameter' && outcome.kind !== 'unknown') || areTested(made)) return outcome;
-  return outcome.otherwise === 'absent' || isGivenByNobody(program, client, outcome) ? absentOutcome : outcome;
+  if (outcome.otherwise === 'absent' || isGivenByNobody(program, client, outcome)) return absentOutcome;
+  return outcome.kind === 'parameter' && program.files === undefined ? { kind: 'unknown', reason: byCaller, seen: 'only-from-importers' } : outcome;
 }
 
 /** Its callers cannot be followed to the end, and none of them has the name of a deadline to give. A function that nobody here calls is for users of the project; a class may be made by a container. */
