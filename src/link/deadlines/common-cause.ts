@@ -10,6 +10,8 @@ import { defaultDeadline } from './call.ts';
 import { constructionsIn, madeOfGiven } from './constructed-with.ts';
 import { isCalledHere, isRemote } from './forwarding.ts';
 import { toDeadline } from './outcome.ts';
+import { isPassedThrough } from './passed-through.ts';
+import { isWrittenIn } from './set-aside.ts';
 import { wrappedAt, type Wrapped } from './wrapped.ts';
 
 /** So many callers make a request the one request of a whole library; a client is the cause at its construction anyway. */
@@ -34,6 +36,11 @@ export function hasCommonCause(program: Program, unit: FileUnit, { ref }: Wrappe
   return causes(program, unit).roots.has(ref.call);
 }
 
+/** Whether some caller is seen to leave out what this call leaves to it. */
+export function isLeftOutBySome(program: Program, { unit, call }: CallRef): boolean {
+  return causes(program, unit).leftOutBySome.has(call);
+}
+
 /**
  * An own client that is injected may be the cause for all its callers, and one file sees too few of them to tell. Where one
  * of its calls sets a deadline, it is meant to be set by each.
@@ -49,6 +56,7 @@ interface Causes {
   readonly roots: ReadonlySet<CallEvent>;
   /** Requests and clients to which some caller gives a deadline. */
   readonly setBySome: ReadonlySet<CallEvent>;
+  readonly leftOutBySome: ReadonlySet<CallEvent>;
 }
 
 interface Callers {
@@ -65,12 +73,12 @@ interface Callers {
 /** A closed world has one index; in an open one a file knows its own calls. */
 function causes(program: Program, unit: FileUnit): Causes {
   const { files } = program;
-  return once(program, 'common causes', files === undefined ? unit : 'program', { at: new Map(), roots: new Set(), setBySome: new Set() }, () => {
+  return once(program, 'common causes', files === undefined ? unit : 'program', { at: new Map(), roots: new Set(), setBySome: new Set(), leftOutBySome: new Set() }, () => {
     const units = files === undefined ? [unit] : files.map((path) => program.unit(path)).filter((one) => one !== undefined);
     const all = [...callersByRoot(program, units).values()];
     const common = all.filter(isCommon);
     const at = common.flatMap((cause) => placesOf(program, cause).map((place) => [place, cause] as const));
-    return { at: new Map(at), roots: rootsOf(common), setBySome: rootsOf(all.filter(({ set }) => set > 0)) };
+    return { at: new Map(at), roots: rootsOf(common), setBySome: rootsOf(all.filter(({ set }) => set > 0)), leftOutBySome: rootsOf(all.filter(({ silent }) => silent.length > 0)) };
   });
 }
 
@@ -78,10 +86,23 @@ function rootsOf(some: readonly Callers[]): ReadonlySet<CallEvent> {
   return new Set(some.map(({ wrapped }) => wrapped.ref.call));
 }
 
-function isCommon({ wrapped, constructed, silent, set, open }: Callers): boolean {
-  if (constructed) return silent.length > 0 && set + open === 0;
+function isCommon(callers: Callers): boolean {
+  const { wrapped, constructed, silent, set, open } = callers;
+  if (silent.length > 0 && set + open === 0 && (constructed || ownsItsOptions(wrapped))) return true;
+  if (constructed) return false;
   if (wrapped.fixed) return silent.length > 0 && set === 0;
+  if (isForItsFile(callers)) return true;
   return silent.length >= many[isRemote(wrapped.callee) ? 'call' : 'client'] && silent.length >= (set + open) * exceptional;
+}
+
+/** A client, and none of several queues that are given one connection: for those the caller is the one place. */
+function ownsItsOptions({ callee }: Wrapped): boolean {
+  return !isRemote(callee) && !('adopts' in callee.operation);
+}
+
+/** `request(path, init)` beside all that call it, in a file that never speaks of a deadline: it hands on methods and bodies, and was not meant to be given one. */
+function isForItsFile({ wrapped: { ref: { unit, call }, facts }, silent, set, open }: Callers): boolean {
+  return silent.length > 0 && set + open === 0 && silent.every((from) => from.unit === unit) && !isWrittenIn(unit, facts) && !isPassedThrough(unit, call);
 }
 
 function callersByRoot(program: Program, units: readonly FileUnit[]): ReadonlyMap<CallEvent, Callers> {
@@ -101,16 +122,19 @@ function callersByRoot(program: Program, units: readonly FileUnit[]): ReadonlyMa
 function record(program: Program, index: Map<CallEvent, Callers>, from: CallRef, wrapped: Wrapped, constructed: boolean): void {
   const callers = index.get(wrapped.ref.call) ?? { wrapped, constructed, silent: [], set: 0, open: 0 };
   const { kind } = toDeadline(wrapped.outcome, () => defaultDeadline(wrapped.facts));
-  if (kind === 'none') callers.silent.push(from);
+  // Who switches it off has not left it out: that is said where it is written.
+  if (wrapped.outcome.kind === 'off') callers.open++;
+  else if (kind === 'none') callers.silent.push(from);
   if (kind === 'set' || kind === 'default') callers.set++;
   if (kind === 'unknown' && (wrapped.outcome.kind !== 'parameter' || !isCalledHere(program, from.unit, wrapped.outcome.value))) callers.open++;
   index.set(wrapped.ref.call, callers);
 }
 
 /** Where the program makes the objects whose method sends the request; the request itself where it makes none. */
-function placesOf(program: Program, { wrapped }: CommonCause): readonly CallEvent[] {
+function placesOf(program: Program, callers: Callers): readonly CallEvent[] {
+  const { wrapped } = callers;
   const { unit, call } = wrapped.ref;
-  const owner = isRemote(wrapped.callee) && !wrapped.fixed ? ownerOf(unit, call.function) : undefined;
+  const owner = isRemote(wrapped.callee) && !wrapped.fixed && !isForItsFile(callers) ? ownerOf(unit, call.function) : undefined;
   const made = owner === undefined ? [] : constructionsOf(program, unit, owner);
   return made.length > 0 ? made.map((one) => one.call) : [call];
 }

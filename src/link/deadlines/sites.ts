@@ -16,12 +16,13 @@ import { isToldToCallers } from './bare-branch.ts';
 import { callOutcome, defaultDeadline, leavesItToClient, type RemoteCallee } from './call.ts';
 import { carriedByUses, writesTime } from './carried.ts';
 import { carrierOf, clientOf, clientOutcome, deadlineFacts, type Client } from './client.ts';
-import { commonCauseAt } from './common-cause.ts';
-import { callersSettle, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
+import { commonCauseAt, isLeftOutBySome } from './common-cause.ts';
+import { callersSettle, isCalledHere, isRemote, madeHere, type OperationCallee } from './forwarding.ts';
 import { withCallers } from './given-by-callers.ts';
 import { isHandedIn } from './handed-in.ts';
 import { ineffectiveAt } from './ineffective.ts';
-import { absentOutcome, toDeadline, type Outcome } from './outcome.ts';
+import { unlessJudgedAtCallers } from './judged-at-callers.ts';
+import { absentOutcome, byCaller, toDeadline, type Outcome } from './outcome.ts';
 import { listedSites } from './listed.ts';
 import { isLetGo, needsNone } from './needs-none.ts';
 import { unlessOnPurpose } from './on-purpose.ts';
@@ -36,7 +37,7 @@ import { adoptsClient, usesOf, type ClientUse } from './uses.ts';
 import { standsIn } from './stand-in.ts';
 import { areTested } from './tested-options.ts';
 import { isTimedBySettings } from './timed-by-settings.ts';
-import { isUnderWatchdog } from './watchdog.ts';
+import { isCutWhenSilent, isUnderWatchdog } from './watchdog.ts';
 import { constructedSites, ownCauseSites, unlessLeftOut, wrapperSites } from './wrapper-sites.ts';
 
 export interface DeadlineFindings {
@@ -56,13 +57,13 @@ export function deadlinesOf(program: Program, unit: FileUnit): DeadlineFindings 
     if (call.construct || found.some(({ is }) => is === 'parameter')) deadlines.push(...ownCauseSites(program, ref), ...givenFactorySites(program, ref, callee));
     if (callee === undefined) continue;
     if (callee.is === 'function') {
-      deadlines.push(...wrapperSites(program, ref, callee));
+      deadlines.push(...wrapperSites(program, ref, callee).map((site) => unlessJudgedAtCallers(program, ref, site)));
       continue;
     }
     const options = ineffectiveAt(program, ref, callee);
     ineffective.push(...options);
     const site = siteAt(program, ref, callee, options);
-    if (site !== undefined) direct.set(call, site);
+    if (site !== undefined) direct.set(call, unlessJudgedAtCallers(program, ref, site));
   }
   deadlines.push(...joinAlternatives(unit, direct), ...listedSites(program, unit));
   return { deadlines: asRunHere(program, unit, deadlines), ineffective };
@@ -230,6 +231,7 @@ function doubtOf(program: Program, client: Client, facts: DeadlineFacts, uses: r
   if (isNeverNeeded(program, client.creation)) return neverTaken;
   if (areOptionsFilled(program, client.creation, facts) || (client.value.library.category === 'database' && isSetForSessions(client.creation.unit))) return setAside;
   if (areMethodsReplaced(client.creation, uses) || isTimedBySettings(program, client)) return setAside;
+  if (isCutWhenSilent(program, client.creation)) return { kind: 'unknown', reason: 'a watchdog cuts its connection when a ping is late' };
   if (standsIn(program, client, uses)) return { kind: 'unknown', reason: "it stands in for another on a developer's machine" };
   if (asksNobody(program, client)) return { kind: 'unknown', reason: 'as far as is seen it asks nobody', seen: 'importer-exempts' };
   return byUses(program, uses.flatMap((use) => throughAdopter(program, use)));
@@ -270,5 +272,15 @@ function asLeftAlone(program: Program, client: Client, outcome: Outcome): Outcom
   const made = client.creation;
   if (outcome.kind === 'unknown' && writesTime(program, client)) return outcome;
   if (outcome.kind === 'parameter' && callersSettle(program, made, outcome.value)) return outcome;
-  return (outcome.kind === 'parameter' || outcome.kind === 'unknown') && outcome.otherwise === 'absent' && !areTested(made) ? absentOutcome : outcome;
+  if ((outcome.kind !== 'parameter' && outcome.kind !== 'unknown') || areTested(made)) return outcome;
+  if (outcome.otherwise === 'absent' || isGivenByNobody(program, client, outcome)) return absentOutcome;
+  return outcome.kind === 'parameter' && program.files === undefined ? { kind: 'unknown', reason: byCaller, seen: 'only-from-importers' } : outcome;
+}
+
+/** Its callers cannot be followed to the end, and none of them has the name of a deadline to give. A function that nobody here calls is for users of the project; a class may be made by a container. */
+function isGivenByNobody(program: Program, client: Client, outcome: Outcome): boolean {
+  if (outcome.kind !== 'parameter') return false;
+  const { value } = outcome;
+  const isUsedHere = value.unit.facts.functions[value.function]?.class !== undefined || isCalledHere(program, client.creation.unit, value);
+  return isUsedHere && !isLeftOutBySome(program, client.creation) && clientOutcome(program, client, true).kind === 'absent';
 }
