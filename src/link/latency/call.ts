@@ -78,7 +78,7 @@ function calleeTime(timing: Timing, ref: CallRef, callee: Callee): Time {
       return constructor === undefined ? noTime : timing.body(unframed(callee.value.unit, constructor));
     }
     case 'parameter':
-      return isOfLanguage(callee.value.path.at(-1) ?? '') && hasCallback(ref) ? writtenInto(timing, ref) : givenTime(timing, ref, callee.value);
+      return isOfLanguage(callee.value.path.at(-1) ?? '') && hasCallback(ref) ? plus(writtenInto(timing, ref), methodTime(timing, ref)) : givenTime(timing, ref, callee.value);
     case 'external':
       return isWaited(timing, ref) && !callee.package.startsWith('node:') ? unknownTime(`what ${callee.package} does is not known`) : noTime;
     case 'unknown':

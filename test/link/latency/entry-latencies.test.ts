@@ -155,6 +155,7 @@ describe('how the pieces of a handler are nested', () => {
     ['await one(); await wait(500);', { ms: 1500, end: 'known', formula: '1 s + 500 ms' }],
     ['await one(); await wait(request.body.pause);', { ms: 1000, end: 'unknown', because: 'a delay that is not known' }],
     ['await Promise.all([two(), request.services.billing.charge()]);', { ms: 2000, end: 'unknown', because: 'what request.services.billing.charge does is not known' }],
+    ['await request.body.ids.reduce(async (before) => { await before; await two(); }, undefined);', { ms: 2000, end: 'unknown', more: true }],
     ['await limit(two);', { ms: 2000, requests: 1 }],
     ['for (let n = 0; n < 2; n++) { await two(); try { return await one(); } catch { await wait(100); } }', { ms: 4100, end: 'unknown', formula: '2 × 1 s + 100 ms + 2 s', more: true }],
     ['await limit(() => two());', { ms: 2000, end: 'unknown', because: 'it waits for its turn in a limiter' }],
