@@ -1,6 +1,6 @@
-import type { Place } from './path-parts.ts';
+import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
-const DIRECTORY = /^(__generated__|_?generated|\.prisma|codegen(-output)?|dist|third[-_]?party|3rd[-_]?party|bower_components)$/i;
+const DIRECTORY = /^(__generated__|_?generated|\.prisma|codegen-output|dist|third[-_]?party|3rd[-_]?party|bower_components)$/i;
 /** A library as it was released: `charts.4.5.1.js`. */
 const RELEASE = /[.-]\d{1,4}\.\d{1,4}\.\d{1,4}(\.[a-z]{1,12})?\.js$/;
 /** At the top of a package this is code of others; deeper it may be about people who sell. */
@@ -25,6 +25,8 @@ const MINIFIED_LINE = 400;
 export function generatedByPath({ name, segments, inPackage }: Place): string | undefined {
   if (NAME.test(name) || RELEASE.test(name)) return `named ${name}`;
   if (TOP_DIRECTORY.test(inPackage[0] ?? '') || TOP_DIRECTORY.test(segments[0] ?? '')) return 'in vendor/';
+  // Beside the sources it holds the generator, which somebody wrote.
+  if (SOURCE_ROOT.test(inPackage[0] ?? '') && inPackage.includes('codegen')) return 'in codegen/';
   const directory = segments.find((segment) => DIRECTORY.test(segment));
   return directory === undefined ? undefined : `in ${directory}/`;
 }

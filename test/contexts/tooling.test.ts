@@ -14,7 +14,7 @@ describe('tooling', () => {
   it.each([
     'scripts/seed.ts', 'cron/disabled/reminders.js', 'packages/x/scripts/a.js', 'vite.config.ts', 'src/webpack.config.js', '.eslintrc.js', 'gulpfile.js', '.github/actions/a.js', 'docs/src/page.ts',
     'examples/basic/index.ts', 'devops/tasks/main.ts', 'src/config/migration.config.ts', 'tools/release.ts', 'benchmarks/a.ts', 'migrations/001.ts', 'apps/docs/app/page.tsx', 'packages/create/templates-demo/x.ts',
-    'dev/replay.ts', 'init_scripts/add-attributes.ts', 'releases/move-data.mjs', 'dev-scripts/version.js', 'k6/src/prepare.js', 'knip.ts', 'src/scripts/mailSmokeTest.ts',
+    'dev/replay.ts', 'codegen/write-clients.ts', 'init_scripts/add-attributes.ts', 'releases/move-data.mjs', 'dev-scripts/version.js', 'k6/src/prepare.js', 'knip.ts', 'src/scripts/mailSmokeTest.ts',
     'src/examples/worker.ts', 'packages/dev-env/src/network.ts', 'seed.ts', 'seed-orders.ts', 'jobs/__template__/index.ts', 'localenv/bank/server.ts', 'src/migrationScripts/1709722093204-add-type.ts',
   ])('%s', (path) => {
     expect(contextOf(service, path)).toBe('tooling');
