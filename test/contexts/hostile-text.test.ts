@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createClassifier } from '../../src/contexts/index.ts';
+import { readText } from '../../src/contexts/text-signals.ts';
 import { memoryHost } from '../support/memory-host.ts';
 
 const service = { 'package.json': JSON.stringify({ name: 'api', private: true, dependencies: { express: '5', pg: '8' } }) };
@@ -11,7 +12,7 @@ function contextOf(path: string, text: string): string {
 describe('a text that is made to be searched for ever', () => {
   it.each([
     ['comments before the words of a directive', `${'/* a */\n'.repeat(20_000)}export const text = 'use client';`],
-    ['an import that never comes from anywhere', 'import\n'.repeat(100_000)],
+    ['an import that never comes from anywhere', 'import\n'.repeat(1_000_000)],
     ['spaces behind an import', `import${'\n'.repeat(200_000)}`],
     ['a long comment', `/*${'*\n'.repeat(100_000)} 'use client' */`],
   ])('is told at once: %s', (_name, text) => {
@@ -21,4 +22,8 @@ describe('a text that is made to be searched for ever', () => {
   it('is told at once: a long name', () => {
     expect(contextOf(`src/webpack.config${'-'.repeat(200)}!.ts`, '')).toBe('server');
   });
+});
+
+it('an import of types is none, also behind an export that has no semicolon', () => {
+  expect(readText("export enum Size { Small }\nimport type { Root } from 'react-dom/client'\nimport pg from 'pg'\n").imports()).toEqual(['pg']);
 });
