@@ -4,10 +4,9 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { writeCompiler } from './scripts/cut-compiler.mjs';
+import { COMPILER } from './test/support/shipped-compiler.mjs';
 
-// What is tested is the front of the compiler, which is what is shipped. Vite leaves what lies in node_modules as it is.
-const compiler = fileURLToPath(new URL('node_modules/.cache/fallacies/compiler.cjs', import.meta.url));
-writeCompiler(compiler);
+writeCompiler(fileURLToPath(COMPILER));
 
 // What a check leaves behind stays out of the user's cache.
 const env = { XDG_CACHE_HOME: mkdtempSync(path.join(os.tmpdir(), 'fallacies-cache-')) };
@@ -23,7 +22,6 @@ export default defineConfig({
     maxWorkers: os.availableParallelism(),
     projects: [
       {
-        resolve: { alias: { 'ts-morph': compiler } },
         test: {
           name: 'unit',
           env,
@@ -31,7 +29,9 @@ export default defineConfig({
           exclude: [...never, 'test/e2e/**'],
           // Loading the sources anew for each of 150 files took three quarters of the time: no module of them keeps what a test could see.
           isolate: false,
-          execArgv,
+          // Vite's runner took half again as much processor time over the fixtures as Node's own loader.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+          execArgv: [...execArgv, '--import', new URL('test/support/register-hooks.mjs', import.meta.url).href],
           testTimeout: 20_000,
           // Cruising the whole tree takes seconds, and more on a busy machine.
           hookTimeout: 60_000,

@@ -1,18 +1,14 @@
-// Module hooks that turn .ts into JavaScript while it is loaded.
+// Module hooks that turn .ts into JavaScript while it is loaded: with the bundler's transformer, for the compiler takes seconds over the catalog.
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { transformSync } from 'rolldown/utils';
 
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
-  if (!url.endsWith('.ts')) return nextLoad(url, context);
-  const compilerOptions = {
-    target: ts.ScriptTarget.ES2023,
-    module: ts.ModuleKind.ESNext,
-    verbatimModuleSyntax: true,
-    inlineSourceMap: true,
-  };
-  const text = await readFile(fileURLToPath(url), 'utf8');
-  const { outputText } = ts.transpileModule(text, { compilerOptions, fileName: fileURLToPath(url) });
-  return { format: 'module', source: outputText, shortCircuit: true };
+  if (!new URL(url).pathname.endsWith('.ts')) return nextLoad(url, context);
+  const file = fileURLToPath(url);
+  const options = { target: 'node20.19', tsconfig: false, typescript: { onlyRemoveTypeImports: true }, sourcemap: true };
+  const { code, map, errors } = transformSync(file, await readFile(file, 'utf8'), options);
+  if (errors.length > 0) throw new SyntaxError(errors.map(({ message }) => message).join('\n'));
+  return { format: 'module', source: `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(JSON.stringify(map)).toString('base64')}`, shortCircuit: true };
 }

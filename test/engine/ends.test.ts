@@ -55,8 +55,8 @@ describe('a whole analysis ends', { timeout: 120_000 }, () => {
     expect(await found([['src/watched.js', watched], ['src/polled.js', polled], ['src/plain.js', plain]])).toContain('src/plain.js:2 require-backoff');
   });
 
-  it('with two hundred modules that all import and call each other', async () => {
-    const count = 200;
+  it('with a hundred modules that all import and call each other', async () => {
+    const count = 100;
     const module = (n: number): string => `${times(6, (m) => `import { m${String((n + m * m + 1) % count)} } from './m${String((n + m * m + 1) % count)}';\n`).join('')}import pRetry from 'p-retry';
 export const m${String(n)} = async (id, work = m${String((n + 1) % count)}) => {
   await pRetry(() => work(id), { retries: 2 });

@@ -14,16 +14,13 @@ describe.each([
   const labels = sets.flatMap((set) => set.labels);
 
   it('have all fields, in order', () => {
-    for (const one of labels) expect(Object.keys(one)).toEqual(FIELDS);
+    expect(labels.filter((one) => Object.keys(one).join() !== FIELDS.join())).toEqual([]);
   });
 
   it('name a span, a verdict and a confidence', () => {
-    for (const { line, endLine, verdict, confidence } of labels) {
-      expect(line).toBeGreaterThan(0);
-      expect(endLine).toBeGreaterThanOrEqual(line);
-      expect(['bug', 'ok']).toContain(verdict);
-      expect(['high', 'medium']).toContain(confidence);
-    }
+    expect(labels.filter(({ line, endLine }) => !(line > 0 && endLine >= line))).toEqual([]);
+    expect(labels.filter(({ verdict }) => !['bug', 'ok'].includes(verdict))).toEqual([]);
+    expect(labels.filter(({ confidence }) => !['high', 'medium'].includes(confidence))).toEqual([]);
   });
 
   it('agree in repository and commit within a file', () => {
