@@ -31,14 +31,15 @@ export function ttlOf(program: Program, { primitive, through }: Acquisition): Tt
 /** `SETNX`, then `EXPIRE`: nobody sends the second when the process dies after the first. */
 function setLater(program: Program, primitive: Primitive, own: Ttl): Ttl {
   const { ref, resource } = primitive;
-  if (own.kind !== 'none' || resource?.unit !== ref.unit) return own;
+  // Of a client of unknown make the second command shows that the first has set no end.
+  const isBare = own.kind === 'unknown' && primitive.shaped === true && ref.call.arguments.length === 2 && isExpiredLater(primitive);
+  if ((own.kind !== 'none' && !isBare) || resource?.unit !== ref.unit) return own;
   if (overtakenAt(program, primitive).length > 0) return { kind: 'finite' };
-  const later = callsAfter(ref.unit, ref.call).some((one) => {
-    const key = one.arguments[0]?.value;
-    if (key === undefined || !sameKey(ref.unit, key, resource.id)) return false;
-    return /^p?expire/i.test(calledName(ref.unit, one) ?? '');
-  });
-  return later ? { ...own, later } : own;
+  return isExpiredLater(primitive) ? { ...own, kind: 'none', later: true } : own;
+}
+
+function isExpiredLater({ ref: { unit, call }, resource }: Primitive): boolean {
+  return resource?.unit === unit && callsAfter(unit, call).some((one) => /^p?expire/i.test(calledName(unit, one) ?? '') && sameKey(unit, one.arguments[0]?.value ?? -1, resource.id));
 }
 
 function ttlOfPrimitive(program: Program, primitive: Primitive): Ttl {
