@@ -5,13 +5,15 @@ import { callsWithin } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
-import { statusCompared } from '../tried/failure-test.ts';
+import { callUnder } from '../tried/answers.ts';
+import { caseOf } from '../tried/failure-test.ts';
 import { contains } from '../turns/turn.ts';
 import { neverFails } from '../tried/bears-failures.ts';
-import { reachOfCall, reachOfFunction } from '../tried/reach.ts';
+import { isAttempt, isOwnWork } from '../tried/own-work.ts';
+import { reachOfCall } from '../tried/reach.ts';
 import { alwaysThrows } from '../tried/throws.ts';
 import { waitsForEvent } from '../waits/event-wait.ts';
-import { awaitedIn, waitsOf } from '../waits/wait.ts';
+import { waitsOf } from '../waits/wait.ts';
 import { assume, flagsOf, written } from './assume.ts';
 import { start, type Path } from './path.ts';
 import { sameValue } from './same-value.ts';
@@ -43,30 +45,21 @@ export function meaningOf(scope: Scope): Meaning {
 
 // ------------------------------------------------------------------------------------------------ what is awaited
 
-/** `switch (response.status) { case 503: … }`. */
+/** `switch (response.status) { case 503: … }`, `switch (result.ok) { case false: … }`. */
 function inCase({ program, unit }: Scope, path: Path, subject: ValueId, test: ValueId): Path {
-  const fails = path.failure === undefined && statusCompared(program, unit, { left: subject, operator: '===', right: test }, true)?.says === 'failed';
+  const fails = path.failure === undefined && caseOf(program, unit, subject, test)?.says === 'failed';
   return fails ? { ...path, failure: { by: 'test', value: subject, contention: false, case: test } } : path;
 }
 
 function awaitedKind(scope: Scope, value: ValueId): ReturnType<Meaning['awaited']> {
   const { program, unit } = scope;
-  const called = callOf(unit, value);
+  const called = callUnder(unit, value);
   if (waitsOf(program, { unit, id: value }).length > 0) return called !== undefined && (isOwnWork(program, unit, called) || wrapsWork(program, unit, called) || racesWork(program, unit, called)) ? 'either' : 'wait';
   if (swallowingCall(scope, value) !== undefined) return 'swallows';
-  const call = callOf(unit, value);
+  const call = callUnder(unit, value);
   if (call === undefined) return unit.facts.values[value]?.kind === 'constant' ? 'nothing' : 'attempt';
   if (reachOfCall(program, { unit, call }) !== 'local') return neverFails(program, unit, call) ? 'nothing' : 'attempt';
   return waitsForEvent(program, unit, value) ? 'wait' : 'nothing';
-}
-
-/** A project function that does more than wait: it goes out, or waits for something else too. */
-function isOwnWork(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return callees(program, { unit, call }).some((callee) => {
-    if (callee.is !== 'function') return false;
-    const reach = reachOfFunction(program, callee.fn);
-    return reach === 'remote' || (reach === 'unknown' && awaitedIn(program, callee.fn).some((id) => isAttempt(program, { unit: callee.fn.unit, id })));
-  });
 }
 
 /** `timed(() => load())`, where `load` pauses among other things. */
@@ -84,27 +77,16 @@ function racesWork(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return list?.kind === 'array' && list.elements.some(({ value: id }) => isAttempt(program, { unit, id }));
 }
 
-function isAttempt(program: Program, ref: { readonly unit: FileUnit; readonly id: ValueId }): boolean {
-  const call = callOf(ref.unit, ref.id);
-  return call !== undefined && waitsOf(program, ref).length === 0 && reachOfCall(program, { unit: ref.unit, call }) !== 'local';
-}
-
-function callOf(unit: FileUnit, id: ValueId): CallEvent | undefined {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'awaited') return callOf(unit, value.value);
-  return value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-}
-
 /** What is awaited after a failure and cannot be seen through may wait: a policy, a hook. */
 function mayWait(program: Program, unit: FileUnit, value: ValueId): boolean {
-  const call = callOf(unit, value);
+  const call = callUnder(unit, value);
   if (call === undefined) return true;
   // Who races something against another thing waits for what comes first.
   return callees(program, { unit, call }).every((callee) => callee.is === 'parameter' || (callee.is === 'builtin' && /^Promise\.(any|race)$/.test(callee.name)) || callee.is === 'unknown' || callee.is === 'external' || (callee.is === 'builtin' && callee.name.startsWith('.')));
 }
 
 function goesOut(program: Program, unit: FileUnit, value: ValueId): boolean {
-  const call = callOf(unit, value);
+  const call = callUnder(unit, value);
   if (call === undefined) return false;
   const reach = reachOfCall(program, { unit, call });
   return reach === 'remote' || (reach === 'unknown' && !mayWait(program, unit, value));
@@ -113,7 +95,7 @@ function goesOut(program: Program, unit: FileUnit, value: ValueId): boolean {
 /** `await op().catch(() => undefined)`: goes on whether it failed or not. */
 function swallowingCall(scope: Scope, value: ValueId): CallEvent | undefined {
   const { program, unit } = scope;
-  const call = callOf(unit, value);
+  const call = callUnder(unit, value);
   const callee = call && unit.facts.values[call.callee];
   const position = callee?.kind !== 'member' ? -1 : callee.property === 'catch' ? 0 : callee.property === 'then' ? 1 : -1;
   const handler = position < 0 ? undefined : call?.arguments[position];

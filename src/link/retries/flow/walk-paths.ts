@@ -200,6 +200,7 @@ export class PathWalk {
   /** A loop within: no turn, or one. */
   private loop(region: LoopRegion, paths: Paths): Paths {
     const entered = this.block(region.head, this.block(region.init, paths));
+    if (region.form === 'for-await') this.fail(entered);
     const labels = [undefined, region.label];
     const turned = this.block(region.body, entered);
     const around = this.block(region.update, [...turned, ...this.take('continue', labels)]);

@@ -28,6 +28,7 @@ import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
 import { changedInBranches } from './met-otherwise.ts';
+import { waysWithSameItem } from './same-item.ts';
 import { pagingOf, type Paging } from './same-page.ts';
 import { attemptsUntilDone, reconnectsUntilBack } from './until-done.ts';
 import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
@@ -40,6 +41,8 @@ export interface RetryLoop {
   readonly loop: Loop;
   readonly paths: LoopPaths;
   readonly tried: readonly CallEvent[];
+  /** It goes through a list, and its failing ways are those on which an item stays there. */
+  readonly sameItem?: true;
 }
 
 export function retryLoopsIn(program: Program, unit: FileUnit): readonly RetryLoop[] {
@@ -50,7 +53,10 @@ function retryLoop(program: Program, loop: Loop): RetryLoop | undefined {
   const paths = withoutRepairs(program, loop, pathsOf(program, loop));
   if (paths.failing.length === 0) return undefined;
   const tried = triedCalls(program, loop.unit, paths.failing);
-  return tried.some(({ span }) => contains(loop.region.span, span)) && isRetry(program, loop, paths, tried) ? { loop, paths, tried } : undefined;
+  if (!tried.some(({ span }) => contains(loop.region.span, span))) return undefined;
+  if (isRetry(program, loop, paths, tried)) return { loop, paths, tried };
+  const failing = waysWithSameItem(loop, paths.failing);
+  return failing.length === 0 || isInProcess(program, loop, paths, tried) ? undefined : { loop, paths: { ...paths, failing, leaves: true }, tried, sameItem: true };
 }
 
 function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPaths {
@@ -122,10 +128,10 @@ function isBorne({ failure }: Path): boolean {
   return failure?.by === 'catch' && failure.region.catch?.body.every(({ kind }) => kind === 'write') === true;
 }
 
-export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop): RetryConstruct {
+export function describeLoop(program: Program, { loop, paths, tried, sameItem }: RetryLoop): RetryConstruct {
   const { unit, region, turn } = loop;
   const paging = pagingOf(loop, paths.failing, tried);
-  const boundAt = (at: Place) => (paging === undefined ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, paging.failing));
+  const boundAt = (at: Place) => (paging === undefined ? attemptsOf(program, turn, at, paths.failing, sameItem ? undefined : region) : attemptsOf(program, turn, at, paging.failing));
   const { attempts: bound, shutdown } = boundAt(loop);
   const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => boundAt({ unit, frame }).attempts);
   const own = delayOf(program, turn, loop, paths.failing);

@@ -64,11 +64,11 @@ function stepsTo({ to, stepsTo: known }: Net, goal: FunctionId): ReadonlyMap<Fun
   return steps;
 }
 
-/** A timer, or a call of a function that encloses the caller or is it. */
+/** A timer, or a call of a function that encloses the caller, is it, or has a name. */
 function mayClose(unit: FileUnit, { how, from, to }: Invocation): boolean {
   // A rejected callback that is run by its own call, or by one within it, is that of an interceptor.
   if (how === 'timer' || (how === 'rejected' && encloses(unit, to, from))) return true;
-  return how === 'call' && (encloses(unit, to, from) || unit.facts.functions[to]?.kind === 'method');
+  return how === 'call' && (encloses(unit, to, from) || unit.facts.functions[to]?.name !== undefined);
 }
 
 export function encloses(unit: FileUnit, outer: FunctionId, inner: FunctionId): boolean {

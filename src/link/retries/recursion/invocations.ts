@@ -9,6 +9,7 @@ import type { FileUnit } from '../../program/unit.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { connects, isConnecting } from '../judge/names.ts';
 import { deciderOf, isLeftToOthers, type Decider } from './handed-over.ts';
+import { failures, isSecondObserver, observing } from './observers.ts';
 import { delayedRun } from './own-timers.ts';
 
 export interface Invocation {
@@ -27,6 +28,7 @@ export function invocationsIn(program: Program, unit: FileUnit): readonly Invoca
   return once<readonly Invocation[]>(program, 'retries: invocations', unit, [], () => [
     ...unit.facts.calls.flatMap((call) => called(program, unit, call).concat(handed(program, unit, call))),
     ...assigned(program, unit),
+    ...unit.facts.calls.flatMap((call) => observing(unit, call)),
     ...lostAgain(program, unit),
     ...resent(program, unit).filter((one) => isSentAgain(program, unit, one)),
   ]);
@@ -55,15 +57,13 @@ function retriesByItself(program: Program, unit: FileUnit, call: CallEvent): boo
   return found.is === 'operation' && found.operation.is === 'retry';
 }
 
-/** Also with what they are said of: `connectFailed`, `connection-lost`, `socket_closed`. */
-const failures = /^(?:(?:connect(?:ion)?|socket|channel|stream|ws)[-_:.]?)?(?:error|closed?|end|exit|disconnect(?:ed)?|abort(?:ed)?|timeout|failed|failure|lost|dropped|reconnecting|unexpected-response|crash)$/i;
-
 function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['how'] {
   const callee = unit.facts.values[call.callee];
   const name = callee?.kind === 'member' ? callee.property : undefined;
   if (name === 'catch') return 'rejected';
   if (name === 'then') return index === 0 ? 'fulfilled' : 'rejected';
   if (typeof name === 'string' && listeners.has(name)) return eventKind(program, unit, call);
+  if (isSecondObserver(unit, call, index)) return 'failed-event';
   const found = calleeOf(program, { unit, call });
   if (found.is === 'external' && index === 0 && calledName(unit, call) === 'setTimeout') return 'timer';
   if (found.is === 'operation') return found.operation.is === 'delay' && found.operation.runs === index && (found.operation.repeats !== true || connectsAgain(program, unit, call, index)) ? 'timer' : 'call';

@@ -24,6 +24,12 @@ export function awaitedCall(unit: FileUnit, id: ValueId): CallEvent | undefined 
   return value?.kind === 'awaited' ? callOf(unit, value.value) : undefined;
 }
 
+/** The call that the value comes from, awaited or not. */
+export function callUnder(unit: FileUnit, id: ValueId): CallEvent | undefined {
+  const value = unit.facts.values[id];
+  return value?.kind === 'awaited' ? callUnder(unit, value.value) : callOf(unit, id);
+}
+
 /** The answer, or its status. */
 export function isOfAnswer(unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
@@ -46,7 +52,7 @@ function isMemberOfAnswer(unit: FileUnit, id: ValueId, depth: number): boolean {
 
 // ------------------------------------------------------------------------------------------------ members
 
-export const statuses = new Set(['status', 'statusCode']);
+export const statuses = new Set(['status', 'statusCode', 'StatusCode']);
 
 /** The call that hands this parameter its answer: `ask().then((answer) => …)`, `ask((error, answer) => …)`. */
 export function answeredBy({ facts, index }: FileUnit, value: Value): CallEvent | undefined {

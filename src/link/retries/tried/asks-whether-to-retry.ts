@@ -6,7 +6,9 @@ const asking = /^(?:should|must|needs?|want|may|can|is|do)_?(?:be)?_?(?:retr(?:y
 
 export function asksWhetherToRetry(unit: FileUnit, call: CallEvent): boolean {
   const name = nameOf(unit, call.callee);
-  return name !== undefined && asking.test(name) && !call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function');
+  // A bare `retry()` is told of no answer or error: it is the attempt.
+  if (name === undefined || (name === 'retry' && call.arguments.length === 0)) return false;
+  return asking.test(name) && !call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function');
 }
 
 function nameOf(unit: FileUnit, id: ValueId): string | undefined {

@@ -1,10 +1,12 @@
 /** Tests of an answer that say that the question failed: `!response.ok`, `status >= 500`, `result instanceof Error`. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import { callees, type Callee } from '../../calls/callee.ts';
+import { effectOf } from '../../calls/effect.ts';
 import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
+import { atomsOf } from '../flow/atoms.ts';
 import { compareNumbers } from '../turns/compare.ts';
 import { answerOf, isAwaited, isOfAnswer, statuses } from './answers.ts';
 import { predicateBehind } from './asks-whether-to-retry.ts';
@@ -43,9 +45,25 @@ export function failureOf(program: Program, unit: FileUnit, test: ValueId, truth
     case 'awaited':
     case 'merge':
       return valueTest(program, unit, test, truth);
+    case 'choice':
+      return eitherWay(program, unit, value, truth);
     default:
       return undefined;
   }
+}
+
+/** `response && response.ok` has come out false: it is not told by which part, and each of them says the same. */
+function eitherWay(program: Program, unit: FileUnit, { operator, options }: Extract<Value, { kind: 'choice' }>, truth: boolean): Judged | undefined {
+  if (operator !== (truth ? '||' : '&&')) return undefined;
+  const fails = (option: ValueId) => atomsOf(unit.facts, option, truth).some((atom) => failureOf(program, unit, atom.value, atom.truth)?.says === 'failed');
+  return options.every(fails) ? failed : undefined;
+}
+
+/** What it says that a `switch` takes this case. */
+export function caseOf(program: Program, unit: FileUnit, subject: ValueId, test: ValueId): Judged | undefined {
+  const compared = { left: subject, operator: '===', right: test } as const;
+  const told = unit.facts.values[test];
+  return told?.kind === 'constant' && typeof told.value === 'boolean' ? memberCompared(program, unit, compared, told.value, true) : statusCompared(program, unit, compared, true);
 }
 
 const says = (bad: boolean, contention = false): Judged => ({ says: bad ? 'failed' : 'succeeded', contention });
@@ -143,12 +161,19 @@ function hasError(unit: FileUnit, { left, right }: Compared, truth: boolean): Ju
   return key?.kind === 'constant' && errors.test(String(key.value)) && isAwaited(unit, right) ? says(truth) : undefined;
 }
 
-/** `response.status >= 500`, and a case of `switch (response.status)`. */
-export function statusCompared(program: Program, unit: FileUnit, { left, operator, right }: Compared, truth: boolean): Judged | undefined {
+/** `response.status >= 500`. */
+function statusCompared(program: Program, unit: FileUnit, { left, operator, right }: Compared, truth: boolean): Judged | undefined {
   const status = unit.facts.values[left];
   if (status?.kind !== 'member' || typeof status.property !== 'string' || !statuses.has(status.property)) return undefined;
   const code = statusCodeAt(program, unit, right);
-  return code !== undefined && tells(program, unit, status.object, status.property) ? statusTest(operator, code, truth) : undefined;
+  if (code === undefined || !tells(program, unit, status.object, status.property)) return undefined;
+  return statusTest(operator, code === 202 && isOrder(program, unit, status.object) ? 200 : code, truth);
+}
+
+/** To a question 'accepted' means 'not yet'; to what is to be done it is the yes. */
+function isOrder(program: Program, unit: FileUnit, answer: ValueId): boolean {
+  const [from, callee] = [answerOf(unit, answer), remoteAnswer(program, unit, answer)];
+  return from !== undefined && callee !== undefined && effectOf(program, from, callee) !== 'read';
 }
 
 /** `result.status === 'rejected'`, `update.connection === 'close'`. */

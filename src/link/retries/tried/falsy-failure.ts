@@ -2,6 +2,7 @@
 import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callOf } from '../../calls/words.ts';
+import { isLog } from '../../errors/log.ts';
 import { once, type Program } from '../../program/program.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
@@ -20,7 +21,13 @@ function handlerGivesFalse(program: Program, from: CallRef): boolean {
   const handler = given && program.evaluate({ ...from, id: given.value });
   if (handler?.is !== 'function') return false;
   const facts = handler.unit.facts.functions[handler.function];
-  return facts !== undefined && returnsIn(facts.body, false).every(({ value }) => value === undefined || isFalse(program, { unit: handler.unit, id: value }));
+  return facts !== undefined && returnsIn(facts.body, false).every(({ value }) => value === undefined || isFalse(program, { unit: handler.unit, id: value }) || isLogged(program, { unit: handler.unit, id: value }));
+}
+
+/** `(error) => log.warn(error)` gives nothing. */
+function isLogged(program: Program, { unit, id }: Ref): boolean {
+  const call = callOf(unit, id);
+  return call !== undefined && isLog(program, unit, call);
 }
 
 function givesFalseOnFailureAlone(program: Program, fn: FunctionValue): boolean {

@@ -16,8 +16,13 @@ export function isNeverAnswered(program: Program, unit: FileUnit, id: ValueId, t
   const status = test?.kind === 'binary' ? values[test.left] : undefined;
   if (test?.kind !== 'binary' || status?.kind !== 'member' || !statuses.has(String(status.property))) return false;
   const code = statusCodeAt(program, unit, test.right);
-  if (code === undefined || code < 300 || compareNumbers(test.operator, 200, code) === truth) return false;
-  const call = awaitedCall(unit, status.object);
+  if (code === undefined || compareNumbers(test.operator, 200, code) === truth) return false;
+  // The lower end of `status >= 200 && status < 300`: no client hands out the interim answers.
+  return code < 300 ? code === 200 && /^(<|>=)$/.test(test.operator) : isRejected(program, unit, status.object);
+}
+
+function isRejected(program: Program, unit: FileUnit, answer: ValueId): boolean {
+  const call = awaitedCall(unit, answer);
   return call !== undefined && rejects(program, { unit, call });
 }
 

@@ -91,8 +91,8 @@ function isOfLanguage(name: string, call: CallEvent): boolean {
   return languageMethods.has(name) && (!waitedFor(call) || ofTexts.test(name));
 }
 
-/** Stores have these too, and nobody awaits those of a list or a map: `await this.clients.cache.set(key, text)`. */
-const ofStores = /^(?:set|find|push|has|keys)$/;
+/** Stores and contracts have these too, and nobody awaits those of a list or a map: `await this.clients.cache.set(key, text)`. */
+const ofStores = /^(?:set|find|push|has|keys|call)$/;
 
 function isOfOthers(name: string, call: CallEvent): boolean {
   return languageMethods.has(name) ? call.used === 'awaited' && ofStores.test(name) : waitedFor(call);
@@ -100,7 +100,7 @@ function isOfOthers(name: string, call: CallEvent): boolean {
 
 function builtinReach(program: Program, ref: CallRef, name: string): Reach | AsReceiver {
   if (name.startsWith('.')) return isOfOthers(name.slice(1), ref.call) ? 'unknown' : chainReach(name);
-  if (/^Promise\.(race|all|any|allSettled)$/.test(name)) return 'unknown';
+  if (/^Promise\.(race|all|any|allSettled)$/.test(name) || (name === 'Reflect.apply' && waitedFor(ref.call))) return 'unknown';
   const resolved = name === 'Promise.resolve' ? callOf(ref.unit, ref.call.arguments[0]?.value ?? -1) : undefined;
   if (resolved !== undefined) return reachOfCall(program, { ...ref, call: resolved });
   if (name === 'Promise' && ref.call.construct) return executorReach(program, ref);

@@ -8,6 +8,7 @@ import type { Failure, Path } from '../flow/path.ts';
 import { waitsOf, wrappedWaits } from '../waits/wait.ts';
 import { answeredBy } from './answers.ts';
 import { asksWhetherToRetry } from './asks-whether-to-retry.ts';
+import { isOwnWork } from './own-work.ts';
 import { reachOfCall, type Reach } from './reach.ts';
 
 export function triedCalls(program: Program, unit: FileUnit, paths: readonly Path[]): readonly CallEvent[] {
@@ -17,7 +18,7 @@ export function triedCalls(program: Program, unit: FileUnit, paths: readonly Pat
     if (asksWhetherToRetry(unit, call)) return false;
     const reach = reachOfCall(program, { unit, call });
     // What goes out, and waits between its own attempts, is no pause.
-    return isTried(call.used, reach) && (reach === 'remote' || waitsOf(program, { unit, id: call.result }).length === 0 || runsGiven(program, unit, call));
+    return isTried(call.used, reach) && (reach === 'remote' || waitsOf(program, { unit, id: call.result }).length === 0 || isOwnWork(program, unit, call) || runsGiven(program, unit, call));
   });
 }
 

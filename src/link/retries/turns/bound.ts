@@ -14,6 +14,7 @@ import { collected } from './collected.ts';
 import { attemptsUntil, firstValue, isLeftToCallers, type CountingTest } from './count.ts';
 import { endsByComparison, endsByFlag } from './handed.ts';
 import { endByName, isWhileWanted } from './lifecycle.ts';
+import { isWrittenOnSuccess } from './on-success.ts';
 import { contains, type Turn } from './turn.ts';
 
 export type Bound =
@@ -86,7 +87,7 @@ function settledBound({ unit }: Ref, value: Extract<Value, { kind: 'binary' }>, 
   if (!/^[!=]==?$/.test(value.operator) || value.operator.startsWith('=') === truth || left?.kind !== 'member') return undefined;
   const isInTurn = (writer: number, span: Span) => (turn.body === undefined ? contains(unit.facts.functions[writer]?.span ?? span, value.span) : contains(turn.body, span));
   const settled = [...unit.index.memberWrites].some(([object, writes]) => writes.some(({ property, event, function: writer }) =>
-    property === left.property && event.value !== undefined && isInTurn(writer, event.span) && (sameValue(unit, event.value, value.right) || isSameNothing(unit, event.value, value.right)) && sameValue(unit, object, left.object)));
+    property === left.property && event.value !== undefined && isInTurn(writer, event.span) && !isWrittenOnSuccess(unit, writer, event) && (sameValue(unit, event.value, value.right) || isSameNothing(unit, event.value, value.right)) && sameValue(unit, object, left.object)));
   return settled ? { by: 'count', count: 2 } : undefined;
 }
 
@@ -176,8 +177,9 @@ function memberBound(program: Program, ref: Ref, value: Extract<Value, { kind: '
 function flagOption(_program: Program, ref: Ref, value: Extract<Value, { kind: 'member' }>, truth: boolean, turn: Turn): Bound | undefined {
   const { facts, index } = ref.unit;
   const writes = [...index.memberWrites.values()].flat().filter((write) => write.property === value.property && (turn.body === undefined || contains(turn.body, write.event.span)));
+  if (writes.every(({ function: writer, event }) => isWrittenOnSuccess(ref.unit, writer, event))) return undefined;
   const values = writes.map(({ event }) => (event.value === undefined ? undefined : facts.values[event.value]));
-  return values.length > 0 && values.every((one) => one?.kind === 'constant' && Boolean(one.value) !== truth) ? { by: 'count', count: 2 } : undefined;
+  return values.every((one) => one?.kind === 'constant' && Boolean(one.value) !== truth) ? { by: 'count', count: 2 } : undefined;
 }
 
 /** `const decision = policy(error, attempt); if (decision.retry) …`. */
