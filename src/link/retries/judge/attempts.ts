@@ -125,13 +125,15 @@ function listBound(program: Program, at: Place, over: number, form: LoopRegion['
 
 function pathBounds(program: Program, turn: Turn, at: Place, path: Path, failing: readonly Path[]): readonly Bound[] {
   return testsOf(path)
-    .map(({ value, truth }) => unlessIdle(boundOf(program, { ...at, id: value }, truth, turn), value, truth, failing) ?? firstTurnBound(program, { ...at, id: value }, truth, turn) ?? flagBound(at.unit, value, truth, path))
+    .map(({ value, truth }) => unlessIdle(boundOf(program, { ...at, id: value }, truth, turn), value * 2 + Number(truth), path, failing) ?? firstTurnBound(program, { ...at, id: value }, truth, turn) ?? flagBound(at.unit, value, truth, path))
     .filter((bound) => bound !== undefined);
 }
 
-/** `if (keepAlive) clearInterval(keepAlive)`: whatever its name says, it goes round either way. */
-function unlessIdle(bound: Bound | undefined, value: ValueId, truth: boolean, failing: readonly Path[]): Bound | undefined {
-  return bound?.by === 'shutdown' && failing.flatMap(testsOf).some((test) => test.value === value && test.truth !== truth) ? undefined : bound;
+/** `if (keepAlive) clearInterval(keepAlive)`, `if (Date.now() - begun > 5000) log('slow')`: whatever it asks, it goes round either way. */
+function unlessIdle(bound: Bound | undefined, test: number, path: Path, failing: readonly Path[]): Bound | undefined {
+  const others = failing.filter(({ tests }) => tests.includes(test ^ 1));
+  if (bound?.by === 'shutdown') return others.length > 0 ? undefined : bound;
+  return bound?.by === 'time' && others.some(({ tests }) => tests.every((one) => one === (test ^ 1) || path.tests.includes(one))) ? undefined : bound;
 }
 
 /** `if (retried) throw error; retried = true`: the next turn does not pass. */

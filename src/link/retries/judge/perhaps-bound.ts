@@ -48,8 +48,15 @@ function isCount(program: Program, turn: Turn, ref: Ref, truth: boolean): boolea
 function mayCount(program: Program, unit: FileUnit, id: ValueId, staysBelow: boolean): boolean {
   // What a parameter is given is in sight.
   if (unit.facts.values[id]?.kind === 'parameter') return false;
+  // A variable that is never counted, or is made anew in each turn.
+  if (isOfConstants(unit, id)) return false;
   const words = [wordIn(unit.facts, id) ?? '', ...wordsIn(program, unit, id, 0)];
   return staysBelow ? !words.some((word) => notCounting.test(word)) : words.some((word) => countingDown.test(word));
+}
+
+function isOfConstants(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  return value?.kind === 'binary' ? isOfConstants(unit, value.left) && isOfConstants(unit, value.right) : value?.kind === 'constant';
 }
 
 /** Ends that depend on what callers give, or on what a timer does. */

@@ -2,15 +2,29 @@
 import type { ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Atom } from '../flow/atoms.ts';
+import { addTest, type Path } from '../flow/path.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { compareNumbers } from '../turns/compare.ts';
 
+/** The way as one on which the head has been seen to fail; `again = true` in a handler takes that back. */
+export function afterWrite(unit: FileUnit, head: readonly Atom[], path: Path, write: WriteEvent): Path {
+  const asked = head.find(({ value }) => isWritten(unit, subjectOf(unit, value), write));
+  if (asked === undefined || write.operator !== '=') return path;
+  const truth = isEndedBy(unit, asked, write) ? !asked.truth : asked.truth;
+  return addTest({ ...path, tests: path.tests.filter((test) => test >> 1 !== asked.value) }, asked.value, truth);
+}
+
+function subjectOf(unit: FileUnit, id: ValueId): ValueId {
+  const test = unit.facts.values[id];
+  return test?.kind === 'binary' ? test.left : id;
+}
+
 /** Whether this part of the head fails once the write has been made. */
-export function isEndedBy(unit: FileUnit, { value: id, truth }: Atom, write: WriteEvent): boolean {
-  if (write.operator !== '=' || write.value === undefined) return false;
+function isEndedBy(unit: FileUnit, { value: id, truth }: Atom, write: WriteEvent): boolean {
+  if (write.value === undefined) return false;
   const [test, given] = [unit.facts.values[id], unit.facts.values[write.value]];
-  if (test?.kind === 'binary') return isWritten(unit, test.left, write) && outcome(unit, write.value, test.operator, test.right) === !truth;
-  return given?.kind === 'constant' && isWritten(unit, id, write) && Boolean(given.value) !== truth;
+  if (test?.kind === 'binary') return outcome(unit, write.value, test.operator, test.right) === !truth;
+  return given?.kind === 'constant' && Boolean(given.value) !== truth;
 }
 
 function isWritten(unit: FileUnit, id: ValueId, { target }: WriteEvent): boolean {

@@ -1,20 +1,20 @@
 /** A loop with the ways through it. */
-import type { FunctionId, LoopRegion, Node, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
+import type { FunctionId, LoopRegion, Node, ValueId } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { walk } from '../../tree/walk.ts';
-import { atomsOf, type Atom } from '../flow/atoms.ts';
+import { atomsOf } from '../flow/atoms.ts';
 import { isRefuted } from '../flow/assume.ts';
 import { withDeclared } from '../flow/declared.ts';
 import { meaningOf } from '../flow/meaning.ts';
-import { addTest, distinct, start, testsOf, type Path } from '../flow/path.ts';
+import { distinct, start, testsOf, type Path } from '../flow/path.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { PathWalk } from '../flow/walk-paths.ts';
 import { isLastTurn } from '../judge/attempts.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import type { Turn } from '../turns/turn.ts';
 import { withPresumed } from '../tried/presumed.ts';
-import { isEndedBy } from './ended-by-write.ts';
+import { afterWrite } from './ended-by-write.ts';
 
 export interface Loop {
   readonly unit: FileUnit;
@@ -86,7 +86,7 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
   const scope = { program, unit, function: loop.function, body: loop.turn.body ?? region.span };
   const meaning = meaningOf(scope);
   const head = region.test === undefined ? [] : atomsOf(unit.facts, region.test, true);
-  const walked = new PathWalk({ ...meaning, written: (path, node) => withEnd(unit, head, meaning.written(path, node), node) });
+  const walked = new PathWalk({ ...meaning, written: (path, node) => afterWrite(unit, head, meaning.written(path, node), node) });
   const passes = (path: Path) => (region.test === undefined ? path : meaning.assume(path, region.test, true));
   const first = withDeclared(scope, [start]);
   const entered = region.form === 'do' ? first : walked.block(region.head, first).map(passes).filter((path) => path !== undefined);
@@ -103,13 +103,6 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
     clean: back.filter(({ failure }) => failure === undefined),
     leaves: exits.some(({ failure }) => failure === undefined) || endsOnSuccess(program, loop),
   };
-}
-
-/** The way as one on which the head has been seen to fail. */
-function withEnd(unit: FileUnit, head: readonly Atom[], path: Path, write: WriteEvent): Path {
-  const ended = head.find((atom) => isEndedBy(unit, atom, write));
-  if (ended === undefined) return path;
-  return addTest({ ...path, tests: path.tests.filter((test) => test >> 1 !== ended.value) }, ended.value, !ended.truth);
 }
 
 /** `while (!signal.aborted) { … if (!signal.aborted) await pause(); }`: what the head asks was last seen to come out the other way. */

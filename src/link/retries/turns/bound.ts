@@ -159,7 +159,10 @@ function countedDown(program: Program, ref: Ref, truth: boolean, turn: Turn): Bo
 
 function truthBound(program: Program, ref: Ref, binding: number, truth: boolean, turn: Turn): Bound | undefined {
   const facts = ref.unit.facts.bindings[binding];
-  return facts && (countedDown(program, ref, truth, turn) ?? nameBound(facts.name, truth));
+  if (facts === undefined) return undefined;
+  // Nobody else can tell it to stop by a variable that the function keeps to itself, and sets to nothing but constants.
+  const isOwn = facts.kind === 'let' && facts.function !== 0 && !facts.captured && facts.writes.length > 1 && facts.writes.every(({ value }) => ref.unit.facts.values[value]?.kind === 'constant');
+  return countedDown(program, ref, truth, turn) ?? (isOwn ? undefined : nameBound(facts.name, truth));
 }
 
 function nameBound(name: string, truth: boolean): Bound | undefined {
