@@ -10,7 +10,7 @@ import { codeLayersIn } from '../nested-retries/code-layers.ts';
 import type { CodeLayer } from '../nested-retries/layer.ts';
 import type { Program } from '../program/program.ts';
 import { handedByName } from '../reach/handed.ts';
-import { isAwaitedMethod, leadsOutOfSight } from '../reach/waits-unseen.ts';
+import { givesPromise, isAwaitedMethod, leadsOutOfSight } from '../reach/waits-unseen.ts';
 import { isOfLanguage } from '../reach/of-language.ts';
 import { registers } from '../reach/run-now.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -80,15 +80,15 @@ function calleeTime(timing: Timing, ref: CallRef, callee: Callee): Time {
     case 'parameter':
       return isOfLanguage(callee.value.path.at(-1) ?? '') && hasCallback(ref) ? plus(writtenInto(timing, ref), methodTime(timing, ref)) : givenTime(timing, ref, callee.value);
     case 'external':
-      return isWaited(timing, ref) && !callee.package.startsWith('node:') ? unknownTime(`what ${callee.package} does is not known`) : noTime;
+      return givesPromise(timing.program, ref, timing.atOnce) && !callee.package.startsWith('node:') ? unknownTime(`what ${callee.package} does is not known`) : noTime;
     case 'unknown':
-      return isWaited(timing, ref) ? unknownTime('a call that cannot be followed') : noTime;
+      return givesPromise(timing.program, ref, timing.atOnce) ? unknownTime('a call that cannot be followed') : noTime;
   }
 }
 
 /** Of a method of something that is not known. */
 function methodTime(timing: Timing, ref: CallRef): Time {
-  return isWaited(timing, ref) && isAwaitedMethod(timing.program, ref) ? unknownOf(ref) : noTime;
+  return givesPromise(timing.program, ref, timing.atOnce) && isAwaitedMethod(timing.program, ref) ? unknownOf(ref) : noTime;
 }
 
 function unknownOf({ unit, call }: CallRef): Time {
@@ -97,14 +97,14 @@ function unknownOf({ unit, call }: CallRef): Time {
 
 /** Request and answer take no time by themselves; what somebody has hung on them may: `request.services.billing.charge()`. */
 function givenTime(timing: Timing, ref: CallRef, given: ParameterValue): Time {
-  if (!isWaited(timing, ref)) return noTime;
+  if (!givesPromise(timing.program, ref, timing.atOnce)) return noTime;
   if (!isOfEntry(timing.program, given)) return unknownTime('callers bring what it waits for');
   return given.path.length > 1 ? methodTime(timing, ref) : noTime;
 }
 
 /** Seen from this call only where callers decide of it. */
 function functionTime(timing: Timing, ref: CallRef, fn: FunctionValue): Time {
-  const atOnce = !isWaited(timing, ref);
+  const atOnce = !givesPromise(timing.program, ref, timing.atOnce);
   const time = timing.body(unframed(fn.unit, fn.function), atOnce);
   const frame = time.byCaller === true && waysBelow(ref.frame) <= mostWays ? timing.program.frame(fn, ref) : undefined;
   return frame === undefined ? time : timing.body({ ...fn, frame }, atOnce);
@@ -124,11 +124,6 @@ function unframed(unit: FileUnit, id: FunctionId): FunctionValue {
   return { is: 'function', unit, function: id };
 }
 
-function isWaited({ atOnce }: Timing, { unit, call }: CallRef): boolean {
-  const { used } = call;
-  return used === 'awaited' || used === 'chained' || (used === 'returned' && (!atOnce || unit.facts.functions[call.function]?.async === true));
-}
-
 /** Request and answer, which no caller of ours brings; and the next handler, which is counted where it is registered. */
 function isOfEntry(program: Program, { unit, function: id, index }: ParameterValue): boolean {
   return unit.facts.functions[id]?.parameters[index]?.name === 'next' || entriesIn(program, unit).some(({ handlers }) => handlers.some((one) => one.unit === unit && one.function === id));
@@ -145,7 +140,7 @@ function operationTime(timing: Timing, ref: CallRef, callee: Extract<Callee, { i
       return unknownTime('a retry whose work is not in sight');
     default: {
       const work = handedTime(timing, ref, callee);
-      return isWaited(timing, ref) ? guardedTime(timing.program, ref, callee, work) : work;
+      return givesPromise(timing.program, ref, timing.atOnce) ? guardedTime(timing.program, ref, callee, work) : work;
     }
   }
 }

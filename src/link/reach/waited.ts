@@ -70,7 +70,7 @@ function rootOf({ facts: { values, calls } }: FileUnit, call: CallEvent): ValueI
   return undefined;
 }
 
-function methodOn(unit: FileUnit, { result, function: fn }: CallEvent): CallEvent | undefined {
+export function methodOn(unit: FileUnit, { result, function: fn }: CallEvent): CallEvent | undefined {
   return unit.index.callsOf.get(fn)?.find(({ callee }) => {
     const value = unit.facts.values[callee];
     return value?.kind === 'member' && value.object === result;

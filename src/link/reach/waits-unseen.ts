@@ -7,7 +7,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { optionsOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { isOfLanguage } from './of-language.ts';
 import { callsRunNow } from './run-now.ts';
-import { isWaitedFor } from './waited.ts';
+import { isWaitedFor, methodOn } from './waited.ts';
 
 const ofPromises = /^(?:then|catch|finally)$/;
 /** They read what has come, or is coming with a call that is counted. */
@@ -60,7 +60,7 @@ function isHandle(unit: FileUnit, id: ValueId): boolean {
 /** Whether the call waits for anything out of sight, by itself or in the functions that it leads to. What gives no promise keeps nobody waiting. */
 export function waitsUnseen(program: Program, ref: CallRef, atOnce = false): boolean {
   if (!isWaitedFor(ref)) return false;
-  const isPromised = givesPromise(ref, atOnce);
+  const isPromised = givesPromise(program, ref, atOnce);
   return callees(program, ref).some((callee) => (callee.is === 'function' ? functionWaits(program, callee.fn, !isPromised) : isPromised && isUnseen(program, ref, callee)));
 }
 
@@ -92,11 +92,20 @@ function functionWaits(program: Program, { unit, function: id }: FunctionValue, 
   return once(program, atOnce ? 'waits unseen at once' : 'waits unseen', facts, false, () => callsRunNow(unit, id).some((call) => waitsUnseen(program, { unit, call }, atOnce)));
 }
 
-/** `atOnce`: nobody is seen to wait for what the function around it returns. */
-function givesPromise(ref: CallRef, atOnce: boolean): boolean {
+/** Whether what it gives is waited for as a promise. `atOnce`: nobody is seen to wait for what the function around it returns. */
+export function givesPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
   const { unit, call } = ref;
   if (call.used === 'returned') return !atOnce || unit.facts.functions[call.function]?.async === true;
-  return call.used === 'awaited' || isSettled(ref) || (call.used === 'kept' && isAmongJoined(unit, call));
+  if (call.used === 'chained') return isSettled(ref) || beginsPromise(program, ref, atOnce);
+  return call.used === 'awaited' || (call.used === 'kept' && isAmongJoined(unit, call));
+}
+
+/** `return search(words).limit(10)`, of a package that is not known: any link of the chain may be the one that asks. */
+function beginsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
+  if (!callees(program, ref).some(({ is }) => is === 'external')) return false;
+  let last = ref.call;
+  for (let links = 0; last.used === 'chained' && links < longestChain; links += 1) last = methodOn(ref.unit, last) ?? last;
+  return last.used !== 'chained' && givesPromise(program, { ...ref, call: last }, atOnce);
 }
 
 /** `Promise.all([charge(order), …])`. */
