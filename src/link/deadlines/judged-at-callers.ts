@@ -1,7 +1,7 @@
 /** A call that takes its deadline from the caller is no open question where every caller is in sight: each of those is a site. */
 import { callees } from '../calls/callee.ts';
 import type { Program } from '../program/program.ts';
-import type { DeadlineSite } from '../program-facts.ts';
+import type { Deadline, DeadlineSite } from '../program-facts.ts';
 import { callersOf } from '../reach/callers.ts';
 import type { CallRef, FunctionValue } from '../values/abstract.ts';
 import { forwardedBy, type Forwarded } from './forwarding.ts';
@@ -11,8 +11,12 @@ import { wrappedAt } from './wrapped.ts';
 
 export function unlessJudgedAtCallers(program: Program, ref: CallRef, site: DeadlineSite): DeadlineSite {
   const { deadline } = site;
-  const isLeftToCallers = program.files !== undefined && deadline.kind === 'unknown' && deadline.reason === byCaller;
-  return isLeftToCallers && areCallersSites(program, ref) ? { ...site, deadline: { ...deadline, reason: 'it is judged at its callers', elsewhere: true } } : site;
+  const isLeftToCallers = program.files !== undefined && isByCaller(deadline);
+  return isLeftToCallers && areCallersSites(program, ref) ? { ...site, deadline: { ...(deadline.kind === 'unknown' && deadline), kind: 'unknown', reason: 'it is judged at its callers', elsewhere: true } } : site;
+}
+
+export function isByCaller(deadline: Deadline): boolean {
+  return deadline.kind === 'set' ? deadline.byCaller === true : deadline.kind === 'unknown' && deadline.reason === byCaller;
 }
 
 function areCallersSites(program: Program, { unit, call }: CallRef): boolean {

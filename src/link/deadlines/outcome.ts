@@ -18,8 +18,8 @@ export type Outcome =
   | { readonly kind: 'partial'; readonly how: string }
   /** Written, and it has no effect. */
   | { readonly kind: 'ineffective'; readonly how: string; readonly why: string }
-  /** The caller decides. */
-  | { readonly kind: 'parameter'; readonly value: ParameterValue; readonly otherwise?: 'absent' }
+  /** The caller decides. `anyway`: only how long it is, for there is one whatever it gives. */
+  | { readonly kind: 'parameter'; readonly value: ParameterValue; readonly otherwise?: 'absent'; readonly anyway?: { readonly coverage: Coverage; readonly how: string } | undefined }
   /** `otherwise`: where it is not given, nothing is set. */
   | { readonly kind: 'unknown'; readonly reason: string; readonly seen?: Unknown['seen']; readonly otherwise?: 'absent' };
 
@@ -48,11 +48,18 @@ export function either(outcomes: readonly Outcome[], fallback: boolean): Outcome
   if (set.length === outcomes.length) return set.reduce((a, b) => ((a.ms ?? 0) >= (b.ms ?? 0) ? a : b));
   const last = outcomes.at(-1);
   if (fallback && (last?.kind === 'set' || last?.kind === 'off')) return last;
-  const open = first(outcomes, 'parameter') ?? first(outcomes, 'unknown');
+  const open = openAmong(outcomes);
   if (open !== undefined) return fallback && last?.kind === 'absent' && (open.kind === 'parameter' || open.kind === 'unknown') ? { ...open, otherwise: 'absent' } : open;
   const [some] = set;
   if (some !== undefined) return isPartial(outcomes) ? { kind: 'partial', how: some.how } : { kind: 'unknown', reason: 'it is set on some paths only' };
   return outcomes.find((one) => one.kind !== 'absent') ?? absentOutcome;
+}
+
+/** There is a deadline anyway only where each of them has one. */
+function openAmong(outcomes: readonly Outcome[]): Outcome | undefined {
+  const open = first(outcomes, 'parameter') ?? first(outcomes, 'unknown');
+  const isInEach = outcomes.every((one) => one.kind === 'set' || (one.kind === 'parameter' && one.anyway !== undefined));
+  return open?.kind === 'parameter' && !isInEach ? { ...open, anyway: undefined } : open;
 }
 
 /** Only where the time is written down: one that comes from elsewhere may well be what is asked for. */
@@ -81,12 +88,16 @@ export function toDeadline(outcome: Outcome, otherwise: () => Deadline): Deadlin
     case 'ineffective':
       return withCause(otherwise(), 'no-effect', outcome.how);
     case 'parameter':
-      return { kind: 'unknown', reason: byCaller };
+      return leftToCaller(outcome);
     case 'unknown':
       return { kind: 'unknown', reason: outcome.reason, ...(outcome.seen === undefined ? {} : { seen: outcome.seen }) };
     case 'absent':
       return otherwise();
   }
+}
+
+function leftToCaller({ anyway }: Extract<Outcome, { kind: 'parameter' }>): Deadline {
+  return anyway === undefined || anyway.coverage === 'connect' ? { kind: 'unknown', reason: byCaller } : { kind: 'set', ...anyway, byCaller: true };
 }
 
 function withCause(deadline: Deadline, cause: 'no-effect' | 'connect-only', option: string): Deadline {

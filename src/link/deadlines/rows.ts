@@ -81,6 +81,11 @@ function rowOutcome(program: Program, row: DeadlineOption, at: OptionsAt): Outco
   if (row.ineffective !== undefined) return looksSet(program, row, value) && rowApplies(program, row, at) === 'yes' ? { kind: 'ineffective', how: row.path, why: row.ineffective } : absentOutcome;
   const outcome = valueOutcome(program, row, value, at.call);
   if (row.coverage === 'connect' && outcome.kind !== 'set') return absentOutcome;
+  return unlessHindered(program, row, at, outcome);
+}
+
+function unlessHindered(program: Program, row: DeadlineOption, at: OptionsAt, outcome: Outcome): Outcome {
+  if (outcome.kind === 'parameter' && outcome.anyway !== undefined && hindrance(program, row, at) !== undefined) return { ...outcome, anyway: undefined };
   return outcome.kind === 'set' ? (hindrance(program, row, at) ?? outcome) : outcome;
 }
 

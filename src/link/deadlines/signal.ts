@@ -44,6 +44,7 @@ function madeSignal(program: Program, value: LibraryValue, creation: CallRef, co
 
 function boundSignal(program: Program, creation: CallRef, position: number, unit: 'ms' | 's', coverage: Coverage): Outcome {
   const outcome = durationOutcome(argument(program, creation, position) ?? { is: 'undefined' }, { path: how, unit, coverage, off: ['Infinity'] });
+  if (outcome.kind === 'parameter') return { ...outcome, anyway: { coverage, how } };
   return outcome.kind === 'unknown' ? { kind: 'set', coverage, how } : outcome;
 }
 

@@ -54,7 +54,8 @@ export type PlainEffect = 'read' | 'idempotent' | 'write' | 'unknown';
 export type NoNeed = 'same-machine' | 'passed-through';
 
 export type Deadline =
-  | { readonly kind: 'set'; readonly ms?: number; readonly coverage: Coverage; readonly how: string; readonly at?: Location }
+  /** `byCaller`: how long it is comes with the call of the function around it. */
+  | { readonly kind: 'set'; readonly ms?: number; readonly coverage: Coverage; readonly how: string; readonly at?: Location; readonly byCaller?: true }
   /** The library's own finite default. */
   | { readonly kind: 'default'; readonly ms: number; readonly coverage: Coverage }
   /** `cause` chooses the message; `on`: what it says holds there alone; `option`: the one that is written and does too little. */
