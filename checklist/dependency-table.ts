@@ -1,4 +1,5 @@
 import type { DeadlineSite, PlainEffect, RemoteLatency, RepeatedEffect, RetryConstruct } from '../src/link/program-facts.ts';
+import { callsOfSites, type CallsOfSite } from './calls-of-site.ts';
 import { latencyOf } from './latency.ts';
 import { compareText, placeOf, siteKey } from './place.ts';
 import { retriesFor } from './retries-of-dependency.ts';
@@ -17,8 +18,8 @@ export function dependencyTable({ sites }: Reviewed): readonly Dependency[] {
   }
   const constructs = sites.flatMap((file) => file.retries);
   const rows = [...groups.values()];
-  const latencies = sites.flatMap((file) => file.latencies);
-  return rows.map((group) => rowOf(group, { constructs, latencies }, rows)).sort(compareRows);
+  const callsOf = callsOfSites(sites);
+  return rows.map((group) => rowOf(group, { constructs, callsOf }, rows)).sort(compareRows);
 }
 
 /** An own function between the caller that sets the deadline and the call that gets it: both of those have a row. */
@@ -34,25 +35,31 @@ type Group = readonly [DeadlineSite, ...DeadlineSite[]];
 
 interface Around {
   readonly constructs: readonly RetryConstruct[];
-  readonly latencies: readonly RemoteLatency[];
+  readonly callsOf: CallsOfSite;
 }
 
-function rowOf(group: Group, { constructs, latencies }: Around, rows: readonly Group[]): Dependency {
+function rowOf(group: Group, { constructs, callsOf }: Around, rows: readonly Group[]): Dependency {
   const [{ callee, library, subject, kind }] = group;
-  const repeated = runsOf(group, constructs, rows);
-  const latency = latencyOf(group, latencies, isAlone(group, rows));
+  const uses = subject === 'client' ? group.flatMap(callsOf).filter(({ opens }) => opens !== true) : [];
+  const repeated = runsOf(group, uses, constructs, rows);
+  const latency = latencyOf(group.flatMap((site) => callsOf(site).map((call) => unlessLeftOpen(call, site))));
   return {
     name: callee,
     library: { id: library.id, title: library.title, ...(library.version !== undefined && { version: library.version }) },
     subject,
-    kind,
+    kind: kind === 'sync' && uses.length > 0 && uses.every(({ delivers }) => delivers) ? 'async' : kind,
     at: group.map(({ location }) => placeOf(location)),
     calls: group.reduce((sum, site) => sum + (subject === 'client' ? site.uses : 1), 0),
     timeouts: timeoutsOf(group),
     retries: retriesFor(group, repeated.map(({ construct }) => construct)),
-    idempotency: idempotencyOf(group, repeated.map(({ effect }) => effect)),
+    idempotency: idempotencyOf(uses.length > 0 ? uses : group, repeated.map(({ effect }) => effect)),
     ...(latency === undefined ? {} : { latency }),
   };
+}
+
+/** In code that nobody uses. */
+function unlessLeftOpen(call: RemoteLatency, { deadline }: DeadlineSite): RemoteLatency {
+  return call.end === 'unbounded' && deadline.kind === 'unknown' && deadline.elsewhere !== true && call.clients === undefined ? { ...call, end: 'unknown', because: deadline.reason } : call;
 }
 
 interface Run {
@@ -60,11 +67,11 @@ interface Run {
   readonly effect: RepeatedEffect;
 }
 
-/** What runs calls of this row again: at its places, at the uses of a client that are named, or anywhere where it is its library's one client. */
-function runsOf(group: Group, constructs: readonly RetryConstruct[], rows: readonly Group[]): readonly Run[] {
+/** What runs calls of this row again: at its places, at the uses of a client, or anywhere where it is its library's one client. */
+function runsOf(group: Group, uses: readonly RemoteLatency[], constructs: readonly RetryConstruct[], rows: readonly Group[]): readonly Run[] {
   const [{ subject, library }] = group;
   const named = subject === 'client' ? group.flatMap(({ related }) => related) : [];
-  const places = new Set([...group, ...named].map(({ location }) => siteKey(location)));
+  const places = new Set([...group, ...named, ...uses].map(({ location }) => siteKey(location)));
   const alone = isAlone(group, rows);
   const isOurs = ({ location, library: { id } }: RepeatedEffect): boolean => places.has(siteKey(location)) || (alone && id === library.id);
   return constructs.flatMap((construct) => construct.runs.filter(isOurs).map((effect) => ({ construct, effect })));
@@ -75,17 +82,21 @@ function isAlone([{ subject, library }]: Group, rows: readonly Group[]): boolean
   return subject === 'client' && rows.filter(([other]) => other.library.id === library.id).length === 1;
 }
 
-function idempotencyOf(group: Group, repeated: readonly RepeatedEffect[]): Dependency['idempotency'] {
-  const effects = new Set<PlainEffect>([...group.map(({ effect }) => effect), ...repeated.map(({ effect }) => effect)]);
-  if (effects.has('write')) return keyOf(repeated.filter(({ effect }) => effect === 'write'));
+type Call = Pick<RemoteLatency, 'location' | 'effect'>;
+
+function idempotencyOf(calls: readonly Call[], repeated: readonly RepeatedEffect[]): Dependency['idempotency'] {
+  const effects = new Set<PlainEffect>([...calls, ...repeated].map(({ effect }) => effect ?? 'unknown'));
+  const isWrite = ({ effect }: Call): boolean => effect === 'write';
+  if (effects.has('write')) return keyOf(calls.filter(isWrite), repeated.filter(isWrite));
   if (effects.has('unknown')) return 'unknown';
   return effects.has('idempotent') ? 'idempotent' : 'reads only';
 }
 
-function keyOf(writes: readonly RepeatedEffect[]): Dependency['idempotency'] {
-  if (writes.some(({ key }) => key === 'unknown')) return 'unknown';
-  const keyed = writes.length > 0 && writes.every(({ key }) => key === 'stable' || key === 'automatic');
-  return keyed ? 'writes with a key' : 'writes without a key';
+/** A key is looked for only in what is run again: of other writes nothing is said. */
+function keyOf(writes: readonly Call[], repeated: readonly RepeatedEffect[]): Dependency['idempotency'] {
+  if (repeated.some(({ key }) => key === 'none' || key === 'per-attempt')) return 'writes without a key';
+  const keyed = new Set(repeated.filter(({ key }) => key !== 'unknown').map(({ location }) => siteKey(location)));
+  return [...writes, ...repeated].every(({ location }) => keyed.has(siteKey(location))) ? 'writes with a key' : 'writes';
 }
 
 function compareRows(a: Dependency, b: Dependency): number {

@@ -1,15 +1,12 @@
 import { duration } from '../rules/define-rule.ts';
-import type { DeadlineSite, RemoteLatency } from '../src/link/program-facts.ts';
-import { siteKey } from './place.ts';
+import type { RemoteLatency } from '../src/link/program-facts.ts';
 import type { Latency } from './review.ts';
 
 /** The worse the higher. */
 export const RANK: Readonly<Record<RemoteLatency['end'], number>> = { known: 0, unknown: 1, unbounded: 2 };
 
-/** The worst of the calls of a row: at its places, at the uses of a client that are named, or anywhere where it is its library's one client. */
-export function latencyOf(group: readonly DeadlineSite[], latencies: readonly RemoteLatency[], alone: boolean): Latency | undefined {
-  const places = new Set([...group, ...group.flatMap(({ subject, related }) => (subject === 'client' ? related : []))].map(({ location }) => siteKey(location)));
-  const ours = latencies.filter(({ location, library }) => places.has(siteKey(location)) || (alone && group.some((site) => site.library.id === library)));
+/** The worst of the calls of a row. */
+export function latencyOf(ours: readonly RemoteLatency[]): Latency | undefined {
   const [worst] = [...ours].sort((a, b) => RANK[b.end] - RANK[a.end] || b.ms - a.ms);
   if (worst === undefined) return undefined;
   const requests = ours.map((one) => one.requests);

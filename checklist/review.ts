@@ -145,7 +145,8 @@ export interface Dependency {
   readonly calls: number;
   readonly timeouts: readonly Timeout[];
   readonly retries: readonly Retry[];
-  readonly idempotency: 'reads only' | 'idempotent' | 'writes with a key' | 'writes without a key' | 'unknown';
+  /** 'writes': whether with a key was not looked at, or not seen. */
+  readonly idempotency: 'reads only' | 'idempotent' | 'writes' | 'writes with a key' | 'writes without a key' | 'unknown';
   /** How long one call takes at most, attempts and delays included; absent: no call of it was seen. */
   readonly latency?: Latency;
 }

@@ -54,5 +54,5 @@ function limitOf(coverage: NonNullable<Timeout['coverage']>, ms: number | undefi
 }
 
 function textOf(coverage: NonNullable<Timeout['coverage']>, ms: number | undefined, how: string): string {
-  return `${ms === undefined ? `set by ${how}` : duration(ms)} (${COVERS[coverage]})`;
+  return `${ms === undefined ? `set, time not known: ${how}` : duration(ms)} (${COVERS[coverage]})`;
 }

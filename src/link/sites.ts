@@ -1,10 +1,10 @@
 import { addressesOf } from './addresses/addresses.ts';
 import { browserParts } from './browser/parts.ts';
 import { clocksOf } from './clocks/index.ts';
-import { deadlinesOf } from './deadlines/sites.ts';
 import { handlersOf } from './errors/handlers.ts';
 import { coordinationOf } from './coordination/coordination.ts';
 import { fanoutsOf } from './fanouts/fanouts.ts';
+import { deadlinesIn } from './latency/answering.ts';
 import { entryLatenciesOf } from './latency/entry-latencies.ts';
 import { inversionsOf } from './latency/inversions.ts';
 import { remoteLatenciesOf } from './latency/remote-latencies.ts';
@@ -24,14 +24,13 @@ import { transactionsOf } from './transactions/sites.ts';
 
 /** What several lists of one file come from. */
 interface Shared {
-  deadlines?: ReturnType<typeof deadlinesOf>;
   locks?: ReturnType<typeof locksOf>;
   retries?: FileSites['retries'];
 }
 
 const recognisers: { readonly [List in ListName]: (program: Program, unit: FileUnit, shared: Shared) => FileSites[List] } = {
-  deadlines: (program, unit, shared) => (shared.deadlines ??= deadlinesOf(program, unit)).deadlines,
-  ineffective: (program, unit, shared) => (shared.deadlines ??= deadlinesOf(program, unit)).ineffective,
+  deadlines: (program, unit) => deadlinesIn(program, unit).deadlines,
+  ineffective: (program, unit) => deadlinesIn(program, unit).ineffective,
   locks: (program, unit, shared) => (shared.locks ??= locksOf(program, unit)).locks,
   releases: (program, unit, shared) => (shared.locks ??= locksOf(program, unit)).releases,
   retries: (program, unit, shared) => (shared.retries ??= retriesOf(program, unit)),

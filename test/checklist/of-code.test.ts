@@ -7,6 +7,50 @@ async function reviewOf(files: Readonly<Record<string, string>>): Promise<Review
   return buildReview(await analyse({ root: scratch(files), contexts: ['server'], preset: 'all' }), meta());
 }
 
+describe('the dependencies of a service', () => {
+  async function rowsOf(text: string, others: Readonly<Record<string, string>> = {}): Promise<readonly string[]> {
+    const { dependencies } = await reviewOf({ ...others, 'service.ts': text });
+    return dependencies.map(({ name, calls, timeouts, latency, idempotency }) => [name, calls, timeouts.map((one) => one.text).sort().join(', '), latency?.text, idempotency].join(' | '));
+  }
+
+  it('have the worst case that the callers of a forwarding call give it, each with the retries on its own way', async () => {
+    expect(await rowsOf(`const read = (init: RequestInit) => fetch('https://stock.acme.dev', { ...init, method: 'GET' });
+      const ask = (ms: number) => fetch('https://stock.acme.dev', { signal: AbortSignal.timeout(ms) });
+      export const once = () => ask(4000);
+      export async function thrice() { for (let n = 0; n < 3; n++) { try { return await ask(2000); } catch {} } throw new Error('gone'); }
+      export const quick = () => read({ signal: AbortSignal.timeout(500) });`)).toEqual([
+      'ask | 2 | 2 s (whole call), 4 s (whole call) | 6 s = 3 × 2 s | reads only',
+      'fetch | 2 | as its callers set it | 6 s = 3 × 2 s | reads only',
+      'read | 1 | 500 ms (whole call) | 500 ms | reads only',
+    ]);
+  });
+
+  it('count the calls of a client that is built on another, which gives them its deadline', async () => {
+    expect(await rowsOf(`import { PrismaClient } from '@prisma/client'; import { PrismaPg } from '@prisma/adapter-pg';
+      const db = new PrismaClient({ adapter: new PrismaPg({ host: 'db', query_timeout: 3000 }) });
+      export const all = () => db.order.findMany(); export const one = (id: string) => db.order.findUnique({ where: { id } });`)).toEqual([
+      expect.stringMatching(/^new PrismaPg \| 2 \| 3 s .* \| 3 s \| reads only$/),
+    ]);
+  });
+
+  it('give the calls of models the deadline of the one connection', async () => {
+    expect(await rowsOf(`import mongoose from 'mongoose'; await mongoose.connect('mongodb://db', { socketTimeoutMS: 90_000 });
+      const Order = mongoose.model('Order', new mongoose.Schema({})); export const add = () => Order.create({});`)).toEqual(['mongoose.connect | 1 | 90 s (idle) | 90 s | writes']);
+  });
+
+  it('say the same of a client in its timeout and in its worst case', async () => {
+    expect(await rowsOf(`import knex from 'knex'; const stages = { live: { client: 'pg', connection: { host: 'db' } } };
+      const db = knex(stages[process.env.STAGE] || {}); export const all = () => db('orders').select();`)).toEqual([
+      expect.stringMatching(/^knex \| 1 \| none \| unbounded: /),
+    ]);
+  });
+
+  it('do not call all writes keyed for the one that is retried', async () => {
+    const pay = `export async function pay(key: string) { for (let n = 0; n < 3; n++) { try { return await fetch('https://pay.acme.dev', { method: 'POST', headers: { 'Idempotency-Key': key } }); } catch {} } throw new Error('gone'); }`;
+    expect(await rowsOf(`${pay} export const tell = () => fetch('https://mail.acme.dev', { method: 'POST' });`)).toEqual([expect.stringMatching(/\| writes$/)]);
+  });
+});
+
 describe('the entry points of a service', () => {
   const head = `import express from 'express'; import { parse } from 'some-addresses'; import { search } from 'some-index';
     const app = express();

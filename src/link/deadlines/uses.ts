@@ -36,7 +36,7 @@ export interface ClientUse extends Carried {
 }
 
 /** Opening the connection is no use of it. */
-const opening = new Set(['connect', '$connect']);
+export const opens = ({ name }: { readonly name: string }): boolean => name === 'connect' || name === '$connect';
 
 export function usesOf(program: Program, unit: FileUnit, creation: CallEvent): readonly ClientUse[] {
   return indexOfUses(program, unit).get(creation) ?? [];
@@ -76,7 +76,7 @@ function usesBy(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'o
   const { operation } = callee;
   if (operation.is === 'remote-call') {
     const client = clientOf(program, callee.on);
-    if (client === undefined || opening.has(callee.name)) return [];
+    if (client === undefined || opens(callee)) return [];
     const blocking = operation.blocking === true || operation.stream === true || listens(program, ref, callee);
     const apart = client.overlays?.some((one) => one.operation.connects) === true;
     return [[client.creation.call, { ref, blocking, occupies: operation.blocking === true, ...(apart && { apart }), ...carried(program, ref, callee as RemoteCallee, client), local: false, madeBy: maker(client.creation), ...(callee.name === 'ping' && { probes: true }) }]];
@@ -130,7 +130,7 @@ function localUses(program: Program, ref: CallRef, on: LibraryValue | undefined,
 }
 
 /** The clients that a construction takes over: `new Worker(name, run, { connection })`. */
-function adoptedClients(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): readonly CallRef[] {
+export function adoptedClients(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): readonly CallRef[] {
   const { operation } = callee;
   if ((operation.is !== 'client' && operation.is !== 'handler') || operation.adopts === undefined) return [];
   const value = adoptedValue(program, ref, operation.adopts);

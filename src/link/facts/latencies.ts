@@ -1,5 +1,5 @@
 /** How long things take at most. */
-import type { LibraryRef } from './deadlines.ts';
+import type { LibraryRef, PlainEffect } from './deadlines.ts';
 import type { Location, Related } from './place.ts';
 
 /** How long a remote call takes at most, with all attempts around it. */
@@ -16,10 +16,19 @@ export interface RemoteLatency {
   readonly formula: string;
   /** Requests that one call may become; absent: not known. */
   readonly requests?: number;
+  readonly effect?: PlainEffect;
+  /** It hands a message over, and waits for nobody to act on it. */
+  readonly delivers?: true;
+  /** It only opens the connection. */
+  readonly opens?: true;
+  /** The sites of the clients that it is made on. */
+  readonly clients?: readonly Location[];
+  /** Of the call of an own function that forwards its deadline: the remote call behind it. */
+  readonly leadsTo?: Location;
 }
 
 /** How long whoever runs an entry point waits at most, with all remote calls that it waits for. */
-export interface EntryLatency extends Omit<RemoteLatency, 'library' | 'requests'> {
+export interface EntryLatency extends Pick<RemoteLatency, 'ms' | 'end' | 'because' | 'formula'> {
   /** The registration, the decorator, or the exported function's name. */
   readonly location: Location;
   /** `app.post /orders`. */

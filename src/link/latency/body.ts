@@ -15,18 +15,18 @@ import { alwaysLeaves } from '../tree/never-run.ts';
 import { nodesIn } from '../tree/nodes.ts';
 import { calledAgain, folded, forEach, most, noTime, plus, unfolded, type Time } from './time.ts';
 
-export function timingOf(program: Program, atOnce = false): Timing {
-  return { program, atOnce, body: (fn, sync) => bodyTime(program, fn, sync) };
+export function timingOf(program: Program, atOnce = false, isShown = false): Timing {
+  return { program, atOnce, isShown, body: (fn, sync) => bodyTime(program, fn, sync, isShown) };
 }
 
 /** `atOnce`: nobody waits for what it returns. */
-export function bodyTime(program: Program, fn: FunctionValue, atOnce = false): Time {
+export function bodyTime(program: Program, fn: FunctionValue, atOnce = false, isShown = false): Time {
   const { unit, function: id, frame } = fn;
   const facts = unit.facts.functions[id];
   if (facts === undefined || facts.body.length === 0) return noTime;
-  const question = atOnce ? 'latency at once' : 'latency';
+  const question = `latency${atOnce ? ' at once' : ''}${isShown ? ' shown' : ''}`;
   const time = onceFor<Time>(program, question, fn, calledAgain, () => {
-    const part: Part = { program, unit, frame, timing: timingOf(program, atOnce), side: sideBySide(program, unit, id) };
+    const part: Part = { program, unit, frame, timing: timingOf(program, atOnce, isShown), side: sideBySide(program, unit, id) };
     // What calls itself again after a failure is tried as often as it counts.
     const retried = codeLayersIn(program, unit).find((layer) => layer.region === undefined && layer.call === undefined && layer.tried.some((call) => call.function === id));
     const turn = retried === undefined ? blockTime(part, facts.body) : triedTime(part, retried);

@@ -25,6 +25,8 @@ export interface Timing {
   readonly program: Program;
   /** Nobody waits for what the function at hand returns. */
   readonly atOnce: boolean;
+  /** For a review, which tells all that is known; a rule keeps to what its page says. */
+  readonly isShown: boolean;
   readonly body: (fn: FunctionValue, atOnce?: boolean) => Time;
 }
 
@@ -133,7 +135,7 @@ function operationTime(timing: Timing, ref: CallRef, callee: Extract<Callee, { i
   const { operation } = callee;
   switch (operation.is) {
     case 'remote-call':
-      return remoteTime(timing.program, ref, callee as RemoteCallee);
+      return remoteTime(timing.program, ref, callee as RemoteCallee, timing.isShown);
     case 'delay':
       return operation.runs === undefined ? delayTime(timing.program, ref, operation) : noTime;
     case 'retry':

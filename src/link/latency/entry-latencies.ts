@@ -18,8 +18,8 @@ export function entryLatenciesOf(program: Program, unit: FileUnit): readonly Ent
 }
 
 /** All that its handlers wait for, in the order in which they run. */
-export function timeOfEntry(program: Program, entry: Entry): Time {
-  return handlersOf(program, entry).map(({ handler }) => bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function })).reduce(plus, noTime);
+export function timeOfEntry(program: Program, entry: Entry, isShown = false): Time {
+  return handlersOf(program, entry).map(({ handler }) => bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function }, false, isShown)).reduce(plus, noTime);
 }
 
 /** What only wraps a handler makes no call of its own. */
@@ -28,7 +28,7 @@ function handlersOf(program: Program, { handlers }: Entry): readonly { readonly 
 }
 
 function latencyOf(program: Program, unit: FileUnit, entry: Entry): EntryLatency | undefined {
-  const time = timeOfEntry(program, entry);
+  const time = timeOfEntry(program, entry, true);
   if (time.formula === '') return undefined;
   const { ms, end, because, formula, requests, more } = time;
   const bound = boundOfEntry(program, unit, entry);

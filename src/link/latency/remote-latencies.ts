@@ -1,35 +1,84 @@
 /** The worst case of each remote call of a file: its own time, with the retries around it that take longest. */
+import type { CallEvent } from '../../extract/file-facts.ts';
 import { boundAround } from '../deadlines/bounded.ts';
 import type { RemoteCallee } from '../deadlines/call.ts';
+import { clientOf } from '../deadlines/client.ts';
+import { isRemote } from '../deadlines/forwarding.ts';
+import { opens } from '../deadlines/uses.ts';
+import { wrappedAt } from '../deadlines/wrapped.ts';
 import { callees } from '../calls/callee.ts';
+import { effectOf } from '../calls/effect.ts';
 import { callsTo } from '../calls/search.ts';
-import { chainsTo } from '../nested-retries/on-the-way.ts';
+import { chainsTo, startsOf } from '../nested-retries/on-the-way.ts';
 import type { CodeLayer } from '../nested-retries/layer.ts';
 import { libraryLayer } from '../nested-retries/library-layer.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RemoteLatency } from '../program-facts.ts';
-import type { CallRef } from '../values/abstract.ts';
+import type { CallRef, Frame } from '../values/abstract.ts';
+import { clientSitesOf, deadlinesIn, siteOfCall } from './answering.ts';
 import { layerTime } from './call.ts';
 import { remoteTime, waitsOnPurpose } from './remote.ts';
 import { most, within, type Time } from './time.ts';
 
 export function remoteLatenciesOf(program: Program, unit: FileUnit): readonly RemoteLatency[] {
-  return callsTo(program, unit, 'operation').flatMap((call) => {
-    const ref: CallRef = { unit, call };
-    const callee = callees(program, ref).find((one): one is RemoteCallee => one.is === 'operation' && one.operation.is === 'remote-call');
+  const hasWrappers = deadlinesIn(program, unit).deadlines.some(({ subject }) => subject === 'wrapper');
+  return [
+    ...callsTo(program, unit, 'operation').flatMap((call) => ofCall(program, { unit, call })),
+    ...(hasWrappers ? callsTo(program, unit, 'function').flatMap((call) => ofWrapper(program, { unit, call })) : []),
+  ];
+}
+
+/** Once for each client that it may be made on. */
+function ofCall(program: Program, ref: CallRef): readonly RemoteLatency[] {
+  const byClient = new Map<CallEvent | undefined, RemoteCallee>();
+  for (const one of callees(program, ref)) {
     // A subscription has no worst case, and would hide that of the other calls of its client.
-    return callee === undefined || waitsOnPurpose(callee.operation) ? [] : [latencyOf(program, ref, callee)];
+    if (one.is !== 'operation' || !isRemote(one) || waitsOnPurpose(one.operation)) continue;
+    const made = clientOf(program, one.on)?.creation.call;
+    if (!byClient.has(made)) byClient.set(made, one);
+  }
+  const chains = chainsTo(program, ref.unit).get(ref.call) ?? [];
+  return [...byClient.values()].map((callee) => {
+    const clients = clientSitesOf(program, callee).map(({ location }) => location);
+    return { ...latencyOf(program, ref, ref, callee, chains), ...(clients.length > 0 && { clients }), ...(opens(callee) && { opens: true }) };
   });
 }
 
-function latencyOf(program: Program, ref: CallRef, callee: RemoteCallee): RemoteLatency {
-  const chains = chainsTo(program, ref.unit).get(ref.call) ?? [];
-  const alone = bounded(program, ref, remoteTime(program, ref, callee));
+/** The call of an own function that leaves the deadline to its callers: the remote call behind it, with what this one gives. */
+function ofWrapper(program: Program, ref: CallRef): readonly RemoteLatency[] {
+  const own = callees(program, ref).find((one) => one.is === 'function');
+  const site = own && siteOfCall(program, ref);
+  const [found] = own !== undefined && site?.subject === 'wrapper' ? wrappedAt(program, ref, own.fn) : [];
+  // One that only hands it on has callers of its own.
+  if (found === undefined || !isRemote(found.callee) || (site?.deadline.kind === 'unknown' && site.deadline.elsewhere === true)) return [];
+  const { unit, call } = found.ref;
+  const chains = (chainsTo(program, unit).get(call) ?? []).filter(([outermost]) => outermost !== undefined && isOnWay(program, outermost, ref, found.ref));
+  return [{ ...latencyOf(program, ref, found.ref, found.callee, chains), leadsTo: locate(unit, call.span) }];
+}
+
+/** The retry stands between the caller and the remote call, or around this caller and not only around another. */
+function isOnWay(program: Program, layer: CodeLayer, from: CallRef, remote: CallRef): boolean {
+  const [start = -1] = (layer.call ?? layer.tried[0])?.span ?? [];
+  for (let frame: Frame | undefined = remote.frame; frame !== undefined; frame = frame.caller) {
+    const [begin, end] = frame.unit.facts.functions[frame.function]?.span ?? [0, 0];
+    if (frame.unit === layer.unit && begin <= start && start < end) return true;
+  }
+  return startsOf(program, layer).some(({ ref, hops }) => ref.call === remote.call && hops.some(({ call }) => call === from.call));
+}
+
+/** `at`: the call that is asked of, which is `ref` or leads to it. */
+function latencyOf(program: Program, at: CallRef, ref: CallRef, callee: RemoteCallee, chains: readonly (readonly CodeLayer[])[]): RemoteLatency {
+  const alone = bounded(program, at, bounded(program, ref, remoteTime(program, ref, callee, true)));
   const { ms, end, because, formula } = chains.map((layers) => layers.filter(isWaitedFor).reduceRight((time, layer) => layerTime(layer, time), alone)).reduce(most, alone);
   const own = libraryLayer(program, ref, callee)?.attempts ?? 1;
   const requests = chains.map((layers) => requestsOf(layers, own)).reduce(larger, own);
-  return { location: locate(ref.unit, ref.call.span), library: callee.library.id, ms, end, formula, ...(because === undefined ? {} : { because }), ...(requests === undefined ? {} : { requests }) };
+  return {
+    location: locate(at.unit, at.call.span), library: callee.library.id, ms, end, formula, effect: effectOf(program, ref, callee),
+    ...(because === undefined ? {} : { because }),
+    ...(requests === undefined ? {} : { requests }),
+    ...((callee.operation.delivers === 'message' || callee.operation.delivers === 'job') && { delivers: true }),
+  };
 }
 
 /** Nobody waits for a queue to give a job out again. */

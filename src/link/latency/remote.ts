@@ -15,19 +15,25 @@ import type { Deadline } from '../program-facts.ts';
 import type { Asked } from '../retries/options/asked.ts';
 import { attemptsAsked, delayTimesAsked } from '../retries/options/facts-judged.ts';
 import { optionsOf, type CallRef } from '../values/abstract.ts';
+import { asAtSite } from './answering.ts';
 import { inWords, repeated, unboundedTime, type Time } from './time.ts';
 
-export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee): Time {
+/** `isShown`: for a review, where it stands beside what is said of the call's site. */
+export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee, isShown = false): Time {
   const { operation } = callee;
   if (waitsOnPurpose(operation)) return unknownRequest('a stream lasts as long as it is read');
   const client = clientOf(program, callee.on);
   const facts = deadlineFacts(callee.library, operation) ?? client?.facts;
-  const deadline = unlessSetAside(program, toDeadline(unboundedOutcome(program, ref, callee), () => defaultDeadline(facts)), facts, [ref, client?.creation]);
+  const seen = unlessSetAside(program, toDeadline(unboundedOutcome(program, ref, callee), () => defaultDeadline(facts)), facts, [ref, client?.creation]);
+  const deadline = isShown ? asAtSite(program, ref, callee, seen) : seen;
   const own = ownOutcome(program, ref, callee, client).kind === 'set';
   const until = own ? signalOf(program, ref) : undefined;
   const once: Time = { ...timeOf(program, ref, deadline, own), ...(until === undefined ? {} : { until }) };
-  const covers = deadline.kind === 'set' || deadline.kind === 'default' ? deadline.coverage : 'call';
-  return covers === 'call' ? once : withAttempts(program, ref, callee, once);
+  return isForOneAttempt(deadline) ? withAttempts(program, ref, callee, once) : once;
+}
+
+function isForOneAttempt(deadline: Deadline): boolean {
+  return (deadline.kind === 'set' || deadline.kind === 'default') && deadline.coverage !== 'call';
 }
 
 /** All that the library makes by itself, with its delays between them. */

@@ -1,0 +1,25 @@
+import type { DeadlineSite, FileSites, RemoteLatency } from '../src/link/program-facts.ts';
+import { siteKey } from './place.ts';
+
+/** The remote calls that a site answers for. */
+export type CallsOfSite = (site: DeadlineSite) => readonly RemoteLatency[];
+
+/** Those on a client; the call itself; or, where it is judged at its callers, what each of those makes of it. */
+export function callsOfSites(files: readonly FileSites[]): CallsOfSite {
+  const here = new Map<string, RemoteLatency[]>();
+  const behind = new Map<string, RemoteLatency[]>();
+  for (const call of files.flatMap((file) => file.latencies)) {
+    for (const key of new Set([call.location, ...(call.clients ?? [])].map(siteKey))) add(here, key, call);
+    if (call.leadsTo !== undefined) add(behind, siteKey(call.leadsTo), call);
+  }
+  return ({ location, deadline }) => {
+    const key = siteKey(location);
+    return (deadline.kind === 'unknown' && deadline.elsewhere === true ? behind.get(key) : undefined) ?? here.get(key) ?? [];
+  };
+}
+
+function add(table: Map<string, RemoteLatency[]>, key: string, call: RemoteLatency): void {
+  const known = table.get(key);
+  if (known === undefined) table.set(key, [call]);
+  else known.push(call);
+}

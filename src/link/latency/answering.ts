@@ -1,0 +1,72 @@
+/** The sites that answer for the deadline of a remote call: what a review says of the call is what it says of them. */
+import type { LibraryFacts } from '../../catalog/schema.ts';
+import { callees } from '../calls/callee.ts';
+import { callsTo } from '../calls/search.ts';
+import { ownOutcome, type RemoteCallee } from '../deadlines/call.ts';
+import { carrierOf, clientOf } from '../deadlines/client.ts';
+import type { OperationCallee } from '../deadlines/forwarding.ts';
+import { isByCaller } from '../deadlines/judged-at-callers.ts';
+import { deadlinesOf } from '../deadlines/sites.ts';
+import { adoptedClients } from '../deadlines/uses.ts';
+import { once, type Program } from '../program/program.ts';
+import type { FileUnit } from '../program/unit.ts';
+import type { Deadline, DeadlineSite } from '../program-facts.ts';
+import type { CallRef } from '../values/abstract.ts';
+
+/** Once for a file, for all that ask. */
+export function deadlinesIn(program: Program, unit: FileUnit): ReturnType<typeof deadlinesOf> {
+  const table = program.memo<ReturnType<typeof deadlinesOf>>('deadlines');
+  let found = table.get(unit);
+  if (found === undefined) table.set(unit, (found = deadlinesOf(program, unit)));
+  return found;
+}
+
+export function siteOfCall(program: Program, { unit, call: { span } }: CallRef): DeadlineSite | undefined {
+  return deadlinesIn(program, unit).deadlines.find(({ location: { start, end } }) => start.offset === span[0] && end.offset === span[1]);
+}
+
+/** That of its client; of a model, which has none of its own, that of its library's one client. */
+export function clientSitesOf(program: Program, { on, library, operation }: RemoteCallee): readonly DeadlineSite[] {
+  const client = clientOf(program, on);
+  if (client !== undefined) return sitesOfMade(program, client.creation, 0);
+  if (operation.judged !== 'client') return [];
+  const all = once<readonly DeadlineSite[]>(program, 'sites of clients', library, [], () => [...new Set(clientsMade(program, library).flatMap((ref) => sitesOfMade(program, ref, 0)))]);
+  return all.length === 1 ? all : [];
+}
+
+const deepest = 3;
+
+/** One that is built on another, or sends through it, has no site: `new PrismaClient({ adapter })`. */
+function sitesOfMade(program: Program, creation: CallRef, depth: number): readonly DeadlineSite[] {
+  const own = siteOfCall(program, creation);
+  if (own !== undefined) return [own];
+  const made = callees(program, creation).find((one) => one.is === 'operation');
+  if (made?.operation.is !== 'client' || depth > deepest) return [];
+  const carrier = carrierOf(program, { creation, operation: made.operation });
+  return (carrier === undefined ? adoptedClients(program, creation, made) : [carrier.creation]).flatMap((ref) => sitesOfMade(program, ref, depth + 1));
+}
+
+function clientsMade(program: Program, library: LibraryFacts): readonly CallRef[] {
+  const makes = (one: OperationCallee): boolean => one.library === library && one.operation.is === 'client';
+  return (program.files ?? []).flatMap((path) => {
+    const unit = program.unit(path);
+    const refs = unit === undefined ? [] : callsTo(program, unit, 'operation').map((call) => ({ unit, call }));
+    return refs.filter((ref) => callees(program, ref).some((one) => one.is === 'operation' && makes(one)));
+  });
+}
+
+/** `seen` is what the options say on this way to the call; its site has looked at the whole program besides. */
+export function asAtSite(program: Program, ref: CallRef, callee: RemoteCallee, seen: Deadline): Deadline {
+  const own = siteOfCall(program, ref);
+  if (own !== undefined) return corrected(seen, own.deadline);
+  const client = clientOf(program, callee.on);
+  const [site, ...more] = ownOutcome(program, ref, callee, client).kind === 'absent' ? clientSitesOf(program, callee) : [];
+  if (site === undefined || more.length > 0 || site.deadline.kind === 'not-applicable') return seen;
+  return client !== undefined && siteOfCall(program, client.creation) === site ? corrected(seen, site.deadline) : site.deadline;
+}
+
+function corrected(seen: Deadline, judged: Deadline): Deadline {
+  if (seen.kind === 'unknown') return judged.kind === 'none' ? judged : seen;
+  if (seen.kind !== 'none' || isByCaller(judged)) return seen;
+  return (judged.kind === 'unknown' && judged.elsewhere !== true) || (judged.kind === 'set' && judged.ms === undefined) ? judged : seen;
+}
