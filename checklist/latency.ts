@@ -14,6 +14,11 @@ export function latencyOf(ours: readonly RemoteLatency[]): Latency | undefined {
   return { state: worst.end, ...(worst.end === 'known' || worst.ms > 0 ? { ms: worst.ms } : {}), text: textOf(worst), ...(amplification === undefined ? {} : { amplification }) };
 }
 
+/** Where formulas are cut off: nobody can add those up. */
+const LONGEST = 120;
+
+const isLegible = (formula: string): boolean => /\d/.test(formula) && formula.length < LONGEST;
+
 /** `15.6 s = 3 × 5 s + 600 ms`; what is known of it and why there is no more. */
 export function textOf({ end, ms, formula, because }: Pick<RemoteLatency, 'end' | 'ms' | 'formula' | 'because'>): string {
   const figure = duration(ms);
@@ -21,7 +26,7 @@ export function textOf({ end, ms, formula, because }: Pick<RemoteLatency, 'end' 
   if (end === 'known') return shown;
   const reason = because === undefined ? end : `${end === 'unbounded' ? 'unbounded' : 'unknown'}: ${because}`;
   // A formula without a figure says no more than the reason does, and `5 s + ?` no more than 'at least 5 s'.
-  if (ms === 0) return /\d/.test(formula) ? `${reason}, ${formula}` : reason;
-  const saysMore = /\d/.test(formula) && formula.replace(/(?: \+ [?∞])+$/, '') !== figure;
+  if (ms === 0) return isLegible(formula) ? `${reason}, ${formula}` : reason;
+  const saysMore = isLegible(formula) && formula.replace(/(?: \+ [?∞])+$/, '') !== figure;
   return `at least ${figure}${saysMore ? `, ${formula}` : ''}; ${reason}`;
 }

@@ -13,7 +13,8 @@ import { outgoingOf } from '../reach/outgoing.ts';
 import { isWaitedFor } from '../reach/waited.ts';
 import { alwaysLeaves } from '../tree/never-run.ts';
 import { nodesIn } from '../tree/nodes.ts';
-import { calledAgain, folded, forEach, most, noTime, plus, unfolded, type Time } from './time.ts';
+import { calledAgain, folded, forEach, hasFigure, most, noTime, plus, timesOver, unfolded, type Time } from './time.ts';
+import { turnsOf } from './turns.ts';
 
 export function timingOf(program: Program, atOnce = false, isShown = false): Timing {
   return { program, atOnce, isShown, body: (fn, sync) => bodyTime(program, fn, sync, isShown) };
@@ -111,7 +112,15 @@ function isCounted({ unit, side, span }: Part, call: CallEvent): boolean {
 function loopTime(part: Part, region: Extract<Node, { kind: 'loop' }>): Time {
   const layer = codeLayersIn(part.program, part.unit).find((one) => one.region === region);
   if (layer !== undefined) return plus(triedTime(part, layer), besideAttempts(part, region, layer));
-  return plus(blockTime(part, region.init), forEach([region.head, region.body, region.update].map((block) => blockTime(part, block)).reduce(plus, noTime)));
+  const turn = [region.head, region.body, region.update].map((block) => blockTime(part, block)).reduce(plus, noTime);
+  return plus(blockTime(part, region.init), part.timing.isShown && turn.formula !== '' ? allTurns(part, region, turn) : forEach(turn));
+}
+
+/** `n × ?` says no more than `?`, which is said once. */
+function allTurns({ program, unit, frame }: Part, region: Extract<Node, { kind: 'loop' }>, turn: Time): Time {
+  const turns = turn.circular === true ? undefined : turnsOf(program, { unit, frame }, region);
+  if (turns !== undefined) return timesOver(turn, turns);
+  return hasFigure(turn) ? forEach(turn) : { ...forEach(turn), formula: turn.formula };
 }
 
 /** What else a retrying loop asks, before an attempt or after one: how often cannot be told, and the longest of it counts once. */

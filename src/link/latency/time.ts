@@ -142,6 +142,13 @@ export function forEach(time: Time): Time {
   return { ...time, formula, ...(time.requests > 0 ? { more: true } : {}), end: time.end === 'known' ? 'unknown' : time.end, because: time.because ?? 'it is done for each of a collection' };
 }
 
+/** So many times, one after the other. */
+export function timesOver(time: Time, turns: number): Time {
+  return { ...time, ms: turns * time.ms, requests: turns * time.requests, formula: hasFigure(time) ? product(turns, time.formula, 0) : time.formula };
+}
+
+export const hasFigure = ({ formula }: Time): boolean => /\d/.test(formula);
+
 export interface Repeated {
   readonly attempts: number | undefined;
   readonly delays: DelayTimes;
