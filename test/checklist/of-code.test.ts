@@ -62,6 +62,15 @@ describe('the entry points of a service', () => {
     return [...entries].sort((a, b) => a.at.line - b.at.line).map(({ latency }) => latency.text);
   }
 
+  it('do not wait for what is let go after the answer', async () => {
+    expect(await worstCases(
+      'await read(1000); response.status(202).json({}); read(9000).then(() => undefined, (error) => next(error));',
+      'await read(1000); response.end(); const told = read(9000); told.catch(console.error);',
+      'if (request.query.dry) response.end(); read(9000).then(() => response.end());',
+      'response.end(); await read(9000);',
+    )).toEqual(['1 s', '1 s', '9 s', '9 s']);
+  });
+
   it('multiply by the turns of a loop that are written down', async () => {
     expect(await worstCases(
       'for (let page = 0; page < 4; page++) await read(2000);',

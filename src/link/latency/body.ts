@@ -8,7 +8,7 @@ import { isSettledFor, onceFor, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Frame, FunctionValue } from '../values/abstract.ts';
 import { callTime, layerTime, type Timing } from './call.ts';
-import { answersAfter } from '../reach/answers-after.ts';
+import { answersAfter, isLeftAfterAnswer } from '../reach/answers-after.ts';
 import { outgoingOf } from '../reach/outgoing.ts';
 import { isWaitedFor } from '../reach/waited.ts';
 import { alwaysLeaves } from '../tree/never-run.ts';
@@ -103,10 +103,10 @@ function nodeTime(part: Part, node: Node): Time {
   }
 }
 
-function isCounted({ unit, side, span }: Part, call: CallEvent): boolean {
+function isCounted({ unit, side, span, timing }: Part, call: CallEvent): boolean {
   const { id, span: at } = call;
   if (side.has(id) || (span !== undefined && (at[0] < span[0] || at[1] > span[1]))) return false;
-  return isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function);
+  return (isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function)) && !(timing.isShown && isLeftAfterAnswer(unit, call));
 }
 
 function loopTime(part: Part, region: Extract<Node, { kind: 'loop' }>): Time {

@@ -6,7 +6,7 @@ import { nameOfEntry } from '../entries/name-of-entry.ts';
 import type { Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { EntryLatency, Related } from '../program-facts.ts';
-import { answersAfter } from '../reach/answers-after.ts';
+import { answersAfter, isLeftAfterAnswer } from '../reach/answers-after.ts';
 import { outgoingOf, type Outgoing } from '../reach/outgoing.ts';
 import { boundOfEntry } from '../serving/bound-of-entry.ts';
 import type { FunctionValue } from '../values/abstract.ts';
@@ -39,7 +39,7 @@ function latencyOf(program: Program, unit: FileUnit, entry: Entry): EntryLatency
     ...(because === undefined ? {} : { because }),
     ...(more && { more }),
     ...(bound && { bound }),
-    calls: handlersOf(program, entry).flatMap(({ calls }) => calls).map(({ ref, callee }) => ({
+    calls: handlersOf(program, entry).flatMap(({ calls }) => calls).filter(({ hops, ref }) => ![...hops, ref].some(({ unit: file, call }) => isLeftAfterAnswer(file, call))).map(({ ref, callee }) => ({
       location: locate(ref.unit, ref.call.span),
       callee: calleeName(ref.unit, ref.call),
       library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),

@@ -1,7 +1,10 @@
 /** Whether the handler's answer comes out of a callback: `client.ping((error) => response.send(…))`, `pool.query(…).then(() => response.send(…), next)`. */
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
+import { calledName, callOf, receiverOf } from '../calls/words.ts';
 import { Mentions } from '../passing/mentions.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { enclosing } from '../tree/enclosing.ts';
+import { methodOn } from './waited.ts';
 
 const longest = 12;
 
@@ -10,6 +13,28 @@ export function answersAfter(unit: FileUnit, call: CallEvent, handler: FunctionI
   // Beside the request stands what it is answered with; Koa and Hono have both in one.
   const answer = new Mentions(unit, parameters.length > 1 ? parameters.slice(1) : parameters, undefined);
   return callbacksOf(unit, call, 0).some((callback) => answer.in(callback));
+}
+
+/** `response.end(); track(notify(order))`: the answer is out on every way to the call, and the function goes on without it. */
+export function isLeftAfterAnswer(unit: FileUnit, call: CallEvent): boolean {
+  let last = call;
+  for (let links = 0; last.used === 'chained' && links < longest; links += 1) last = methodOn(unit, last) ?? last;
+  if (last.used === 'awaited' || last.used === 'returned' || isAwaitedLater(unit, last)) return false;
+  const around = enclosing(unit, call);
+  return (unit.index.callsOf.get(call.function) ?? []).some((one) => one.span[1] <= call.span[0] && isAnswer(unit, one) && enclosing(unit, one).every(({ block }, depth) => around[depth]?.block === block));
+}
+
+function isAwaitedLater({ facts }: FileUnit, { used, result }: CallEvent): boolean {
+  return used === 'kept' && facts.values.some((value) => value.kind === 'awaited' && value.value === result);
+}
+
+/** `response.status(202).json(…)`. */
+function isAnswer(unit: FileUnit, call: CallEvent): boolean {
+  if (!/^(?:end|send|json|sendStatus|redirect)$/.test(calledName(unit, call) ?? '')) return false;
+  const on = receiverOf(unit, call) ?? -1;
+  const before = callOf(unit, on);
+  const root = unit.facts.values[(before && receiverOf(unit, before)) ?? on];
+  return root?.kind === 'parameter' && /^(?:res|response|reply)$/.test(unit.facts.functions[root.function]?.parameters[root.index]?.name ?? '');
 }
 
 /** The functions that run when the call is done, and well. */
