@@ -38,6 +38,7 @@ function answerNothing(item: Item, reviewed: Reviewed): Answer {
   const { subject, open } = item;
   if (subject && countSubjects(reviewed)[subject] === 0) return { verdict: 'n/a', because: nothingSeen[subject] };
   if (open) return { verdict: 'review', because: item.rules ? 'No site of that kind was seen; what no rule sees is left to a person.' : 'Only a person can answer.', open };
+  if (subject === 'dependency' && reviewed.sites.every(({ deadlines }) => deadlines.length === 0)) return { verdict: 'review', because: 'Other systems are asked, by clients that were not seen.', open: { question: item.question, lookAt: 'Where the clients are made: packages of the house, libraries that the catalog lacks.' } };
   return { verdict: 'n/a', because: item.suppressions ? 'No suppression was seen.' : 'No site of that kind was seen.' };
 }
 

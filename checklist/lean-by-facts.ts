@@ -15,13 +15,19 @@ export const factLeans = {
     const longest = finite.length > 0 ? [`The longest known deadline is ${duration(Math.max(...finite))}.`] : [];
     return { towards: none > 0 ? 'no' : 'neither', because: none > 0 ? [`${none} of ${deadlines.length} sites have no deadline at all.`, ...longest] : longest };
   },
+  'calls-under-locks': ({ sites }) => {
+    const locks = sites.flatMap((file) => file.locks).filter(({ purpose }) => purpose === 'mutual-exclusion');
+    const waiting = locks.filter(({ section }) => (section.lasts?.waits.length ?? 0) > 0).length;
+    return noBecause(waiting > 0 ? [`Another service is waited for under ${waiting} of ${plural(locks.length, 'lock', 'locks')}: see the lock inventory.`] : []);
+  },
+  'endless-retries': ({ sites }) => noBecause(unique(retriesOfLibraries(sites).filter(({ retry }) => retry.attempts === 'endless').map(({ title }) => `${title} retries by itself without a limit to its attempts.`))),
   'quiet-retries': ({ sites }) => {
     const quiet = retriesOfLibraries(sites).filter(({ retry }) => retry.asked === 'implicit' && !retry.jitter && retry.delay !== 'none');
     return noBecause(unique(quiet.map(({ title }) => `${title} retries by itself, without jitter.`)));
   },
   'retried-errors': ({ sites }) => {
-    // To connect again after any failure is what a connection's keeper is there for.
-    const all = sites.flatMap((file) => file.retries).filter(({ purpose }) => purpose !== 'connection');
+    // To connect again after any failure is what a connection's keeper is there for, and so is asking again for a lock.
+    const all = sites.flatMap((file) => file.retries).filter(({ purpose }) => purpose !== 'connection' && purpose !== 'contention');
     const blind = all.filter(({ retries }) => retries === 'all').length;
     return blind > 0 ? noBecause([`${blind} of ${all.length} retry constructs run again whatever fails.`]) : { towards: 'neither', because: [] };
   },
@@ -36,7 +42,7 @@ export const factLeans = {
     return noBecause(durations > 0 ? [`${plural(durations, 'duration is', 'durations are')} measured with the wall clock.`] : []);
   },
   'hand-made-locks': ({ sites }) => {
-    const made = sites.flatMap((file) => file.locks).filter(({ scope, library }) => scope === 'row' || GENERAL_STORES.test(library.id));
+    const made = sites.flatMap((file) => file.locks).filter(({ scope, library }) => scope === 'row' || (scope === 'lease' && GENERAL_STORES.test(library.id)));
     return noBecause(made.map(({ what, location }) => `${what} at ${location.path}:${location.start.line} is made by hand.`));
   },
   'single-store-locks': ({ sites }) => {
@@ -51,7 +57,7 @@ function isAsked(deadline: Deadline): boolean {
   return deadline.kind !== 'not-applicable' && (deadline.kind !== 'unknown' || deadline.elsewhere !== true);
 }
 
-/** Stores that are no lock service; a lock on them is the repository's own. */
+/** Stores that are no lock service; a lease on them is the repository's own, unlike the locks that a database has built in. */
 const GENERAL_STORES = /^(ioredis|redis|mongo|pg|mysql|prisma|typeorm|knex|sequelize)/;
 const REDIS = /redis|redlock/;
 

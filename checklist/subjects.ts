@@ -5,7 +5,8 @@ import type { Reviewed } from './reviewed.ts';
 export function countSubjects({ sites }: Reviewed): Readonly<Record<Subject, number>> {
   const all = (list: (file: Reviewed['sites'][number]) => readonly unknown[]): number => sites.reduce((sum, file) => sum + list(file).length, 0);
   return {
-    dependency: all((file) => file.deadlines),
+    // A transaction and a lock are made of remote calls, be their clients out of sight.
+    dependency: all((file) => [...file.deadlines, ...file.latencies, ...file.transactions, ...file.locks]),
     retry: all((file) => file.retries),
     lock: all((file) => [...file.locks, ...file.releases]),
     clock: all((file) => file.clocks),

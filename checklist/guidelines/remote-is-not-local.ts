@@ -63,6 +63,7 @@ export const remoteIsNotLocal: Guideline = {
       title: 'No remote call while a transaction or lock is held',
       question: 'Is no other service waited for while a transaction or a lock is held?',
       subject: 'dependency',
+      lean: 'calls-under-locks',
       rules: [{ rule: 'no-remote-call-in-transaction' }],
       open: {
         question: 'Which critical sections of distributed locks wait for another service, and for how long at most?',

@@ -4,7 +4,7 @@ export const retriesAreDesigned: Guideline = {
   number: 3,
   title: 'Retries are designed',
   items: [
-    { id: '3.1', title: 'Retries are bounded', question: 'Does every retry end on a lasting failure?', subject: 'retry', rules: [{ rule: 'require-retry-limit' }] },
+    { id: '3.1', title: 'Retries are bounded', question: 'Does every retry end on a lasting failure?', subject: 'retry', lean: 'endless-retries', rules: [{ rule: 'require-retry-limit' }] },
     {
       id: '3.2',
       title: 'Exponential backoff',

@@ -1,5 +1,5 @@
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
+import type { LockAcquisition, LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'plainDelete' | 'constantOwner' | 'readThenDelete';
 
@@ -40,7 +40,7 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ releases, twoStepLocks }) => [...releases.map(judgeRelease), ...twoStepLocks.flatMap(judgeTwoSteps)],
+  judge: ({ locks, releases, twoStepLocks }) => [...releases.map(judgeRelease), ...locks.flatMap((lock) => judgeLock(lock, releases)), ...twoStepLocks.flatMap(judgeTwoSteps)],
 });
 
 function judgeRelease({ location, owner, what, library, related, elects }: LockRelease): SiteVerdict<MessageId> {
@@ -53,6 +53,13 @@ function judgeRelease({ location, owner, what, library, related, elects }: LockR
       ...(elects !== undefined && { yieldsTo: { rules: ['no-homegrown-leader-election'], at: [elects] } }),
     });
   }
+}
+
+/** One that its library gives back, or a helper through the library, has no release of its own to judge. */
+function judgeLock({ location, ownerChecked, release, library }: LockAcquisition, releases: readonly LockRelease[]): readonly SiteVerdict<MessageId>[] {
+  if (ownerChecked !== true || release.kind === 'never' || release.kind === 'unknown') return [];
+  const isJudged = releases.some(({ related }) => related.some(({ location: { start } }) => start.offset === location.start.offset));
+  return isJudged ? [] : [holds(location, `${library.title} gives it back for its holder alone`)];
 }
 
 function judgeTwoSteps({ freed, library, location }: TwoStepLock): readonly SiteVerdict<MessageId>[] {

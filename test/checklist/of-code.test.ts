@@ -86,3 +86,29 @@ describe('the entry points of a service', () => {
     ]);
   });
 });
+
+describe('the items of a service', () => {
+  const itemOf = ({ guidelines }: Review, id: string) => guidelines.flatMap(({ items }) => items).find((item) => item.id === id);
+
+  it('speak of locks that their library gives back, and of what is waited for under them', async () => {
+    const review = await reviewOf({
+      'service.ts': `import Redlock from 'redlock'; import Redis from 'ioredis';
+        const redlock = new Redlock([new Redis({ maxRetriesPerRequest: null })], { retryCount: 3 });
+        export const pay = (id: string) => redlock.using([id], 5000, async () => { await fetch('https://pay.acme.dev', { method: 'POST' }); await fetch('https://mail.acme.dev', { method: 'POST' }); });`,
+    });
+    expect(itemOf(review, '7.3')).toMatchObject({ verdict: 'pass', sites: { holds: 1 } });
+    expect(itemOf(review, '2.6')?.lean).toMatchObject({ towards: 'no' });
+    expect(itemOf(review, '3.1')?.lean?.because).toEqual(['ioredis retries by itself without a limit to its attempts.']);
+    expect(itemOf(review, '3.5')?.lean?.because ?? []).toEqual([]);
+  });
+
+  it('ask for deadlines where only the clients are out of sight, and take no lock of the database for hand-made', async () => {
+    const review = await reviewOf({
+      'service.ts': `import type { Knex } from 'knex';
+        export const close = (db: Knex) => db.transaction(async (tx) => { await tx.raw('SELECT pg_advisory_xact_lock(1)'); await tx('days').insert({}); });`,
+    });
+    expect(itemOf(review, '1.1')?.verdict).toBe('review');
+    expect(review.locks).toHaveLength(1);
+    expect(itemOf(review, '8.1')?.lean?.because ?? []).toEqual([]);
+  });
+});

@@ -183,7 +183,7 @@ function lockAt(program: Program, ref: CallRef, at: CallRef, acquisition: Acquis
     library: { ...libraryRef(program, primitive.library, primitive.ref.unit.path), ...(primitive.shaped === true && { title: primitive.unseen === true || primitive.put !== undefined ? 'a lock service' : 'a Redis client' }) },
     scope: primitive.row === undefined && primitive.column === undefined ? primitive.facts.scope : 'row',
     purpose: electsLeader(program, ref, primitive) ? 'leadership' : purposeOf(acquisition, release, ttl),
-    ...(primitive.library.category === 'coordination' && { quorum: true }),
+    ...byLibrary(primitive),
     ttl,
     release,
     extends: primitive.facts.extends || isRenewed(acquisition) || isRenewedBeside(primitive),
@@ -192,6 +192,10 @@ function lockAt(program: Program, ref: CallRef, at: CallRef, acquisition: Acquis
     section: sectionAt(program, ref, acquisition, owner),
     related: primitive.ref.call === at.call ? [] : [{ location: locate(primitive.ref.unit, primitive.ref.call.span), message: 'the lock is taken here' }],
   };
+}
+
+function byLibrary({ library, facts, shaped, unseen }: Acquisition['primitive']): Pick<LockAcquisition, 'quorum' | 'ownerChecked'> {
+  return { ...(library.category === 'coordination' && { quorum: true }), ...(facts.ownerChecked && shaped !== true && unseen !== true && { ownerChecked: true }) };
 }
 
 const endsInTime = (program: Program, unit: FileUnit, ttl: number | undefined) => ttl !== undefined && (longestRun(program, unit) ?? Infinity) <= ttl;
