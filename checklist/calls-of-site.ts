@@ -1,4 +1,4 @@
-import type { DeadlineSite, FileSites, RemoteLatency } from '../src/link/program-facts.ts';
+import type { DeadlineSite, FileSites, LibraryRef, RemoteLatency } from '../src/link/program-facts.ts';
 import { siteKey } from './place.ts';
 
 /** The remote calls that a site answers for. */
@@ -22,4 +22,16 @@ function add(table: Map<string, RemoteLatency[]>, key: string, call: RemoteLaten
   const known = table.get(key);
   if (known === undefined) table.set(key, [call]);
   else known.push(call);
+}
+
+export interface Unplaced {
+  readonly library: LibraryRef;
+  readonly calls: readonly RemoteLatency[];
+}
+
+/** Calls whose client is not seen, by library: it is handed in, or they are those of models beside several connections. */
+export function unplacedCalls(files: readonly FileSites[]): readonly Unplaced[] {
+  const byLibrary = new Map<string, RemoteLatency[]>();
+  for (const call of files.flatMap((file) => file.latencies)) if (call.unplaced !== undefined) add(byLibrary, call.library, call);
+  return [...byLibrary.values()].flatMap((calls) => (calls[0]?.unplaced === undefined ? [] : [{ library: calls[0].unplaced, calls }]));
 }

@@ -1,5 +1,5 @@
-import type { DeadlineSite, PlainEffect, RemoteLatency, RepeatedEffect, RetryConstruct } from '../src/link/program-facts.ts';
-import { callsOfSites, type CallsOfSite } from './calls-of-site.ts';
+import type { DeadlineSite, LibraryRef, PlainEffect, RemoteLatency, RepeatedEffect, RetryConstruct } from '../src/link/program-facts.ts';
+import { callsOfSites, unplacedCalls, type CallsOfSite, type Unplaced } from './calls-of-site.ts';
 import { latencyOf } from './latency.ts';
 import { compareText, placeOf, siteKey } from './place.ts';
 import { retriesFor } from './retries-of-dependency.ts';
@@ -7,7 +7,7 @@ import type { Dependency } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
 import { timeoutsOf } from './timeouts-of-dependency.ts';
 
-/** One row for each client that is made, and one for the ad-hoc calls of each function. Sorted by library, name and place. */
+/** One row for each client that is made, and one for the ad-hoc calls of each function, and one for the calls of a library whose client is not seen. Sorted by library, name and place. */
 export function dependencyTable({ sites }: Reviewed): readonly Dependency[] {
   const groups = new Map<string, [DeadlineSite, ...DeadlineSite[]]>();
   for (const site of sites.flatMap((file) => file.deadlines).filter((one) => !handsOn(one))) {
@@ -19,7 +19,27 @@ export function dependencyTable({ sites }: Reviewed): readonly Dependency[] {
   const constructs = sites.flatMap((file) => file.retries);
   const rows = [...groups.values()];
   const callsOf = callsOfSites(sites);
-  return rows.map((group) => rowOf(group, { constructs, callsOf }, rows)).sort(compareRows);
+  return [...rows.map((group) => rowOf(group, { constructs, callsOf }, rows)), ...unplacedCalls(sites).map((one) => unplacedRow(one, constructs))].sort(compareRows);
+}
+
+function unplacedRow({ library, calls }: Unplaced, constructs: readonly RetryConstruct[]): Dependency {
+  const places = new Set(calls.map(({ location }) => siteKey(location)));
+  const repeated = constructs.flatMap((construct) => construct.runs.filter(({ location }) => places.has(siteKey(location))).map((effect) => ({ construct, effect })));
+  return {
+    name: '(client not seen)',
+    library: libraryOf(library),
+    subject: 'call',
+    kind: calls.every(({ delivers }) => delivers) ? 'async' : 'sync',
+    at: calls.map(({ location }) => placeOf(location)),
+    calls: calls.length,
+    timeouts: [{ state: 'unknown', text: 'unknown: that of the client that they are made on', sites: calls.length }],
+    retries: retriesFor([], repeated.map(({ construct }) => construct)),
+    idempotency: idempotencyOf(calls, repeated.map(({ effect }) => effect)),
+  };
+}
+
+function libraryOf({ id, title, version }: LibraryRef): Dependency['library'] {
+  return { id, title, ...(version !== undefined && { version }) };
 }
 
 /** An own function between the caller that sets the deadline and the call that gets it: both of those have a row. */
@@ -45,7 +65,7 @@ function rowOf(group: Group, { constructs, callsOf }: Around, rows: readonly Gro
   const latency = latencyOf(group.flatMap((site) => callsOf(site).map((call) => unlessLeftOpen(call, site))));
   return {
     name: callee,
-    library: { id: library.id, title: library.title, ...(library.version !== undefined && { version: library.version }) },
+    library: libraryOf(library),
     subject,
     kind: kind === 'sync' && uses.length > 0 && uses.every(({ delivers }) => delivers) ? 'async' : kind,
     at: group.map(({ location }) => placeOf(location)),

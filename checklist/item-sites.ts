@@ -1,5 +1,6 @@
 import type { Finding, Judgement, Suppression } from '../rules/finding.ts';
 import { missingFrom } from './accepted.ts';
+import { unplacedCalls } from './calls-of-site.ts';
 import type { Item, RuleAnswer } from './item.ts';
 import { comparePlaces, placeOf, siteKey } from './place.ts';
 import type { Evidence, Place } from './review.ts';
@@ -9,12 +10,20 @@ import { findingKey, type Reviewed } from './reviewed.ts';
 export function sitesOf(item: Item, reviewed: Reviewed): readonly Evidence[] {
   const sites = item.suppressions ? suppressionSites(item.suppressions, reviewed) : (item.rules ?? []).flatMap((answer) => ruleSites(answer, reviewed));
   const worst = new Map<string, Evidence>();
-  for (const site of sites) {
+  for (const site of [...sites, ...(item.everyCall ? unseenClients(reviewed) : [])]) {
     const key = `${site.path}\n${site.line}\n${site.column}`;
     const other = worst.get(key);
     if (!other || RANK[site.verdict] < RANK[other.verdict]) worst.set(key, site);
   }
   return [...worst.values()].sort((a, b) => RANK[a.verdict] - RANK[b.verdict] || comparePlaces(a, b));
+}
+
+/** Each at the first of its calls. Where a client of the library is judged, it may be that one. */
+function unseenClients({ sites }: Reviewed): readonly Evidence[] {
+  const judged = new Set(sites.flatMap((file) => file.deadlines).map(({ library }) => library.id));
+  return unplacedCalls(sites).filter(({ library }) => !judged.has(library.id)).flatMap(({ library, calls }) => calls.slice(0, 1).map(({ location }): Evidence => (
+    { ...placeOf(location), verdict: 'unknown', rule: 'require-timeout', note: `where the client of ${library.title} is made was not seen` }
+  )));
 }
 
 const RANK: Readonly<Record<Evidence['verdict'], number>> = { breaks: 0, accepted: 1, unknown: 2, holds: 3 };

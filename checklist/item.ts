@@ -18,6 +18,8 @@ export interface Item {
   readonly subject?: Subject;
   /** Rules whose judgements answer it. */
   readonly rules?: readonly RuleAnswer[];
+  /** It speaks of every remote call: a library of which no client is seen is an unknown site. */
+  readonly everyCall?: true;
   /** Answered by the suppressions in the code. */
   readonly suppressions?: 'have a reason' | 'have owner and expiry';
   /** What no rule answers: with it, the item is never better than 'review'. */

@@ -9,6 +9,7 @@ export const communicationFails: Guideline = {
       title: 'Every remote call has a deadline',
       question: 'Does every remote call give up after a known time?',
       subject: 'dependency',
+      everyCall: true,
       rules: [{ rule: 'require-timeout' }, { rule: 'no-ineffective-timeout' }],
     },
     {

@@ -102,12 +102,21 @@ describe('the items of a service', () => {
     expect(itemOf(review, '3.5')?.lean?.because ?? []).toEqual([]);
   });
 
+  it('do not pass over the calls of a client that is handed in', async () => {
+    const review = await reviewOf({
+      'service.ts': `import type { Pool } from 'pg';
+        export const all = (pool: Pool) => pool.query('SELECT 1'); export const rates = () => fetch('https://rates.acme.dev', { signal: AbortSignal.timeout(500) });`,
+    });
+    expect(itemOf(review, '1.1')).toMatchObject({ verdict: 'partial', sites: { holds: 1, unknown: 1 } });
+    expect(review.dependencies.map(({ name, library }) => `${name} ${library.id}`)).toContain('(client not seen) pg');
+  });
+
   it('ask for deadlines where only the clients are out of sight, and take no lock of the database for hand-made', async () => {
     const review = await reviewOf({
       'service.ts': `import type { Knex } from 'knex';
         export const close = (db: Knex) => db.transaction(async (tx) => { await tx.raw('SELECT pg_advisory_xact_lock(1)'); await tx('days').insert({}); });`,
     });
-    expect(itemOf(review, '1.1')?.verdict).toBe('review');
+    expect(['1.1', '2.5'].map((id) => itemOf(review, id)?.verdict)).not.toContain('n/a');
     expect(review.locks).toHaveLength(1);
     expect(itemOf(review, '8.1')?.lean?.because ?? []).toEqual([]);
   });

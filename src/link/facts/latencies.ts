@@ -23,6 +23,8 @@ export interface RemoteLatency {
   readonly opens?: true;
   /** The sites of the clients that it is made on. */
   readonly clients?: readonly Location[];
+  /** It is made on a client, and which one is not seen. */
+  readonly unplaced?: LibraryRef;
   /** Of the call of an own function that forwards its deadline: the remote call behind it. */
   readonly leadsTo?: Location;
 }

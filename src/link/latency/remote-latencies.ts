@@ -7,7 +7,7 @@ import { isRemote } from '../deadlines/forwarding.ts';
 import { opens } from '../deadlines/uses.ts';
 import { wrappedAt } from '../deadlines/wrapped.ts';
 import { callees } from '../calls/callee.ts';
-import { effectOf } from '../calls/effect.ts';
+import { effectOf, libraryRef } from '../calls/effect.ts';
 import { callsTo } from '../calls/search.ts';
 import { chainsTo, startsOf } from '../nested-retries/on-the-way.ts';
 import type { CodeLayer } from '../nested-retries/layer.ts';
@@ -41,7 +41,9 @@ function ofCall(program: Program, ref: CallRef): readonly RemoteLatency[] {
   const chains = chainsTo(program, ref.unit).get(ref.call) ?? [];
   return [...byClient.values()].map((callee) => {
     const clients = clientSitesOf(program, callee).map(({ location }) => location);
-    return { ...latencyOf(program, ref, ref, callee, chains), ...(clients.length > 0 && { clients }), ...(opens(callee) && { opens: true }) };
+    const isUnplaced = clients.length === 0 && callee.operation.judged === 'client' && clientOf(program, callee.on) === undefined && siteOfCall(program, ref) === undefined;
+    const placed = isUnplaced ? { unplaced: libraryRef(program, callee.library, ref.unit.path) } : clients.length > 0 && { clients };
+    return { ...latencyOf(program, ref, ref, callee, chains), ...placed, ...(opens(callee) && { opens: true }) };
   });
 }
 
