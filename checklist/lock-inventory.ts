@@ -20,13 +20,20 @@ export function lockInventory({ sites }: Reviewed): readonly Lock[] {
       seen: lock.section.seen,
       complete: lock.section.complete,
       effects: lock.section.effects.map(({ callee, location, fence }) => ({ callee, at: placeOf(location), fence })),
+      ...waitsOf(lock),
     },
   }));
 }
 
+/** Nobody waits for a key that is left to expire. */
+function waitsOf({ purpose, section }: LockAcquisition): Pick<Lock['section'], 'waits'> {
+  const waits = purpose === 'mutual-exclusion' ? (section.lasts?.waits ?? []) : [];
+  return waits.length === 0 ? {} : { waits: waits.map(({ reaches, location }) => ({ callee: reaches.callee, at: placeOf(location) })) };
+}
+
 function ttlOf({ ttl, scope }: LockAcquisition): Lock['ttl'] {
   switch (ttl.kind) {
-    case 'finite': return { state: 'finite', ...(ttl.ms !== undefined && { ms: ttl.ms }), text: ttl.ms === undefined ? 'set' : duration(ttl.ms) };
+    case 'finite': return { state: 'finite', ...(ttl.ms !== undefined && { ms: ttl.ms }), text: ttl.ms === undefined ? 'set, time not known' : duration(ttl.ms) };
     case 'none': return { state: 'none', text: ttl.why === undefined ? 'none' : `none: ${ttl.why}` };
     case 'bound': return { state: 'bound', text: `ends with its ${scope}` };
     case 'unknown': return { state: 'unknown', text: `unknown: ${ttl.reason}` };

@@ -212,6 +212,8 @@ export interface Lock {
     /** False when a call inside could not be followed. */
     readonly complete: boolean;
     readonly effects: readonly LockedEffect[];
+    /** Calls of other services that are waited for while it is held, the first behind each statement; absent: none was seen. */
+    readonly waits?: readonly { readonly callee: string; readonly at: Place }[];
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Dependency, EntryPoint, Lock, Retry, Review } from '../../checklist/index.ts';
+import type { Dependency, EntryPoint, Retry, Review } from '../../checklist/index.ts';
 import { places, type PlaceLink } from './markdown-place.ts';
 import { code, count, section, table, text } from './markdown-text.ts';
 
@@ -62,21 +62,4 @@ function entryRow({ name, by, at, latency, bound, requests: { seen, more }, call
 
 function attemptsText({ attempts, by, what, at }: Retry, link: PlaceLink): string {
   return `${attempts} (${by === 'library' ? 'by itself' : `${text(what)}${at ? `, ${link(at)}` : ''}`})`;
-}
-
-export function lockSection({ locks }: Review, link: PlaceLink): string {
-  if (locks.length === 0) return section('## Lock inventory', 'No distributed lock was seen.');
-  const head = ['Lock', 'Purpose', 'Scope', 'TTL', 'Released', 'Protects', 'Where'];
-  return section('## Lock inventory', table(head, locks.map((lock) => lockRow(lock, link))));
-}
-
-function lockRow({ what, library, purpose, scope, ttl, release, extends: extended, section: held, at }: Lock, link: PlaceLink): readonly string[] {
-  return [`${code(what)}<br>${text(library)}`, purpose, scope, `${text(ttl.text)}${extended ? ', extended' : ''}`, release, protectsText(held), link(at)];
-}
-
-function protectsText({ seen, complete, effects }: Lock['section']): string {
-  if (seen === 'elsewhere') return 'what its callers bring';
-  const shown = effects.slice(0, PLACES).map(({ callee, fence }) => `${code(callee)} (fence: ${fence})`);
-  const more = effects.length > PLACES ? [`${effects.length - PLACES} more`] : [];
-  return [...shown, ...more, ...(complete ? [] : [`${shown.length > 0 ? 'and ' : ''}what could not be followed`])].join('<br>') || 'no write that was seen';
 }

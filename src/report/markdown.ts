@@ -1,9 +1,10 @@
 import type { Review } from '../../checklist/index.ts';
 import { glance, guidelineSections } from './markdown-guidelines.ts';
+import { lockSection } from './markdown-locks.ts';
 import { lookedSection } from './markdown-looked.ts';
 import { placeLinks } from './markdown-place.ts';
 import { openQuestions, riskSection } from './markdown-risks.ts';
-import { dependencySection, entrySection, fallacyTable, lockSection } from './markdown-tables.ts';
+import { dependencySection, entrySection, fallacyTable } from './markdown-tables.ts';
 import { code, section, text } from './markdown-text.ts';
 
 /** The design review as a page of GitHub-flavoured Markdown: the verdicts first, the evidence below. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { analyse, buildReview, type Review } from '../../src/index.ts';
+import { toMarkdown } from '../../src/report/index.ts';
 import { meta } from '../support/analysis-literals.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -98,6 +99,7 @@ describe('the items of a service', () => {
     });
     expect(itemOf(review, '7.3')).toMatchObject({ verdict: 'pass', sites: { holds: 1 } });
     expect(itemOf(review, '2.6')?.lean).toMatchObject({ towards: 'no' });
+    expect(toMarkdown(review)).toContain('| when its callback ends | `fetch` ×2 (not fenced) | `fetch` ×2 |');
     expect(itemOf(review, '3.1')?.lean?.because).toEqual(['ioredis retries by itself without a limit to its attempts.']);
     expect(itemOf(review, '3.5')?.lean?.because ?? []).toEqual([]);
   });
