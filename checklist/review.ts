@@ -117,7 +117,7 @@ export interface Risk {
   readonly fallacy: Fallacy;
   readonly message: string;
   readonly at: Place;
-  /** The other findings of the same cause. */
+  /** The other findings of the same cause, or of the same words in its file. */
   readonly also: readonly Place[];
   readonly fingerprint: string;
   readonly url: string;

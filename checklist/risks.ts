@@ -10,11 +10,23 @@ import { countSeverities, severities } from './severity.ts';
 export function principalRisks({ findings, sites, date }: Reviewed): readonly Risk[] {
   const uses = new Map(sites.flatMap((file) => file.deadlines).map((site) => [siteKey(site.location), site.uses]));
   const reach = ({ findings: group }: Cause): number => group.reduce((sum, { location }) => sum + Math.max(1, uses.get(siteKey(location)) ?? 0), 0);
-  const causes = groupByCause(findings.filter((finding) => !isAccepted(finding, date)));
+  const causes = joinAlike(groupByCause(findings.filter((finding) => !isAccepted(finding, date))));
   return causes
     .map((cause) => ({ risk: riskOf(cause), reach: reach(cause) }))
     .sort((a, b) => rank(a.risk) - rank(b.risk) || b.reach - a.reach || comparePlaces(a.risk.at, b.risk.at))
     .map(({ risk }) => risk);
+}
+
+/** The same words about one file are one risk: six of them would take the places of five others. */
+function joinAlike(causes: readonly Cause[]): readonly Cause[] {
+  const joined = new Map<string, Cause>();
+  for (const cause of causes) {
+    const [{ rule, message, location }] = cause.findings;
+    const key = [rule, message, location.path].join('\n');
+    const known = joined.get(key);
+    joined.set(key, known === undefined ? cause : { findings: [...known.findings, ...cause.findings] });
+  }
+  return [...joined.values()];
 }
 
 function riskOf({ findings: [first, ...rest] }: Cause): Risk {

@@ -7,7 +7,7 @@ const SHOWN = 10;
 export function riskSection({ risks }: Review, link: PlaceLink): string {
   if (risks.length === 0) return section('## Principal risks', 'No rule found one. That is no proof that there is none: see what was looked at, below.');
   const shown = risks.slice(0, SHOWN).map(({ severity, rule, item, message, at, also, url }, index) => {
-    const others = also.length > 0 ? ` The same cause: ${places(also, link)}.` : '';
+    const others = also.length > 0 ? ` The same at ${places(also, link)}.` : '';
     return `${index + 1}. **${severity}** ${link(at)} [${text(rule)}](${url}), item ${item}: ${text(message)}${others}`;
   });
   const more = risks.length > SHOWN ? `${count(risks.length - SHOWN, 'more cause')} below, under the items.` : '';

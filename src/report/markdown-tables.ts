@@ -20,16 +20,17 @@ export function dependencySection({ dependencies }: Review, link: PlaceLink): st
 }
 
 function dependencyRow(row: Dependency, link: PlaceLink): readonly string[] {
-  const { name, library, kind, calls, timeouts, retries, idempotency, at } = row;
+  const { name, library, kind, calls, timeouts, idempotency, at } = row;
+  const retries = row.retries.filter((retry, index) => row.retries.findIndex((other) => isAlike(retry, other)) === index);
   const version = library.version === undefined ? '' : ` ${text(library.version)}`;
   const timeout = timeouts.map((one) => `${text(one.text)}${timeouts.length > 1 ? ` ×${one.sites}` : ''}`);
   const column = (cell: (retry: Retry) => string): string => retries.map(cell).join('<br>') || '–';
   return [
     `${code(name)}<br>${text(library.title)}${version}`,
     kind,
-    String(calls),
+    calls === 0 ? 'none seen' : String(calls),
     timeout.join('<br>'),
-    retries.length === 0 ? 'no retry seen' : column((retry) => attemptsText(retry, link)),
+    retries.length === 0 ? 'no retry seen' : column((retry) => attemptsText(retry, row.retries, link)),
     column(({ backoff }) => backoff),
     column(({ jitter }) => jitter),
     latencyText(row.latency),
@@ -60,6 +61,12 @@ function entryRow({ name, by, at, latency, bound, requests: { seen, more }, call
   return [code(name), by, text(latency.text), given, more ? `${seen} or more` : String(seen), [...names.slice(0, PLACES).map(code), ...rest].join('<br>'), link(at)];
 }
 
-function attemptsText({ attempts, by, what, at }: Retry, link: PlaceLink): string {
-  return `${attempts} (${by === 'library' ? 'by itself' : `${text(what)}${at ? `, ${link(at)}` : ''}`})`;
+function isAlike(a: Retry, b: Retry): boolean {
+  return (['by', 'what', 'attempts', 'backoff', 'jitter'] as const).every((key) => a[key] === b[key]);
+}
+
+/** With the places of all that are like it: a line for each would read as layers that multiply. */
+function attemptsText(retry: Retry, all: readonly Retry[], link: PlaceLink): string {
+  const at = all.filter((other) => isAlike(retry, other)).flatMap((other) => other.at ?? []);
+  return `${retry.attempts} (${retry.by === 'library' ? 'by itself' : `${text(retry.what)}${at.length > 0 ? `, ${places(at, link, 1)}` : ''}`})`;
 }

@@ -123,3 +123,10 @@ describe('the items of a service', () => {
     expect(itemOf(review, '8.1')?.lean?.because ?? []).toEqual([]);
   });
 });
+
+it('says once what is the same in one file, among the risks and among the attempts', async () => {
+  const ask = (name: string): string => `export const ${name} = () => retry(() => fetch('https://stock.acme.dev'), { retries: 2, randomize: true });`;
+  const review = await reviewOf({ 'service.ts': ["import retry from 'p-retry';", ask('north'), ask('south')].join('\n') });
+  expect(review.risks.filter(({ rule }) => rule === 'require-timeout').map(({ also }) => also.length)).toEqual([1]);
+  expect(toMarkdown(review)).toContain('| 3 (retry, `service.ts:2`, 1 more) | growing | yes |');
+});
