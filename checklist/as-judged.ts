@@ -7,7 +7,7 @@ import { siteKey } from './place.ts';
 export function asJudged(files: readonly FileSites[], judgements: readonly Judgement[]): readonly FileSites[] {
   const open = new Map(judgements.flatMap((one) => (one.rule === 'require-timeout' && one.verdict === 'unknown' ? [[siteKey(one.location), one.reason] as const] : [])));
   const callsOf = callsOfSites(files);
-  const counted = (site: DeadlineSite): DeadlineSite => (site.subject === 'client' ? { ...site, uses: Math.max(site.uses, callsOf(site).filter(({ opens }) => opens !== true).length) } : site);
+  const counted = (site: DeadlineSite): DeadlineSite => (site.subject === 'client' ? { ...site, uses: Math.max(site.uses, callsOf(site).length) } : site);
   const judged = (site: DeadlineSite): DeadlineSite => {
     const reason = site.deadline.kind === 'none' ? open.get(siteKey(site.location)) : undefined;
     return reason === undefined ? site : { ...site, deadline: { kind: 'unknown', reason } };

@@ -4,11 +4,11 @@ import { siteKey } from './place.ts';
 /** The remote calls that a site answers for. */
 export type CallsOfSite = (site: DeadlineSite) => readonly RemoteLatency[];
 
-/** Those on a client; the call itself; or, where it is judged at its callers, what each of those makes of it. */
+/** Those on a client, but for opening it; the call itself; or, where it is judged at its callers, what each of those makes of it. */
 export function callsOfSites(files: readonly FileSites[]): CallsOfSite {
   const here = new Map<string, RemoteLatency[]>();
   const behind = new Map<string, RemoteLatency[]>();
-  for (const call of files.flatMap((file) => file.latencies)) {
+  for (const call of files.flatMap((file) => file.latencies).filter(({ opens, clients }) => opens !== true || clients === undefined)) {
     for (const key of new Set([call.location, ...(call.clients ?? [])].map(siteKey))) add(here, key, call);
     if (call.leadsTo !== undefined) add(behind, siteKey(call.leadsTo), call);
   }

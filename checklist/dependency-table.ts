@@ -60,7 +60,7 @@ interface Around {
 
 function rowOf(group: Group, { constructs, callsOf }: Around, rows: readonly Group[]): Dependency {
   const [{ callee, library, subject, kind }] = group;
-  const uses = subject === 'client' ? group.flatMap(callsOf).filter(({ opens }) => opens !== true) : [];
+  const uses = subject === 'client' ? group.flatMap(callsOf) : [];
   const repeated = runsOf(group, uses, constructs, rows);
   const latency = latencyOf(group.flatMap((site) => callsOf(site).map((call) => unlessLeftOpen(call, site))));
   return {

@@ -18,7 +18,7 @@ type TimeoutFacts = Omit<Timeout, 'sites'>;
 
 function timeoutOf(deadline: Deadline): TimeoutFacts {
   switch (deadline.kind) {
-    case 'set': return { state: 'set', ...limitOf(deadline.coverage, deadline.ms), text: textOf(deadline.coverage, deadline.ms, deadline.byCaller === true ? `${deadline.how}, as long as the caller says` : deadline.how) };
+    case 'set': return { state: 'set', ...limitOf(deadline.coverage, deadline.ms), text: deadline.byCaller === true ? `as long as the caller says (${COVERS[deadline.coverage]})` : textOf(deadline.coverage, deadline.ms, deadline.how) };
     case 'default': return { state: 'default', ...limitOf(deadline.coverage, deadline.ms), text: `${textOf(deadline.coverage, deadline.ms, '')}, the library's default` };
     case 'none': return { state: 'none', text: NONE[deadline.cause] };
     case 'not-applicable': return { state: 'not-applicable', text: NO_NEED[deadline.why] };

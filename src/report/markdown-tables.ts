@@ -33,16 +33,18 @@ function dependencyRow(row: Dependency, link: PlaceLink): readonly string[] {
     retries.length === 0 ? 'no retry seen' : column((retry) => attemptsText(retry, row.retries, link)),
     column(({ backoff }) => backoff),
     column(({ jitter }) => jitter),
-    latencyText(row.latency),
+    latencyText(row),
     idempotency,
     places(at, link, PLACES),
   ];
 }
 
-function latencyText(latency: Dependency['latency']): string {
+function latencyText({ latency, timeouts }: Dependency): string {
   if (latency === undefined) return '–';
   const { amplification } = latency;
-  return `${text(latency.text)}${amplification === undefined || amplification === 1 ? '' : `<br>up to ${String(amplification)} requests`}`;
+  // Why stands in the column of the timeout.
+  const isSaid = latency.state === 'unknown' && latency.ms === undefined && timeouts.every(({ state }) => state === 'unknown');
+  return `${isSaid ? 'unknown' : text(latency.text)}${amplification === undefined || amplification === 1 ? '' : `<br>up to ${String(amplification)} requests`}`;
 }
 
 const ENTRIES = 25;

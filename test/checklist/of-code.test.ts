@@ -39,6 +39,14 @@ describe('the dependencies of a service', () => {
       const Order = mongoose.model('Order', new mongoose.Schema({})); export const add = () => Order.create({});`)).toEqual(['mongoose.connect | 1 | 90 s (idle) | 90 s | writes']);
   });
 
+  it('put a handed-in client down to the one of its own package', async () => {
+    const made = (ms: number): string => `import { Pool } from 'pg'; export const pool = new Pool({ host: 'db', query_timeout: ${String(ms)} });`;
+    const others = { 'package.json': '{}', 'reports/package.json': '{}', 'reports/pool.ts': made(60_000), 'pool.ts': made(2000) };
+    expect(await rowsOf("import type { Pool } from 'pg'; export const all = (pool: Pool) => pool.query('SELECT 1');", others)).toEqual([
+      expect.stringMatching(/^new Pool \| 1 \| 2 s .* \| 2 s /), expect.stringMatching(/^new Pool \| 0 /),
+    ]);
+  });
+
   it('say the same of a client in its timeout and in its worst case', async () => {
     expect(await rowsOf(`import knex from 'knex'; const stages = { live: { client: 'pg', connection: { host: 'db' } } };
       const db = knex(stages[process.env.STAGE] || {}); export const all = () => db('orders').select();`)).toEqual([
@@ -106,7 +114,8 @@ describe('the items of a service', () => {
 
   it('do not pass over the calls of a client that is handed in', async () => {
     const review = await reviewOf({
-      'service.ts': `import type { Pool } from 'pg';
+      'service.ts': `import type { Pool } from 'pg'; import type { WebSocket } from 'ws';
+        export const greet = (socket: WebSocket) => socket.send('hello');
         export const all = (pool: Pool) => pool.query('SELECT 1'); export const rates = () => fetch('https://rates.acme.dev', { signal: AbortSignal.timeout(500) });`,
     });
     expect(itemOf(review, '1.1')).toMatchObject({ verdict: 'partial', sites: { holds: 1, unknown: 1 } });

@@ -25,13 +25,15 @@ export function siteOfCall(program: Program, { unit, call: { span } }: CallRef):
   return deadlinesIn(program, unit).deadlines.find(({ location: { start, end } }) => start.offset === span[0] && end.offset === span[1]);
 }
 
-/** That of its client; of a model, which has none of its own, that of its library's one client. */
-export function clientSitesOf(program: Program, { on, library, operation }: RemoteCallee): readonly DeadlineSite[] {
+/** That of its client; of a model, which has none of its own, that of its library's one client: in its package, or else anywhere. */
+export function clientSitesOf(program: Program, { unit }: CallRef, { on, library, operation }: RemoteCallee): readonly DeadlineSite[] {
   const client = clientOf(program, on);
   if (client !== undefined) return sitesOfMade(program, client.creation, 0);
   if (operation.judged !== 'client') return [];
   const all = once<readonly DeadlineSite[]>(program, 'sites of clients', library, [], () => [...new Set(clientsMade(program, library).flatMap((ref) => sitesOfMade(program, ref, 0)))]);
-  return all.length === 1 ? all : [];
+  const home = program.binder.packageOf(unit.path);
+  const near = all.length < 2 ? all : all.filter(({ location }) => program.binder.packageOf(location.path) === home);
+  return near.length === 1 ? near : [];
 }
 
 const deepest = 3;
@@ -60,7 +62,7 @@ export function asAtSite(program: Program, ref: CallRef, callee: RemoteCallee, s
   const own = siteOfCall(program, ref);
   if (own !== undefined) return corrected(seen, own.deadline);
   const client = clientOf(program, callee.on);
-  const [site, ...more] = ownOutcome(program, ref, callee, client).kind === 'absent' ? clientSitesOf(program, callee) : [];
+  const [site, ...more] = ownOutcome(program, ref, callee, client).kind === 'absent' ? clientSitesOf(program, ref, callee) : [];
   if (site === undefined || more.length > 0 || site.deadline.kind === 'not-applicable') return seen;
   return client !== undefined && siteOfCall(program, client.creation) === site ? corrected(seen, site.deadline) : site.deadline;
 }

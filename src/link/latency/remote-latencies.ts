@@ -1,4 +1,5 @@
 /** The worst case of each remote call of a file: its own time, with the retries around it that take longest. */
+import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { boundAround } from '../deadlines/bounded.ts';
 import type { RemoteCallee } from '../deadlines/call.ts';
@@ -9,6 +10,7 @@ import { wrappedAt } from '../deadlines/wrapped.ts';
 import { callees } from '../calls/callee.ts';
 import { effectOf, libraryRef } from '../calls/effect.ts';
 import { callsTo } from '../calls/search.ts';
+import { invocation } from '../library/catalog-index.ts';
 import { chainsTo, startsOf } from '../nested-retries/on-the-way.ts';
 import type { CodeLayer } from '../nested-retries/layer.ts';
 import { libraryLayer } from '../nested-retries/library-layer.ts';
@@ -40,11 +42,17 @@ function ofCall(program: Program, ref: CallRef): readonly RemoteLatency[] {
   }
   const chains = chainsTo(program, ref.unit).get(ref.call) ?? [];
   return [...byClient.values()].map((callee) => {
-    const clients = clientSitesOf(program, callee).map(({ location }) => location);
-    const isUnplaced = clients.length === 0 && callee.operation.judged === 'client' && clientOf(program, callee.on) === undefined && siteOfCall(program, ref) === undefined;
+    const clients = clientSitesOf(program, ref, callee).map(({ location }) => location);
+    const isUnplaced = clients.length === 0 && callee.operation.judged === 'client' && needsDeadline(callee.library) && clientOf(program, callee.on) === undefined && siteOfCall(program, ref) === undefined;
     const placed = isUnplaced ? { unplaced: libraryRef(program, callee.library, ref.unit.path) } : clients.length > 0 && { clients };
     return { ...latencyOf(program, ref, ref, callee, chains), ...placed, ...(opens(callee) && { opens: true }) };
   });
+}
+
+/** Not one whose clients are streams: who sends on a socket that a server has accepted has no client to look for. */
+function needsDeadline(library: LibraryFacts): boolean {
+  const clients = Object.keys(library.kinds).flatMap((kind) => invocation(library, kind, true)).filter((one) => one.is === 'client');
+  return library.deadlines !== undefined && !(clients.length > 0 && clients.every(({ stream }) => stream === true));
 }
 
 /** The call of an own function that leaves the deadline to its callers: the remote call behind it, with what this one gives. */
