@@ -18,6 +18,8 @@ export interface Item {
   readonly subject?: Subject;
   /** Rules whose judgements answer it. */
   readonly rules?: readonly RuleAnswer[];
+  /** It speaks of every remote call: a library of which no client is seen is an unknown site. */
+  readonly everyCall?: true;
   /** Answered by the suppressions in the code. */
   readonly suppressions?: 'have a reason' | 'have owner and expiry';
   /** What no rule answers: with it, the item is never better than 'review'. */
@@ -46,4 +48,4 @@ export interface OpenPart {
 export type LeanName =
   | 'effective-timeouts' | 'breaker-packages' | 'limiter-packages' | 'quiet-retries' | 'retried-errors' | 'retry-layers'
   | 'wall-clock-durations' | 'hand-made-locks' | 'single-store-locks' | 'policy-places' | 'fault-packages' | 'manifests'
-  | 'decision-records' | 'health-packages' | 'metrics-packages' | 'rate-limit-packages';
+  | 'decision-records' | 'health-packages' | 'metrics-packages' | 'rate-limit-packages' | 'calls-under-locks' | 'endless-retries';

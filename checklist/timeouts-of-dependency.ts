@@ -18,7 +18,7 @@ type TimeoutFacts = Omit<Timeout, 'sites'>;
 
 function timeoutOf(deadline: Deadline): TimeoutFacts {
   switch (deadline.kind) {
-    case 'set': return { state: 'set', ...limitOf(deadline.coverage, deadline.ms), text: textOf(deadline.coverage, deadline.ms, deadline.how) };
+    case 'set': return { state: 'set', ...limitOf(deadline.coverage, deadline.ms), text: deadline.byCaller === true ? `as long as the caller says (${COVERS[deadline.coverage]})` : textOf(deadline.coverage, deadline.ms, deadline.how) };
     case 'default': return { state: 'default', ...limitOf(deadline.coverage, deadline.ms), text: `${textOf(deadline.coverage, deadline.ms, '')}, the library's default` };
     case 'none': return { state: 'none', text: NONE[deadline.cause] };
     case 'not-applicable': return { state: 'not-applicable', text: NO_NEED[deadline.why] };
@@ -54,5 +54,5 @@ function limitOf(coverage: NonNullable<Timeout['coverage']>, ms: number | undefi
 }
 
 function textOf(coverage: NonNullable<Timeout['coverage']>, ms: number | undefined, how: string): string {
-  return `${ms === undefined ? `set by ${how}` : duration(ms)} (${COVERS[coverage]})`;
+  return `${ms === undefined ? `set, time not known: ${how}` : duration(ms)} (${COVERS[coverage]})`;
 }

@@ -8,25 +8,26 @@ import { isSettledFor, onceFor, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Frame, FunctionValue } from '../values/abstract.ts';
 import { callTime, layerTime, type Timing } from './call.ts';
-import { answersAfter } from '../reach/answers-after.ts';
+import { answersAfter, isLeftAfterAnswer } from '../reach/answers-after.ts';
 import { outgoingOf } from '../reach/outgoing.ts';
 import { isWaitedFor } from '../reach/waited.ts';
 import { alwaysLeaves } from '../tree/never-run.ts';
 import { nodesIn } from '../tree/nodes.ts';
-import { calledAgain, folded, forEach, most, noTime, plus, unfolded, type Time } from './time.ts';
+import { calledAgain, folded, forEach, hasFigure, most, noTime, plus, timesOver, unfolded, type Time } from './time.ts';
+import { turnsOf } from './turns.ts';
 
-export function timingOf(program: Program, atOnce = false): Timing {
-  return { program, atOnce, body: (fn, sync) => bodyTime(program, fn, sync) };
+export function timingOf(program: Program, atOnce = false, isShown = false): Timing {
+  return { program, atOnce, isShown, body: (fn, sync) => bodyTime(program, fn, sync, isShown) };
 }
 
 /** `atOnce`: nobody waits for what it returns. */
-export function bodyTime(program: Program, fn: FunctionValue, atOnce = false): Time {
+export function bodyTime(program: Program, fn: FunctionValue, atOnce = false, isShown = false): Time {
   const { unit, function: id, frame } = fn;
   const facts = unit.facts.functions[id];
   if (facts === undefined || facts.body.length === 0) return noTime;
-  const question = atOnce ? 'latency at once' : 'latency';
+  const question = `latency${atOnce ? ' at once' : ''}${isShown ? ' shown' : ''}`;
   const time = onceFor<Time>(program, question, fn, calledAgain, () => {
-    const part: Part = { program, unit, frame, timing: timingOf(program, atOnce), side: sideBySide(program, unit, id) };
+    const part: Part = { program, unit, frame, timing: timingOf(program, atOnce, isShown), side: sideBySide(program, unit, id) };
     // What calls itself again after a failure is tried as often as it counts.
     const retried = codeLayersIn(program, unit).find((layer) => layer.region === undefined && layer.call === undefined && layer.tried.some((call) => call.function === id));
     const turn = retried === undefined ? blockTime(part, facts.body) : triedTime(part, retried);
@@ -102,16 +103,24 @@ function nodeTime(part: Part, node: Node): Time {
   }
 }
 
-function isCounted({ unit, side, span }: Part, call: CallEvent): boolean {
+function isCounted({ unit, side, span, timing }: Part, call: CallEvent): boolean {
   const { id, span: at } = call;
   if (side.has(id) || (span !== undefined && (at[0] < span[0] || at[1] > span[1]))) return false;
-  return isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function);
+  return (isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function)) && !(timing.isShown && isLeftAfterAnswer(unit, call));
 }
 
 function loopTime(part: Part, region: Extract<Node, { kind: 'loop' }>): Time {
   const layer = codeLayersIn(part.program, part.unit).find((one) => one.region === region);
   if (layer !== undefined) return plus(triedTime(part, layer), besideAttempts(part, region, layer));
-  return plus(blockTime(part, region.init), forEach([region.head, region.body, region.update].map((block) => blockTime(part, block)).reduce(plus, noTime)));
+  const turn = [region.head, region.body, region.update].map((block) => blockTime(part, block)).reduce(plus, noTime);
+  return plus(blockTime(part, region.init), part.timing.isShown && turn.formula !== '' ? allTurns(part, region, turn) : forEach(turn));
+}
+
+/** `n × ?` says no more than `?`, which is said once. */
+function allTurns({ program, unit, frame }: Part, region: Extract<Node, { kind: 'loop' }>, turn: Time): Time {
+  const turns = turn.circular === true ? undefined : turnsOf(program, { unit, frame }, region);
+  if (turns !== undefined) return timesOver(turn, turns);
+  return hasFigure(turn) ? forEach(turn) : { ...forEach(turn), formula: turn.formula };
 }
 
 /** What else a retrying loop asks, before an attempt or after one: how often cannot be told, and the longest of it counts once. */
