@@ -103,10 +103,10 @@ function nodeTime(part: Part, node: Node): Time {
   }
 }
 
-function isCounted({ unit, side, span, timing }: Part, call: CallEvent): boolean {
+function isCounted({ unit, side, span }: Part, call: CallEvent): boolean {
   const { id, span: at } = call;
   if (side.has(id) || (span !== undefined && (at[0] < span[0] || at[1] > span[1]))) return false;
-  return (isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function)) && !(timing.isShown && isLeftAfterAnswer(unit, call));
+  return (isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function)) && !isLeftAfterAnswer(unit, call);
 }
 
 function loopTime(part: Part, region: Extract<Node, { kind: 'loop' }>): Time {
