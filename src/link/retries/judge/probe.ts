@@ -23,13 +23,22 @@ function isPassedOver({ failure }: Path): boolean {
 
 function asksIfUp(program: Program, unit: FileUnit, call: CallEvent, expected: boolean): boolean {
   const asked = endOf(unit, call.arguments[0]?.value ?? -1);
-  if (/^\s*select 1\b(?! from)/i.test(asked) || /^(ping|health[cC]heck|checkHealth)$/.test(calledName(unit, call) ?? '')) return true;
+  if (/^\s*select 1\b(?! from)/i.test(asked) || isNamedAsProbe(program, unit, call)) return true;
   return callees(program, { unit, call }).some((callee) => {
     if (callee.is !== 'operation') return false;
     // A database that is asked for nothing in particular is asked whether it answers.
     const isBare = callee.library.category === 'database' && call.arguments.length === 0 && !connects(unit, call);
     return (expected || isBare || probed.test(asked)) && effectOf(program, { unit, call }, callee) === 'read';
   });
+}
+
+const probing = /^(ping([A-Z]\w*)?|health[cC]heck|(check|test|verify)(Health|Server|Connection|Connectivity|Database|D[bB]))$/;
+
+/** By its own name or by that of the function which makes it; a library's `authenticate()` that is given no credentials tries those that are there. */
+function isNamedAsProbe(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const name = calledName(unit, call) ?? '';
+  const triesLogin = name === 'authenticate' && callees(program, { unit, call }).every(({ is }) => is !== 'function');
+  return probing.test(name) || (call.arguments.length === 0 && (triesLogin || probing.test(unit.facts.functions[call.function]?.name ?? '')));
 }
 
 function endOf(unit: FileUnit, id: ValueId): string {

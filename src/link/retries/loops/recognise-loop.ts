@@ -3,6 +3,7 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { attemptsOf, countsInHead, type Place } from '../judge/attempts.ts';
 import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-tell.ts';
 import { isRunByEngine } from '../judge/by-engine.ts';
@@ -19,6 +20,7 @@ import { atomsOf } from '../flow/atoms.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { drawsAnother } from './drawn-anew.ts';
+import { triesEachOnce, turnsToNext } from './fails-over.ts';
 import { asksPerson } from '../tried/asks-person.ts';
 import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
@@ -34,6 +36,7 @@ import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { contains } from '../turns/turn.ts';
+import { pausesFirst } from './pauses-first.ts';
 import { pausesAnyway } from './pauses-anyway.ts';
 
 export interface RetryLoop {
@@ -54,11 +57,17 @@ function retryLoop(program: Program, loop: Loop): RetryLoop | undefined {
 }
 
 function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPaths {
-  return { ...paths, failing: withoutOnceOnly(loop, paths.failing.filter((path) => !isPutRight(program, loop.unit, path) && !forgets(program, loop.unit, path))) };
+  const own = paths.clean.length === 0 || asksAttempts(loop.unit, loop.region.test ?? -1) ? paths.failing : paths.failing.filter((path) => !isOfInnerLoop(loop, path));
+  return { ...paths, failing: withoutOnceOnly(loop, own.filter((path) => !isPutRight(program, loop.unit, path) && !forgets(program, loop.unit, path) && !turnsToNext(loop, path))) };
+}
+
+/** A loop within has caught it, and tries again or goes on: the one around it, which goes round after a success too, does not do so for that. */
+function isOfInnerLoop({ region }: Loop, { failure }: Path): boolean {
+  return failure?.by === 'catch' && nodesIn(region.body).some((node) => node.kind === 'loop' && contains(node.span, failure.region.span));
 }
 
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
-  if (isInProcess(program, loop, paths, tried) || triesVariants(loop)) return false;
+  if (isInProcess(program, loop, paths, tried) || triesVariants(loop) || triesEachOnce(loop)) return false;
   const paced = isPacedByFailure(program, loop, paths);
   const paging = pagingOf(loop, paths.failing, tried);
   const same = paced ? 'same' : samenessAfterFailure(program, loop, paths, tried, paging);
@@ -86,16 +95,22 @@ function isInProcess(program: Program, { unit, function: id }: Loop, { failing }
 }
 
 function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
-  return isNamedAsPoll(loop, paths) || [isNotThereYet, isPerhapsReady, isProbe].some((is) => is(program, loop.unit, paths.failing, tried));
+  return isNamedAsPoll(loop, paths) || pausesFirst(program, loop, paths, tried) || [isNotThereYet, isPerhapsReady, isProbe].some((is) => is(program, loop.unit, paths.failing, tried));
 }
 
 /** It goes round without a failure too. */
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
-  if (paths.leaves && !goesOnAlike(loop, paths) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
+  if (isCountedAsAttempts(program, loop, paths)) return true;
   if (endsWithSuccess(program, loop, paths, tried)) return true;
   // A worker's main loop goes round either way; one that connects, and counts no turns, keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call)) && !countsInHead(program, loop.turn, loop, loop.region);
+}
+
+/** A count that only keeps a main loop from running away is none of attempts: those are called so, or are paused after. */
+function isCountedAsAttempts(program: Program, loop: Loop, paths: LoopPaths): boolean {
+  if (!paths.leaves || goesOnAlike(loop, paths) || attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by !== 'count') return false;
+  return paths.failing.some(({ waits }) => waits.length > 0) || speaksOfAttempts(loop, paths);
 }
 
 function endsWithSuccess(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {

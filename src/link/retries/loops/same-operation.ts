@@ -83,7 +83,7 @@ function of(program: Program, loop: Again, id: ValueId, depth: number): Sameness
     case 'default':
       return into(value.value);
     case 'object':
-      return worst(value.members.map((member) => ('value' in member && !isCredential(member) && !isOfAttempt(member) && !isOwnId(loop, member) ? into(member.value) : 'same')));
+      return isSetToElement(loop, id) ? 'differs' : worst(value.members.map((member) => ('value' in member && !isCredential(member) && !isOfAttempt(member) && !isOwnId(loop, member) ? into(member.value) : 'same')));
     case 'array':
       return isAddedTo(loop, id) ? 'differs' : worst(value.elements.map((element) => into(element.value)));
     case 'rest':
@@ -175,6 +175,14 @@ function isAddedTo({ unit, region }: Again, id: ValueId): boolean {
   const made = unit.facts.values[id]?.span;
   if (region === undefined || made === undefined || contains(region.span, made)) return false;
   return methodCalls(unit, 'push').some(({ call, object }) => object === id && contains(region.span, call.span) && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind !== 'caught');
+}
+
+/** `for (const filter of filters) { query.filter = filter; … }`. */
+function isSetToElement({ unit, region }: Again, id: ValueId): boolean {
+  return region?.over !== undefined && (unit.index.memberWrites.get(id) ?? []).some(({ event }) => {
+    const written = unit.facts.values[event.value ?? -1];
+    return written?.kind === 'element' && written.of === region.over;
+  });
 }
 
 /** Another candidate, chosen where the last one failed: `catch { code = draw(); }`, and after it: `name = `${base}-${draw()}``. */
