@@ -56,7 +56,7 @@ function retriesByItself(program: Program, unit: FileUnit, call: CallEvent): boo
 }
 
 /** Also with what they are said of: `connectFailed`, `connection-lost`, `socket_closed`. */
-const failures = /^(?:(?:connect(?:ion)?|socket|channel|stream|ws)[-_:.]?)?(?:error|closed?|end|exit|disconnect(?:ed)?|abort(?:ed)?|timeout|failed|failure|lost|dropped|reconnecting|unexpected-response|crash)$/i;
+const failures = /^(?:(?:connect(?:ion)?|socket|channel|stream|ws)[-_:.]?)?(?:error|closed?|end|disconnect(?:ed)?|abort(?:ed)?|timeout|failed|failure|lost|dropped|reconnecting|unexpected-response|crash)$/i;
 
 function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['how'] {
   const callee = unit.facts.values[call.callee];

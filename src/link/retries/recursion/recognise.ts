@@ -29,6 +29,7 @@ import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind, callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 import { argumentAt, waitsOf } from '../waits/wait.ts';
+import { unlessAtOnce } from './at-once.ts';
 import { beginsAfresh } from './begins-afresh.ts';
 import { circlesIn, encloses, type Circle } from './circles.ts';
 import { servesLoop } from './serves-a-loop.ts';
@@ -173,7 +174,7 @@ function triedRound(program: Program, unit: FileUnit, circle: Circle, failing: r
   // The request that an interceptor sends again is what is tried.
   const resent = [circle.closing, ...circle.chain].flatMap(({ resends, call }) => (resends === true && call !== undefined ? [call] : []));
   if (resent.length > 0) return resent;
-  if (circle.chain.some(({ how }) => how === 'failed-event') && isEventOfMachine(program, { is: 'function', unit, function: circle.start })) return [];
+  if (circle.chain.some(({ how, from }) => how === 'failed-event' && [circle.start, from].some((id) => isEventOfMachine(program, { is: 'function', unit, function: id })))) return [];
   const own = triedCalls(program, unit, failing);
   const rejected = circle.chain.filter(({ how }) => how === 'rejected').flatMap(({ call }) => chainedBefore(program, unit, call));
   const found = [...new Set([...own, ...rejected])].filter((call) => call !== circle.closing.call && reachOfCall(program, { unit, call }) !== 'local');
@@ -244,8 +245,6 @@ export function timerOf(program: Program, unit: FileUnit, { closing }: Circle): 
   return { duration: own === undefined ? argumentAt(ref, delay?.duration.argument ?? 1) : own.duration, at: locate(unit, call.span) };
 }
 
-const waitsWithin = { kind: 'unknown', reason: 'what is tried again waits by itself' } as const;
-
 function whatOf(how: Invocation['how'], name: string | undefined): string {
   if (how === 'timer') return `the timer that runs ${name ?? 'it'} again`;
   return how === 'rejected' ? 'the interceptor, which sends the request again' : `${name ?? 'the function'}, which calls itself`;
@@ -261,7 +260,7 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
   const attempts = unlessToldApart(unit, circle, told);
   const judge = (frame?: Frame) => delayOf(program, turn, { unit, frame: frameOver(program, unit, circle, frame) }, failing, timerOf(program, unit, circle));
   const { delay: between, jitter } = asCallersTell(program, unit, circle.start, judge(), judge);
-  const delay = between.kind === 'none' && tried.some((one) => waitsOf(program, { unit, id: one.result }).length > 0) ? waitsWithin : between;
+  const delay = between.kind === 'none' ? (unlessAtOnce(program, retry, attempts) ?? between) : between;
   const byEvent = circle.chain.some((edge) => edge.how === 'failed-event');
   const alone = isOneAtATime(program, unit, circle.start);
   const keeps = byEvent || alone || isConnecting(unit, circle.start);

@@ -25,7 +25,7 @@ function bodyCalls({ unit, function: id }: FunctionValue): readonly CallRef[] {
 }
 
 function readsFile(program: Program, ref: CallRef): boolean {
-  return callees(program, ref).some((callee) => callee.is === 'external' && /^(node:)?fs$/.test(callee.package) && /\bcreateReadStream$/.test(callee.name));
+  return callees(program, ref).some((callee) => callee.is === 'external' && /^(node:)?fs$/.test(callee.package) && /\b(createReadStream|watch|watchFile)$/.test(callee.name));
 }
 
 function startsProcess(program: Program, ref: CallRef, depth = 0): boolean {

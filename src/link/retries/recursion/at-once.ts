@@ -1,0 +1,25 @@
+/** No pause is seen on a way round. That alone does not say that the same is asked for again at once. */
+import type { Program } from '../../program/program.ts';
+import type { FileUnit } from '../../program/unit.ts';
+import type { Delay, RetryConstruct } from '../../program-facts.ts';
+import { connects } from '../judge/names.ts';
+import { waitsOf } from '../waits/wait.ts';
+import type { Circle } from './circles.ts';
+import type { RecursiveRetry } from './recognise.ts';
+
+export function unlessAtOnce(program: Program, { unit, circle, tried }: RecursiveRetry, attempts: RetryConstruct['attempts']): Delay | undefined {
+  if (tried.some((one) => waitsOf(program, { unit, id: one.result }).length > 0)) return { kind: 'unknown', reason: 'what is tried again waits by itself' };
+  if (attempts.kind === 'finite' && attempts.by === 'count') return undefined;
+  if (circle.chain.some(({ how }) => how === 'failed-event')) return listensOnceThere(unit, circle) ? { kind: 'unknown', reason: 'a connection that is not made is not asked for again' } : undefined;
+  return goesByOthers(unit, circle) ? { kind: 'unknown', reason: 'the functions on the way round may go on to other work' } : undefined;
+}
+
+/** `const link = await connect(); link.on('close', open)`: one attempt for each loss, and its failure is thrown. */
+function listensOnceThere(unit: FileUnit, { start, chain: [first] }: Circle): boolean {
+  return (unit.index.callsOf.get(start) ?? []).some((call) => call.used === 'awaited' && call.span[1] <= (first?.call?.span[0] ?? 0) && connects(unit, call));
+}
+
+/** `work` calls `finish` however it came out, and that takes the next job and calls `work`. */
+function goesByOthers({ facts: { functions } }: FileUnit, { chain }: Circle): boolean {
+  return chain.some(({ to, how }) => how === 'call' && functions[to]?.name !== undefined);
+}
