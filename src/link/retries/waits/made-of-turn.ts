@@ -1,9 +1,11 @@
 /** That a delay never changes is a claim, and reading it may have lost what it is made of: `Duration.millis(500 * tries).sleep()`. */
 import type { Value } from '../../../extract/file-facts.ts';
-import { callOf } from '../../calls/words.ts';
+import { methodCalls } from '../../calls/search.ts';
+import { calledName, callOf, receiverOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { Ref } from '../../values/abstract.ts';
 import { partsOf } from '../../values/heights.ts';
+import { sameValue } from '../flow/same-value.ts';
 import { changeOf } from '../turns/carried.ts';
 import type { Turn } from '../turns/turn.ts';
 import { shapeOf } from './shape-of.ts';
@@ -14,14 +16,21 @@ const mostParts = 100;
 
 /** Where its figure was computed, a factor of 1 or a low cap is seen to keep it the same. */
 export function unlessMadeOfTurn(program: Program, ref: Ref, turn: Turn, shape: Shape): Shape {
-  const isClaimed = shape.growth === 'same' && shape.first === undefined && shape.unknown === undefined && !shape.server;
+  const isClaimed = shape.growth === 'same' && (shape.first === undefined || shape.least === true) && shape.unknown === undefined && !shape.server;
   const parts = isClaimed ? partsWithin(program, ref) : [];
-  if (!parts.some((part) => changeOf(program, part, turn) !== undefined)) return shape;
+  if (!parts.some((part) => changeOf(program, part, turn) !== undefined || isCountedByKey(part))) return shape;
   const given = parts.flatMap((part) => callOf(part.unit, part.id)?.arguments ?? []).map(({ value }) => shapeOf(program, { ...ref, id: value }, turn));
   const growing = given.find(({ growth }) => growth !== 'same');
   // What is handed in shows how it grows and whether it is drawn, though not in which unit.
   if (growing !== undefined) return { ...steady, growth: 'other', random: shape.random || growing.random, ...(growing.opaque !== undefined && { opaque: growing.opaque }) };
   return { ...shape, unknown: 'it is made of something that changes with each attempt' };
+}
+
+/** `failures.get(peer)`, where the same function says `failures.set(peer, …)`. */
+function isCountedByKey({ unit, id }: Ref): boolean {
+  const read = callOf(unit, id);
+  const map = read !== undefined && calledName(unit, read) === 'get' ? receiverOf(unit, read) : undefined;
+  return map !== undefined && methodCalls(unit, 'set').some(({ call, object }) => call.function === read?.function && sameValue(unit, object, map));
 }
 
 function partsWithin(program: Program, ref: Ref): readonly Ref[] {
