@@ -1,15 +1,18 @@
 /** 'For ever' is a claim: tests on the way round that are not understood, and that may well end it, leave it open. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Ref } from '../../values/abstract.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { testsOf, type Path } from '../flow/path.ts';
+import { callsBehind } from '../tried/tried-calls.ts';
 import { boundOf, type Bound } from '../turns/bound.ts';
 import { endlessNumber } from '../turns/endless.ts';
 import type { Turn } from '../turns/turn.ts';
 import { isAboutError } from './about-error.ts';
+import { asksAttempts } from './names.ts';
 import { wordsIn } from './words.ts';
 import { wordIn } from '../../values/word.ts';
 
@@ -24,13 +27,33 @@ export function countedElsewhere(program: Program, turn: Turn, at: Place, path: 
   // What is thrown at the limit seems to go round too, though it is hardly among the errors that are picked.
   const isEnd = (test: number): boolean => picksErrors(at.unit, path) || !failing.some(({ tests }) => tests.includes(test ^ 1));
   const counts = path.tests.some((test) => isCount(program, turn, { ...at, id: test >> 1 }, test % 2 === 1) && isEnd(test));
-  return counts || isCountedInAttempt(program, turn, at, path) ? { by: 'unknown', reason: 'it is compared with a limit, and counted out of sight' } : undefined;
+  return counts || isCountedInAttempt(program, turn, at, path) || isThrownByHandler(at.unit, path) || narrows(at.unit, path) ? { by: 'unknown', reason: 'it is compared with a limit, and counted out of sight' } : undefined;
 }
 
 /** `try { if (stored > most) throw …`, where the handler picks the errors that it goes round after. */
 function isCountedInAttempt(program: Program, turn: Turn, at: Place, path: Path): boolean {
   if (path.failure?.by !== 'catch' || !picksErrors(at.unit, path)) return false;
   return path.failure.region.block.some((node) => node.kind === 'branch' && node.then.at(-1)?.kind === 'throw' && isCount(program, turn, { ...at, id: node.test }, false));
+}
+
+/** `await ask().catch((error) => { if (count > most) throw error; })`. */
+function isThrownByHandler(unit: FileUnit, { failure }: Path): boolean {
+  const { values, functions } = unit.facts;
+  const calls = failure?.by === 'rejected' ? [failure.call] : failure?.by === 'test' ? callsBehind(unit, failure.value) : [];
+  const handlers = calls.filter((call) => calledName(unit, call) === 'catch').map((call) => values[call.arguments[0]?.value ?? -1]);
+  return handlers.flatMap((one) => (one?.kind === 'function' ? (functions[one.function]?.body ?? []) : [])).some((node) => {
+    const test = node.kind === 'branch' && node.then.at(-1)?.kind === 'throw' ? values[node.test] : undefined;
+    return test?.kind === 'binary' && /^[<>]/.test(test.operator) && !isAboutError(unit, test.left, 0);
+  });
+}
+
+/** `if (from >= to) throw error`, of two parameters: a range that was too wide is halved until nothing is left of it. */
+function narrows(unit: FileUnit, path: Path): boolean {
+  const { values } = unit.facts;
+  return testsOf(path).some(({ value: id }) => {
+    const test = values[id];
+    return test?.kind === 'binary' && /^[<>]/.test(test.operator) && [test.left, test.right].every((side) => values[side]?.kind === 'parameter') && !asksAttempts(unit, id);
+  });
 }
 
 function picksErrors(unit: FileUnit, path: Path): boolean {
