@@ -33,6 +33,8 @@ function adds(program: Program, ref: Ref): boolean {
 }
 
 const definesSchema = /^(create|ensure)(Index(es)?|Collection)$|^put(Mapping|Settings|\w*Template)$/;
+/** How long a key has left is no state: who writes it back keeps the expiry as it is. */
+const timeLeft = /^p?ttl$/i;
 
 /** Read, changed and written back, or a state that follows from what was read: late, it undoes a newer one. */
 export function undoes(visit: Visit, { ref, callee, statement, effect, store }: Write): boolean {
@@ -40,7 +42,7 @@ export function undoes(visit: Visit, { ref, callee, statement, effect, store }: 
   if (effect !== 'idempotent' || statement.verb === 'delete' || definesSchema.test(callee.name) || !visit.read.some((one) => mayBeSame(one, store))) return false;
   if (callee.library.category === 'database' && /cache/i.test(store.table ?? calleeName(ref.unit, ref.call))) return false;
   if (callee.library.category === 'database' && setsState(program, statement)) return true;
-  const isRead = (one: CallRef) => visit.readers.has(one.call) && [queryAt(program, one), ...callees(program, one)].some((found) => found?.is === 'operation' && found.library === callee.library);
+  const isRead = (one: CallRef) => visit.readers.has(one.call) && [queryAt(program, one), ...callees(program, one)].some((found) => found?.is === 'operation' && found.library === callee.library && !timeLeft.test(found.name));
   return [...valuesOf(ref, statement), ...outbid(ref, statement)].some((value) => comesFromRead(program, value, { isRead, seen: new Set() }));
 }
 
