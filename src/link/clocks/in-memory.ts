@@ -1,5 +1,5 @@
 /** What no other machine sees: the process's own objects, and the files of its host. */
-import type { BindingId, ValueId } from '../../extract/file-facts.ts';
+import type { BindingId, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { calledName, callOf, receiverOf, wordsWithin } from '../calls/words.ts';
 
@@ -29,7 +29,14 @@ function sourceOf(unit: FileUnit, id: ValueId): ValueId | undefined {
   if (value?.kind === 'member') return value.object;
   if (value?.kind === 'element') return value.of;
   if (value?.kind === 'choice') return value.options[0];
+  if (value?.kind === 'parameter') return value.index === 0 ? goneThrough(unit, value.function) : undefined;
   const call = callOf(unit, id);
   if (call === undefined) return undefined;
   return /^(parse|entries|values|from)$/.test(calledName(unit, call) ?? '') && call.arguments.length > 0 ? call.arguments[0]?.value : receiverOf(unit, call);
+}
+
+/** `this.locks` of `this.locks.forEach((lock) => …)`. */
+function goneThrough(unit: FileUnit, id: FunctionId): ValueId | undefined {
+  const call = unit.index.passedTo.get(id)?.call;
+  return call !== undefined && /^(forEach|filter|find|some|every)$/.test(calledName(unit, call) ?? '') ? receiverOf(unit, call) : undefined;
 }
