@@ -33,6 +33,8 @@ export const isOfEvent = (name: string): boolean => isStamp(name) || (event.test
 export const isOfChange = (name: string): boolean => /updat|modif|chang|edit|last_?event/i.test(name) && change.test(spelt(name));
 /** When the row was made. */
 export const isCreation = (name: string): boolean => /^(created|inserted)(_?(at|on|date))?$/i.test(name);
+/** When it was used last: who takes the one that has rested longest spreads a load, and any other would do as well. */
+export const isOfUse = (name: string): boolean => /^last_?(used?|access(ed)?)(_?(at|on|time))?$/i.test(name);
 /** It is moved to arrange a list for people. */
 export const arranges = (name: string): boolean => /pinned|featured|bumped|starred|sort/i.test(name);
 export const isVersion = (name: string): boolean => version.test(name) || compoundVersion.test(name) || sequence.test(name);

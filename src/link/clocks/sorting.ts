@@ -8,7 +8,7 @@ import type { ClockDecision } from '../program-facts.ts';
 import { nodesIn } from '../tree/nodes.ts';
 import { callersOf } from './callers.ts';
 import { decision } from './decision.ts';
-import { isCreation } from './names.ts';
+import { isCreation, isOfUse } from './names.ts';
 import { sinksOf } from './sinks.ts';
 import { stampAt } from './stamps.ts';
 import { usesOf, type Use } from './uses.ts';
@@ -20,7 +20,7 @@ export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecisio
     if (stamp === undefined) return [];
     const list = call.used === 'dropped' ? (receiverOf(unit, call) ?? call.result) : call.result;
     // Rows that are picked by when they were made are mostly made by people, and no clock is that far off.
-    const decides = !isCreation(stamp) && endDecides(program, { unit, id: list }, 0, new Set());
+    const decides = !isCreation(stamp) && !isOfUse(stamp) && endDecides(program, { unit, id: list }, 0, new Set());
     return [decision(unit, call.span, decides ? { decides: 'order', subject: stamp } : { decides: 'none', harmless: 'display', subject: stamp })];
   });
 }
