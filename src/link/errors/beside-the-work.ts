@@ -13,7 +13,7 @@ import { fillsCache } from './of-a-cache.ts';
 import type { HandlerBody } from './outcome.ts';
 
 /** Signs of life, the progress of a job, figures of use and what is put away, in the name of a call or of the address that it goes to. */
-const aside = /heart_?beat|job(\.(update)?)?progress|keep_?alive|telemetry|analytics|usage_?stats|clean_?up|prefetch|preload|warm_?up|last_?(used|seen|active|access)/i;
+const aside = /heart_?beat|job(\.(update)?)?progress|\.(prune\w*|clean|touch)$|keep_?alive|telemetry|analytics|usage_?stats|clean_?up|prefetch|preload|warm_?up|last_?(used|seen|active|access)/i;
 /** Files that are there for such calls. A logger cannot log that it fails. */
 const asideFile = /(telemetry|usage[-_.]?stats|heartbeat|logger)[^/]*$|\/telemetry\//i;
 /** What is left of a record that is gone or replaced. */
