@@ -18,7 +18,7 @@ const contextOf = (files: Readonly<Record<string, string>>, path: string, text =
 describe('test code', () => {
   it.each([
     'src/a.test.ts', 'src/a.spec.tsx', 'src/a.e2e-spec.ts', 'src/__tests__/a.ts', 'src/__mocks__/pg.ts', 'test/server.ts', 'tests/a.js', 'e2e/run.ts',
-    'src/fixtures/repo.ts', 'cypress/support/a.ts', 'src/Button.stories.tsx', 'src/testing/fake.ts', 'src/tester/start.ts', 'integration-tests/a.ts', 'jest.setup.ts', 'src/test-utils.ts',
+    'src/fixtures/repo.ts', 'cypress/support/a.ts', 'src/Button.stories.tsx', 'src/testing/fake.ts', 'src/tester/start.ts', 'integration-tests/a.ts', 'jest.setup.ts', 'src/test-utils.ts', 'src/testutil/send.ts',
     'vitest.config.ts', 'bats/x.js', 'src/title.eval.ts', 'evals/run.ts', 'packages/app-tests/constants.ts', 'src/a.mock.ts', 'acceptance/support/http.ts', 'src/test-fixtures.skip.ts', 'src/global-setup.js', 'features/step_definitions/orders.ts',
   ])('%s', (path) => {
     expect(contextOf(service, path)).toBe('test');
