@@ -4,7 +4,7 @@ import { calledName } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 
 /** Names of events, also with what they are said of: `connectFailed`, `connection-lost`, `socket_closed`. */
-export const failures = /^(?:(?:connect(?:ion)?|socket|channel|stream|ws)[-_:.]?)?(?:error|closed?|end|exit|disconnect(?:ed)?|abort(?:ed)?|timeout|failed|failure|lost|dropped|reconnecting|unexpected-response|crash)$/i;
+export const failures = /^(?:(?:connect(?:ion)?|socket|channel|stream|ws)[-_:.]?)?(?:error|closed?|end|disconnect(?:ed)?|abort(?:ed)?|timeout|failed|failure|lost|dropped|reconnecting|unexpected-response|crash)$/i;
 
 const opening = /^(?:subscribe|stream|watch|listen|onSnapshot)/;
 
