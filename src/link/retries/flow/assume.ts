@@ -2,6 +2,7 @@
 import type { BindingId, Node, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { failureOf } from '../tried/failure-test.ts';
+import { isResponse } from '../tried/falsy-failure.ts';
 import { isNeverAnswered } from '../tried/never-answered.ts';
 import { compareNumbers } from '../turns/compare.ts';
 import { contains } from '../turns/turn.ts';
@@ -149,7 +150,7 @@ export function written(scope: Scope, flagged: ReadonlySet<BindingId>, path: Pat
   const flags = new Map(path.flags);
   if (value?.kind === 'constant') flags.set(node.target.binding, Boolean(value.value));
   else if (value?.kind === 'undefined') flags.set(node.target.binding, false);
-  else if (value?.kind === 'caught') flags.set(node.target.binding, true);
+  else if (value?.kind === 'caught' || (value?.kind === 'awaited' && isResponse(scope.program, { unit: scope.unit, id: value.value }))) flags.set(node.target.binding, true);
   else flags.delete(node.target.binding);
   return { ...path, flags };
 }

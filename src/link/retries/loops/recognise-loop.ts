@@ -32,7 +32,7 @@ import { sameness, type Sameness } from './same-operation.ts';
 import { changedInBranches } from './met-otherwise.ts';
 import { waysWithSameItem } from './same-item.ts';
 import { pagingOf, type Paging } from './same-page.ts';
-import { attemptsUntilDone, reconnectsUntilBack } from './until-done.ts';
+import { attemptsUntilDone, followsStream, reconnectsUntilBack } from './until-done.ts';
 import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
@@ -89,7 +89,7 @@ function samenessAfterFailure(program: Program, loop: Loop, paths: LoopPaths, tr
 }
 
 function isRetryByItsWays(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
-  if (paths.clean.length === 0 || reconnectsUntilBack(loop, paths)) return true;
+  if (paths.clean.length === 0 || reconnectsUntilBack(loop, paths) || followsStream(loop, paths, tried)) return true;
   return (same === 'same' && attemptsUntilDone(program, loop, paths, tried)) || isRetryAmongOtherTurns(program, loop, paths, tried, same);
 }
 

@@ -1,10 +1,12 @@
 /** Loops that go round without a failure too, and say by themselves that their turns are attempts. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import type { Program } from '../../program/program.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { countsInHead } from '../judge/attempts.ts';
-import { asksAttempts } from '../judge/names.ts';
+import { asksAttempts, connects } from '../judge/names.ts';
 import { changesSomething } from '../tried/changes-something.ts';
+import { callsBehind } from '../tried/tried-calls.ts';
 import type { Loop, LoopPaths } from './loop.ts';
 
 /** `while (left.length > 0 && attempt < 5)`: the head ends it when the work is done. A poll pauses, and only looks. */
@@ -18,4 +20,10 @@ export function attemptsUntilDone(program: Program, loop: Loop, { clean }: LoopP
 /** `reconnect`, which returns once the peer is back: that it waits for one that is not ready yet makes no poll of it. */
 export function reconnectsUntilBack({ unit, function: id }: Loop, { leaves, failing }: LoopPaths): boolean {
   return leaves && /reconnect/i.test(unit.facts.functions[id]?.name ?? '') && failing.every(({ failure }) => failure?.by === 'catch');
+}
+
+/** `for await (const event of await client.subscribe())`, over and over: a stream that was meant to last is opened again, however it has ended. */
+export function followsStream({ unit, region }: Loop, { failing }: LoopPaths, tried: readonly CallEvent[]): boolean {
+  if (region.over !== undefined || !failing.every(({ failure }) => failure?.by === 'catch')) return false;
+  return nodesIn(region.body).some((node) => node.kind === 'loop' && node.form === 'for-await' && callsBehind(unit, node.over ?? -1).some((call) => tried.includes(call) && connects(unit, call)));
 }

@@ -3,13 +3,13 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/fil
 import { calleeOf } from '../../calls/callee.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { callsNamed, callsWithin } from '../../calls/search.ts';
-import { calledName, receiverOf } from '../../calls/words.ts';
+import { calledName, receiverOf, wordOf } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { connects, isConnecting } from '../judge/names.ts';
 import { deciderOf, isLeftToOthers, type Decider } from './handed-over.ts';
-import { failures, isSecondObserver, observing } from './observers.ts';
+import { failures, hearsOfEnd, observing } from './observers.ts';
 import { delayedRun } from './own-timers.ts';
 
 export interface Invocation {
@@ -63,7 +63,7 @@ function howHanded(program: Program, unit: FileUnit, call: CallEvent, index: num
   if (name === 'catch') return 'rejected';
   if (name === 'then') return index === 0 ? 'fulfilled' : 'rejected';
   if (typeof name === 'string' && listeners.has(name)) return eventKind(program, unit, call);
-  if (isSecondObserver(unit, call, index)) return 'failed-event';
+  if (hearsOfEnd(unit, call, index)) return 'failed-event';
   const found = calleeOf(program, { unit, call });
   if (found.is === 'external' && index === 0 && calledName(unit, call) === 'setTimeout') return 'timer';
   if (found.is === 'operation') return found.operation.is === 'delay' && found.operation.runs === index && (found.operation.repeats !== true || connectsAgain(program, unit, call, index)) ? 'timer' : 'call';
@@ -80,7 +80,9 @@ const listeners = new Set(['on', 'once', 'addListener', 'addEventListener', 'pre
 function eventKind(program: Program, unit: FileUnit, call: CallEvent): Invocation['how'] {
   const [given] = call.arguments;
   const event = given && program.evaluate({ unit, id: given.value });
-  return event?.is === 'constant' && failures.test(String(event.value)) ? 'failed-event' : 'event';
+  // `Events.Disconnected` of a package.
+  const name = event?.is === 'constant' ? String(event.value) : unit.facts.values[given?.value ?? -1]?.kind === 'member' ? wordOf(unit, given?.value ?? -1) : undefined;
+  return failures.test(name ?? '') ? 'failed-event' : 'event';
 }
 
 /** `socket.on('close', () => setTimeout(() => socket.connect(port), 500))`: the listener was set once, and hears of every connect that fails. */

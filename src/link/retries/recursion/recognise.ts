@@ -6,7 +6,7 @@ import { calledName } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { walk } from '../../tree/walk.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import type { Frame, Ref } from '../../values/abstract.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { isRefuted } from '../flow/assume.ts';
@@ -161,11 +161,9 @@ function decidesFirst(program: Program, unit: FileUnit, { start, chain, closing 
   const isFar = chain.length > 2 && !chain.every(({ to }) => encloses(unit, start, to));
   if (isFar && !(isConnecting(unit, start) && isRestarting(unit, closing.from))) return true;
   const call = closing.call?.span[0] ?? 0;
-  let asks = false;
-  walk(unit.facts.functions[closing.from]?.body ?? [], (node) => {
-    if (node.kind === 'await' && node.span[1] < call && waitsOf(program, { unit, id: node.value }).length === 0) asks = true;
-  });
-  return asks;
+  const pauses = nodesIn(unit.facts.functions[closing.from]?.body ?? []).flatMap((node) => (node.kind === 'await' && node.span[1] < call ? [waitsOf(program, { unit, id: node.value }).length > 0] : []));
+  // Who pauses before it connects again has only tidied up.
+  return pauses.includes(false) && !(pauses.includes(true) && isConnecting(unit, start));
 }
 
 // ------------------------------------------------------------------------------------------------ what is tried

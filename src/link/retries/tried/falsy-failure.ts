@@ -48,9 +48,13 @@ function isFalse(program: Program, ref: Ref): boolean {
 
 /** What a request gives as a whole is there; a part of it, or a row that was looked for, need not be. */
 function isSomething(program: Program, ref: Ref): boolean {
+  return isResponse(program, ref) || truthOf(program.evaluate(ref)) === true;
+}
+
+/** What a request over HTTP gives. */
+export function isResponse(program: Program, ref: Ref): boolean {
   const call = callOf(ref.unit, ref.id);
-  const isResponse = call !== undefined && callees(program, { unit: ref.unit, call }).every((one) => one.is === 'operation' && one.library.category === 'http');
-  return isResponse || truthOf(program.evaluate(ref)) === true;
+  return call !== undefined && callees(program, { unit: ref.unit, call }).every((one) => one.is === 'operation' && one.library.category === 'http');
 }
 
 export interface Returned {
