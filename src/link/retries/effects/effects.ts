@@ -193,7 +193,7 @@ function visitOperation(search: Search, ref: CallRef, callee: Extract<Callee, { 
 }
 
 function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): void {
-  if (isNoEffect(search, callee.library.category)) return;
+  if (isNoEffect(search, callee)) return;
   const names = namesOf(search, ref);
   const found = secondTime(search.program, ref, callee, names, search.attempt.by);
   const effect = found.effect === 'write' && search.afterFailure ? 'unknown' : found.effect;
@@ -223,10 +223,11 @@ function namesOf({ program, names, attempt }: Search, { unit, call }: CallRef): 
 
 const logging = /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End)|\w*([Aa]udit|[Aa]ctivity)Logs?)$/;
 
-/** Undone with its transaction, or a line of a log that is kept in the database: each attempt is meant to write its own. */
-function isNoEffect({ transaction, names, attempt }: Search, category: string): boolean {
+/** Undone with its transaction, or a line of a log that is kept in the database or with the job: each attempt is meant to write its own. */
+function isNoEffect({ transaction, names, attempt }: Search, { library: { category }, name: method }: Extract<Callee, { is: 'operation' }>): boolean {
   // Of a wrapper only its request is asked for.
   if (attempt.by === 'wrapper') return category !== 'http';
+  if (category === 'queue') return method === 'log';
   return category === 'database' && (transaction || names.some((name) => logging.test(name ?? '')));
 }
 

@@ -32,12 +32,18 @@ function keySent(program: Program, ref: CallRef, callee: OperationCallee, attemp
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
   const found = (facts?.options ?? []).map((path) => optionKey(program, options, path, attempt)).find((key) => key !== 'none') ?? commandKey(program, ref, callee, attempt);
   if (found !== undefined) return found;
-  if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : 'none';
+  if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : identifierKey(program, ref, attempt);
   const header = headerKey(program, ref, facts?.headers ?? [], attempt);
   if (header !== 'none') return header;
   if (hasKeyInQuery(program, ref, attempt)) return 'stable';
   const body = bodyKey(program, ref, callee, attempt);
   return body === 'none' && (isOpen(program, options) || (callee.library.category === 'http' && setsKeyOnTheWay(program, ref))) ? 'unknown' : body;
+}
+
+/** `meterEvents.create({ identifier })`; the other ids that such an SDK is given are notes, or say whose it is. */
+function identifierKey(program: Program, ref: CallRef, attempt: Attempt): Key {
+  const found = memberSent(program, ref, (key) => key === 'identifier');
+  return found === undefined ? 'none' : isMadeAnew(program, found, attempt) ? 'per-attempt' : 'stable';
 }
 
 /** `send(new RunInstancesCommand({ ClientToken }))`: it stands in the command, and not in the options. */

@@ -46,9 +46,9 @@ function effectOfWrite(program: Program, ref: CallRef, callee: OperationCallee, 
   return asksOnly(program, ref) || isHarmlessByName(names) ? 'unknown' : (procedureEffect(program, ref) ?? 'write');
 }
 
-const workedOut = /^(preview|estimate|simulate|calculate|compute|quote|validate|verify)(?![a-z])|Preview$|^createPreview/;
+const workedOut = /^(list|retrieve|preview|estimate|simulate|calculate|compute|quote|validate|verify)(?![a-z])|Preview$|^createPreview/;
 
-/** `invoices.createPreview(order)`: nothing of it is kept. */
+/** `invoices.createPreview(order)`, `invoices.listLineItems(id)`: nothing of it is kept. */
 function worksOutOnly({ unit, call }: CallRef, { library }: OperationCallee): boolean {
   return library.category === 'vendor' && workedOut.test(calledName(unit, call) ?? '');
 }

@@ -69,8 +69,9 @@ export function mayFailAfter(program: Program, ref: CallRef, calls: readonly Cal
   });
 }
 
-/** They stand in the two arms of one branch. */
+/** They stand in the two arms of one branch, or the arm of the first ends the function. */
 function excludes({ unit, call }: CallRef, other: CallEvent): boolean {
   const around = enclosing(unit, other);
-  return enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && around.some((one) => one.region === region && one.block !== block));
+  const returns = (block: Block) => block.at(-1)?.kind === 'return' && !around.some(({ region, block: own }) => region.kind === 'try' && own === region.finally);
+  return enclosing(unit, call).some(({ region, block }) => region.kind === 'branch' && !around.some((one) => one.block === block) && (returns(block) || around.some((one) => one.region === region)));
 }

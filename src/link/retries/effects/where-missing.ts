@@ -1,11 +1,13 @@
 /** What is made only where it was looked for in vain: the second attempt finds what the first has made. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { callsWithin } from '../../calls/search.ts';
 import { calledName, callOf, receiverOf, textOf, wordsWithin } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { isDenial } from '../judge/words.ts';
 import { awaitedCall } from '../tried/answers.ts';
+import { takesLock } from '../tried/lock.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { holdsAt } from './ways.ts';
@@ -46,8 +48,15 @@ const waiting = /^(pending|unsent|unprocessed)$/i;
 export function isDoneUnlessRecorded(program: Program, { unit, call }: CallRef): boolean {
   return holdsAt(unit, call).some(({ value, truth }) => {
     const denied = missing(unit, value, truth) !== undefined || truth === isDenial(unit, value);
-    return isFetchedAs(program, unit, value, denied ? [recorded, recordedOf] : [waiting]);
+    return isFetchedAs(program, unit, value, denied ? [recorded, recordedOf] : [waiting]) || isClaimed(program, unit, value);
   });
+}
+
+/** `SET key NX`, in a function that deletes nothing: the second attempt does not get it. */
+function isClaimed(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = unit.facts.values[id];
+  const claim = callsBehind(unit, value?.kind === 'binary' ? value.left : id).find((call) => /^set(nx)?$/i.test(calledName(unit, call) ?? '') && takesLock(program, { unit, call }));
+  return claim !== undefined && !callsWithin(unit, claim.function).some((call) => /^(del|unlink|eval|release|unlock)/i.test(calledName(unit, call) ?? ''));
 }
 
 function isFetchedAs(program: Program, unit: FileUnit, id: ValueId, states: readonly RegExp[]): boolean {
