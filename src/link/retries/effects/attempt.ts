@@ -1,4 +1,4 @@
-import type { Span } from '../../../extract/file-facts.ts';
+import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 
 /** What each attempt runs anew: a value made in here differs from attempt to attempt. */
@@ -11,6 +11,8 @@ export interface Attempt {
   readonly root?: string;
   /** The name of the job, where only jobs of that name are run again. */
   readonly job?: string | undefined;
+  /** The only call that is tried, where there is no other. */
+  readonly alone?: CallEvent | undefined;
   /** Who makes the attempts: a key that the library makes by itself lives through its own alone. 'wrapper': a function that is called. */
   readonly by: 'caller' | 'library' | 'wrapper';
 }

@@ -15,6 +15,7 @@ import { keyOf } from './idempotency.ts';
 import { isForOtherJob } from './job-handlers.ts';
 import { addressText, isHarmlessByName, nameAround } from './question.ts';
 import { secondTime } from './second-time.ts';
+import { madeByName, triedAlone } from './tried-alone.ts';
 import { hasCallback, isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
 import { isDoneUnlessRecorded, isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
@@ -58,7 +59,7 @@ interface Search {
 
 /** `again` is the text that each attempt runs anew. */
 export function effectsOf(program: Program, unit: FileUnit, tried: readonly CallEvent[], again: Span): Effects {
-  const search = newSearch(program, { unit, span: again, functions: new Set(), by: 'caller' });
+  const search = newSearch(program, { unit, span: again, functions: new Set(), by: 'caller', alone: triedAlone(program, unit, tried) });
   // Whoever wrote the function around them says what they are for.
   if (tried[0] !== undefined) search.names.push(nameAround(unit, tried[0].function));
   for (const call of tried) followInto(search, { unit, call: requestOf(unit, call) }, tried);
@@ -95,7 +96,8 @@ export function effectsOfFunction(program: Program, fn: FunctionValue, job?: str
 const nothing: Effects = { runs: [], runsKnown: true };
 
 function findEffects(program: Program, fn: FunctionValue, job?: string): Effects {
-  const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), job, by: 'caller' });
+  const alone = triedAlone(program, fn.unit, fn.unit.index.callsOf.get(fn.function) ?? []);
+  const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), job, by: 'caller', alone });
   search.names.push(nameAround(fn.unit, fn.function));
   enter(search, fn, undefined);
   return { runs: [...search.runs.values()], runsKnown: search.known };
@@ -112,7 +114,7 @@ function visit(search: Search, ref: CallRef): void {
     search.known = false;
     return;
   }
-  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, callee);
+  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, (ref.call === search.attempt.alone ? madeByName(ref, callee) : undefined) ?? callee);
 }
 
 function visitCallee(search: Search, ref: CallRef, callee: Callee): void {

@@ -24,7 +24,13 @@ type OperationCallee = Extract<Callee, { is: 'operation' }>;
 export function keyOf(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
   // An id that goes with it says which row is added to.
   if (addsAmount(program, ref, callee)) return 'none';
-  return insertsSameId(program, ref, callee, attempt) ? 'stable' : keySent(program, ref, callee, attempt);
+  const key = insertsSameId(program, ref, callee, attempt) ? 'stable' : keySent(program, ref, callee, attempt);
+  return key === 'unknown' && takesNoKey(callee) ? 'none' : key;
+}
+
+/** Whatever else a mail or a text message is told, its provider knows no key. */
+function takesNoKey({ library: { category, idempotency } }: OperationCallee): boolean {
+  return (category === 'mail' || category === 'vendor') && idempotency?.options.length === 0 && idempotency.headers.length === 0;
 }
 
 function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
