@@ -29,6 +29,7 @@ import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
 import { changedInBranches } from './met-otherwise.ts';
 import { pagingOf, type Paging } from './same-page.ts';
+import { uncountedWays } from './uncounted.ts';
 import { attemptsUntilDone, reconnectsUntilBack } from './until-done.ts';
 import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
@@ -125,7 +126,8 @@ function isBorne({ failure }: Path): boolean {
 export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop): RetryConstruct {
   const { unit, region, turn } = loop;
   const paging = pagingOf(loop, paths.failing, tried);
-  const boundAt = (at: Place) => (paging === undefined ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, paging.failing));
+  const pastHead = paging?.failing ?? uncountedWays(loop, paths.failing);
+  const boundAt = (at: Place) => (paging === undefined && pastHead.length === 0 ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, pastHead));
   const { attempts: bound, shutdown } = boundAt(loop);
   const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => boundAt({ unit, frame }).attempts);
   const own = delayOf(program, turn, loop, paths.failing);
