@@ -126,14 +126,14 @@ function isBorne({ failure }: Path): boolean {
 export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop): RetryConstruct {
   const { unit, region, turn } = loop;
   const paging = pagingOf(loop, paths.failing, tried);
-  const pastHead = paging?.failing ?? uncountedWays(loop, paths.failing);
+  const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
+  const pastHead = paging?.failing ?? uncountedWays(loop, paths.failing, purpose);
   const boundAt = (at: Place) => (paging === undefined && pastHead.length === 0 ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, pastHead));
   const { attempts: bound, shutdown } = boundAt(loop);
   const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => boundAt({ unit, frame }).attempts);
   const own = delayOf(program, turn, loop, paths.failing);
   const { delay, jitter } = asCallersTell(program, unit, loop.function, own, (frame) => delayOf(program, turn, { unit, frame }, paths.failing));
   const byEngine = tried.some((call) => isRunByEngine(program, unit, call));
-  const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
   const retries = errorsRetried(program, unit, paths.failing);
   const effects = effectsOf(program, unit, tried, region.span);
   return {

@@ -1,5 +1,6 @@
 /** `if (throttled) { attempt--; continue; }`: ways round that leave the count in the head where it was. */
 import type { BindingId, BranchRegion, Node, WriteEvent } from '../../../extract/file-facts.ts';
+import type { RetryConstruct } from '../../program-facts.ts';
 import { walk } from '../../tree/walk.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import { testsOf, type Path } from '../flow/path.ts';
@@ -7,8 +8,9 @@ import { variablesIn } from '../judge/attempts.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop } from './loop.ts';
 
-export function uncountedWays(loop: Loop, failing: readonly Path[]): readonly Path[] {
-  const counter = counterOf(loop);
+/** Where nothing remote is seen, the count is all that makes a retry of it, and its other turns may be anything. */
+export function uncountedWays(loop: Loop, failing: readonly Path[], purpose: RetryConstruct['purpose']): readonly Path[] {
+  const counter = purpose === 'unknown' ? undefined : counterOf(loop);
   if (counter === undefined) return [];
   const skipping: BranchRegion[] = [];
   walk(loop.region.body, (node) => node.kind === 'branch' && leavesUncounted(loop, counter, node) && skipping.push(node));
