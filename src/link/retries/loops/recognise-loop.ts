@@ -32,6 +32,7 @@ import { sameness, type Sameness } from './same-operation.ts';
 import { changedInBranches } from './met-otherwise.ts';
 import { waysWithSameItem } from './same-item.ts';
 import { pagingOf, type Paging } from './same-page.ts';
+import { uncountedWays } from './uncounted.ts';
 import { attemptsUntilDone, followsStream, reconnectsUntilBack } from './until-done.ts';
 import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
@@ -146,13 +147,14 @@ function isBorne({ failure }: Path): boolean {
 export function describeLoop(program: Program, { loop, paths, tried, sameItem }: RetryLoop): RetryConstruct {
   const { unit, region, turn } = loop;
   const paging = pagingOf(loop, paths.failing, tried);
-  const boundAt = (at: Place) => (paging === undefined ? attemptsOf(program, turn, at, paths.failing, sameItem ? undefined : region) : attemptsOf(program, turn, at, paging.failing));
+  const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
+  const pastHead = paging?.failing ?? (sameItem ? paths.failing : uncountedWays(loop, paths.failing, purpose));
+  const boundAt = (at: Place) => (paging === undefined && pastHead.length === 0 ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, pastHead));
   const { attempts: bound, shutdown } = boundAt(loop);
   const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => boundAt({ unit, frame }).attempts);
   const own = delayOf(program, turn, loop, paths.failing);
   const { delay, jitter } = asCallersTell(program, unit, loop.function, own, (frame) => delayOf(program, turn, { unit, frame }, paths.failing));
   const byEngine = tried.some((call) => isRunByEngine(program, unit, call));
-  const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
   const retries = errorsRetried(program, unit, paths.failing);
   const effects = effectsOf(program, unit, tried, region.span);
   return {
