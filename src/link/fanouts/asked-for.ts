@@ -23,7 +23,7 @@ const key = /^_?id$/i;
 
 /** `.whereIn('id', ids)`, `.where('id', 'in', ids)`, `inArray(users.id, ids)`. */
 function comparedWithList(unit: FileUnit, { callee, arguments: [column, second, third] }: CallEvent): AskedFor | undefined {
-  const isSpelt = third !== undefined && textOf(unit.facts.values[second?.value ?? -1]) === 'in';
+  const isSpelt = third !== undefined && textOf(unit.facts.values[second?.value ?? -1])?.toLowerCase() === 'in';
   const list = isSpelt ? third : second;
   if (column === undefined || list === undefined || !(isSpelt || comparing.test(wordOf(unit, callee) ?? ''))) return undefined;
   const value = unit.facts.values[column.value];
@@ -33,17 +33,19 @@ function comparedWithList(unit: FileUnit, { callee, arguments: [column, second, 
 
 /** Deeper than a condition in the filter of the options. */
 const deepest = 4;
+/** What does not narrow the query by what it holds. */
+const others = /^(\$?(or|not|nor)|select|include|data)$/i;
 
 function inFilter(unit: FileUnit, id: ValueId, depth: number): AskedFor | undefined {
   const value = unit.facts.values[id];
   if (value === undefined || depth > deepest) return undefined;
   if (value.kind === 'result') {
     const made = unit.facts.calls[value.call];
-    return made && (comparedWithList(unit, made) ?? (/^and$/i.test(wordOf(unit, made.callee) ?? '') ? firstOf(made.arguments, (one) => inFilter(unit, one.value, depth + 1)) : undefined));
+    return made && (comparedWithList(unit, made) ?? (others.test(wordOf(unit, made.callee) ?? '') ? undefined : firstOf(made.arguments, (one) => inFilter(unit, one.value, depth + 1))));
   }
   if (value.kind !== 'object') return undefined;
   return firstOf(value.members, (member) => {
-    if (member.kind !== 'property' || /^(\$?(or|not|nor)|select|include|data)$/i.test(member.key)) return undefined;
+    if (member.kind !== 'property' || others.test(member.key)) return undefined;
     if (comparing.test(member.key) && member.key !== 'in') return inPair(unit, member.value);
     const list = listIn(unit, member.value);
     return list === undefined ? inFilter(unit, member.value, depth + 1) : { list, byId: key.test(member.key) };

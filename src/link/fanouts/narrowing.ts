@@ -92,10 +92,19 @@ class Filter {
   private inMember(member: ObjectMember, depth: number): boolean {
     if (member.kind === 'accessor') return true;
     const key = member.kind === 'property' ? member.key : member.kind === 'computed' ? (wordOf(this.unit, member.key) ?? '') : '';
+    if (key === 'include') return this.joinsFew(member.value, depth);
     if (telling.test(key) || leavingMany.test(key) || this.but?.test(key) === true) return false;
     if (this.leavesFew(key, member.value)) return true;
     const text = key === 'query' || key === 'text' ? sqlText(this.program.evaluate({ unit: this.unit, id: member.value })) : undefined;
     return text === undefined ? this.narrows(member.value, depth + 1) : narrowsInSql(text);
+  }
+
+  /** `include: [{ model: Crate, where: { ship } }]` may leave only the rows that have such a one. */
+  private joinsFew(id: ValueId, depth: number): boolean {
+    const value = this.unit.facts.values[id];
+    if (value?.kind === 'array') return value.elements.some((element) => this.joinsFew(element.value, depth));
+    const members = value?.kind === 'object' ? value.members.filter((member) => member.kind === 'property') : [];
+    return members.some(({ key }) => key === 'model') && members.some((member) => member.key === 'where' && this.narrows(member.value, depth + 1));
   }
 
   /** Whatever it is compared with: a role, a kind of member within a tenant, an id that is kept as a constant. */

@@ -3,7 +3,7 @@ import type { Category } from '../../catalog/schema.ts';
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { effectOf, mostAnswered, sqlText } from '../calls/effect.ts';
-import { receiverOf, wordOf } from '../calls/words.ts';
+import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { presumedCallees } from '../reach/presumed.ts';
@@ -69,12 +69,19 @@ function walksPages(program: Program, unit: FileUnit, call: CallEvent): boolean 
 /** `query.limit(10); await query.orderBy('id')`: a builder keeps what it is told in statements of their own. */
 function isBuiltApart(unit: FileUnit, call: CallEvent): boolean {
   const links = new Set([call, ...linksBefore(unit, call)].map(({ result }) => result));
-  return unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|range|eq|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+  return isLimitedBefore(unit, call) || unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|range|eq|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+}
+
+/** `let query = base.limit(most); if (after) query = query.where(…)`: a variable takes what is made of it. */
+function isLimitedBefore(unit: FileUnit, call: CallEvent): boolean {
+  const builder = unit.facts.values[receiverOf(unit, [call, ...linksBefore(unit, call)].at(-1) ?? call) ?? -1];
+  const writes = builder?.kind === 'merge' || builder?.kind === 'variable' ? (unit.facts.bindings[builder.binding]?.writes ?? []) : [];
+  return writes.flatMap(({ value }) => callOf(unit, value) ?? []).some((made) => [made, ...linksBefore(unit, made)].some((link) => /^(limit|take)$/.test(wordOf(unit, link.callee) ?? '')));
 }
 
 /** `lists.build(Order, { where, page }).getMany()`, `filtered(query, filters).execute()`: an own function has made a query of what it was given. */
 function isBegunElsewhere(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => /^(object|result|merge|variable)$/.test(unit.facts.values[value]?.kind ?? '')) && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
+  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => /^(object|result|merge|variable)$/.test(unit.facts.values[value]?.kind ?? '') || /filter|where/i.test(wordOf(unit, value) ?? '')) && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
 }
 
 /** The same query by what a caller writes for it; undefined: nothing there makes it less than all. */

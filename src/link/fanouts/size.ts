@@ -209,7 +209,7 @@ export class Sizes {
     const call = place.unit.facts.calls[callId];
     if (call === undefined) return unknownSize('no such call');
     if (keepsOfOne(place.unit, call) || keepsStep(place.unit, call)) return unknownSize('how many the filter leaves');
-    if (boundTo(place.unit, call.result).some(isOfFew) || keepsAdministrators(place.unit, call)) return unknownSize('how many administrate it');
+    if ([...boundTo(place.unit, call.result), wordOf(place.unit, call.callee)?.replace(/^[a-z]+/, '') ?? ''].some(isOfFew) || keepsAdministrators(place.unit, call)) return unknownSize('how many administrate it');
     if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
     if (readsPayload(place.unit, call)) return requestedSize(this.program, path);
     const shape = shapeOfCall(place.unit, call);
