@@ -1,5 +1,6 @@
 /** Queries for all the people, files or business that an organisation has: it is one thing, and they are as many as come. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { boundTo } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { tableOf } from './links.ts';
@@ -10,7 +11,15 @@ const growing = /(^|[a-z_])(member|user|employee|customer|contact|lead|subscribe
 
 /** `db.member.findMany({ where: { organizationId, active: true } })`, `db.selectFrom('files').where('workspaceId', '=', id).execute()`. */
 export function isAllOfTenant(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): boolean {
-  return isGrowing(tableOf(unit, call)) && !isNarrowed(program, unit, call, given, tenant);
+  const table = tableOf(unit, call);
+  // `this.repository` does not say of what.
+  const names = /^_?(repo|repository|model)$/.test(table) ? resultNames(unit, call) : [table];
+  return names.some(isGrowing) && !isNarrowed(program, unit, call, given, tenant);
+}
+
+function resultNames(unit: FileUnit, { result }: CallEvent): readonly string[] {
+  const next = unit.facts.values[result + 1];
+  return boundTo(unit, next?.kind === 'awaited' && next.value === result ? result + 1 : result);
 }
 
 /** What there is more of with every day that the program is used. */

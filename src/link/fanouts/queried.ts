@@ -6,6 +6,7 @@ import { effectOf, mostAnswered, sqlText } from '../calls/effect.ts';
 import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isOutOfSight } from '../reach/by-words.ts';
 import { presumedCallees } from '../reach/presumed.ts';
 import type { Ref } from '../values/abstract.ts';
 import { askedFor } from './asked-for.ts';
@@ -57,7 +58,7 @@ function readsCollection(unit: FileUnit, call: CallEvent): boolean {
 
 /** The call itself is no remote one, and what it hangs on or is called says that it is a query. */
 function byItsLinks(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): Size | undefined {
-  if (!isBuilt(program, unit, call) && !isRawRead(unit, call) && !asksForAll(program, unit, call)) return undefined;
+  if (!isBuilt(program, unit, call) && !isRawRead(unit, call) && !asksForAll(program, unit, call) && !isWrittenAsQuery(program, unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
 }
 
@@ -124,6 +125,15 @@ function equalsPerson(unit: FileUnit, id: ValueId, depth: number): boolean {
 function asksForAll(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const what = call.arguments.length === 0 ? /^(?:get|find|fetch|list|load)All(\w*)$/.exec(wordOf(unit, call.callee) ?? '')?.[1] : undefined;
   return what !== undefined && isGrowing(what === '' ? tableOf(unit, call) : what) && callees(program, { unit, call }).every(({ is }) => is !== 'function');
+}
+
+/** `models.Loan.findAll({ where })`, `store.select().from(loans).where(…)` of what is handed in without a type. */
+function isWrittenAsQuery(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const links = [call, ...linksBefore(unit, call)].map((link) => wordOf(unit, link.callee) ?? '');
+  const options = unit.facts.values[call.arguments[0]?.value ?? -1];
+  const hasFilter = options?.kind === 'object' && options.members.some((member) => member.kind === 'property' && member.key === 'where');
+  const isQuery = (hasFilter && /^find(Many|All)$/.test(links[0] ?? '')) || (links.at(-1) === 'select' && links.at(-2) === 'from' && /^(from|where|orderBy|\w+Join)$/.test(links[0] ?? ''));
+  return isQuery && callees(program, { unit, call }).every(isOutOfSight);
 }
 
 /** `db.select().from(users)`: a query of several links, none of which sets a limit. */
