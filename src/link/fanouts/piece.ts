@@ -14,7 +14,7 @@ export function isDeliveryName(name: string | undefined): boolean {
 }
 
 /** What hangs on one message: its sender and the size of a message bound it. Rows that are called so may be many. */
-export function hangsOnMessage(path: readonly string[]): boolean {
+function hangsOnMessage(path: readonly string[]): boolean {
   const last = path.at(-1) ?? '';
   if (/^(items|cards|elements|choices|buttons)$/i.test(last)) return isMessage(path.at(-2) ?? '');
   if (/^files$/i.test(last)) return /^(message|event|post|mail|email|comment)$/i.test(path.at(-2) ?? '');
@@ -47,13 +47,21 @@ const settings = /^(configuration|config|settings|preferences)$/i;
 const picked = /^names$|Names$|_names$|^(\w+_)?(tags|labels|channels|emails|locales|languages|regions|roles|scopes|columns|groups|group_?ids?|providers|tools)$|[a-z](Tags|Labels|Channels|Emails|Locales|Languages|Regions|Roles|Scopes|Columns|Groups|GroupIds?|Providers|Tools)$/;
 
 /** What people write down or choose from a list, one by one: names, tags, the channels of a notification, what is set in a form. */
-export function isPickedByHand(path: readonly string[]): boolean {
+function isPickedByHand(path: readonly string[]): boolean {
   return picked.test(path.at(-1) ?? '') || path.slice(0, -1).some((name) => settings.test(name));
 }
 
 /** `createContact({ name, companies })`: what one record refers to. Not `createContacts`, nor a list by itself. */
 export function belongsToRecord(action: string | undefined, path: readonly string[]): boolean {
   return path.length > 0 && /^(create|update|save|add|upsert|edit)(?:[A-Z][a-z]*)*[A-Z][a-z]*[a-rt-z]$/.test(action ?? '');
+}
+
+/** Why a parameter is likely to be short, by the names that lead to it: its own, and `path`. */
+export function whyFew(action: string | undefined, names: readonly string[], path: readonly string[]): string | undefined {
+  if (path.length > 0 && hangsOnMessage(names)) return 'what one message carries';
+  if (isModelRequest(names.at(-1) ?? '')) return 'how many tools a model asks for';
+  if (isPickedByHand(names)) return 'how many somebody picks';
+  return belongsToRecord(action, path) ? 'how many one record refers to' : undefined;
 }
 
 /** What a service registered itself, at a peer that allows few of them. */

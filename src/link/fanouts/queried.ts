@@ -104,7 +104,7 @@ function withoutLimit(program: Program, unit: FileUnit, call: CallEvent, given: 
   if (isBuiltApart(unit, call) || isBegunElsewhere(program, unit, call) || given.some((id) => hasLimitInPiece(unit, id))) return unknownSize('what else the query was told');
   if (/^list(Collections|Indexes|Databases)$/.test(name) || isGrouped(program, unit, call, given)) return unknownSize('how many groups there are');
   const isAll = !(isNarrowed(program, unit, call, given) || asksForStep(unit, call)) || isAllOfTenant(program, unit, call, given) || isAllOfAudience(unit, call, given);
-  return isAll ? unbounded(why) : perhapsLong(why);
+  return { ...(isAll ? unbounded(why) : perhapsLong(why)), from: 'query' };
 }
 
 /** By its own arguments, or those of the methods that it was made by: `db.select().from(notes).where(eq(notes.userId, id))`. */
@@ -202,5 +202,5 @@ function sizeOfLimit(program: Program, unit: FileUnit, id: ValueId): Size {
   const value = program.evaluate({ unit, id });
   const limit = value.is === 'constant' ? value.value : handedLimit(program, unit, id);
   if (typeof limit !== 'number') return unknownSize('the limit of the query is chosen elsewhere');
-  return limit > large ? unbounded(`the query gives up to ${String(limit)}`) : bounded(`the limit of ${String(limit)}`);
+  return limit > large ? { ...unbounded(`the query gives up to ${String(limit)}`), from: 'query' } : bounded(`the limit of ${String(limit)}`);
 }

@@ -44,7 +44,7 @@ export function requestedSize(program: Program, path: readonly string[]): Size {
   const why = `a request makes ${name ?? 'its body'} as long as it likes`;
   if (name === undefined || path.length > 1 || !many.test(name)) return perhapsLong(why);
   if (program.files === undefined) return { kind: 'unknown', reason: `a schema elsewhere may set a most for ${name}`, seen: 'importer-exempts' };
-  return cappedNames(program).has(name) ? bounded('what a request may hold') : { ...unbounded(why), requested: name };
+  return cappedNames(program).has(name) ? bounded('what a request may hold') : { ...unbounded(why), from: 'request' };
 }
 
 /** By name alone: which schema stands before which handler is seldom to be seen. */

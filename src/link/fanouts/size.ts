@@ -8,16 +8,17 @@ import type { Program } from '../program/program.ts';
 import { enclosing } from '../tree/enclosing.ts';
 import { allPages, grownIn } from './all-pages.ts';
 import { askedFor } from './asked-for.ts';
+import { asCrowd, asRead } from './crowd.ts';
 import { countsPages, everyPage } from './every-page.ts';
 import { isForEach, pushesTo } from './filled.ts';
 import { runForItsResult, writtenAt } from './given-back.ts';
-import { belongsToRecord, hangsOnMessage, isAudience, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, isPieceName, isRegistration } from './piece.ts';
+import { belongsToRecord, isAudience, isDeliveryName, isModelRequest, isOfFew, isPieceName, isRegistration, whyFew } from './piece.ts';
 import { keepsAdministrators, keepsOfOne } from './of-one-person.ts';
 import { isFilterGiven } from './narrowing.ts';
 import type { Entered, Place } from './place.ts';
 import { narrowedBy, queriedSize } from './queried.ts';
 import { inPayload, readsPayload, requestedSize } from './requested.ts';
-import { bounded, either, isSeenLong, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
+import { bounded, either, isSeenLong, notFollowed, perhapsLong, unbounded, unfilled, unknownSize, type Size } from './sizes.ts';
 import { pathThrough, shapeOfCall } from './shape-of-call.ts';
 import { keepsStep } from './states.ts';
 
@@ -42,7 +43,7 @@ export class Sizes {
     if (value === undefined || this.steps > mostSteps || this.open.size >= longest || this.open.has(value)) return unknownSize('it goes too far');
     this.open.add(value);
     try {
-      return this.compute(place, value, id, path);
+      return asCrowd(place.unit, id, path, this.compute(place, value, id, path));
     } finally {
       this.open.delete(value);
     }
@@ -118,7 +119,7 @@ export class Sizes {
   /** A list or a set, with what is added to it. A map only by the ids of what it holds: else it mostly gathers many under few keys. */
   private ofFilled(place: Place, id: ValueId, first: readonly Size[]): Size {
     const all = [...first, ...pushesTo(place.unit, id).map((push) => this.ofPush(place, push, id))];
-    return all.length === 0 ? unknownSize('where the list is filled') : either(all);
+    return all.length === 0 ? unfilled : either(all);
   }
 
   /** `all = all.concat(page)`, `all = [...all, ...page]` in a loop: as if it had been pushed. */
@@ -166,10 +167,8 @@ export class Sizes {
   private ofCallers({ unit }: Place, value: Extract<Value, { kind: 'parameter' }>, path: readonly string[]): Size {
     const parameter = unit.facts.functions[value.function]?.parameters[value.index]?.name;
     const names = parameter === undefined ? path : [parameter, ...path];
-    if (path.length > 0 && hangsOnMessage(names)) return unknownSize('what one message carries');
-    if (isModelRequest(names.at(-1) ?? '')) return unknownSize('how many tools a model asks for');
-    if (isPickedByHand(names)) return unknownSize('how many somebody picks');
-    if (belongsToRecord(unit.facts.functions[value.function]?.name, path)) return unknownSize('how many one record refers to');
+    const few = whyFew(unit.facts.functions[value.function]?.name, names, path);
+    if (few !== undefined) return unknownSize(few);
     // An element has no name of its own: `[first]` of `posts`.
     const name = names.filter((one) => !/^\d+$/.test(one)).at(-1);
     const long = name === undefined ? 'its callers make it as long as they like' : `callers make ${name} as long as they like`;
@@ -224,7 +223,7 @@ export class Sizes {
       case 'unknown':
         return unknownSize(shape.reason);
       default:
-        return this.ofCalled(place, call, path);
+        return asRead(this.program, place.unit, call, path, this.ofCalled(place, call, path));
     }
   }
 
@@ -246,7 +245,7 @@ export class Sizes {
       const size = this.ofReturned({ unit: callee.fn.unit, entered }, facts, path);
       if (size !== undefined) return this.narrowed(place, call, size);
     }
-    return unknownSize('what the call gives');
+    return notFollowed;
   }
 
   /** `work()` in `retrying(work)`: what the function gives that it was entered with. */
@@ -281,7 +280,7 @@ export class Sizes {
     const value = this.program.evaluate({ unit: place.unit, id });
     if (value.is === 'environment') return bounded('the environment');
     if (value.is !== 'array') return value.is === 'object' && value.ref.unit.facts.values[value.ref.id]?.kind === 'object' ? bounded('a list in the code') : unknownSize('where the collection comes from');
-    if (value.ref.unit === place.unit && value.ref.id === id) return unknownSize('where the list is filled');
+    if (value.ref.unit === place.unit && value.ref.id === id) return unfilled;
     return this.of({ unit: value.ref.unit }, value.ref.id, path);
   }
 }

@@ -4,20 +4,33 @@ import type { Unknown } from '../program-facts.ts';
 export type Size =
   /** `answer`: the bound is that of one answer, and says nothing of how many are asked for. */
   | { readonly kind: 'bounded'; readonly by: string; readonly answer?: true }
-  /** `why` in words: `callers make ids as long as they like`. `unseen`: nothing bounds it, and nothing shows that it is long. `page`: one answer of a peer, long as it is. `requested`: its name in a request. */
-  | { readonly kind: 'unbounded'; readonly why: string; readonly unseen?: true; readonly page?: true; readonly requested?: string }
+  /**
+   * `why` in words: `callers make ids as long as they like`. `unseen`: nothing bounds it, and nothing shows that it is long. `page`: one answer of a peer, long as it is.
+   * `from`: the rows of a query, or a list in a request. `named`: only its name says that it is long.
+   */
+  | { readonly kind: 'unbounded'; readonly why: string; readonly unseen?: true; readonly page?: true; readonly from?: 'query' | 'request'; readonly named?: true }
   | Unknown;
 
 export const bounded = (by: string): Size => ({ kind: 'bounded', by });
 export const unbounded = (why: string): Extract<Size, { kind: 'unbounded' }> => ({ kind: 'unbounded', why });
-export const perhapsLong = (why: string): Size => ({ kind: 'unbounded', why, unseen: true });
+export const perhapsLong = (why: string): Extract<Size, { kind: 'unbounded' }> => ({ kind: 'unbounded', why, unseen: true });
 export const unknownSize = (reason: string): Size => ({ kind: 'unknown', reason });
+
+/** Of these nothing at all is known; any other reason has seen something. */
+export const unfilled = unknownSize('where the list is filled');
+export const notFollowed = unknownSize('what the call gives');
+/** What a function gives that is called as if it read a list, `findMembers(team)`, and that cannot be followed to its query. */
+export const readOutOfSight = unknownSize('what the call gives');
 
 export const ofOneAnswer = (size: Size): Size => (size.kind === 'bounded' ? { ...size, answer: true } : size);
 
 /** As large as the largest of them. */
 export function either(sizes: readonly Size[]): Size {
-  return sizes.find((size) => isSeenLong(size) && !isPage(size)) ?? sizes.find(isSeenLong) ?? sizes.find(({ kind }) => kind === 'unbounded') ?? sizes.find(({ kind }) => kind === 'unknown') ?? sizes[0] ?? unknownSize('where the collection comes from');
+  return sizes.find((size) => isSeenLong(size) && !isPage(size)) ?? sizes.find(isSeenLong) ?? sizes.find(({ kind }) => kind === 'unbounded') ?? mostTelling(sizes.filter(({ kind }) => kind === 'unknown')) ?? sizes[0] ?? unknownSize('where the collection comes from');
+}
+
+function mostTelling(unknown: readonly Size[]): Size | undefined {
+  return unknown.find((size) => size !== unfilled && size !== notFollowed) ?? unknown.find((size) => size !== unfilled) ?? unknown[0];
 }
 
 export function isSeenLong(size: Size): boolean {
