@@ -1,5 +1,6 @@
 /** Lists that come with a request, `req.body.ids`: whoever sends it says how long they are, unless a schema or a check sets a most. */
-import type { CallEvent, FunctionFacts, Span, Value } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionFacts, Span, Value, ValueId } from '../../extract/file-facts.ts';
+import { calleeName } from '../calls/name.ts';
 import { callsNamed } from '../calls/search.ts';
 import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import { once, type Program } from '../program/program.ts';
@@ -26,7 +27,7 @@ export function inPayload(unit: FileUnit, { function: id, index }: Extract<Value
 /** `procedure.mutation(({ input }) => …)`, and the resolver `(_, { ids }, context) => …`. */
 function inArguments(unit: FileUnit, { id, parameters }: FunctionFacts, index: number, path: readonly string[]): readonly string[] | undefined {
   const host = unit.index.passedTo.get(id)?.call;
-  if (host !== undefined && /^(input|parsedInput)$/.test(path[0] ?? '') && procedure.test(wordOf(unit, host.callee) ?? '')) return path.slice(1);
+  if (host !== undefined && /^(input|parsedInput)$/.test(path[0] ?? '') && procedure.test(wordOf(unit, host.callee) ?? '')) return path.length > 1 ? path.slice(1) : path;
   const isResolver = index === 1 && parameters.length > 2 && parent.test(parameters[0]?.name ?? '');
   return isResolver && path.length > 0 ? path.filter((name) => name !== 'input') : undefined;
 }
@@ -39,12 +40,27 @@ export function readsPayload(unit: FileUnit, call: CallEvent): boolean {
 /** What a request for many at once calls them. Other lists in a payload are parts of one thing, such as the steps of a form. */
 const many = /^(ids|uuids|keys|items|records|rows|entries|events|payloads|operations|requests|messages|urls|users|recipients|invites|invitations|emails)$|[a-z](Ids|IDs|_ids|Urls)$/;
 
-export function requestedSize(program: Program, path: readonly string[]): Size {
+export function requestedSize(program: Program, unit: FileUnit, path: readonly string[]): Size {
   const name = path.at(-1);
   const why = `a request makes ${name ?? 'its body'} as long as it likes`;
-  if (name === undefined || path.length > 1 || !many.test(name)) return perhapsLong(why);
+  // A body that is a list asks for many at once. It has no name that a schema could be found by.
+  if (name === undefined) return mayCapBody(unit) ? perhapsLong(why) : { ...unbounded(why), from: 'body' };
+  if (path.length > 1 || !many.test(name)) return perhapsLong(why);
   if (program.files === undefined) return { kind: 'unknown', reason: `a schema elsewhere may set a most for ${name}`, seen: 'importer-exempts' };
   return cappedNames(program).has(name) ? bounded('what a request may hold') : { ...unbounded(why), from: 'request' };
+}
+
+function mayCapBody(unit: FileUnit): boolean {
+  return capsIn(unit).length > 0 || unit.facts.values.some((value) => value.kind === 'import' && /schema/i.test(value.name));
+}
+
+/** `Object.keys(req.body)` and `req.body[field]` are parts of one thing; a schema that the body goes through may set a most. */
+export function outOfBody(unit: FileUnit, id: ValueId, size: Size): Size {
+  if (size.kind !== 'unbounded' || size.from !== 'body') return size;
+  const value = unit.facts.values[id];
+  const call = callOf(unit, id);
+  const isOther = call === undefined ? value?.kind === 'member' && typeof value.property !== 'string' : /(?<!^JSON)\.(keys|values|entries|then|catch|(parse|safeParse|validate|decode)\w*)$/.test(calleeName(unit, call));
+  return isOther ? perhapsLong(size.why) : size;
 }
 
 /** By name alone: which schema stands before which handler is seldom to be seen. */
@@ -54,7 +70,7 @@ function cappedNames(program: Program): ReadonlySet<string> {
 
 /** `ids: z.array(id).max(100)`, `ids: { type: 'array', maxItems: 100 }`, `@ArrayMaxSize(100) ids`. */
 function cappedBySchema(unit: FileUnit): readonly string[] {
-  const calls = callsNamed(unit, ['max', 'length', 'maxLength', 'maxItems', 'ArrayMaxSize']).filter((call) => /^(max[LI]|Array)/.test(wordOf(unit, call.callee) ?? '') || [...linksBefore(unit, call)].some((link) => wordOf(unit, link.callee) === 'array'));
+  const calls = capsIn(unit);
   const members = unit.index.objects.flatMap((object) => object.members.filter((member) => member.kind === 'property'));
   const caps = [...calls, ...members.filter(({ key }) => key === 'maxItems')];
   if (caps.length === 0) return [];
@@ -63,6 +79,10 @@ function cappedBySchema(unit: FileUnit): readonly string[] {
     ...members.filter(({ span, value }) => holdsCap(span) || calls.some(({ result }) => result === value)).map(({ key }) => key),
     ...unit.facts.classes.flatMap(({ fields }) => fields.filter(({ decorators }) => calls.some(({ result }) => decorators.includes(result))).map(({ name }) => name)),
   ];
+}
+
+function capsIn(unit: FileUnit): readonly CallEvent[] {
+  return callsNamed(unit, ['max', 'length', 'maxLength', 'maxItems', 'ArrayMaxSize']).filter((call) => /^(max[LI]|Array)/.test(wordOf(unit, call.callee) ?? '') || [...linksBefore(unit, call)].some((link) => wordOf(unit, link.callee) === 'array'));
 }
 
 /** `if (ids.length > MAX_IDS) throw …`, in a middleware or on the way. */

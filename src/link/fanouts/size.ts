@@ -17,7 +17,7 @@ import { keepsAdministrators, keepsOfOne } from './of-one-person.ts';
 import { isFilterGiven } from './narrowing.ts';
 import type { Entered, Place } from './place.ts';
 import { narrowedBy, queriedSize } from './queried.ts';
-import { inPayload, readsPayload, requestedSize } from './requested.ts';
+import { inPayload, outOfBody, readsPayload, requestedSize } from './requested.ts';
 import { bounded, either, isSeenLong, notFollowed, perhapsLong, unbounded, unfilled, unknownSize, type Size } from './sizes.ts';
 import { pathThrough, shapeOfCall } from './shape-of-call.ts';
 import { keepsStep } from './states.ts';
@@ -43,7 +43,7 @@ export class Sizes {
     if (value === undefined || this.steps > mostSteps || this.open.size >= longest || this.open.has(value)) return unknownSize('it goes too far');
     this.open.add(value);
     try {
-      return asCrowd(place.unit, id, path, this.compute(place, value, id, path));
+      return asCrowd(place.unit, id, path, outOfBody(place.unit, id, this.compute(place, value, id, path)));
     } finally {
       this.open.delete(value);
     }
@@ -158,7 +158,7 @@ export class Sizes {
       return given === undefined || given.spread ? unknownSize('what it is called with') : this.of(entered.from, given.value, path);
     }
     const sent = inPayload(unit, value, path);
-    if (sent !== undefined) return belongsToRecord(unit.facts.functions[value.function]?.name, sent) ? unknownSize('how many one record refers to') : requestedSize(this.program, sent);
+    if (sent !== undefined) return belongsToRecord(unit.facts.functions[value.function]?.name, sent) ? unknownSize('how many one record refers to') : requestedSize(this.program, unit, sent);
     const passed = unit.index.passedTo.get(value.function);
     return passed === undefined ? this.ofCallers(place, value, path) : this.ofCallback(place, passed.call, passed.position);
   }
@@ -211,7 +211,7 @@ export class Sizes {
     if (keepsOfOne(place.unit, call) || keepsStep(place.unit, call)) return unknownSize('how many the filter leaves');
     if ([...boundTo(place.unit, call.result), wordOf(place.unit, call.callee)?.replace(/^[a-z]+/, '') ?? ''].some(isOfFew) || keepsAdministrators(place.unit, call)) return unknownSize('how many administrate it');
     if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
-    if (readsPayload(place.unit, call)) return requestedSize(this.program, path);
+    if (readsPayload(place.unit, call)) return requestedSize(this.program, place.unit, path);
     const shape = shapeOfCall(place.unit, call);
     switch (shape.is) {
       case 'bounded':
