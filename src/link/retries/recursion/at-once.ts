@@ -2,17 +2,14 @@
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Delay, RetryConstruct } from '../../program-facts.ts';
-import { testsOf } from '../flow/path.ts';
-import { asksAttempts, connects } from '../judge/names.ts';
+import { connects } from '../judge/names.ts';
 import { waitsOf } from '../waits/wait.ts';
 import type { Circle } from './circles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 
-export function unlessAtOnce(program: Program, { unit, circle, failing, tried }: RecursiveRetry, attempts: RetryConstruct['attempts']): Delay | undefined {
+export function unlessAtOnce(program: Program, { unit, circle, tried }: RecursiveRetry, attempts: RetryConstruct['attempts']): Delay | undefined {
   if (tried.some((one) => waitsOf(program, { unit, id: one.result }).length > 0)) return { kind: 'unknown', reason: 'what is tried again waits by itself' };
-  // Between several functions something else may be counted: the halves of a batch that is split.
-  const countsAttempts = !goesByOthers(unit, circle) || failing.flatMap(testsOf).some(({ value }) => asksAttempts(unit, value));
-  if (attempts.kind === 'finite' && attempts.by === 'count' && countsAttempts) return undefined;
+  if (attempts.kind === 'finite' && attempts.by === 'count') return undefined;
   if (circle.chain.some(({ how }) => how === 'failed-event')) return listensOnceThere(unit, circle) ? { kind: 'unknown', reason: 'a connection that is not made is not asked for again' } : undefined;
   return goesByOthers(unit, circle) ? { kind: 'unknown', reason: 'the functions on the way round may go on to other work' } : undefined;
 }

@@ -71,6 +71,11 @@ function mayClose(unit: FileUnit, { how, from, to }: Invocation): boolean {
   return how === 'call' && (encloses(unit, to, from) || unit.facts.functions[to]?.name !== undefined);
 }
 
+/** It is closed by a call of another function that is no method: there are many such ways, and few of them try the same again. */
+export function isBetweenFunctions(unit: FileUnit, { closing: { how, from, to } }: Circle): boolean {
+  return how === 'call' && !encloses(unit, to, from) && unit.facts.functions[to]?.kind !== 'method';
+}
+
 export function encloses(unit: FileUnit, outer: FunctionId, inner: FunctionId): boolean {
   for (let at: FunctionId | undefined = inner; at !== undefined; at = unit.facts.functions[at]?.parent) if (at === outer) return true;
   return false;

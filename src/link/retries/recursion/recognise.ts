@@ -31,7 +31,7 @@ import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 import { argumentAt, waitsOf } from '../waits/wait.ts';
 import { unlessAtOnce } from './at-once.ts';
 import { beginsAfresh } from './begins-afresh.ts';
-import { circlesIn, encloses, type Circle } from './circles.ts';
+import { circlesIn, encloses, isBetweenFunctions, type Circle } from './circles.ts';
 import { servesLoop } from './serves-a-loop.ts';
 import { isImpossible } from './impossible.ts';
 import { frameOver } from './handed-over.ts';
@@ -67,9 +67,9 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
   for (const circle of circlesIn(program, unit)) {
     const paths = presumedRound(program, unit, circle, ways.through(circle)).map((path) => (isRefuted({ program, unit, function: circle.start }, path) ? { ...path, failure: undefined } : path)).filter((path) => !isPutRight(program, unit, path) && !isOvertaken(program, unit, path) && !isImpossible(program, unit, circle, path) && !leavesOut(program, unit, circle, path) && !makesMissing(program, unit, circle, path));
     const failing = paths.filter(({ failure }) => failure !== undefined);
-    if (failing.length < paths.length && !isPutOff(program, unit, circle)) periodic.add(circle.start);
+    if (failing.length < paths.length && !isBetweenFunctions(unit, circle) && !isPutOff(program, unit, circle)) periodic.add(circle.start);
     const retry = failing.length > 0 && (failing.length === paths.length || isNoPoll(unit, circle, paths)) ? retryOf(program, unit, circle, failing) : undefined;
-    if (retry !== undefined) candidates.push(retry);
+    if (retry !== undefined && (!isBetweenFunctions(unit, circle) || isPaced(program, retry))) candidates.push(retry);
   }
   for (const retry of candidates) {
     const call = retry.circle.closing.call;

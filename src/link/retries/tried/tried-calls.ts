@@ -18,13 +18,14 @@ export function triedCalls(program: Program, unit: FileUnit, paths: readonly Pat
     if (asksWhetherToRetry(unit, call)) return false;
     const reach = reachOfCall(program, { unit, call });
     // What goes out, and waits between its own attempts, is no pause.
-    return isTried(call.used, reach) && (reach === 'remote' || waitsOf(program, { unit, id: call.result }).length === 0 || isOwnWork(program, unit, call) || runsGiven(program, unit, call));
+    return isTried(call.used, reach) && (reach === 'remote' || waitsOf(program, { unit, id: call.result }).length === 0 || isMoreThanPause(program, unit, call));
   });
 }
 
-/** `timed(() => load())`: a helper stands for what it is given, also where that pauses. */
-function runsGiven(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function') && callees(program, { unit, call }).some((callee) => callee.is === 'function' && wrappedWaits(program, callee.fn, { unit, call }, 0).length > 0);
+/** `timed(() => load())`: a helper stands for what it is given, also where that pauses; any other function for what it does itself. */
+function isMoreThanPause(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  if (!call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function')) return isOwnWork(program, unit, call);
+  return callees(program, { unit, call }).some((callee) => callee.is === 'function' && wrappedWaits(program, callee.fn, { unit, call }, 0).length > 0);
 }
 
 /** What nobody waits for is a note by the way, unless it is known to go out. */
