@@ -1,5 +1,5 @@
 /** The retries that one file asks for, with what each of them runs. */
-import { argument, argumentsFrom } from '../calls/arguments.ts';
+import { argument } from '../calls/arguments.ts';
 import { callees } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
@@ -126,18 +126,8 @@ function libraryLayers(program: Program, ref: CallRef): readonly CodeLayer[] {
       const functions = callbacksOf(program, ref, callee.operation.runs ?? (made === ref ? undefined : 0));
       return made === undefined || functions.length === 0 ? [] : optionSites(program, made).map((site) => asked(program, site, callee.operation.is === 'retry' && callee.operation.runs === 'decorated' ? undefined : ref, functions));
     }
-    if (callee.operation.is === 'runs') return combinedLayers(program, ref, callee.on?.creation);
     return optionSites(program, ref).filter(({ facts }) => facts.form === 'redelivery').flatMap((site) => queued(program, site));
   });
-}
-
-/** `wrap(retries, breaker).execute(work)`. */
-function combinedLayers(program: Program, ref: CallRef, made: CallRef | undefined): readonly CodeLayer[] {
-  const combines = made !== undefined && callees(program, made).some((one) => one.is === 'operation' && one.operation.is === 'value' && one.operation.combines === true);
-  const functions = combines ? callbacksOf(program, ref, 0) : [];
-  if (made === undefined || functions.length === 0) return [];
-  const parts = argumentsFrom(program, made, 0).flatMap((one) => (one.is === 'library' ? (one.creation ?? []) : []));
-  return parts.flatMap((part) => optionSites(program, part)).map((site) => asked(program, site, ref, functions));
 }
 
 function callbacksOf(program: Program, { unit, call }: CallRef, runs: number | 'decorated' | { readonly option: string } | undefined): readonly FunctionValue[] {

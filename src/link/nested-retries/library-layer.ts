@@ -2,14 +2,13 @@
 import { argument, optionsArgument } from '../calls/arguments.ts';
 import { callees, type Callee } from '../calls/callee.ts';
 import { calleeName } from '../calls/name.ts';
-import { callsTo, operationsIn } from '../calls/search.ts';
+import { callsTo } from '../calls/search.ts';
 import { invocation } from '../library/catalog-index.ts';
 import { effectOf } from '../calls/effect.ts';
 import type { RetryFacts } from '../../catalog/schema.ts';
 import { once, type Program } from '../program/program.ts';
 import { locate, type FileUnit } from '../program/unit.ts';
 import type { RetryLayer } from '../program-facts.ts';
-import { isStandIn } from '../reach/stand-in.ts';
 import { isSentOnce, methodsRepeated } from '../retries/effects/repeated.ts';
 import type { Asked } from '../retries/options/asked.ts';
 import { attemptsAsked } from '../retries/options/facts-judged.ts';
@@ -23,12 +22,8 @@ import { factorOf } from './layer.ts';
 
 type OperationCallee = Extract<Callee, { is: 'operation' }>;
 
-const stores = new Set(['database', 'cache']);
-
-/** A driver that asks another node once is no load on a peer that is down, nor is a transaction that is begun again. */
-function failsOver({ library }: OperationCallee, { attempts: { byDefault, counts }, writes }: RetryFacts): boolean {
-  return stores.has(library.category) && (typeof byDefault !== 'number' || byDefault + (counts === 'retries' ? 1 : 0) <= 2 || writes !== undefined);
-}
+/** A driver that asks another node once is no load on a peer that is down. */
+const failingOver = new Set(['database', 'cache']);
 
 /** What a library was told of trying again, and where; `by: 'default'`: nothing, and the place is the call itself. */
 export interface LibraryRetry {
@@ -51,11 +46,10 @@ export function libraryLayer(program: Program, ref: CallRef, callee: OperationCa
 export function libraryRetry(program: Program, ref: CallRef, callee: OperationCallee): LibraryRetry | undefined {
   const configured = configuredBy(program, callee.on, ref.unit);
   if (configured !== undefined) return isSentOnce(program, configured, ref) ? undefined : writtenRetry(program, configured);
-  const makings = isOwnMaking(callee.on) ? undefined : makingsOf(program, callee, ref.unit);
-  const facts = factsOf(program, callee, makings);
-  if (facts?.form !== 'operation' || failsOver(callee, facts) || lacksKey(program, ref, callee)) return undefined;
+  const facts = factsOf(program, callee);
+  if (facts?.form !== 'operation' || failingOver.has(callee.library.category) || lacksKey(program, ref, callee)) return undefined;
   const place = placesOf(program, ref, callee).find(({ options }) => says(program, facts, options));
-  if (place === undefined && makings !== undefined && !areAllLeftAlone(program, facts, makings)) return undefined;
+  if (place === undefined && !isOwnMaking(callee.on)) return undefined;
   const asked: Asked = { program, facts, options: place?.options ?? { is: 'undefined' } };
   return isRepeated(program, ref, callee, asked) ? { asked, at: place?.ref ?? ref, by: place === undefined ? 'default' : 'option', library: callee.library.title } : undefined;
 }
@@ -94,8 +88,8 @@ function says(program: Program, { attempts }: RetryFacts, options: Abstract): bo
   });
 }
 
-function factsOf(program: Program, { operation, library, on }: OperationCallee, makings: readonly Making[] = []): RetryFacts | undefined {
-  const name = ('retry' in operation ? operation.retry : undefined) ?? clientRetry(program, on) ?? makings[0]?.retry;
+function factsOf(program: Program, { operation, library, on }: OperationCallee): RetryFacts | undefined {
+  const name = ('retry' in operation ? operation.retry : undefined) ?? clientRetry(program, on);
   return name === undefined ? undefined : library.retries?.[name];
 }
 
@@ -116,23 +110,6 @@ function clientRetry(program: Program, value: LibraryValue | undefined): string 
 function isOwnMaking(on: LibraryValue | undefined): boolean {
   for (let at = on; at !== undefined; at = at.from) if (at.injected) return false;
   return true;
-}
-
-interface Making {
-  readonly ref: CallRef;
-  readonly retry: string;
-}
-
-/** Where the package makes clients of that library: one that is handed in by its type is one of them. */
-function makingsOf(program: Program, { library }: OperationCallee, user: FileUnit): readonly Making[] {
-  const all = library.retries === undefined ? [] : once<readonly Making[]>(program, 'nests: makings', library, [], () =>
-    (program.files ?? []).filter((path) => !isStandIn(path)).flatMap((path) => program.unit(path) ?? []).flatMap((unit) => operationsIn(program, unit, 'client').flatMap(({ call, callee }) =>
-      (callee.library === library && callee.operation.retry !== undefined ? [{ ref: { unit, call }, retry: callee.operation.retry }] : []))));
-  return all.filter(({ ref }) => program.binder.packageOf(ref.unit.path) === program.binder.packageOf(user.path));
-}
-
-function areAllLeftAlone(program: Program, facts: RetryFacts, makings: readonly Making[]): boolean {
-  return makings.length > 0 && makings.every(({ ref, retry }) => retry === makings[0]?.retry && !says(program, facts, creationOptions(program, ref)));
 }
 
 // ------------------------------------------------------------------------------------------------ as layers
