@@ -18,8 +18,6 @@ export interface ObjectShape extends Known {
   readonly beside?: readonly string[];
   /** Only as a member of one of these names, which a framework hands on: settings have the same words. */
   readonly as?: readonly string[];
-  /** The member, beside that one, which holds the job that is run again. */
-  readonly runs?: string;
   /** Not as that member of an object which has this name too: a framework reads it there, and not the library. */
   readonly notAs?: { readonly member: string; readonly beside: string };
   /** Where the library is in sight, the place is its call and not the option. */
@@ -52,7 +50,6 @@ export const objectShapes: readonly ObjectShape[] = [
   { ...nats, holds: { reconnectDelayHandler: 'function' } },
   { ...nats, holds: { reconnectTimeWait: 'any', maxReconnectAttempts: 'any' } },
   { packages: ['amqp-connection-manager'], retry: 'reconnect', holds: { reconnectTimeInSeconds: 'any' }, as: ['socketOptions', 'connectionManagerOptions'] },
-  { packages: trigger.packages, retry: trigger.retry, holds: { maxAttempts: 'any' }, as: ['retry'], runs: 'run' },
   { ...trigger, holds: { minTimeoutInMs: 'any' } },
   { ...trigger, holds: { randomize: 'any', maxAttempts: 'any' } },
   { packages: ['axios-retry'], retry: 'axiosRetry', holds: { retryDelay: 'function', retries: 'any' }, atCall: true },

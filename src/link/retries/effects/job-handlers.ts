@@ -4,20 +4,19 @@ import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import { argument } from '../../calls/arguments.ts';
 import { operationsIn, type FoundCall } from '../../calls/search.ts';
 import { callOf } from '../../calls/words.ts';
+import { optionAt } from '../../library/option-path.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { optionsOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
 import { wordIn } from '../../values/word.ts';
-import { asksForMore } from '../options/asks-for-more.ts';
-import { injectedName, queuesRegistered } from '../options/registered-queues.ts';
-import { optionSites, type OptionSite } from '../options/site.ts';
-import { asNamedByCallers, queueName, type QueueName } from './queue-names.ts';
+import { injectedName } from '../options/registered-queues.ts';
+import type { OptionSite } from '../options/site.ts';
 
 interface JobHandler {
   readonly library: string;
   /** The queue that it was registered on, or the queue's name. */
-  readonly queue: QueueName;
+  readonly queue: object | string;
   /** The name of the only jobs that it takes. */
   readonly job: string | undefined;
   readonly fn: FunctionValue;
@@ -25,25 +24,13 @@ interface JobHandler {
 
 export function jobHandlers(program: Program, { callee, ref }: Pick<OptionSite, 'callee' | 'ref'>): readonly FunctionValue[] {
   if (callee.operation.is === 'client' && callee.operation.runsTyped === true) return typedHandlers(program, ref);
-  const queues = queuesOf(program, { callee, ref });
-  if (queues.length === 0) return [];
+  const creation = callee.operation.is === 'client' ? ref : callee.on?.creation;
+  const name = creation === undefined ? injectedName(program, ref) : nameOf(program, creation);
+  if (creation === undefined && name === undefined) return [];
   const job = jobName(program, { callee, ref });
-  const found = handlersIn(program, ref.unit).filter((one) => one.library === queueLibrary(callee.library) && queues.includes(one.queue));
+  const found = handlersIn(program, ref.unit).filter((one) => one.library === queueLibrary(callee.library) && (one.queue === creation?.call || one.queue === name));
   return found.filter((one) => job === undefined || one.job === undefined || one.job === job).map(({ fn }) => fn);
 }
-
-/** Those for which the options of this call hold. */
-function queuesOf(program: Program, { callee: { operation, library, on }, ref }: Pick<OptionSite, 'callee' | 'ref'>): readonly QueueName[] {
-  const facts = operation.is === 'client' && operation.registers === true ? library.retries?.[operation.retry ?? ''] : undefined;
-  if (facts !== undefined) return queuesRegistered(program, ref, facts);
-  const creation = operation.is === 'client' ? ref : on?.creation;
-  if (creation === undefined) return [injectedName(program, ref) ?? []].flat();
-  const made = operation.is === 'client' ? asNamedByCallers(program, ref).filter((one) => one === ref || triesAgain(program, one)) : [creation];
-  return [creation.call, ...made.flatMap((one) => queueName(program, one) ?? [])];
-}
-
-/** A caller of a factory may have options of its own. */
-const triesAgain = (program: Program, ref: CallRef): boolean => optionSites(program, ref).some((site) => site.facts.form === 'redelivery' && asksForMore(program, site));
 
 /** A module of a framework works off the queues of the library that it wraps. */
 const queueLibrary = ({ id, wraps }: LibraryFacts): string => wraps ?? id;
@@ -86,21 +73,18 @@ function jobHandler(program: Program, unit: FileUnit, { call, callee }: FoundCal
   const methods = operation.runs === 'decorated' ? unit.facts.functions.filter(({ decorators }) => decorators.includes(call.result)) : [];
   const library = queueLibrary(callee.library);
   if (methods.length > 0) return methods.flatMap((method) => namesOfClass(program, unit, method.class).map((queue) => ({ library, queue, job: oneName(program, ref), fn: { is: 'function', unit, function: method.id } as const })));
-  const made = callee.on?.creation;
-  return (made === undefined ? asNamedByCallers(program, ref) : [ref]).flatMap((one) => {
-    const queue = made === undefined ? queueName(program, one) : ((made.frame && queueName(program, made)) ?? made.call);
-    if (queue === undefined) return [];
-    const functions = operation.runs === 'decorated' ? processesOf(one) : typeof operation.runs === 'number' ? functionsAt(program, one, operation.runs) : [];
-    return functions.map((fn) => ({ library, queue, job: made === undefined ? undefined : oneName(program, one), fn }));
-  });
+  const queue = callee.on?.creation?.call ?? nameOf(program, ref);
+  if (queue === undefined) return [];
+  const functions = operation.runs === 'decorated' ? processesOf(ref) : typeof operation.runs === 'number' ? functionsAt(program, ref, operation.runs) : [];
+  return functions.map((fn) => ({ library, queue, job: typeof queue === 'string' ? undefined : oneName(program, ref), fn }));
 }
 
-const oneName = (program: Program, ref: CallRef): string | undefined => [queueName(program, ref)].filter((name) => typeof name === 'string').find((name) => name !== '*');
+const oneName = (program: Program, ref: CallRef): string | undefined => [nameOf(program, ref)].find((name) => name !== '*');
 
 /** `@Processor('mails') class … { @Process('welcome') greet(job) {} }`. */
-function namesOfClass(program: Program, unit: FileUnit, id: number | undefined): readonly QueueName[] {
+function namesOfClass(program: Program, unit: FileUnit, id: number | undefined): readonly string[] {
   const calls = (unit.facts.classes[id ?? -1]?.decorators ?? []).flatMap((decorator) => callOf(unit, decorator) ?? []);
-  return calls.flatMap((call) => queueName(program, { unit, call }) ?? []);
+  return calls.flatMap((call) => nameOf(program, { unit, call }) ?? []);
 }
 
 function functionsAt(program: Program, ref: CallRef, at: number): readonly FunctionValue[] {
@@ -112,6 +96,13 @@ function functionsAt(program: Program, ref: CallRef, at: number): readonly Funct
 function processesOf({ unit, call }: CallRef): readonly FunctionValue[] {
   const decorated = unit.facts.classes.filter(({ decorators }) => decorators.includes(call.result));
   return decorated.flatMap(({ methods }) => methods.flatMap(({ name, function: id }) => (name === 'process' ? [{ is: 'function', unit, function: id } as const] : [])));
+}
+
+/** `new Queue('mails')`, `new Worker('mails', …)`, `registerQueue({ name: 'mails' })`. */
+function nameOf(program: Program, ref: CallRef): string | undefined {
+  const given = argument(program, ref, 0);
+  const name = given?.is === 'constant' || given === undefined ? given : optionAt(program, given, 'name');
+  return name?.is === 'constant' && typeof name.value === 'string' ? name.value : undefined;
 }
 
 /** `const { charge, mail } = proxyActivities<typeof activities>(…)`: those two of that module. */

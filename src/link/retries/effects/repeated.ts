@@ -190,10 +190,3 @@ export function withoutRecords({ runs, runsKnown }: Effects, lastOnly = false): 
   const isRecord = ({ key, library: { id }, last }: RepeatedEffect) => (lastOnly ? last === true && (keepers.has(id) || queues.has(id)) : key === 'none' && keepers.has(id));
   return { runs: runs.map((run) => (isHarmful(run) && isRecord(run) ? { ...run, key: 'unknown' } : run)), runsKnown };
 }
-
-const mailers = new Set<string>(catalog.filter(({ category }) => category === 'mail').map(({ id }) => id));
-
-/** Tasks are given attempts as a matter of course, and what they create mostly has a name that refuses the second. */
-export function mailsOnly({ runs, runsKnown }: Effects): Effects {
-  return { runs: runs.map((run) => (isHarmful(run) && !mailers.has(run.library.id) ? { ...run, key: 'unknown' } : run)), runsKnown };
-}

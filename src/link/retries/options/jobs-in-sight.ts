@@ -4,7 +4,6 @@ import type { Program } from '../../program/program.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { callersOf } from '../../reach/callers.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { asksForMore } from './asks-for-more.ts';
 import { optionSites, type OptionSite } from './site.ts';
 import { writtenAt } from './written.ts';
 
@@ -18,6 +17,11 @@ export function asJobsSay(program: Program, site: OptionSite, construct: RetryCo
 }
 
 const saysHowOften = (program: Program, { facts, options }: OptionSite): boolean => facts.attempts.paths.some((path) => writtenAt(program, options, path).written.length > 0);
+
+/** `attempts: 1` asks for none but the first. */
+function asksForMore(program: Program, { facts, options }: OptionSite): boolean {
+  return facts.attempts.paths.some((path) => writtenAt(program, options, path).written.some(({ value }) => value.is !== 'constant' || Number(value.value) > 1));
+}
 
 const overruled = { kind: 'unknown', reason: 'each call says how it waits' } as const;
 

@@ -8,13 +8,11 @@ import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { unknown, type Abstract, type CallRef } from '../../values/abstract.ts';
-import { asksForMore } from './asks-for-more.ts';
 
 interface Registration {
   /** Absent: for all queues. */
   readonly name?: string;
   readonly options: Abstract;
-  readonly by: CallRef;
 }
 
 /** The name by which the queue of a call was injected: `this.mails.add(…)`. */
@@ -47,18 +45,6 @@ export function registeredOptions(program: Program, name: string, facts: RetryFa
   return { is: 'merged', parts: [...all.filter((one) => one.name === undefined), ...own].map(({ options }) => options) };
 }
 
-/** The queues whose jobs this registration has tried again: its own; where it holds for all, those of its package that say nothing of their jobs. */
-export function queuesRegistered(program: Program, ref: CallRef, facts: RetryFacts): readonly string[] {
-  const own = registeredBy(program, ref, facts);
-  if (own.some(({ name }) => name !== undefined)) return own.flatMap(({ name, options }) => (name !== undefined && asksForMore(program, { facts, options }) ? [name] : []));
-  // A name that cannot be read is still that of one queue.
-  if (ref.call.arguments.some(({ value }) => optionAt(program, program.evaluate({ ...ref, id: value }), 'name').is !== 'undefined')) return [];
-  const all = registrations(program, facts);
-  const saying = all.filter(({ options }) => facts.attempts.paths.some((path) => optionAt(program, options, path.replace(/\..*/, '')).is !== 'undefined'));
-  const home = program.binder.packageOf(ref.unit.path);
-  return all.flatMap(({ name, by }) => (name === undefined || program.binder.packageOf(by.unit.path) !== home || saying.some((one) => one.name === name) ? [] : [name]));
-}
-
 function registrations(program: Program, facts: RetryFacts): readonly Registration[] {
   const table = program.memo<readonly Registration[]>('retries: registered queues');
   const known = table.get(facts);
@@ -75,7 +61,7 @@ function registeredBy(program: Program, ref: CallRef, facts: RetryFacts): readon
   if (!registers) return [];
   return ref.call.arguments.map(({ value }) => program.evaluate({ ...ref, id: value })).filter((given) => textOf(given) === undefined).map((given) => {
     const name = textOf(optionAt(program, given, 'name'));
-    return { ...(name === undefined ? {} : { name }), options: madeLater(program, given) ?? given, by: ref };
+    return { ...(name === undefined ? {} : { name }), options: madeLater(program, given) ?? given };
   });
 }
 

@@ -1,18 +1,13 @@
 /** Options that are known by their shape alone, as the way to the library is out of sight: `context.queues[name].add(data, { attempts, backoff })`, `{ host, retryStrategy }`. */
 import { objectShapes, type ObjectShape, type Standing } from '../../../catalog/index.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
-import { callsTo } from '../../calls/search.ts';
 import { wordOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { optionsOf, type Abstract } from '../../values/abstract.ts';
-import { effectsOfFunction } from '../effects/effects.ts';
-import { mailsOnly, repeatedBy } from '../effects/repeated.ts';
-import { contains } from '../turns/turn.ts';
+import type { Abstract } from '../../values/abstract.ts';
 import { isOff } from './describe.ts';
 import { byFirstName, isFunctionHere, retryMeant, shapesIn } from './shapes.ts';
-import { optionSites } from './site.ts';
 import { constructBy } from './typed-options.ts';
 import { writtenAt, type Written } from './written.ts';
 
@@ -24,23 +19,8 @@ export function shapedOptions(program: Program, unit: FileUnit, known: readonly 
     // Options that are seen to arrive are judged there.
     if (meant === undefined || (shape.atCall === true && known.some((other) => other.library?.id === meant.library.id))) return [];
     const options = program.evaluate({ unit, id });
-    const found = fits(program, unit, options, shape) && isPlaced(unit, id, shape) && !isOff(program, { facts: meant.facts, options }) ? constructBy(program, unit, meant, options) : undefined;
-    return found === undefined ? [] : [{ ...found, ...(shape.runs === undefined ? madeByFactory(program, unit, found) : runBeside(program, unit, id, shape)) }];
+    return fits(program, unit, options, shape) && isPlaced(unit, id, shape) && !isOff(program, { facts: meant.facts, options }) ? (constructBy(program, unit, meant, options) ?? []) : [];
   }).filter(({ location }) => !known.some((other) => other.location.start.offset === location.start.offset));
-}
-
-/** `registerQueueAsync({ name, useFactory: () => ({ defaultJobOptions }) })`. */
-function madeByFactory(program: Program, unit: FileUnit, { form, location: { start, end } }: RetryConstruct): Partial<RetryConstruct> {
-  const around = form === 'queue' ? callsTo(program, unit, 'operation').filter(({ span }) => contains(span, [start.offset, end.offset])) : [];
-  const site = around.flatMap((call) => optionSites(program, { unit, call })).find(({ callee: { operation }, facts }) => facts.form === 'redelivery' && operation.is === 'client' && operation.registers === true);
-  return site === undefined ? {} : repeatedBy(program, site);
-}
-
-/** `task({ retry: { maxAttempts: 3 }, run })`. */
-function runBeside(program: Program, unit: FileUnit, id: ValueId, { as = [], runs = '' }: ObjectShape): Partial<RetryConstruct> {
-  const work = unit.index.objects.flatMap((outer) => (as.some((name) => memberOf(unit, outer.id, name) === id) ? optionsOf(program.property(program.evaluate({ unit, id: outer.id }), runs)) : []));
-  const [fn] = work.filter((one) => one.is === 'function');
-  return fn === undefined ? {} : { form: 'queue', ...mailsOnly(effectsOfFunction(program, fn)) };
 }
 
 function fits(program: Program, unit: FileUnit, options: Abstract, { holds }: ObjectShape): boolean {
