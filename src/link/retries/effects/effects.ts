@@ -16,7 +16,7 @@ import { isForOtherJob } from './job-handlers.ts';
 import { addressText, isHarmlessByName, nameAround } from './question.ts';
 import { secondTime } from './second-time.ts';
 import { madeByName, triedAlone } from './tried-alone.ts';
-import { hasCallback, isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
+import { hasCallback, isByTheWay, isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
 import { isDoneUnlessRecorded, isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -268,7 +268,15 @@ function followInto(search: Search, ref: CallRef, calls: readonly CallEvent[]): 
   search.afterFailure ||= isCalled && isInHandler(ref);
   search.more ||= mayFailAfter(search.program, ref, calls, isQuiet);
   const mayFail = search.more || !(isLeftBehind(ref.unit, ref.call) || isQuiet(ref));
-  if (mayFail && !isOtherCase(search.program, ref) && !isMadeWhereMissing(search.program, ref) && !(isCalled && isDoneUnlessRecorded(search.program, ref))) visit(search, ref);
+  if (mayFail && isDoneAgain(search, ref, isCalled)) visit(search, ref);
   search.more = more;
   search.afterFailure = afterFailure;
+}
+
+function isDoneAgain(search: Search, ref: CallRef, isCalled: boolean): boolean {
+  if (isOtherCase(search.program, ref) || isMadeWhereMissing(search.program, ref) || (isCalled && isDoneUnlessRecorded(search.program, ref))) return false;
+  // A notice that a helper of a helper sends is mostly about this very attempt.
+  const isNotice = isCalled && search.within.length > 1 && isByTheWay(ref.unit, ref.call);
+  search.known &&= !isNotice;
+  return !isNotice;
 }

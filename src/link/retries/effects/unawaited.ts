@@ -3,6 +3,7 @@ import type { Block, CallEvent, Node } from '../../../extract/file-facts.ts';
 import { calledName, callOf } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import { methodOn } from '../../reach/waited.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { wordIn } from '../../values/word.ts';
@@ -14,6 +15,12 @@ import { stepsIn } from './ways.ts';
 export const hasCallback = ({ facts: { values } }: FileUnit, call: CallEvent): boolean => call.arguments.some(({ value }) => values[value]?.kind === 'function');
 
 export const isLeftBehind = (unit: FileUnit, call: CallEvent): boolean => call.used === 'dropped' && !hasCallback(unit, call);
+
+/** `notify(event).catch(log);`: whoever lets it go like that says that it is no part of the work. */
+export function isByTheWay(unit: FileUnit, call: CallEvent): boolean {
+  const next = call.used === 'chained' ? methodOn(unit, call) : undefined;
+  return next?.used === 'dropped' && calledName(unit, next) === 'catch';
+}
 
 /**
  * Its failure is caught, and the function neither throws nor answers anything by which its caller could tell; or only for
