@@ -18,9 +18,9 @@ export function isSetUp(name: string): boolean {
   return setUp.test(name.replace(/([a-z])([A-Z])/g, '$1.$2'));
 }
 
-/** Helpers that ask the database for each of a list have many callers, and little is left of most lists on the way to them: it has to be read for this very fan-out, or be all that a request consists of. */
+/** Helpers that ask the database for each of a list have many callers, and little is left of most lists on the way to them: it has to be read for this very fan-out, or be named in a request. */
 export function fillsPool(size: Size): Size {
-  return size.kind !== 'unbounded' || ((size.from === 'query' || size.from === 'body') && size.handed !== true) ? size : { ...size, unseen: true };
+  return size.kind !== 'unbounded' || size.from === 'request' || (size.from !== undefined && size.handed !== true) ? size : { ...size, unseen: true };
 }
 
 export function takesConnection({ callee, hops, ref }: Outgoing): boolean {
