@@ -36,7 +36,7 @@ export default defineRule<Options, MessageId>({
   options: {
     schema: {
       type: 'object',
-      properties: { unseen: { type: 'boolean', description: 'Report lists of unknown length, too: what callers hand over, one answer of another service, the rows of one thing; and queries to the own database over any long list.' } },
+      properties: { unseen: { type: 'boolean', description: 'Report lists of unknown length, too: what callers hand over, one answer of another service, the rows of one thing; and queries to the own database over a long list.' } },
       additionalProperties: false,
     },
     defaults: { unseen: false },
@@ -50,7 +50,8 @@ function judgeFanOut({ location, what, collection, call, underWay, pooled, size,
     case 'bounded': return holds(location, `bounded by ${size.by}`);
     case 'unknown': return unknown(location, { ...size, reason: `the length of the list is not known: ${size.reason}` });
     case 'unbounded':
-      if (size.unseen === true && !unseen) return unknown(location, { reason: pooled === true ? 'they are queries, which wait for a connection of the pool' : `${size.why}, and nothing shows that it is long` });
+      if (size.unseen === true && !unseen) return unknown(location, { reason: `${size.why}, and nothing shows that it is long` });
+      if (pooled === true && !unseen) return unknown(location, { reason: 'they are queries, which wait for a connection of the pool' });
       return breaks(location, pooled === true ? 'pooled' : underWay === undefined ? 'unbounded' : 'queued', {
         what, callee: call.callee, library: call.library.title, collection, why: size.why, ...(underWay === undefined ? {} : { underWay: String(underWay) }),
       }, { related });

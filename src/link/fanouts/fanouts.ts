@@ -15,7 +15,7 @@ import { isNamedAsGroups } from './grouped.ts';
 import { isLengthChecked } from './guarded.ts';
 import { limiterOf } from './limited.ts';
 import { isModelRequest, isOfFew, isPieceName } from './piece.ts';
-import { fillsPool, hasOneConnection, isSetUp, takesConnection } from './pooled.ts';
+import { hasOneConnection, isSetUp, takesConnection } from './pooled.ts';
 import { Sizes } from './size.ts';
 import { bounded, isPage, isSeenLong, unknownSize, type Size } from './sizes.ts';
 import { mapped, startedIn, type Started } from './started.ts';
@@ -65,7 +65,7 @@ function ofQueries(program: Program, unit: FileUnit, gathering: Gathering, start
   const isFree = (one: Outgoing) => counts(one) && takesConnection(one) && limiterOf(program, one) === undefined;
   const queries = started.all().filter(isFree);
   const shown = firstOpen(program, queries, 'any', isFree);
-  return shown && { ...described(program, unit, gathering, started, shown), others: queries.length - 1, size: fillsPool(size), pooled: true };
+  return shown && { ...described(program, unit, gathering, started, shown), others: queries.length - 1, size, pooled: true };
 }
 
 function described(program: Program, unit: FileUnit, gathering: Gathering, started: Started, shown: Outgoing): Omit<FanOut, 'others' | 'size'> {

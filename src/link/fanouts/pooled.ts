@@ -4,23 +4,17 @@ import { calleeName } from '../calls/name.ts';
 import { callOf, wordOf } from '../calls/words.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { Outgoing } from '../reach/outgoing.ts';
-import type { Size } from './sizes.ts';
 
 const handle = /^_?(tx|trx|txn|t|transaction|\w*Transaction|\w*[mM]anager|queryRunner|session|client|conn|connection)$/;
 /** A loader gathers what it is asked for into one query. */
 const batching = /loader|(^|\.)load(Many|NonNull)?$/i;
 
 /** Tables that those who run the program fill by hand. */
-const setUp = /(^|[_.])(env|environment|setting|config|configuration|role|permission|provider|integration|plugin|categorie|tag|type|template|plan|region|currencie|language|locale|channel|campaign|table|collection|schema|model|queue|server|node|module)(s|\.ids)($|[_.])/i;
+const setUp = /(^|[_.])(env|environment|setting|config|configuration|role|permission|provider|integration|plugin|categorie|tag|type|template|plan|region|currencie|language|locale|channel|campaign|table|collection|schema|model|queue|server|node)s($|[_.])/i;
 
 /** By what the list is called: `environments`, `enabledPlugins`. */
 export function isSetUp(name: string): boolean {
   return setUp.test(name.replace(/([a-z])([A-Z])/g, '$1.$2'));
-}
-
-/** Helpers that ask the database for each of a list have many callers, and little is left of most lists on the way to them: it has to be read for this very fan-out, or be named in a request. */
-export function fillsPool(size: Size): Size {
-  return size.kind !== 'unbounded' || size.from === 'request' || (size.from !== undefined && size.handed !== true) ? size : { ...size, unseen: true };
 }
 
 export function takesConnection({ callee, hops, ref }: Outgoing): boolean {

@@ -180,8 +180,7 @@ export class Sizes {
       return given === undefined ? bounded('nothing is given') : given.spread ? open : this.of({ unit: from }, given.value, path);
     });
     const found = either(sizes);
-    if (found.kind !== 'unbounded') return found;
-    return isSeenLong(found) ? { ...found, handed: true } : open;
+    return found.kind === 'unbounded' && !isSeenLong(found) ? open : found;
   }
 
   /** What a helper hands to a callback: an element of its collection, or a page of what it reads. */

@@ -6,9 +6,9 @@ export type Size =
   | { readonly kind: 'bounded'; readonly by: string; readonly answer?: true }
   /**
    * `why` in words: `callers make ids as long as they like`. `unseen`: nothing bounds it, and nothing shows that it is long. `page`: one answer of a peer, long as it is.
-   * `from`: the rows of a query, a list in a request, or all of its body. `handed`: it is what one of the callers hands over. `named`: only its name says that it is long.
+   * `from`: the rows of a query, a list in a request, or all of its body. `named`: only its name says that it is long.
    */
-  | { readonly kind: 'unbounded'; readonly why: string; readonly unseen?: true; readonly page?: true; readonly from?: 'query' | 'request' | 'body'; readonly named?: true; readonly handed?: true }
+  | { readonly kind: 'unbounded'; readonly why: string; readonly unseen?: true; readonly page?: true; readonly from?: 'query' | 'request' | 'body'; readonly named?: true }
   | Unknown;
 
 export const bounded = (by: string): Size => ({ kind: 'bounded', by });
