@@ -65,7 +65,7 @@ describe('a name that is taken', () => {
 
 describe('a promise that is made in each turn', () => {
   const asking = (url: string) => `const urls = ['https://a.dev', 'https://b.dev'];
-    export async function load() { for (let i = 0; i < urls.length; i++) { try { return await new Promise((resolve, reject) => { const url = ${url}; fetch(url).then(resolve, reject); }); } catch (e) { if (i === urls.length - 1) throw e; } } }`;
+    export async function load() { for (let i = 0; i < 2; i++) { try { return await new Promise((resolve, reject) => { const url = ${url}; fetch(url).then(resolve, reject); }); } catch (e) { if (i === 1) throw e; } } }`;
 
   it('is a fallback where it asks another peer', () => {
     expect(retriesIn(asking('urls[i]'))).toEqual([]);

@@ -12,7 +12,6 @@ import { boundOf, type Bound } from '../turns/bound.ts';
 import { endlessNumber } from '../turns/endless.ts';
 import type { Turn } from '../turns/turn.ts';
 import { isAboutError } from './about-error.ts';
-import { asksAttempts } from './names.ts';
 import { wordsIn } from './words.ts';
 import { wordIn } from '../../values/word.ts';
 
@@ -47,12 +46,14 @@ function isThrownByHandler(unit: FileUnit, { failure }: Path): boolean {
   });
 }
 
+const ofRange = /^(from|to|start|end|first|last|low?|hi(gh)?|left|right)(?![a-z])/;
+
 /** `if (from >= to) throw error`, of two parameters: a range that was too wide is halved until nothing is left of it. */
 function narrows(unit: FileUnit, path: Path): boolean {
   const { values } = unit.facts;
   return testsOf(path).some(({ value: id }) => {
     const test = values[id];
-    return test?.kind === 'binary' && /^[<>]/.test(test.operator) && [test.left, test.right].every((side) => values[side]?.kind === 'parameter') && !asksAttempts(unit, id);
+    return test?.kind === 'binary' && /^[<>]/.test(test.operator) && [test.left, test.right].every((side) => values[side]?.kind === 'parameter' && ofRange.test(wordIn(unit.facts, side) ?? ''));
   });
 }
 

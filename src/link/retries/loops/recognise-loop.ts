@@ -64,8 +64,13 @@ function retryLoop(program: Program, loop: Loop): RetryLoop | undefined {
 }
 
 function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPaths {
-  const own = paths.clean.length === 0 || asksAttempts(loop.unit, loop.region.test ?? -1) ? paths.failing : paths.failing.filter((path) => !isOfInnerLoop(loop, path));
+  const own = paths.clean.length === 0 || countsRounds(program, loop, paths) ? paths.failing : paths.failing.filter((path) => !isOfInnerLoop(loop, path));
   return { ...paths, failing: withoutOnceOnly(loop, own.filter((path) => !isPutRight(program, loop.unit, path) && !forgets(program, loop.unit, path) && !turnsToNext(loop, path))) };
+}
+
+/** By the name of its counter, or by pausing until it may leave, a number of times. */
+function countsRounds(program: Program, loop: Loop, { leaves, failing }: LoopPaths): boolean {
+  return asksAttempts(loop.unit, loop.region.test ?? -1) || (leaves && failing.every(({ waits }) => waits.length > 0) && countsInHead(program, loop.turn, loop, loop.region));
 }
 
 /** A loop within has caught it, and tries again or goes on: the one around it, which goes round after a success too, does not do so for that. */
