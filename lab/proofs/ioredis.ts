@@ -33,6 +33,7 @@ const setnx: LockProof<Ioredis, Readonly<Record<string, never>>> = {
   server: 'redis',
   take: async ({ lib, port, resource, ttl }) => {
     const client = connect(lib, port, {});
+    // fallacies-ignore-next-line require-lock-ttl -- that the end comes with a second command is what is shown
     const isMine = await client.setnx(resource, 'mine');
     if (isMine === 1) await client.pexpire(resource, ttl);
     return isMine === 1 ? { release: () => client.del(resource) } : undefined;
