@@ -117,7 +117,7 @@ export interface Risk {
   readonly fallacy: Fallacy;
   readonly message: string;
   readonly at: Place;
-  /** The other findings of the same cause. */
+  /** The other findings of the same cause, or of the same words in its file. */
   readonly also: readonly Place[];
   readonly fingerprint: string;
   readonly url: string;
@@ -145,7 +145,8 @@ export interface Dependency {
   readonly calls: number;
   readonly timeouts: readonly Timeout[];
   readonly retries: readonly Retry[];
-  readonly idempotency: 'reads only' | 'idempotent' | 'writes with a key' | 'writes without a key' | 'unknown';
+  /** 'writes': whether with a key was not looked at, or not seen. */
+  readonly idempotency: 'reads only' | 'idempotent' | 'writes' | 'writes with a key' | 'writes without a key' | 'unknown';
   /** How long one call takes at most, attempts and delays included; absent: no call of it was seen. */
   readonly latency?: Latency;
 }
@@ -211,6 +212,8 @@ export interface Lock {
     /** False when a call inside could not be followed. */
     readonly complete: boolean;
     readonly effects: readonly LockedEffect[];
+    /** Calls of other services that are waited for while it is held, the first behind each statement; absent: none was seen. */
+    readonly waits?: readonly { readonly callee: string; readonly at: Place }[];
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Dependency, EntryPoint, Lock, Retry, Review } from '../../checklist/index.ts';
+import type { Dependency, EntryPoint, Retry, Review } from '../../checklist/index.ts';
 import { places, type PlaceLink } from './markdown-place.ts';
 import { code, count, section, table, text } from './markdown-text.ts';
 
@@ -20,28 +20,31 @@ export function dependencySection({ dependencies }: Review, link: PlaceLink): st
 }
 
 function dependencyRow(row: Dependency, link: PlaceLink): readonly string[] {
-  const { name, library, kind, calls, timeouts, retries, idempotency, at } = row;
+  const { name, library, kind, calls, timeouts, idempotency, at } = row;
+  const retries = row.retries.filter((retry, index) => row.retries.findIndex((other) => isAlike(retry, other)) === index);
   const version = library.version === undefined ? '' : ` ${text(library.version)}`;
   const timeout = timeouts.map((one) => `${text(one.text)}${timeouts.length > 1 ? ` ×${one.sites}` : ''}`);
   const column = (cell: (retry: Retry) => string): string => retries.map(cell).join('<br>') || '–';
   return [
     `${code(name)}<br>${text(library.title)}${version}`,
     kind,
-    String(calls),
+    calls === 0 ? 'none seen' : String(calls),
     timeout.join('<br>'),
-    retries.length === 0 ? 'no retry seen' : column((retry) => attemptsText(retry, link)),
+    retries.length === 0 ? 'no retry seen' : column((retry) => attemptsText(retry, row.retries, link)),
     column(({ backoff }) => backoff),
     column(({ jitter }) => jitter),
-    latencyText(row.latency),
+    latencyText(row),
     idempotency,
     places(at, link, PLACES),
   ];
 }
 
-function latencyText(latency: Dependency['latency']): string {
+function latencyText({ latency, timeouts }: Dependency): string {
   if (latency === undefined) return '–';
   const { amplification } = latency;
-  return `${text(latency.text)}${amplification === undefined || amplification === 1 ? '' : `<br>up to ${String(amplification)} requests`}`;
+  // Why stands in the column of the timeout.
+  const isSaid = latency.state === 'unknown' && latency.ms === undefined && timeouts.every(({ state }) => state === 'unknown');
+  return `${isSaid ? 'unknown' : text(latency.text)}${amplification === undefined || amplification === 1 ? '' : `<br>up to ${String(amplification)} requests`}`;
 }
 
 const ENTRIES = 25;
@@ -60,23 +63,12 @@ function entryRow({ name, by, at, latency, bound, requests: { seen, more }, call
   return [code(name), by, text(latency.text), given, more ? `${seen} or more` : String(seen), [...names.slice(0, PLACES).map(code), ...rest].join('<br>'), link(at)];
 }
 
-function attemptsText({ attempts, by, what, at }: Retry, link: PlaceLink): string {
-  return `${attempts} (${by === 'library' ? 'by itself' : `${text(what)}${at ? `, ${link(at)}` : ''}`})`;
+function isAlike(a: Retry, b: Retry): boolean {
+  return (['by', 'what', 'attempts', 'backoff', 'jitter'] as const).every((key) => a[key] === b[key]);
 }
 
-export function lockSection({ locks }: Review, link: PlaceLink): string {
-  if (locks.length === 0) return section('## Lock inventory', 'No distributed lock was seen.');
-  const head = ['Lock', 'Purpose', 'Scope', 'TTL', 'Released', 'Protects', 'Where'];
-  return section('## Lock inventory', table(head, locks.map((lock) => lockRow(lock, link))));
-}
-
-function lockRow({ what, library, purpose, scope, ttl, release, extends: extended, section: held, at }: Lock, link: PlaceLink): readonly string[] {
-  return [`${code(what)}<br>${text(library)}`, purpose, scope, `${text(ttl.text)}${extended ? ', extended' : ''}`, release, protectsText(held), link(at)];
-}
-
-function protectsText({ seen, complete, effects }: Lock['section']): string {
-  if (seen === 'elsewhere') return 'what its callers bring';
-  const shown = effects.slice(0, PLACES).map(({ callee, fence }) => `${code(callee)} (fence: ${fence})`);
-  const more = effects.length > PLACES ? [`${effects.length - PLACES} more`] : [];
-  return [...shown, ...more, ...(complete ? [] : [`${shown.length > 0 ? 'and ' : ''}what could not be followed`])].join('<br>') || 'no write that was seen';
+/** With the places of all that are like it: a line for each would read as layers that multiply. */
+function attemptsText(retry: Retry, all: readonly Retry[], link: PlaceLink): string {
+  const at = all.filter((other) => isAlike(retry, other)).flatMap((other) => other.at ?? []);
+  return `${retry.attempts} (${retry.by === 'library' ? 'by itself' : `${text(retry.what)}${at.length > 0 ? `, ${places(at, link, 1)}` : ''}`})`;
 }

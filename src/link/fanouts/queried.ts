@@ -3,9 +3,10 @@ import type { Category } from '../../catalog/schema.ts';
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callees } from '../calls/callee.ts';
 import { effectOf, mostAnswered, sqlText } from '../calls/effect.ts';
-import { receiverOf, wordOf } from '../calls/words.ts';
+import { callOf, receiverOf, wordOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
+import { isOutOfSight } from '../reach/by-words.ts';
 import { presumedCallees } from '../reach/presumed.ts';
 import type { Ref } from '../values/abstract.ts';
 import { askedFor } from './asked-for.ts';
@@ -57,7 +58,7 @@ function readsCollection(unit: FileUnit, call: CallEvent): boolean {
 
 /** The call itself is no remote one, and what it hangs on or is called says that it is a query. */
 function byItsLinks(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): Size | undefined {
-  if (!isBuilt(program, unit, call) && !isRawRead(unit, call) && !asksForAll(program, unit, call)) return undefined;
+  if (!isBuilt(program, unit, call) && !isRawRead(unit, call) && !asksForAll(program, unit, call) && !isWrittenAsQuery(program, unit, call)) return undefined;
   return isOfPerson(unit, call, given) ? unknownSize('how many one person has') : withoutLimit(program, unit, call, given, 'the query');
 }
 
@@ -69,12 +70,19 @@ function walksPages(program: Program, unit: FileUnit, call: CallEvent): boolean 
 /** `query.limit(10); await query.orderBy('id')`: a builder keeps what it is told in statements of their own. */
 function isBuiltApart(unit: FileUnit, call: CallEvent): boolean {
   const links = new Set([call, ...linksBefore(unit, call)].map(({ result }) => result));
-  return unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|range|eq|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+  return isLimitedBefore(unit, call) || unit.facts.calls.some((one) => one.used === 'dropped' && /^(limit|take|range|eq|(and)?where\w*)$/i.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1));
+}
+
+/** `let query = base.limit(most); if (after) query = query.where(…)`: a variable takes what is made of it. */
+function isLimitedBefore(unit: FileUnit, call: CallEvent): boolean {
+  const builder = unit.facts.values[receiverOf(unit, [call, ...linksBefore(unit, call)].at(-1) ?? call) ?? -1];
+  const writes = builder?.kind === 'merge' || builder?.kind === 'variable' ? (unit.facts.bindings[builder.binding]?.writes ?? []) : [];
+  return writes.flatMap(({ value }) => callOf(unit, value) ?? []).some((made) => [made, ...linksBefore(unit, made)].some((link) => /^(limit|take)$/.test(wordOf(unit, link.callee) ?? '')));
 }
 
 /** `lists.build(Order, { where, page }).getMany()`, `filtered(query, filters).execute()`: an own function has made a query of what it was given. */
 function isBegunElsewhere(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => /^(object|result|merge|variable)$/.test(unit.facts.values[value]?.kind ?? '')) && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
+  return [...linksBefore(unit, call)].some((link) => link.arguments.some(({ value }) => /^(object|result|merge|variable)$/.test(unit.facts.values[value]?.kind ?? '') || /filter|where/i.test(wordOf(unit, value) ?? '')) && callees(program, { unit, call: link }).some(({ is }) => is === 'function'));
 }
 
 /** The same query by what a caller writes for it; undefined: nothing there makes it less than all. */
@@ -96,7 +104,7 @@ function withoutLimit(program: Program, unit: FileUnit, call: CallEvent, given: 
   if (isBuiltApart(unit, call) || isBegunElsewhere(program, unit, call) || given.some((id) => hasLimitInPiece(unit, id))) return unknownSize('what else the query was told');
   if (/^list(Collections|Indexes|Databases)$/.test(name) || isGrouped(program, unit, call, given)) return unknownSize('how many groups there are');
   const isAll = !(isNarrowed(program, unit, call, given) || asksForStep(unit, call)) || isAllOfTenant(program, unit, call, given) || isAllOfAudience(unit, call, given);
-  return isAll ? unbounded(why) : perhapsLong(why);
+  return { ...(isAll ? unbounded(why) : perhapsLong(why)), from: 'query' };
 }
 
 /** By its own arguments, or those of the methods that it was made by: `db.select().from(notes).where(eq(notes.userId, id))`. */
@@ -117,6 +125,15 @@ function equalsPerson(unit: FileUnit, id: ValueId, depth: number): boolean {
 function asksForAll(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const what = call.arguments.length === 0 ? /^(?:get|find|fetch|list|load)All(\w*)$/.exec(wordOf(unit, call.callee) ?? '')?.[1] : undefined;
   return what !== undefined && isGrowing(what === '' ? tableOf(unit, call) : what) && callees(program, { unit, call }).every(({ is }) => is !== 'function');
+}
+
+/** `models.Loan.findAll({ where })`, `store.select().from(loans).where(…)` of what is handed in without a type. */
+function isWrittenAsQuery(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const links = [call, ...linksBefore(unit, call)].map((link) => wordOf(unit, link.callee) ?? '');
+  const options = unit.facts.values[call.arguments[0]?.value ?? -1];
+  const hasFilter = options?.kind === 'object' && options.members.some((member) => member.kind === 'property' && member.key === 'where');
+  const isQuery = (hasFilter && /^find(Many|All)$/.test(links[0] ?? '')) || (links.at(-1) === 'select' && links.at(-2) === 'from' && /^(from|where|orderBy|\w+Join)$/.test(links[0] ?? ''));
+  return isQuery && callees(program, { unit, call }).every(isOutOfSight);
 }
 
 /** `db.select().from(users)`: a query of several links, none of which sets a limit. */
@@ -185,5 +202,5 @@ function sizeOfLimit(program: Program, unit: FileUnit, id: ValueId): Size {
   const value = program.evaluate({ unit, id });
   const limit = value.is === 'constant' ? value.value : handedLimit(program, unit, id);
   if (typeof limit !== 'number') return unknownSize('the limit of the query is chosen elsewhere');
-  return limit > large ? unbounded(`the query gives up to ${String(limit)}`) : bounded(`the limit of ${String(limit)}`);
+  return limit > large ? { ...unbounded(`the query gives up to ${String(limit)}`), from: 'query' } : bounded(`the limit of ${String(limit)}`);
 }

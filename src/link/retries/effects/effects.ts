@@ -15,7 +15,8 @@ import { keyOf } from './idempotency.ts';
 import { isForOtherJob } from './job-handlers.ts';
 import { addressText, isHarmlessByName, nameAround } from './question.ts';
 import { secondTime } from './second-time.ts';
-import { hasCallback, isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
+import { madeByName, triedAlone } from './tried-alone.ts';
+import { hasCallback, isByTheWay, isInHandler, isKeptQuiet, isLeftBehind, mayFailAfter } from './unawaited.ts';
 import { isDoneUnlessRecorded, isMadeWhereMissing } from './where-missing.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -58,7 +59,7 @@ interface Search {
 
 /** `again` is the text that each attempt runs anew. */
 export function effectsOf(program: Program, unit: FileUnit, tried: readonly CallEvent[], again: Span): Effects {
-  const search = newSearch(program, { unit, span: again, functions: new Set(), by: 'caller' });
+  const search = newSearch(program, { unit, span: again, functions: new Set(), by: 'caller', alone: triedAlone(program, unit, tried) });
   // Whoever wrote the function around them says what they are for.
   if (tried[0] !== undefined) search.names.push(nameAround(unit, tried[0].function));
   for (const call of tried) followInto(search, { unit, call: requestOf(unit, call) }, tried);
@@ -95,7 +96,8 @@ export function effectsOfFunction(program: Program, fn: FunctionValue, job?: str
 const nothing: Effects = { runs: [], runsKnown: true };
 
 function findEffects(program: Program, fn: FunctionValue, job?: string): Effects {
-  const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), job, by: 'caller' });
+  const alone = triedAlone(program, fn.unit, fn.unit.index.callsOf.get(fn.function) ?? []);
+  const search = newSearch(program, { unit: fn.unit, span: fn.unit.facts.functions[fn.function]?.span ?? [0, 0], functions: new Set([functionKey(fn)]), root: functionKey(fn), job, by: 'caller', alone });
   search.names.push(nameAround(fn.unit, fn.function));
   enter(search, fn, undefined);
   return { runs: [...search.runs.values()], runsKnown: search.known };
@@ -112,7 +114,7 @@ function visit(search: Search, ref: CallRef): void {
     search.known = false;
     return;
   }
-  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, callee);
+  for (const callee of presumedCallees(search.program, ref)) visitCallee(search, ref, (ref.call === search.attempt.alone ? madeByName(ref, callee) : undefined) ?? callee);
 }
 
 function visitCallee(search: Search, ref: CallRef, callee: Callee): void {
@@ -193,7 +195,7 @@ function visitOperation(search: Search, ref: CallRef, callee: Extract<Callee, { 
 }
 
 function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): void {
-  if (isNoEffect(search, callee.library.category)) return;
+  if (isNoEffect(search, callee)) return;
   const names = namesOf(search, ref);
   const found = secondTime(search.program, ref, callee, names, search.attempt.by);
   const effect = found.effect === 'write' && search.afterFailure ? 'unknown' : found.effect;
@@ -223,10 +225,11 @@ function namesOf({ program, names, attempt }: Search, { unit, call }: CallRef): 
 
 const logging = /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End)|\w*([Aa]udit|[Aa]ctivity)Logs?)$/;
 
-/** Undone with its transaction, or a line of a log that is kept in the database: each attempt is meant to write its own. */
-function isNoEffect({ transaction, names, attempt }: Search, category: string): boolean {
+/** Undone with its transaction, or a line of a log that is kept in the database or with the job: each attempt is meant to write its own. */
+function isNoEffect({ transaction, names, attempt }: Search, { library: { category }, name: method }: Extract<Callee, { is: 'operation' }>): boolean {
   // Of a wrapper only its request is asked for.
   if (attempt.by === 'wrapper') return category !== 'http';
+  if (category === 'queue') return method === 'log';
   return category === 'database' && (transaction || names.some((name) => logging.test(name ?? '')));
 }
 
@@ -265,7 +268,15 @@ function followInto(search: Search, ref: CallRef, calls: readonly CallEvent[]): 
   search.afterFailure ||= isCalled && isInHandler(ref);
   search.more ||= mayFailAfter(search.program, ref, calls, isQuiet);
   const mayFail = search.more || !(isLeftBehind(ref.unit, ref.call) || isQuiet(ref));
-  if (mayFail && !isOtherCase(search.program, ref) && !isMadeWhereMissing(search.program, ref) && !(isCalled && isDoneUnlessRecorded(search.program, ref))) visit(search, ref);
+  if (mayFail && isDoneAgain(search, ref, isCalled)) visit(search, ref);
   search.more = more;
   search.afterFailure = afterFailure;
+}
+
+function isDoneAgain(search: Search, ref: CallRef, isCalled: boolean): boolean {
+  if (isOtherCase(search.program, ref) || isMadeWhereMissing(search.program, ref) || (isCalled && isDoneUnlessRecorded(search.program, ref))) return false;
+  // A notice that a helper of a helper sends is mostly about this very attempt.
+  const isNotice = isCalled && search.within.length > 1 && isByTheWay(ref.unit, ref.call);
+  search.known &&= !isNotice;
+  return !isNotice;
 }

@@ -14,6 +14,7 @@ import { isLastTurn } from '../judge/attempts.ts';
 import { failureOf } from '../tried/failure-test.ts';
 import type { Turn } from '../turns/turn.ts';
 import { withPresumed } from '../tried/presumed.ts';
+import { afterWrite } from './ended-by-write.ts';
 
 export interface Loop {
   readonly unit: FileUnit;
@@ -84,7 +85,8 @@ export function pathsOf(program: Program, loop: Loop): LoopPaths {
   const { unit, region } = loop;
   const scope = { program, unit, function: loop.function, body: loop.turn.body ?? region.span };
   const meaning = meaningOf(scope);
-  const walked = new PathWalk(meaning);
+  const head = region.test === undefined ? [] : atomsOf(unit.facts, region.test, true);
+  const walked = new PathWalk({ ...meaning, written: (path, node) => afterWrite(unit, head, meaning.written(path, node), node) });
   const passes = (path: Path) => (region.test === undefined ? path : meaning.assume(path, region.test, true));
   const first = withDeclared(scope, [start]);
   const entered = region.form === 'do' ? first : walked.block(region.head, first).map(passes).filter((path) => path !== undefined);

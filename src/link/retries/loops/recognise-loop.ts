@@ -3,6 +3,7 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import { attemptsOf, countsInHead, type Place } from '../judge/attempts.ts';
 import { asCallersTell, attemptsTold, purposeTold } from '../judge/as-callers-tell.ts';
 import { isRunByEngine } from '../judge/by-engine.ts';
@@ -19,6 +20,7 @@ import { atomsOf } from '../flow/atoms.ts';
 import { testsOf, type Path } from '../flow/path.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { drawsAnother } from './drawn-anew.ts';
+import { triesEachOnce, turnsToNext } from './fails-over.ts';
 import { asksPerson } from '../tried/asks-person.ts';
 import { callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { loopsIn, pathsOf, type Loop, type LoopPaths } from './loop.ts';
@@ -28,18 +30,23 @@ import { withoutOnceOnly } from './once-only.ts';
 import { isPacedByFailure } from './paced.ts';
 import { sameness, type Sameness } from './same-operation.ts';
 import { changedInBranches } from './met-otherwise.ts';
+import { waysWithSameItem } from './same-item.ts';
 import { pagingOf, type Paging } from './same-page.ts';
-import { attemptsUntilDone, reconnectsUntilBack } from './until-done.ts';
+import { uncountedWays } from './uncounted.ts';
+import { attemptsUntilDone, followsStream, reconnectsUntilBack } from './until-done.ts';
 import { triesUntilAnswered, triesUntilFilled } from './until-answered.ts';
 import { isHeldUp } from './until-settled.ts';
 import { reachOfCall } from '../tried/reach.ts';
 import { contains } from '../turns/turn.ts';
+import { pausesFirst } from './pauses-first.ts';
 import { pausesAnyway } from './pauses-anyway.ts';
 
 export interface RetryLoop {
   readonly loop: Loop;
   readonly paths: LoopPaths;
   readonly tried: readonly CallEvent[];
+  /** It goes through a list, and its failing ways are those on which an item stays there. */
+  readonly sameItem?: true;
 }
 
 export function retryLoopsIn(program: Program, unit: FileUnit): readonly RetryLoop[] {
@@ -50,15 +57,29 @@ function retryLoop(program: Program, loop: Loop): RetryLoop | undefined {
   const paths = withoutRepairs(program, loop, pathsOf(program, loop));
   if (paths.failing.length === 0) return undefined;
   const tried = triedCalls(program, loop.unit, paths.failing);
-  return tried.some(({ span }) => contains(loop.region.span, span)) && isRetry(program, loop, paths, tried) ? { loop, paths, tried } : undefined;
+  if (!tried.some(({ span }) => contains(loop.region.span, span))) return undefined;
+  if (isRetry(program, loop, paths, tried)) return { loop, paths, tried };
+  const failing = waysWithSameItem(loop, paths.failing);
+  return failing.length === 0 || isInProcess(program, loop, paths, tried) ? undefined : { loop, paths: { ...paths, failing, leaves: true }, tried, sameItem: true };
 }
 
 function withoutRepairs(program: Program, loop: Loop, paths: LoopPaths): LoopPaths {
-  return { ...paths, failing: withoutOnceOnly(loop, paths.failing.filter((path) => !isPutRight(program, loop.unit, path) && !forgets(program, loop.unit, path))) };
+  const own = paths.clean.length === 0 || countsRounds(program, loop, paths) ? paths.failing : paths.failing.filter((path) => !isOfInnerLoop(loop, path));
+  return { ...paths, failing: withoutOnceOnly(loop, own.filter((path) => !isPutRight(program, loop.unit, path) && !forgets(program, loop.unit, path) && !turnsToNext(loop, path))) };
+}
+
+/** By the name of its counter, or by pausing until it may leave, a number of times. */
+function countsRounds(program: Program, loop: Loop, { leaves, failing }: LoopPaths): boolean {
+  return asksAttempts(loop.unit, loop.region.test ?? -1) || (leaves && failing.every(({ waits }) => waits.length > 0) && countsInHead(program, loop.turn, loop, loop.region));
+}
+
+/** A loop within has caught it, and tries again or goes on: the one around it, which goes round after a success too, does not do so for that. */
+function isOfInnerLoop({ region }: Loop, { failure }: Path): boolean {
+  return failure?.by === 'catch' && nodesIn(region.body).some((node) => node.kind === 'loop' && contains(node.span, failure.region.span));
 }
 
 function isRetry(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
-  if (isInProcess(program, loop, paths, tried) || triesVariants(loop)) return false;
+  if (isInProcess(program, loop, paths, tried) || triesVariants(loop) || triesEachOnce(loop)) return false;
   const paced = isPacedByFailure(program, loop, paths);
   const paging = pagingOf(loop, paths.failing, tried);
   const same = paced ? 'same' : samenessAfterFailure(program, loop, paths, tried, paging);
@@ -74,7 +95,7 @@ function samenessAfterFailure(program: Program, loop: Loop, paths: LoopPaths, tr
 }
 
 function isRetryByItsWays(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
-  if (paths.clean.length === 0 || reconnectsUntilBack(loop, paths)) return true;
+  if (paths.clean.length === 0 || reconnectsUntilBack(loop, paths) || followsStream(loop, paths, tried)) return true;
   return (same === 'same' && attemptsUntilDone(program, loop, paths, tried)) || isRetryAmongOtherTurns(program, loop, paths, tried, same);
 }
 
@@ -86,16 +107,22 @@ function isInProcess(program: Program, { unit, function: id }: Loop, { failing }
 }
 
 function isPoll(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
-  return isNamedAsPoll(loop, paths) || [isNotThereYet, isPerhapsReady, isProbe].some((is) => is(program, loop.unit, paths.failing, tried));
+  return isNamedAsPoll(loop, paths) || pausesFirst(program, loop, paths, tried) || [isNotThereYet, isPerhapsReady, isProbe].some((is) => is(program, loop.unit, paths.failing, tried));
 }
 
 /** It goes round without a failure too. */
 function isRetryAmongOtherTurns(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[], same: Sameness): boolean {
   if (same === 'counter' || loop.region.over !== undefined || (waitsEitherWay(paths) && asksOn(program, loop, paths)) || pausesAnyway(program, loop, paths, tried)) return false;
-  if (paths.leaves && !goesOnAlike(loop, paths) && attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by === 'count') return true;
+  if (isCountedAsAttempts(program, loop, paths)) return true;
   if (endsWithSuccess(program, loop, paths, tried)) return true;
   // A worker's main loop goes round either way; one that connects, and counts no turns, keeps something alive. An iterator gives the next item.
   return loop.unit.facts.functions[loop.function]?.name !== 'next' && tried.some((call) => connects(loop.unit, call)) && !countsInHead(program, loop.turn, loop, loop.region);
+}
+
+/** A count that only keeps a main loop from running away is none of attempts: those are called so, or are paused after. */
+function isCountedAsAttempts(program: Program, loop: Loop, paths: LoopPaths): boolean {
+  if (!paths.leaves || goesOnAlike(loop, paths) || attemptsOf(program, loop.turn, loop, paths.failing, loop.region).by !== 'count') return false;
+  return paths.failing.some(({ waits }) => waits.length > 0) || speaksOfAttempts(loop, paths);
 }
 
 function endsWithSuccess(program: Program, loop: Loop, paths: LoopPaths, tried: readonly CallEvent[]): boolean {
@@ -122,16 +149,17 @@ function isBorne({ failure }: Path): boolean {
   return failure?.by === 'catch' && failure.region.catch?.body.every(({ kind }) => kind === 'write') === true;
 }
 
-export function describeLoop(program: Program, { loop, paths, tried }: RetryLoop): RetryConstruct {
+export function describeLoop(program: Program, { loop, paths, tried, sameItem }: RetryLoop): RetryConstruct {
   const { unit, region, turn } = loop;
   const paging = pagingOf(loop, paths.failing, tried);
-  const boundAt = (at: Place) => (paging === undefined ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, paging.failing));
+  const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
+  const pastHead = paging?.failing ?? (sameItem ? paths.failing : uncountedWays(loop, paths.failing, purpose));
+  const boundAt = (at: Place) => (paging === undefined && pastHead.length === 0 ? attemptsOf(program, turn, at, paths.failing, region) : attemptsOf(program, turn, at, pastHead));
   const { attempts: bound, shutdown } = boundAt(loop);
   const attempts = attemptsTold(program, unit, loop.function, bound, (frame) => boundAt({ unit, frame }).attempts);
   const own = delayOf(program, turn, loop, paths.failing);
   const { delay, jitter } = asCallersTell(program, unit, loop.function, own, (frame) => delayOf(program, turn, { unit, frame }, paths.failing));
   const byEngine = tried.some((call) => isRunByEngine(program, unit, call));
-  const purpose = purposeTold(program, unit, loop.function, purposeOf(program, unit, tried, paths.failing), tried);
   const retries = errorsRetried(program, unit, paths.failing);
   const effects = effectsOf(program, unit, tried, region.span);
   return {

@@ -6,7 +6,7 @@ import { calledName } from '../../calls/words.ts';
 import { once, type Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
-import { walk } from '../../tree/walk.ts';
+import { nodesIn } from '../../tree/nodes.ts';
 import type { Frame, Ref } from '../../values/abstract.ts';
 import { effectsOf } from '../effects/effects.ts';
 import { isRefuted } from '../flow/assume.ts';
@@ -29,8 +29,9 @@ import { reachOfCall } from '../tried/reach.ts';
 import { callsBehind, callsIn, triedCalls } from '../tried/tried-calls.ts';
 import { contains, parameterKey, type Turn } from '../turns/turn.ts';
 import { argumentAt, waitsOf } from '../waits/wait.ts';
+import { unlessAtOnce } from './at-once.ts';
 import { beginsAfresh } from './begins-afresh.ts';
-import { circlesIn, encloses, type Circle } from './circles.ts';
+import { circlesIn, encloses, isBetweenFunctions, type Circle } from './circles.ts';
 import { servesLoop } from './serves-a-loop.ts';
 import { isImpossible } from './impossible.ts';
 import { frameOver } from './handed-over.ts';
@@ -66,9 +67,9 @@ function findRecursive(program: Program, unit: FileUnit): readonly RecursiveRetr
   for (const circle of circlesIn(program, unit)) {
     const paths = presumedRound(program, unit, circle, ways.through(circle)).map((path) => (isRefuted({ program, unit, function: circle.start }, path) ? { ...path, failure: undefined } : path)).filter((path) => !isPutRight(program, unit, path) && !isOvertaken(program, unit, path) && !isImpossible(program, unit, circle, path) && !leavesOut(program, unit, circle, path) && !makesMissing(program, unit, circle, path));
     const failing = paths.filter(({ failure }) => failure !== undefined);
-    if (failing.length < paths.length && !isPutOff(program, unit, circle)) periodic.add(circle.start);
+    if (failing.length < paths.length && !isBetweenFunctions(unit, circle) && !isPutOff(program, unit, circle)) periodic.add(circle.start);
     const retry = failing.length > 0 && (failing.length === paths.length || isNoPoll(unit, circle, paths)) ? retryOf(program, unit, circle, failing) : undefined;
-    if (retry !== undefined) candidates.push(retry);
+    if (retry !== undefined && (!isBetweenFunctions(unit, circle) || isPaced(program, retry))) candidates.push(retry);
   }
   for (const retry of candidates) {
     const call = retry.circle.closing.call;
@@ -160,11 +161,9 @@ function decidesFirst(program: Program, unit: FileUnit, { start, chain, closing 
   const isFar = chain.length > 2 && !chain.every(({ to }) => encloses(unit, start, to));
   if (isFar && !(isConnecting(unit, start) && isRestarting(unit, closing.from))) return true;
   const call = closing.call?.span[0] ?? 0;
-  let asks = false;
-  walk(unit.facts.functions[closing.from]?.body ?? [], (node) => {
-    if (node.kind === 'await' && node.span[1] < call && waitsOf(program, { unit, id: node.value }).length === 0) asks = true;
-  });
-  return asks;
+  const pauses = nodesIn(unit.facts.functions[closing.from]?.body ?? []).flatMap((node) => (node.kind === 'await' && node.span[1] < call ? [waitsOf(program, { unit, id: node.value }).length > 0] : []));
+  // Who pauses before it connects again has only tidied up.
+  return pauses.includes(false) && !(pauses.includes(true) && isConnecting(unit, start));
 }
 
 // ------------------------------------------------------------------------------------------------ what is tried
@@ -173,7 +172,7 @@ function triedRound(program: Program, unit: FileUnit, circle: Circle, failing: r
   // The request that an interceptor sends again is what is tried.
   const resent = [circle.closing, ...circle.chain].flatMap(({ resends, call }) => (resends === true && call !== undefined ? [call] : []));
   if (resent.length > 0) return resent;
-  if (circle.chain.some(({ how }) => how === 'failed-event') && isEventOfMachine(program, { is: 'function', unit, function: circle.start })) return [];
+  if (circle.chain.some(({ how, from }) => how === 'failed-event' && [circle.start, from].some((id) => isEventOfMachine(program, { is: 'function', unit, function: id })))) return [];
   const own = triedCalls(program, unit, failing);
   const rejected = circle.chain.filter(({ how }) => how === 'rejected').flatMap(({ call }) => chainedBefore(program, unit, call));
   const found = [...new Set([...own, ...rejected])].filter((call) => call !== circle.closing.call && reachOfCall(program, { unit, call }) !== 'local');
@@ -244,8 +243,6 @@ export function timerOf(program: Program, unit: FileUnit, { closing }: Circle): 
   return { duration: own === undefined ? argumentAt(ref, delay?.duration.argument ?? 1) : own.duration, at: locate(unit, call.span) };
 }
 
-const waitsWithin = { kind: 'unknown', reason: 'what is tried again waits by itself' } as const;
-
 function whatOf(how: Invocation['how'], name: string | undefined): string {
   if (how === 'timer') return `the timer that runs ${name ?? 'it'} again`;
   return how === 'rejected' ? 'the interceptor, which sends the request again' : `${name ?? 'the function'}, which calls itself`;
@@ -261,7 +258,7 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
   const attempts = unlessToldApart(unit, circle, told);
   const judge = (frame?: Frame) => delayOf(program, turn, { unit, frame: frameOver(program, unit, circle, frame) }, failing, timerOf(program, unit, circle));
   const { delay: between, jitter } = asCallersTell(program, unit, circle.start, judge(), judge);
-  const delay = between.kind === 'none' && tried.some((one) => waitsOf(program, { unit, id: one.result }).length > 0) ? waitsWithin : between;
+  const delay = between.kind === 'none' ? (unlessAtOnce(program, retry, attempts) ?? between) : between;
   const byEvent = circle.chain.some((edge) => edge.how === 'failed-event');
   const alone = isOneAtATime(program, unit, circle.start);
   const keeps = byEvent || alone || isConnecting(unit, circle.start);

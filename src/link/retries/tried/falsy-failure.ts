@@ -2,6 +2,7 @@
 import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import { callees } from '../../calls/callee.ts';
 import { callOf } from '../../calls/words.ts';
+import { isLog } from '../../errors/log.ts';
 import { once, type Program } from '../../program/program.ts';
 import { innerBlocks, isRegion } from '../../tree/regions.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
@@ -20,7 +21,13 @@ function handlerGivesFalse(program: Program, from: CallRef): boolean {
   const handler = given && program.evaluate({ ...from, id: given.value });
   if (handler?.is !== 'function') return false;
   const facts = handler.unit.facts.functions[handler.function];
-  return facts !== undefined && returnsIn(facts.body, false).every(({ value }) => value === undefined || isFalse(program, { unit: handler.unit, id: value }));
+  return facts !== undefined && returnsIn(facts.body, false).every(({ value }) => value === undefined || isFalse(program, { unit: handler.unit, id: value }) || isLogged(program, { unit: handler.unit, id: value }));
+}
+
+/** `(error) => log.warn(error)` gives nothing. */
+function isLogged(program: Program, { unit, id }: Ref): boolean {
+  const call = callOf(unit, id);
+  return call !== undefined && isLog(program, unit, call);
 }
 
 function givesFalseOnFailureAlone(program: Program, fn: FunctionValue): boolean {
@@ -41,9 +48,13 @@ function isFalse(program: Program, ref: Ref): boolean {
 
 /** What a request gives as a whole is there; a part of it, or a row that was looked for, need not be. */
 function isSomething(program: Program, ref: Ref): boolean {
+  return isResponse(program, ref) || truthOf(program.evaluate(ref)) === true;
+}
+
+/** What a request over HTTP gives. */
+export function isResponse(program: Program, ref: Ref): boolean {
   const call = callOf(ref.unit, ref.id);
-  const isResponse = call !== undefined && callees(program, { unit: ref.unit, call }).every((one) => one.is === 'operation' && one.library.category === 'http');
-  return isResponse || truthOf(program.evaluate(ref)) === true;
+  return call !== undefined && callees(program, { unit: ref.unit, call }).every((one) => one.is === 'operation' && one.library.category === 'http');
 }
 
 export interface Returned {
