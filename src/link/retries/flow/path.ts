@@ -1,5 +1,6 @@
 /** One way through a body, as far as retries care: whether it has failed, where it waited, which tests it passed. */
-import type { BindingId, CallEvent, Span, TryRegion, ValueId } from '../../../extract/file-facts.ts';
+import type { BindingId, CallEvent, FileFacts, Span, TryRegion, ValueId } from '../../../extract/file-facts.ts';
+import { atomsOf } from './atoms.ts';
 
 /** Why a turn counts as failed. */
 export type Failure =
@@ -38,6 +39,11 @@ export function addTest(path: Path, value: ValueId, truth: boolean): Path {
 
 export function testsOf(path: Path): readonly { readonly value: ValueId; readonly truth: boolean }[] {
   return path.tests.map((test) => ({ value: test >> 1, truth: test % 2 === 1 }));
+}
+
+/** Whether the test has come out so on this way. */
+export function hasPassed(facts: FileFacts, path: Path, test: ValueId, truth: boolean): boolean {
+  return atomsOf(facts, test, truth).every((atom) => path.tests.includes(atom.value * 2 + Number(atom.truth)));
 }
 
 /** Beyond this many ways through, ways that differ in their tests alone are no longer told apart; if that does not help, nor are those that differ in where they waited. */

@@ -3,7 +3,7 @@ import type { ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Atom } from '../flow/atoms.ts';
 import { addTest, type Path } from '../flow/path.ts';
-import { sameValue } from '../flow/same-value.ts';
+import { isWritten, sameValue } from '../flow/same-value.ts';
 import { compareNumbers } from '../turns/compare.ts';
 
 /** The way as one on which the head has been seen to fail; `again = true` in a handler takes that back. */
@@ -25,12 +25,6 @@ function isEndedBy(unit: FileUnit, { value: id, truth }: Atom, write: WriteEvent
   const [test, given] = [unit.facts.values[id], unit.facts.values[write.value]];
   if (test?.kind === 'binary') return outcome(unit, write.value, test.operator, test.right) === !truth;
   return given?.kind === 'constant' && Boolean(given.value) !== truth;
-}
-
-function isWritten(unit: FileUnit, id: ValueId, { target }: WriteEvent): boolean {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'merge' || value?.kind === 'variable') return target.kind === 'binding' && target.binding === value.binding;
-  return value?.kind === 'member' && target.kind === 'member' && value.property === target.property && sameValue(unit, value.object, target.object);
 }
 
 /** Of two constants, or of a thing and itself. */

@@ -3,8 +3,8 @@ import type { Block, CallEvent, Node, TryRegion, ValueId } from '../../../extrac
 import { calledName, callOf, receiverOf } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { nodesIn } from '../../tree/nodes.ts';
-import { atomsOf, type Atom } from '../flow/atoms.ts';
-import { testsOf, type Path } from '../flow/path.ts';
+import { atomsOf } from '../flow/atoms.ts';
+import { hasPassed, type Path } from '../flow/path.ts';
 import { sameValue } from '../flow/same-value.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop } from './loop.ts';
@@ -26,14 +26,13 @@ function asksLength(unit: FileUnit, id: ValueId): boolean {
 function keepsItem(loop: Loop, path: Path): boolean {
   const tried = path.failure?.by === 'catch' && contains(loop.region.span, path.failure.region.span) ? path.failure.region : undefined;
   if (tried === undefined) return false;
-  const done = eventsOn(loop.unit, tried.catch?.body ?? [], testsOf(path));
+  const done = eventsOn(loop.unit, tried.catch?.body ?? [], path);
   return done.some((node) => putsBack(loop, node) || stepsBack(loop, node)) || isTakenOffLast(loop, tried);
 }
 
-/** What the block does on a way that has passed these tests. */
-function eventsOn(unit: FileUnit, block: Block, passed: readonly Atom[]): Block {
-  const holds = (test: ValueId, truth: boolean) => atomsOf(unit.facts, test, truth).every((atom) => passed.some((one) => one.value === atom.value && one.truth === atom.truth));
-  return block.flatMap((node) => (node.kind === 'branch' ? eventsOn(unit, holds(node.test, true) ? node.then : holds(node.test, false) ? node.else : [], passed) : [node]));
+/** What the block does on this way. */
+function eventsOn(unit: FileUnit, block: Block, path: Path): Block {
+  return block.flatMap((node) => (node.kind === 'branch' ? eventsOn(unit, hasPassed(unit.facts, path, node.test, true) ? node.then : hasPassed(unit.facts, path, node.test, false) ? node.else : [], path) : [node]));
 }
 
 const isTaking = (unit: FileUnit, call: CallEvent) => /^(shift|pop|splice)$/.test(calledName(unit, call) ?? '');

@@ -7,7 +7,7 @@ import { walk } from '../../tree/walk.ts';
 import { partsOf } from '../../values/heights.ts';
 import { atomsOf } from '../flow/atoms.ts';
 import type { Path } from '../flow/path.ts';
-import { sameValue } from '../flow/same-value.ts';
+import { isWritten } from '../flow/same-value.ts';
 import { callsBehind } from '../tried/tried-calls.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop } from './loop.ts';
@@ -50,11 +50,9 @@ function writesIn(block: Block): readonly Write[] {
 }
 
 function reads(unit: FileUnit, id: ValueId, write: Write, depth: number): boolean {
-  const { target } = write;
   const value = unit.facts.values[id];
   if (value === undefined || depth > 6) return false;
-  if (value.kind === 'merge' || value.kind === 'variable') return target.kind === 'binding' && target.binding === value.binding;
-  if (value.kind === 'member' && target.kind === 'member') return value.property === target.property && sameValue(unit, value.object, target.object);
+  if (value.kind === 'merge' || value.kind === 'variable' || (value.kind === 'member' && write.target.kind === 'member')) return isWritten(unit, id, write);
   const parts = value.kind === 'object' ? value.members.flatMap((member) => ('value' in member ? [member.value] : [])) : partsOf(value, unit.facts.calls);
   return parts.some((part) => reads(unit, part, write, depth + 1));
 }

@@ -2,8 +2,7 @@
 import type { BindingId, BranchRegion, Node, WriteEvent } from '../../../extract/file-facts.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { walk } from '../../tree/walk.ts';
-import { atomsOf } from '../flow/atoms.ts';
-import { testsOf, type Path } from '../flow/path.ts';
+import { hasPassed, type Path } from '../flow/path.ts';
 import { variablesIn } from '../judge/attempts.ts';
 import { contains } from '../turns/turn.ts';
 import type { Loop } from './loop.ts';
@@ -14,10 +13,9 @@ export function uncountedWays(loop: Loop, failing: readonly Path[], purpose: Ret
   if (counter === undefined) return [];
   const skipping: BranchRegion[] = [];
   walk(loop.region.body, (node) => node.kind === 'branch' && leavesUncounted(loop, counter, node) && skipping.push(node));
-  const passes = (path: Path, { test }: BranchRegion) => atomsOf(loop.unit.facts, test, true).every((atom) => testsOf(path).some(({ value, truth }) => value === atom.value && truth === atom.truth));
   const isOfCounter = (test: number) => variablesIn(loop.unit, test >> 1, 0).includes(counter);
   // A count that stands still passes its tests for ever.
-  return failing.filter((path) => skipping.some((branch) => passes(path, branch))).map((path) => ({ ...path, tests: path.tests.filter((test) => !isOfCounter(test)) }));
+  return failing.filter((path) => skipping.some(({ test }) => hasPassed(loop.unit.facts, path, test, true))).map((path) => ({ ...path, tests: path.tests.filter((test) => !isOfCounter(test)) }));
 }
 
 /** Of a head that asks for nothing else. */
