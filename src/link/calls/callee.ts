@@ -156,8 +156,10 @@ function isWanted(value: Abstract, wanted: string | { readonly kind: string }): 
   return optionsOf(value).some((one) => one.is === 'library' && one.kind === wanted.kind);
 }
 
+/** Not in `retry(() => load(), given)`: the callback has come first. */
 function lastMayBeFunction(program: Program, ref: CallRef): boolean {
   const last = argument(program, ref, -1);
+  if (last?.is !== 'function' && argument(program, ref, 0)?.is === 'function') return false;
   return last !== undefined && optionsOf(last).some((value) => mayBeFunction(ref, value));
 }
 

@@ -7,7 +7,7 @@ import { constructionsOf } from './constructions.ts';
 type FieldWrite = FieldFacts['writes'][number];
 
 export function asConstructed(program: Program, instance: InstanceValue, value: Abstract, write?: FieldWrite): Abstract {
-  if (value.is === 'choice' && write !== undefined) return asChosen(program, instance, value, write);
+  if (write !== undefined && partsOf(program, value).some((one) => isGiven(instance, one) && one.function === write.function)) return asWritten(program, instance, value, write);
   if (!isGiven(instance, value)) return value;
   const creations = constructionsOf(program, instance.unit, instance.class);
   if (creations.length === 0) return value;
@@ -19,13 +19,19 @@ function isGiven(instance: InstanceValue, value: Abstract): value is ParameterVa
   return value.is === 'parameter' && value.unit === instance.unit && value.function === instance.unit.facts.classes[instance.class]?.constructor_;
 }
 
-/** `this.options = options?.request ?? defaults`: which of them it is, each construction tells. */
-function asChosen(program: Program, instance: InstanceValue, value: Extract<Abstract, { is: 'choice' }>, { value: id, function: by }: FieldWrite): Abstract {
-  const given = value.options.find((one) => isGiven(instance, one));
-  if (given?.is !== 'parameter' || by !== given.function) return value;
+/** What a value is put together of: `options?.request ?? defaults`, `{ ...defaults, ...options }`. */
+function partsOf(program: Program, value: Abstract): readonly Abstract[] {
+  if (value.is !== 'object') return value.is === 'choice' ? value.options : [];
+  const literal = value.ref.unit.facts.values[value.ref.id];
+  const spreads = literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'spread') : [];
+  return spreads.flatMap(({ value: id }) => optionsOf(program.evaluate({ ...value.ref, id })));
+}
+
+/** What comes of it, each construction tells. */
+function asWritten(program: Program, instance: InstanceValue, value: Abstract, { value: id, function: by }: FieldWrite): Abstract {
   const fn = { is: 'function', unit: instance.unit, function: by } as const;
   const frames = constructionsOf(program, instance.unit, instance.class).map((creation) => program.frame(fn, creation));
-  return frames.length === 0 ? value : choose(frames.map((frame) => (frame === undefined ? value : program.evaluate({ unit: instance.unit, id, frame }))), value.fallback);
+  return frames.length === 0 ? value : choose(frames.map((frame) => (frame === undefined ? value : program.evaluate({ unit: instance.unit, id, frame }))), value.is === 'choice' && value.fallback);
 }
 
 function throughPath(program: Program, creation: CallRef, fn: FunctionValue, value: ParameterValue): Abstract {
