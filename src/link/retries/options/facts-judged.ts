@@ -160,9 +160,9 @@ function shaped(asked: Asked): readonly Part[] | undefined {
   const { shape } = asked.facts.delay;
   if (shape === undefined) return undefined;
   if (writtenAt(asked.program, asked.options, shape.path).written.some(isSetting)) return [{ delay: { kind: 'unknown', reason: 'a setting names its shape' }, random: 'unknown' }];
-  const { written } = at(asked, shape.path);
+  const { written, open } = at(asked, shape.path);
   const named = written.map(({ value }) => nameOf(value)).filter((name) => name !== undefined);
-  if (named.length === 0) return written.some(({ value }) => isUnseen(value)) || isGivenWhole(asked) ? [{ delay: outside, random: 'unknown' }] : undefined;
+  if (named.length === 0) return open || written.some(({ value }) => isUnseen(value)) || isGivenWhole(asked) ? [{ delay: outside, random: 'unknown' }] : undefined;
   return named.map((name): Part => {
     if (lacksBase(asked) && [...shape.growing, ...shape.constant].includes(name)) return { delay: { kind: 'none' } };
     if (shape.growing.includes(name)) return flattened(asked, { kind: 'growing', shape: 'exponential' });

@@ -6,10 +6,11 @@ import type { Abstract, ParameterValue } from '../../values/abstract.ts';
 
 /** Callers that are asked; a helper that more than these use is known to give its options to many. */
 const most = 40;
+const called = new Set<string | undefined>(['function', 'arrow', 'method']);
 
 /** `mayHold` says whether an argument holds the option, or may. */
 export function isLeftOutByCallers(program: Program, { unit, function: id, index, path }: ParameterValue, mayHold: (given: Abstract) => boolean): boolean {
-  if (path.length > 0 || unit.facts.functions[id]?.kind !== 'function') return false;
+  if (path.length > 0 || !called.has(unit.facts.functions[id]?.kind)) return false;
   // In an open world the callers of other files are not in sight.
   if (program.files === undefined && !isPrivate(unit, id)) return false;
   const callers = callersOf(program, { is: 'function', unit, function: id });
