@@ -171,7 +171,7 @@ function methodsIn(program: Program, written: readonly Abstract[]): readonly str
 }
 
 /** A delay function that does not look at what the library has decided repeats everything. */
-function decidesAlone(program: Program, { facts, options }: OptionSite): boolean {
+export function decidesAlone(program: Program, { facts, options }: OptionSite): boolean {
   const { computed, computedFrom } = facts.delay;
   if (computed === undefined || computedFrom === undefined) return false;
   return writtenAt(program, options, computed).written.some(({ value }) => value.is === 'function' && !readsMember(value, computedFrom));

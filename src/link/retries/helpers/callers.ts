@@ -11,6 +11,7 @@ import { isPickedByHelper } from '../effects/picked-by-options.ts';
 import { withoutRecords } from '../effects/repeated.ts';
 import { reachOfFunction, furthest } from '../tried/reach.ts';
 import { lifetimeOf } from '../judge/lifetime.ts';
+import { isPacedAsPoll } from '../judge/names.ts';
 import { isToldRefusals, tellsRefusals } from './told-statuses.ts';
 import { errorsPicked } from './errors-picked.ts';
 import { callbackAt, helpersAt, waitsForLock, type Helper, type Judgement } from './helper.ts';
@@ -35,14 +36,14 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
   const run = given.filter((one) => one.is === 'function');
   // A function that hands on its own parameter is a helper itself.
   if (frame === undefined || given.some((one) => one.is === 'parameter')) return undefined;
-  const purpose = purposeOfRun(program, helper, run);
+  const { only, byList, conflicts } = errorsPicked(program, ref, fn);
+  const purpose = isPacedAsPoll(ref) ? undefined : purposeOfRun(program, helper, run, conflicts);
   if (purpose === undefined) return undefined;
   const all = run.map((one) => effectsOfFunction(program, one)).reduce(joinEffects, { runs: [], runsKnown: run.length > 0 });
   const name = fn.unit.facts.functions[fn.function]?.name ?? 'the helper';
   // What an attempt that failed has written is rolled back.
   const effects = /transaction/i.test(name) ? withoutRecords(all) : all;
   const own = helper.judge(undefined);
-  const { only, byList } = errorsPicked(program, ref, fn);
   const here = forCaller(own, helper.judge(frame), name);
   return {
     location: locate(ref.unit, ref.call.span),
@@ -62,10 +63,11 @@ function callerAt(program: Program, ref: CallRef, fn: FunctionValue, helper: Hel
 }
 
 /** Undefined: it is a poll, or waits for a lock that is not seen to lie outside this process. */
-function purposeOfRun(program: Program, helper: Helper, run: readonly FunctionValue[]): RetryConstruct['purpose'] | undefined {
+function purposeOfRun(program: Program, helper: Helper, run: readonly FunctionValue[], conflicts: boolean): RetryConstruct['purpose'] | undefined {
   if (run.length > 0 && run.every(asksWhether)) return undefined;
   const reach = furthest(run.map((one) => reachOfFunction(program, one)));
   if (waitsForLock(helper) || (run.length > 0 && run.every((one) => onlyTakesLock(program, one)))) return reach === 'remote' ? 'contention' : undefined;
+  if (conflicts) return 'local-conflict';
   return reach === 'remote' ? 'remote' : 'unknown';
 }
 

@@ -4,6 +4,7 @@ import { callees } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
 import { onceFor, type Program } from '../../program/program.ts';
 import { optionsOf, type CallRef, type FunctionValue } from '../../values/abstract.ts';
+import { picksConflicts } from '../judge/purpose.ts';
 import { wordsOfBody } from '../judge/words.ts';
 import { helpersOf } from './helper.ts';
 
@@ -12,11 +13,16 @@ export interface Picked {
   readonly only: string | undefined;
   /** A list that is out of sight says which go round. */
   readonly byList: boolean;
+  /** The caller's own predicate asks for conflicts alone. */
+  readonly conflicts: boolean;
 }
 
 export function errorsPicked(program: Program, ref: CallRef, fn: FunctionValue): Picked {
-  const words = [...given(program, ref).flatMap((one) => wordsOfBody(program, one.unit, one.function, 0)), ...wordsAsked(program, fn)];
+  const predicates = given(program, ref);
+  const told = predicates.flatMap((one) => wordsOfBody(program, one.unit, one.function, 0));
+  const words = [...told, ...wordsAsked(program, fn)];
   return {
+    conflicts: picksConflicts(program, told, predicates),
     only: [...program.catalog.terms('own-error')].find(([name]) => words.includes(name))?.[1].id,
     byList: words.some((word) => word === 'includes' || word === 'has') && !words.some((word) => code.test(word)),
   };

@@ -12,6 +12,7 @@ import { isPresumed, testsOf, type Path } from '../flow/path.ts';
 import { boundOf, firstTurnBound, type Bound } from '../turns/bound.ts';
 import type { Turn } from '../turns/turn.ts';
 import { partsOf } from '../../values/heights.ts';
+import { notedAsTried } from './noted.ts';
 import { countedElsewhere, endedElsewhere, skippedOnNews } from './perhaps-bound.ts';
 
 /** Where the code stands, seen from one call chain. */
@@ -30,7 +31,7 @@ export function attemptsOf(program: Program, turn: Turn, at: Place, failing: rea
   const hasLimit = seen.some((bounds) => bounds.length > 0);
   const perPath = failing.map((path, index) => {
     const bounds = seen[index] ?? [];
-    const open = bounds.length > 0 ? undefined : decidedWithin(program, turn, at, path) ?? countedElsewhere(program, turn, at, path, failing) ?? endedElsewhere(program, turn, at, path, failing) ?? (hasLimit ? skippedOnNews(at.unit, path) : undefined);
+    const open = bounds.length > 0 ? undefined : decidedWithin(program, turn, at, path) ?? notedAsTried(at.unit, path, region) ?? countedElsewhere(program, turn, at, path, failing) ?? endedElsewhere(program, turn, at, path, failing) ?? (hasLimit ? skippedOnNews(at.unit, path) : undefined);
     return open === undefined ? bounds : [open];
   });
   const shutdown = perPath.some((bounds) => bounds.some(({ by }) => by === 'shutdown'));

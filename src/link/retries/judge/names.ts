@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { calledName, wordsWithin } from '../../calls/words.ts';
 import type { FileUnit } from '../../program/unit.ts';
+import type { CallRef } from '../../values/abstract.ts';
 
 const polls = /^(wait|await)(?=[A-Z_]|$)|^poll|Poll|^until(?=[A-Z]|$)|(Ready|Readiness|Healthy)$/;
 /** `waitAndRetry`, `waitForLock`, `markReady`. */
@@ -16,6 +17,15 @@ export function isPollName(unit: FileUnit, id: FunctionId): boolean {
     if (at.name !== undefined) return polls.test(at.name) && !retrying.test(at.name);
   }
   return false;
+}
+
+const polling = /^poll|Poll|(^|_)POLL/;
+const pace = /delay|interval|minTimeout|retries|attempts/i;
+
+/** `{ delay: settings.pollIntervalMs }`: whoever wrote the options takes it for a poll. */
+export function isPacedAsPoll({ unit, call }: CallRef): boolean {
+  const members = call.arguments.map(({ value }) => unit.facts.values[value]).flatMap((value) => (value?.kind === 'object' ? value.members : []));
+  return members.some((member) => member.kind === 'property' && pace.test(member.key) && wordsWithin(unit, member.value).some((word) => polling.test(word)));
 }
 
 export const attempting = /[aA]ttempt|([rR]et|^t|_t|T)r(y|ies)/;

@@ -19,7 +19,7 @@ import { handsOutConnection } from './hands-out-connection.ts';
 import { connects, isConnecting } from './names.ts';
 import { isMadeOfAnswer } from './own-errors.ts';
 import { isVersionedWrite } from './versioned-write.ts';
-import { conflicts, isOnMachine, overtaken, wordsIn, wordsOf, wordsOfBody } from './words.ts';
+import { conflicts, isDenial, isOnMachine, overtaken, wordsIn, wordsOf, wordsOfBody } from './words.ts';
 
 const nothingDone = /^(401|403|404|413|415|422|429|ECONNREFUSED|ENOTFOUND|EAI_AGAIN)$|rate_?limit|too_?many_?requests|throttl|Unauthori[sz]ed|not_?authori[sz]ed|TokenExpired/i;
 
@@ -71,9 +71,9 @@ const transient = /^(429|503|ECONNREFUSED)$|rate_?limit|too_?many_?requests|thro
 
 /** One kind of failure was put right before the next turn, which therefore is not the same again; or nobody else has failed. New credentials may be refused like the old. */
 export function isPutRight(program: Program, unit: FileUnit, path: Path): boolean {
-  if (path.failure?.by !== 'catch') return false;
+  if (path.failure === undefined) return false;
   const words = wordsOf(program, unit, path);
-  return (path.repaired && path.waits.length === 0 && words.some((word) => word !== '') && !words.some(mayLast)) || isOnMachine(words);
+  return (path.failure.by === 'catch' && path.repaired && path.waits.length === 0 && words.some((word) => word !== '') && !words.some(mayLast)) || isOnMachine(words);
 }
 
 /** It is the peer's to put right. */
@@ -127,16 +127,19 @@ export function errorsByPredicate({ program, facts, options }: Asked): { readonl
     return ref === undefined ? [] : wordsIn(program, ref.unit, ref.id, 0);
   });
   const isNamed = words.some((word) => conflicts.test(word));
-  // Where a duplicate ends it, the peer knows the second time from the first.
-  const conflict = isNamed && !words.some((word) => outage.test(word)) && !found.some(({ value }) => value.is === 'function' && leavesOutOnly(program, value));
-  return { retries: isNamed ? 'nothing-done' : 'some', conflict };
+  return { retries: isNamed ? 'nothing-done' : 'some', conflict: picksConflicts(program, words, found.map(({ value }) => value).filter((value) => value.is === 'function')) };
+}
+
+/** Whether predicates with these words let conflicts go round, and no outage. Where a duplicate ends it, the peer knows the second time from the first. */
+export function picksConflicts(program: Program, words: readonly string[], predicates: readonly FunctionValue[]): boolean {
+  return words.some((word) => conflicts.test(word)) && !words.some((word) => outage.test(word)) && !predicates.some((one) => leavesOutOnly(program, one));
 }
 
 /** `(error) => !isDuplicate(error)`: what it names does not go round, and all else does. */
 function leavesOutOnly(program: Program, { unit, function: id }: FunctionValue): boolean {
   const facts = unit.facts.functions[id];
   const last = facts === undefined ? undefined : returnsOf(program, facts).at(-1)?.value;
-  return last !== undefined && atomsOf(unit.facts, last, true).every(({ value, truth }) => !truth || isYes(unit, value));
+  return last !== undefined && atomsOf(unit.facts, last, true).every(({ value, truth }) => truth === isDenial(unit, value) || isYes(unit, value));
 }
 
 function isYes({ facts: { values } }: FileUnit, id: ValueId): boolean {

@@ -8,6 +8,7 @@ import { optionAt } from '../../library/option-path.ts';
 import type { Program } from '../../program/program.ts';
 import { locate, type FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
+import { isPacedAsPoll } from '../judge/names.ts';
 import { errorsByPredicate } from '../judge/purpose.ts';
 import { pollsBy, repeatedBy, repeatsNone, staysHere } from '../effects/repeated.ts';
 import { attemptsOrEnd } from './ended-by-predicate.ts';
@@ -20,6 +21,7 @@ import { asCallsSay, asJobsSay } from './jobs-in-sight.ts';
 import { isRefused } from './refused.ts';
 import { overrules } from './overrules.ts';
 import { askingOption, callSpan, isIn } from './place.ts';
+import { isWriteSentOnce } from './sent-once.ts';
 import { askedOf, optionSites, type OptionSite } from './site.ts';
 import { writtenAt } from './written.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -40,7 +42,7 @@ export function constructsAt(program: Program, unit: FileUnit, ref: CallRef, wit
 
 /** Nothing remote is tried again for having failed. */
 function isNone(program: Program, site: OptionSite): boolean {
-  return staysHere(program, site) || pollsBy(program, site) || isOff(program, site) || isRefused(program, site) || repeatsNone(program, site);
+  return [staysHere, pollsBy, isOff, isRefused, repeatsNone].some((is) => is(program, site)) || (site.explicit && isPacedAsPoll(site.ref));
 }
 
 /** `reconnectPeriod: 0`. */
@@ -60,6 +62,7 @@ export function describe(program: Program, unit: FileUnit, span: Span, site: Opt
     ...asCallsSay(program, site),
     ...((notified ?? construct).attempts.kind === 'endless' ? endedStream(site.ref) : {}),
     ...repeatedBy(program, site),
+    ...(isWriteSentOnce(program, site) ? { attempts: { kind: 'finite', by: 'count', count: 1 } } : {}),
     ...(addsNoAttempt(site, construct) ? { asUnasked: true } : {}),
     ...(overrules(program, site) ? { overrules: { location: locate(site.ref.unit, site.ref.call.span), callee: calleeName(site.ref.unit, site.ref.call) } } : {}),
   };

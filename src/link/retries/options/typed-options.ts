@@ -2,6 +2,7 @@
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import type { TypeFacts, ValueId } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
+import { callsTo } from '../../calls/search.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
@@ -9,12 +10,22 @@ import type { Abstract } from '../../values/abstract.ts';
 import { constructOf, formByFacts } from './describe.ts';
 import { askingOption, isIn } from './place.ts';
 import type { Meant } from './shapes.ts';
+import { optionSites } from './site.ts';
 
 export function typedOptions(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   return typedValues(program, unit).flatMap(({ type, value }) => {
     const [library] = librariesOf(program, unit, type);
     const options = library === undefined ? undefined : program.evaluate({ unit, id: value });
     return library === undefined || options?.is !== 'object' ? [] : constructsIn(program, unit, library, options);
+  }).filter(({ location }) => !isSeenToArrive(program, unit, location.start.offset));
+}
+
+/** A helper of the library that is called with the option is the site, and the option is none beside it. */
+function isSeenToArrive(program: Program, unit: FileUnit, offset: number): boolean {
+  const sites = callsTo(program, unit, 'operation').flatMap((call) => optionSites(program, { unit, call }));
+  return sites.some((site) => {
+    const option = site.explicit ? askingOption(program, site) : undefined;
+    return option !== undefined && isIn(unit, option) && option.span[0] === offset;
   });
 }
 

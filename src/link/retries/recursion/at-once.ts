@@ -5,13 +5,22 @@ import type { Delay, RetryConstruct } from '../../program-facts.ts';
 import { connects } from '../judge/names.ts';
 import { waitsOf } from '../waits/wait.ts';
 import type { Circle } from './circles.ts';
+import type { Invocation } from './invocations.ts';
 import type { RecursiveRetry } from './recognise.ts';
 
 export function unlessAtOnce(program: Program, { unit, circle, tried }: RecursiveRetry, attempts: RetryConstruct['attempts']): Delay | undefined {
   if (tried.some((one) => waitsOf(program, { unit, id: one.result }).length > 0)) return { kind: 'unknown', reason: 'what is tried again waits by itself' };
   if (attempts.kind === 'finite' && attempts.by === 'count') return undefined;
-  if (circle.chain.some(({ how }) => how === 'failed-event')) return listensOnceThere(unit, circle) ? { kind: 'unknown', reason: 'a connection that is not made is not asked for again' } : undefined;
+  if (circle.chain.some(({ how }) => how === 'failed-event') && listensOnceThere(unit, circle)) return { kind: 'unknown', reason: 'a connection that is not made is not asked for again' };
+  if (isHandedAway(unit, circle)) return { kind: 'unknown', reason: 'the next attempt is handed to a function that may put it off' };
   return goesByOthers(unit, circle) ? { kind: 'unknown', reason: 'the functions on the way round may go on to other work' } : undefined;
+}
+
+/** `later(() => open(), pause)` after the failure, where `later` is not seen to call what it is given. */
+function isHandedAway({ facts: { values } }: FileUnit, { chain, closing }: Circle): boolean {
+  const failed = chain.findLastIndex(({ how }) => how === 'failed-event' || how === 'rejected');
+  const isGiven = ({ call, to }: Invocation) => call?.arguments.map(({ value }) => values[value]).some((value) => value?.kind === 'function' && value.function === to) === true;
+  return failed >= 0 && [...chain.slice(failed + 1), closing].some((step) => step.how === 'call' && step.decider === undefined && isGiven(step));
 }
 
 /** `const link = await connect(); link.on('close', open)`: one attempt for each loss, and its failure is thrown. */
