@@ -6,6 +6,7 @@ import { callees, type Callee } from '../calls/callee.ts';
 import { sqlText } from '../calls/effect.ts';
 import { namesText } from '../calls/name.ts';
 import { callsTo } from '../calls/search.ts';
+import { receiverOf } from '../calls/words.ts';
 import { creationOptions, optionAt } from '../library/option-path.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
@@ -16,6 +17,7 @@ import type { RemoteCallee } from './call.ts';
 import { carried, type Carried } from './carried.ts';
 import { connectionsBy } from './by-purpose.ts';
 import { asClient, carrierOf, clientOf, clientOutcome, deadlineFacts } from './client.ts';
+import { asGiven } from './used-as-given.ts';
 
 export interface ClientUse extends Carried {
   readonly ref: CallRef;
@@ -64,12 +66,23 @@ function indexOfUses(program: Program, unit: FileUnit): ReadonlyMap<CallEvent, r
 function recordUse(program: Program, ref: CallRef, index: Map<CallEvent, ClientUse[]>): void {
   for (const callee of callees(program, ref)) {
     if (callee.is !== 'operation') continue;
-    for (const [creation, use] of usesBy(program, ref, callee)) {
+    const own = usesBy(program, ref, callee);
+    for (const [creation, use] of own.length > 0 ? own : usesAsGiven(program, ref, callee)) {
       const list = index.get(creation);
       if (list) list.push(use);
       else index.set(creation, [use]);
     }
   }
+}
+
+/** Each client once, however many callers hand it over. */
+function usesAsGiven(program: Program, ref: CallRef, { operation }: Extract<Callee, { is: 'operation' }>): ReadonlyMap<CallEvent, ClientUse> {
+  const position = operation.is === 'value' && typeof operation.local === 'object' ? operation.local.argument : undefined;
+  const client = position === undefined ? receiverOf(ref.unit, ref.call) : ref.call.arguments[position]?.value;
+  const seen = operation.is === 'remote-call' || position !== undefined ? asGiven(program, ref, client) : [];
+  const uses = seen.flatMap((one) => callees(program, one).flatMap((callee) => (callee.is === 'operation' ? usesBy(program, one, callee) : [])));
+  // A use without a deadline is the one that counts.
+  return new Map([...uses.filter(([, { bounded }]) => bounded), ...uses.filter(([, { bounded }]) => !bounded)]);
 }
 
 function usesBy(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): readonly [CallEvent, ClientUse][] {
