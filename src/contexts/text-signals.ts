@@ -16,9 +16,20 @@ export function readText(text: string): TextSignals {
   let imports: readonly string[] | undefined;
   return {
     text,
-    imports: () => (imports ??= [...text.matchAll(IMPORT)].flatMap(([, typeOnly, from, dynamic, required]) => (typeOnly === undefined ? (from ?? dynamic ?? required ?? []) : []))),
+    imports: () => (imports ??= [...text.matchAll(IMPORT)].flatMap((match) => specifierOf(text, match) ?? [])),
     directive: () => (text.includes('use client') || text.includes('use server') ? (DIRECTIVE.exec(text)?.[1] as 'client' | 'server' | undefined) : undefined),
   };
+}
+
+function specifierOf(text: string, match: RegExpExecArray): string | undefined {
+  const [whole, typeOnly, from, dynamic, required] = match;
+  return typeOnly !== undefined || isCommentedOut(text, match.index + whole.length) ? undefined : (from ?? dynamic ?? required);
+}
+
+/** By the line on which it ends: a comment among the names of an import may well begin like one. */
+function isCommentedOut(text: string, end: number): boolean {
+  const before = text.slice(Math.max(0, end - 300), end);
+  return before.includes('//') && before.slice(before.lastIndexOf('\n') + 1).trimStart().startsWith('//');
 }
 
 const HOOK_CALL = /\buse[A-Z]\w*\s*(<[^()\n]*>)?\(/;
