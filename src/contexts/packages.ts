@@ -100,7 +100,7 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
     frameworks,
     serverComponents: frameworks.has('next') && hasApp,
     published,
-    library: published && isForOthers(manifest.fields) && !isPackedServer(manifest, host.isFile(inside('index.js'))),
+    library: isLibrary(manifest, host.isFile(inside('index.js'))),
     scripts: readNpmScripts({ ...fields(manifest.fields.scripts), ...buildSteps(host.readText(inside('Dockerfile'))), ...(directory === '' && readPipelines(host)) }),
     ...(publishes && { publishes }),
     ...(tooling !== undefined && { tooling }),
@@ -112,6 +112,16 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
 function startsOnDesktops(scripts: unknown): boolean {
   const given = fields(scripts);
   return Object.values(given).some((command) => /(^|\s)electron(-forge start| \.)/.test(String(command))) && readNpmScripts(given).services.size === 0;
+}
+
+function isLibrary(manifest: Manifest, hasIndex: boolean): boolean {
+  return manifest.published && isForOthers(manifest.fields) && !isPackedServer(manifest, hasIndex) && !isStartedServer(manifest);
+}
+
+/** It answers requests, `npm start` runs it, and nothing says what would be packed or where to: its entry is that of a template. */
+function isStartedServer({ fields: manifest, production }: Manifest): boolean {
+  const isPacked = ['files', 'publishConfig', 'bin', 'peerDependencies'].some((field) => manifest[field] !== undefined);
+  return !isPacked && production.some((name) => ANSWERS.test(name)) && readNpmScripts({ start: fields(manifest.scripts).start }).services.size > 0;
 }
 
 /** Types alone are there for the packages beside it, if its name has a scope: npm publishes such a one to nobody unless it is told to. */
