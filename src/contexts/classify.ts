@@ -15,7 +15,7 @@ import { placeOf } from './path-parts.ts';
 import type { Place } from './path-parts.ts';
 import { byDirectory, servedFolder } from './side-directories.ts';
 import { testByPath, testByText } from './tests.ts';
-import { actsOnPage, fetchesPath, isInteractive, livesOnWindow, queriesTables, readText, usesBrowser, usesExtension, usesHooks } from './text-signals.ts';
+import { actsOnPage, fetchesPath, isInteractive, isWebWorker, livesOnWindow, queriesTables, readText, usesBrowser, usesExtension, usesHooks } from './text-signals.ts';
 import type { TextSignals } from './text-signals.ts';
 import { toolingByPath, toolingByPlace, toolingByText } from './tooling.ts';
 import { bringsTypesAlone } from './types-alone.ts';
@@ -63,16 +63,22 @@ function besidePackage(place: Place, { publishes }: Package, { text }: TextSigna
 
 /** The side that the file itself tells. */
 function ownSide(host: ContextHost, place: Place, home: Package, signals: TextSignals): Classification | undefined {
-  const told = bySyntax(place, signals) ?? byServedFolder(host, place, signals);
+  const told = bySyntax(place, signals) ?? byServedFolder(host, place, signals) ?? onDevice(place, home);
   if (told !== undefined) return told;
-  if (home.device !== undefined) return certainly('browser', `part of an application for ${home.device}`);
   if (home.kind === 'server') return runsInPage(signals) ?? partOfPage(host, place, home, signals);
   return byConvention(place, home, signals) ?? servesByImports(home, signals) ?? byDirectory(host, place, home) ?? drawsByText(place, home, signals);
+}
+
+/** A site or a server that is packed for desktops as well keeps that part in a directory of its own. */
+function onDevice({ inPackage: [top] }: Place, home: Package): Classification | undefined {
+  const device = home.device ?? (top === 'electron' && home.needs.includes(top) ? 'desktops' : undefined);
+  return device === undefined ? undefined : certainly('browser', `part of an application for ${device}`);
 }
 
 /** What a file can do in a page alone, whatever its package depends on. */
 function runsInPage(signals: TextSignals): Classification | undefined {
   if (signals.imports().some((specifier) => isServerJsx(specifier) || isServerOnly(specifier))) return undefined;
+  if (signals.imports().includes('@angular/core')) return certainly('browser', 'imports @angular/core');
   if (fetchesPath(signals)) return certainly('browser', 'fetches a path of its own origin');
   if (actsOnPage(signals) || livesOnWindow(signals)) return certainly('browser', 'acts on the page that it is in');
   return usesHooks(signals) ? certainly('browser', 'uses hooks of React') : undefined;
@@ -89,7 +95,7 @@ const WORKER = /\bchrome\.|\bbrowser\.\w|\bself\.|\bcaches\.|\bclients\.|addEven
 
 function isWorker(name: string, signals: TextSignals): boolean {
   if (/^(service[-_]?worker|sw)([-.]\w{1,20})?\.[cm]?[jt]s$/i.test(name) && WORKER.test(signals.text)) return true;
-  return usesExtension(signals) && !signals.imports().some(isServerOnly);
+  return (usesExtension(signals) || isWebWorker(signals)) && !signals.imports().some(isServerOnly);
 }
 
 /** What holds in every package. */

@@ -59,6 +59,8 @@ const FRAMEWORKS: readonly (readonly [Framework, RegExp])[] = [
 const DRAWS = /^(react-dom|react-native|expo|vue|@angular\/core|svelte|solid-js|preact|lit|lit-element|ember-source|jquery|backbone|@stencil\/core|@ionic\/core|@capacitor\/core|@tauri-apps\/api|@builder\.io\/qwik|@hotwired\/stimulus|alpinejs|angular|choo|mithril|hyperapp|riot|marko|leaflet|formiojs|@?rrweb(\/record)?)$/;
 /** Runs or packs an application for desktops, which has a computer's files at hand and serves nobody. */
 const DESKTOP = /^(electron|electron-builder|electron-packager|@electron\/packager|@electron-forge\/cli)$/;
+/** These work within such an application alone. */
+const IN_DESKTOP = /^(@electron\/remote|electron-store|electron-updater)$/;
 const PHONE = /^(react-native|expo)$/;
 /** Its name says which side it is, and what draws in it makes mails and documents. */
 const BACKEND = /(^|[/-])(backend|api)$/;
@@ -151,6 +153,7 @@ function marksOf(manifest: Manifest, has: (file: string) => boolean): Pick<Packa
 
 function deviceOf({ fields: { scripts }, all, production, published }: Manifest): Device | undefined {
   const answers = all.some((name) => ANSWERS.test(name));
+  if (production.some((name) => IN_DESKTOP.test(name)) && !Object.keys(fields(scripts)).some((name) => /^(start|serve|dev)/.test(name))) return 'desktops';
   if (all.some((name) => DESKTOP.test(name))) return !answers || startsOnDesktops(scripts) ? 'desktops' : undefined;
   // Expo's router may bring routes that a server answers.
   return !answers && !published && production.some((name) => PHONE.test(name)) && !production.includes('expo-router') ? 'phones' : undefined;

@@ -82,6 +82,13 @@ export function usesExtension({ text }: TextSignals): boolean {
   return (text.includes('chrome.') || text.includes('browser.')) && EXTENSION.test(text);
 }
 
+/** `declare const self: SharedWorkerGlobalScope`; Cloudflare's workers call themselves service workers. */
+const WORKER_SCOPE = /(?::|\bas) (?:Shared|Dedicated)WorkerGlobalScope\b/;
+
+export function isWebWorker({ text }: TextSignals): boolean {
+  return text.includes('WorkerGlobalScope') && WORKER_SCOPE.test(text);
+}
+
 export function actsOnPage(signals: TextSignals): boolean {
   const { text } = signals;
   const isOnPage = (text.includes('window.') && (ON_PAGE.test(text) || GIVEN_TO_PAGE.test(text))) || ELEMENT.test(text);
