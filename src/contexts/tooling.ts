@@ -37,6 +37,9 @@ const GIVES = /^[ \t]*export\b|\bexports\b/m;
 
 const MIGRATIONS = /^((data|db|manual)[-_]?)?(migrations?|seeders?|seeds?)([-_]?scripts?)?$/i;
 const MIGRATION_NAME = /^(\d{8,}|\d{4}-\d\d-\d\d|V\d+|Migration\d+)|[-_.]migration\.[cm]?[jt]s$/i;
+/** Steps that are taken once and in their order begin with the moment at which they were written, whatever their directory is called. */
+const STAMPED = /^(?:1\d{12}|20\d{12})[-_.][a-z]/i;
+const UPGRADES = /(?:^|[-_])(?:upgrade[-_]?scripts|schema[-_](?:updates|upgrades))$/i;
 const MIGRATION_TEXT = /\b(MigrationInterface|QueryRunner|queryInterface|extends Migration\b|addSql|knex|pgm\.|exports\.up\b|export (const|async function|function) up\b|up\s*[:(=])/;
 
 /** Why a file is tooling by its path, whoever imports it, if it is. */
@@ -87,6 +90,7 @@ function isToolConfig({ name, inPackage }: Place): boolean {
 
 const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: string) => boolean])[] = [
   ['a migration', isMigration],
+  ['a step of an upgrade', ({ name, segments }) => STAMPED.test(name) || segments.some((segment) => UPGRADES.test(segment))],
   ['a command', isCommand],
   ['commands of a module', isCommandsOfModule],
   ['asks whether the service is up, and ends', ({ name }, text) => /health[-_]?check\.[cm]?[jt]s$/i.test(name) && text.includes('process.exit(') && !GIVES.test(text) && !keepsRunning(text)],
@@ -98,6 +102,7 @@ const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: s
   ['started with arguments, and ends', (_, text) => text.includes('process.argv') && STARTS_ITSELF.test(text) && !GIVES.test(text) && !keepsRunning(text)],
   ['serves one user over its standard input', (_, text) => text.includes('new StdioServerTransport(') && !/\.listen\(|(?:HTTP|SSE)ServerTransport/.test(text)],
   ['prints its answer', (_, text) => text.includes('.then(console.') && PRINTS.test(text) && !GIVES.test(text) && !text.includes('.listen(')],
+  ['a task of Hardhat', (_, text) => text.includes('hardhat/config') && /^task\(/m.test(text)],
   ['reviews a change', (_, text) => text.includes('danger') && REVIEWS.test(text)],
   ['is for development, as it says', (_, text) => FOR_DEVELOPMENT.test(text.slice(0, HEAD)) && !GIVES.test(text)],
   ['is run once, as it says', (_, text) => RUN_ONCE.test(text.slice(0, HEAD)) && !GIVES.test(text)],
