@@ -3,7 +3,7 @@ import { nameOf } from '../importers.ts';
 
 /**
  * What takes a name along or gives it on, and does not use it: `export { orders } from './orders'`, `import { orders } from`,
- * `const { orders } = require(`, `module.exports = { orders }`, and comments.
+ * `const { orders } = require(`, `module.exports = { orders }`, interfaces and comments.
  */
 const PASSED = new RegExp([
   /\bexport\s{0,5}(?:type\s{1,5})?\{[^{}]{0,5000}\}/,
@@ -12,6 +12,7 @@ const PASSED = new RegExp([
   /(?:\b(?:const|let|var)\s{0,5}\{[^{}]{0,2000}\}\s{0,5}=\s{0,5})?\b(?:import|require)\(['"][^'"\n]{1,500}['"]/,
   /\bexports\s{0,5}=\s{0,5}\{[^{}]{0,5000}\}/,
   /\bexports\.\w{1,100}\s{0,5}=\s{0,5}\w{1,100};/,
+  /^(?:export )?interface [^\n]{1,300}\{\r?\n(?:(?:[ \t][^\n]*|\r)?\n){0,2000}\}/,
   /\btypeof\s{1,5}[\w$.]{1,200}/,
   /^[ \t]*(?:\*|\/\/|\/\*\*?)[^\n]*/,
   /[\s;{}]\/\/[^\n]*/,
