@@ -1,14 +1,14 @@
+import { nameOf } from '../importers.ts';
 import { mayBeLoaded } from './loaded.ts';
 import { isMigratorsAlone, TOLD } from './migrators.ts';
 import type { Modules } from './modules.ts';
-import { namesModule, namesPath, startsModule } from './texts.ts';
-import { isUnlisted } from './unlisted.ts';
+import { escaped, GIVES, namesModule, namesPath, startsModule, withoutImports } from './texts.ts';
+import { isUnlisted, STANDS_ALONE } from './unlisted.ts';
 
 /** So many neighbours, and this share of them, have to be imported before one that is not stands out: others are loaded by their place. */
 const NEIGHBOURS = 3;
 const IMPORTED = 0.75;
 
-const GIVES = /^[ \t]*export\b|\bexports\b/m;
 /** Called by whoever deploys it. */
 const HANDLES = /\bexport\b[^\n]{0,100}\bhandler\b|\bexports\.handler\b/;
 /** `export const sync = schedules.task({ … })`, `inngest.createFunction(…)`: a platform finds these by their directory. */
@@ -34,7 +34,25 @@ function isUnimported(modules: Modules, path: string, text: string, isLeft: (pat
   if (importers.length > 0) return importers.every(isLeft) && !hasOtherWayIn(modules, path, text);
   const stem = /([^/]+?)(?:\.[cm]?[jt]sx?)$/.exec(path)?.[1] ?? path;
   if (stem === 'index' || isCalledFromOutside(text)) return false;
-  return (!runsByItself(text.replace(SETTINGS, '')) && isNamedByNobody(modules, path, stem, text)) || isUnlisted(modules, path, text);
+  return (!runsByItself(text.replace(SETTINGS, '')) && isNamedByNobody(modules, path, stem, text)) || isUnlisted(modules, path, text) || isTakenOut(modules, path, text);
+}
+
+/** A module whose import somebody has commented out, whatever it would start; and one among imported neighbours to which no import leads. */
+function isTakenOut(modules: Modules, path: string, text: string): boolean {
+  if (!GIVES.test(text) || STANDS_ALONE.test(text) || modules.packageOf(path).frameworks.size > 0) return false;
+  return (wasImported(modules, path) || (!ACTS.test(text) && standsOut(modules, path) && isNamedByImportsAlone(modules, path))) && !mayBeLoaded(modules, path, modules.users);
+}
+
+/** Imports of its type, or of another file of its name. */
+function isNamedByImportsAlone(modules: Modules, path: string): boolean {
+  const stem = nameOf(path);
+  return !modules.manifests(path).some((one) => startsModule(one, stem)) && !modules.textsBut(path).some((one) => one.includes(stem) && namesModule(withoutImports(one), stem));
+}
+
+function wasImported(modules: Modules, path: string): boolean {
+  const stem = nameOf(path);
+  const remark = new RegExp(`^[ \\t]*//[^\\n]{0,300}(?:\\bfrom |\\bimport |\\brequire\\()['"][^'"\\n]{1,200}/${escaped(stem)}(?:\\.[cm]?[jt]s)?['"]`, 'm');
+  return modules.users.some(({ text }) => text.includes(`/${stem}`) && remark.test(text));
 }
 
 /** Without any of these nothing can come of an answer: a client is made and left there. */

@@ -18,6 +18,8 @@ const PASSED = new RegExp([
   /[\s;{}]\/\/[^\n]*/,
 ].map(({ source }) => source).join('|'), 'gm');
 
+export const GIVES = /^[ \t]*export\b|\bexports\b/m;
+
 const passedIn = new WeakMap<object, string>();
 
 /** Offsets at which a text uses a name; that of a method where it stands for one: `client.stream`, `client['stream']`, `const { stream } = client`. */
@@ -103,6 +105,10 @@ const REMARKS = /^[ \t]*(?:\*|\/\/|\/\*)[^\n]*/gm;
 
 const IMPORTED = /\b(?:from|import|import\(|require\()\s{0,5}['"][^'"\n]{1,500}['"]/g;
 
+export function withoutImports(text: string): string {
+  return text.replace(IMPORTED, '');
+}
+
 /** `from './orders.types'` leads to another file than `orders`. */
 function withoutImportsBeside(text: string, stem: string): string {
   return text.includes(`${stem}.`) ? text.replace(IMPORTED, (one) => (nameOf(one.slice(0, -1)).startsWith(`${stem}.`) ? '' : one)) : text;
@@ -117,7 +123,7 @@ export function namesModule(text: string, stem: string): boolean {
 export function namesPath(text: string, path: string): boolean {
   const [stem = '', parent = ''] = path.replace(/\.[cm]?[jt]sx?$/, '').split('/').reverse();
   if (!text.includes(stem)) return false;
-  return new RegExp(`(?:\\./|(?<![\\w-])${escaped(parent)}/)${escaped(stem)}['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b`).test(text.replace(IMPORTED, '').replace(REMARKS, ''));
+  return new RegExp(`(?:\\./|(?<![\\w-])${escaped(parent)}/)${escaped(stem)}['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b`).test(withoutImports(text).replace(REMARKS, ''));
 }
 
 export function escaped(name: string): string {

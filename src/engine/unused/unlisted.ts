@@ -1,6 +1,7 @@
 /** Files that do nothing until somebody lists them, as their kind or their like show: without an import they are dead, whatever they declare. */
 import { keepsRunning } from '../../contexts/index.ts';
 import { nameOf } from '../importers.ts';
+import { runsToItsEnd } from './by-hand.ts';
 import { mayBeLoaded } from './loaded.ts';
 import type { Modules } from './modules.ts';
 
@@ -15,13 +16,13 @@ const BY_HAND = /(?:^|\/)(?:scripts|debug)\//;
 /** It takes jobs or keeps a schedule from the moment when it is loaded. */
 const WORKS = /\bnew \w{0,60}(?:Worker|CronJob)\(|\bcron\.schedule\(|\bscheduleJob\(|[qQ]ueue\.process\(/;
 /** What a process of its own does for itself, and a module leaves to the one that loads it. */
-const STANDS_ALONE = /^#!|\.listen\(|\bdotenv\b|\brequire\.main\b|\bimport\.meta\.main\b|\bprocess\.argv\b/;
+export const STANDS_ALONE = /^#!|\.listen\(|\bdotenv\b|\brequire\.main\b|\bimport\.meta\.main\b|\bprocess\.argv\b/;
 /** So many of its like have to be listed before it is the custom of a directory. */
 const LISTED = 3;
 
 /** Of a file that no file of the service imports. */
 export function isUnlisted(modules: Modules, path: string, text: string): boolean {
-  if (isScript(modules, path, text)) return !mayBeLoaded(modules, path, modules.users);
+  if (isScript(modules, path, text) || (runsToItsEnd(path, text) && !WORKS.test(text))) return !mayBeLoaded(modules, path, modules.users);
   if (STANDS_ALONE.test(text)) return false;
   return (needsListing(text) || COPY.test(path) || isForgottenWorker(modules, path, text)) && !mayBeLoaded(modules, path);
 }

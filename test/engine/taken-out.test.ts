@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine.ts';
+import { scratch } from '../support/scratch.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const ASK = "fetch('https://parcels.acme.dev/due')";
+const many = Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`src/steps/step-${String(at)}.ts`, `export const step${String(at)} = ${String(at)};\n`]));
+const manifest = (more: object = {}): string => JSON.stringify({ name: 'parcels', private: true, dependencies: { express: '5', pg: '8' }, ...more });
+
+/** Files with findings, beside the one that starts the service. */
+async function reported(start: string, files: Files): Promise<readonly string[]> {
+  const main = `import express from 'express';\n${start}\nexpress().get('/', () => ${ASK}).listen(80);\n`;
+  const { findings } = await analyse({ root: scratch({ ...many, 'package.json': manifest(), 'src/main.ts': main, ...files }), contexts: ['server'], rules: ['require-timeout'] });
+  const paths = findings.map(({ location }) => location.path);
+  expect(paths).toContain('src/main.ts');
+  return paths.filter((path) => path !== 'src/main.ts');
+}
+
+describe('a module that was taken out', () => {
+  it('is one whose import is a comment', async () => {
+    const files = { 'src/outbox/drain.ts': `export const timer = setInterval(() => ${ASK}, 1000);\n` };
+    expect(await reported("// import './outbox/drain';", files)).toEqual([]);
+    expect(await reported("import './outbox/drain';", files)).toEqual(['src/outbox/drain.ts']);
+    expect(await reported("// import './outbox/drain';", { ...files, 'Procfile': 'drain: node dist/outbox/drain.js\n' })).toEqual(['src/outbox/drain.ts']);
+  });
+
+  it('is one among imported neighbours of which the type alone is asked for', async () => {
+    const names = ['air', 'rail', 'road'];
+    const start = `${names.map((name) => `import './ways/${name}';`).join('\n')}\nimport type Sea from './ways/sea';`;
+    const files = { ...Object.fromEntries(names.map((name) => [`src/ways/${name}.ts`, 'export default 1;\n'])), 'src/ways/sea.ts': `export default () => ${ASK};\n` };
+    expect(await reported(start, files)).toEqual([]);
+    expect(await reported(`${start}\nawait import(\`./ways/\${process.env.WAY}\`);`, files)).toEqual(['src/ways/sea.ts']);
+  });
+});
+
+describe('a script that lies anywhere', () => {
+  const ends = `import { zone } from './src/zone';\nawait ${ASK}.then(zone);\nprocess.exit(0);\n`;
+  const prints = `const answer = await ${ASK};\nconsole.log(answer.status);\n`;
+  const zone = { 'src/zone.ts': 'export const zone = () => 1;\n' };
+
+  it('ends its process, or prints and needs nothing of the service', async () => {
+    expect(await reported('', { ...zone, 'mend-labels.js': ends, 'look-at-due.js': prints })).toEqual([]);
+  });
+
+  it.each<[string, string, string, Files]>([
+    ['a chart starts it', 'mend-labels.js', ends, { 'deploy/mend.yaml': 'command: [node, mend-labels.js]\n' }],
+    ['its name speaks of a schedule', 'cron-labels.js', ends, {}],
+    ['it ends when it is told to', 'labels.js', `await ${ASK};\nprocess.on('SIGTERM', () => process.exit(0));\n`, {}],
+    ['it may start a part of the service', 'labels.js', `import { zone } from './src/zone';\nzone();\n${prints}`, {}],
+  ])('is none where %s', async (_, path, text, more) => {
+    expect(await reported('', { ...zone, [path]: text, ...more })).toEqual([path]);
+  });
+});
+
+describe('what nobody calls', () => {
+  const start = "import { Desk } from './desk';\nnew Desk().open();";
+  const desk = `export class Desk {\n  open() {}\n  async branches() {\n    return ${ASK};\n  }\n}\n`;
+
+  it('is unused in a server whose manifest names an entry, and packs nothing', async () => {
+    const by = (more: object) => reported(start, { 'src/desk.ts': desk, 'package.json': manifest({ private: false, exports: './dist/main.js', scripts: { start: 'node dist/main.js' }, ...more }) });
+    expect(await by({})).toEqual([]);
+    expect(await by({ files: ['dist'] })).toEqual(['src/desk.ts']);
+  });
+
+  it('is unused though an interface has a member of its name', async () => {
+    const rates = { 'src/rates.ts': `export const zone = () => 1;\nexport const quote = async () => ${ASK};\n` };
+    const declared = "import * as rates from './rates';\ninterface Carrier {\n  quote(): number;\n}\nrates.zone();";
+    expect(await reported(declared, rates)).toEqual([]);
+    expect(await reported(`${declared}\nrates.quote();`, rates)).toEqual(['src/rates.ts']);
+  });
+});
