@@ -3,7 +3,7 @@ import { nameOf } from '../importers.ts';
 
 /**
  * What takes a name along or gives it on, and does not use it: `export { orders } from './orders'`, `import { orders } from`,
- * `const { orders } = require(`, `module.exports = { orders }`, and comments.
+ * `const { orders } = require(`, `module.exports = { orders }`, interfaces and comments.
  */
 const PASSED = new RegExp([
   /\bexport\s{0,5}(?:type\s{1,5})?\{[^{}]{0,5000}\}/,
@@ -12,10 +12,13 @@ const PASSED = new RegExp([
   /(?:\b(?:const|let|var)\s{0,5}\{[^{}]{0,2000}\}\s{0,5}=\s{0,5})?\b(?:import|require)\(['"][^'"\n]{1,500}['"]/,
   /\bexports\s{0,5}=\s{0,5}\{[^{}]{0,5000}\}/,
   /\bexports\.\w{1,100}\s{0,5}=\s{0,5}\w{1,100};/,
+  /^(?:export )?interface [^\n]{1,300}\{\r?\n(?:(?:[ \t][^\n]*|\r)?\n){0,2000}\}/,
   /\btypeof\s{1,5}[\w$.]{1,200}/,
   /^[ \t]*(?:\*|\/\/|\/\*\*?)[^\n]*/,
   /[\s;{}]\/\/[^\n]*/,
 ].map(({ source }) => source).join('|'), 'gm');
+
+export const GIVES = /^[ \t]*export\b|\bexports\b/m;
 
 const passedIn = new WeakMap<object, string>();
 
@@ -102,6 +105,10 @@ const REMARKS = /^[ \t]*(?:\*|\/\/|\/\*)[^\n]*/gm;
 
 const IMPORTED = /\b(?:from|import|import\(|require\()\s{0,5}['"][^'"\n]{1,500}['"]/g;
 
+export function withoutImports(text: string): string {
+  return text.replace(IMPORTED, '');
+}
+
 /** `from './orders.types'` leads to another file than `orders`. */
 function withoutImportsBeside(text: string, stem: string): string {
   return text.includes(`${stem}.`) ? text.replace(IMPORTED, (one) => (nameOf(one.slice(0, -1)).startsWith(`${stem}.`) ? '' : one)) : text;
@@ -116,7 +123,7 @@ export function namesModule(text: string, stem: string): boolean {
 export function namesPath(text: string, path: string): boolean {
   const [stem = '', parent = ''] = path.replace(/\.[cm]?[jt]sx?$/, '').split('/').reverse();
   if (!text.includes(stem)) return false;
-  return new RegExp(`(?:\\./|(?<![\\w-])${escaped(parent)}/)${escaped(stem)}['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b`).test(text.replace(IMPORTED, '').replace(REMARKS, ''));
+  return new RegExp(`(?:\\./|(?<![\\w-])${escaped(parent)}/)${escaped(stem)}['"\`]|(?<![\\w-])${escaped(stem)}\\.[cm]?[jt]sx?\\b`).test(withoutImports(text).replace(REMARKS, ''));
 }
 
 export function escaped(name: string): string {
