@@ -1,5 +1,5 @@
 /** What of a block nobody catches within it, by its own text. */
-import type { Block, CallEvent, TryRegion, ValueId } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, Region, TryRegion, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { methodCalls } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
@@ -34,7 +34,7 @@ export function escaping(program: Program, unit: FileUnit, block: Block): Escapi
       if (!isRegion(node)) continue;
       const escapes = node.kind === 'try' ? escapingBlocks(program, unit, node, block) : innerBlocks(node);
       told ||= node.kind === 'try' && node.catch !== undefined && !escapes.includes(node.catch.body);
-      escapes.forEach(visit);
+      escapes.filter((one) => !isTelling(program, unit, node, one)).forEach(visit);
     }
   };
   visit(block);
@@ -56,6 +56,11 @@ function escapingBlocks(program: Program, unit: FileUnit, region: TryRegion, wit
   if (!mayThrow(handler.body) && !isThrownAfter(within, region.block, handler.body)) return [handler.body, ...last];
   // What fails while it is told fails for the same reason.
   return isTold(program, unit, handler.body, handler.parameter) ? last : [region.block, handler.body, ...last];
+}
+
+/** `catch (error) { await markFailed(id); log(error); }`: what fails in there follows on a failure that is told. */
+function isTelling(program: Program, unit: FileUnit, region: Region, block: Block): boolean {
+  return region.kind === 'try' && region.catch?.body === block && !mayThrow(block) && isTold(program, unit, block, region.catch.parameter);
 }
 
 /** It is logged, handed to somebody, or recorded as a failure. */

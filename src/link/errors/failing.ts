@@ -23,6 +23,7 @@ import { mostFailNowhere } from '../reach/stay-here.ts';
 import { isOwnError } from './own-error.ts';
 import { rejecting } from './rejecting.ts';
 import { runFor } from './run-for.ts';
+import { isSettledByOthers } from './settled-by-others.ts';
 import type { CallRef, Frame, FunctionValue } from '../values/abstract.ts';
 
 export { chainOf };
@@ -66,15 +67,15 @@ function begunBefore(unit: FileUnit, within: readonly CallEvent[], awaited: read
 function failingOf(program: Program, unit: FileUnit, block: Block, { calls, awaited, thrown, told }: Escaping, names: Names = 'followed', frame?: Frame): Failing {
   const translated = new Set(thrownInHandlers(block));
   const ownErrors = thrown.some((value) => !translated.has(value) && isOwnError(program, unit, value));
-  const direct = calls.map((call) => outOf(failingCall(program, { unit, call, frame }, names), call));
+  const direct = calls.map((call) => outOf(program, failingCall(program, { unit, call, frame }, names), { unit, call }));
   const all = together([{ ...nothing, ownErrors }, ...direct, { ...nothing, calls: direct.some((one) => one.calls.length > 0) ? [] : queriesAwaited(program, unit, awaited) }]);
   // What a function does around the work whose failure it tells is preparation.
   return told ? { ...all, told } : all;
 }
 
 /** The promise of `void report()` is nobody's: what it comes to does not come out here. */
-function outOf(failing: Failing, { used }: CallEvent): Failing {
-  return used === 'dropped' ? { ...failing, calls: [] } : failing;
+function outOf(program: Program, failing: Failing, ref: CallRef): Failing {
+  return failing.calls.length > 0 && (ref.call.used === 'dropped' || isSettledByOthers(program, ref)) ? { ...failing, calls: [] } : failing;
 }
 
 /** What a handler throws says in other words what it caught. */
