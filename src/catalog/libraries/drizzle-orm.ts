@@ -21,11 +21,16 @@ export default {
     '/libsql#LibSQLDatabase': 'Database', '/neon-http#NeonHttpDatabase': 'Database', '/neon-serverless#NeonDatabase': 'Database', '/vercel-postgres#VercelPgDatabase': 'Database',
     '/d1#DrizzleD1Database': 'Database', '/planetscale-serverless#PlanetScaleDatabase': 'Database', '/aws-data-api/pg#AwsDataApiPgDatabase': 'Database',
     '/pg-core#PgDatabase': 'Database', '/mysql-core#MySqlDatabase': 'Database',
+    '/better-sqlite3#drizzle': 'embedded', '/bun-sqlite#drizzle': 'embedded', '/sql-js#drizzle': 'embedded', '/pglite#drizzle': 'embedded',
+    '/better-sqlite3#BetterSQLite3Database': 'Embedded', '/bun-sqlite#BunSQLiteDatabase': 'Embedded', '/pglite#PgliteDatabase': 'Embedded',
   },
   kinds: {
     nodePostgres: { call: { is: 'client', returns: 'db', options: [0], adopts, url, deadline: 'query' } },
     driver: { call: { is: 'client', returns: 'db', options: [0], adopts } },
     Database: { instance: 'db' },
+    embedded: { call: { is: 'value', returns: 'local' } },
+    Embedded: { instance: 'local' },
+    local: {},
     db: {
       members: {
         select: { ...call, effect: 'read', returns: 'query' }, selectDistinct: { ...call, effect: 'read', returns: 'query' },

@@ -10,6 +10,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { askedByWords } from '../reach/by-words.ts';
 import { calleesByCallers } from '../reach/from-callers.ts';
 import { isObserving, isWrapping } from '../reach/indirect.ts';
+import { isInProcess } from '../reach/in-process.ts';
 import { presumedRemote } from '../reach/presumed.ts';
 import { functionsInTable } from '../reach/table.ts';
 import { isWaitedFor, settles } from '../reach/waited.ts';
@@ -157,7 +158,8 @@ function failingInTable(program: Program, ref: CallRef, names: Names): Failing |
 function failingUnseen(program: Program, ref: CallRef, callee: Callee): Failing {
   const known = namesakes(program, ref, callee);
   const asked = known.length === 0 ? askedByWords(ref, callee) : undefined;
-  return asked === undefined ? failingNamesakes(program, ref, known) : { ...nothing, calls: [{ ref, callee: asked }] };
+  if (asked === undefined) return failingNamesakes(program, ref, known);
+  return isInProcess(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame }) ? nothing : { ...nothing, calls: [{ ref, callee: asked }] };
 }
 
 /** Most functions of that name let the failure of a remote call out: whichever it is, this one is likely to. Of several that do, the others do it in ways that are not seen. */
