@@ -111,8 +111,11 @@ function byCommand(program: Program, ref: CallRef, position: number): PlainEffec
 
 /** The class of the command that is sent, where the catalog does not tell its effect and the name has to. */
 export function commandName(program: Program, ref: CallRef, position: number): string | undefined {
+  return kindOf(argument(program, ref, position))?.sent?.effect === undefined ? commandClass(program, ref, position) : undefined;
+}
+
+export function commandClass(program: Program, ref: CallRef, position: number): string | undefined {
   const command = argument(program, ref, position);
-  if (kindOf(command)?.sent?.effect !== undefined) return undefined;
   const callee = command?.is === 'library' && command.creation ? command.creation.unit.facts.values[command.creation.call.callee] : undefined;
   return callee?.kind === 'import' ? callee.name : callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : undefined;
 }

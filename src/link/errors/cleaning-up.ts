@@ -3,7 +3,7 @@ import type { FunctionFacts } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { calleeName } from '../calls/name.ts';
 import { reachOf, type ReachedCall } from '../calls/reach.ts';
-import { sqlText } from '../calls/effect.ts';
+import { commandClass, sqlText } from '../calls/effect.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';
@@ -12,16 +12,24 @@ import { nodesIn } from '../tree/nodes.ts';
 import type { CallRef } from '../values/abstract.ts';
 
 const cleanups = /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|prune|dispose|drop|h?del|unlink)/i;
-const removal = /^(h?del(ete)?|unlink)(?![a-z])/;
+const removal = /^(h?del(ete)?|Delete|unlink)(?![a-z])/;
 /** What changes the looks of a chat. */
 const decorating = /(^|\.)(edit\w*Message\w*|sendChatAction|answer\w*Query|setMessageReaction|reactions\.(add|remove))$/;
 
 export function isCleanup(program: Program, unit: FileUnit, within: FunctionFacts, calls: readonly ReachedCall[]): boolean {
-  return calls.every((call) => cleansUp(program, call)) && !(calls.every(({ callee }) => removal.test(callee.name)) && isToRemove(program, unit, within, calls));
+  // Behind an own function it may be all that the caller has asked for.
+  const done = (call: ReachedCall) => (call.ref.unit === unit && call.ref.call.function === within.id ? doneBy(program, call) : call.callee.name);
+  return calls.every((call) => cleansUp(program, call, done(call))) && !(calls.every((call) => removal.test(done(call))) && isToRemove(program, unit, within, calls));
 }
 
-function cleansUp(program: Program, { ref, callee }: ReachedCall): boolean {
-  if (callee.operation.is === 'unlock' || cleanups.test(callee.name) || decorating.test(calleeName(ref.unit, ref.call))) return true;
+/** Of `send(new DeleteObjectCommand(…))` the command says what is done, as the method does of `deleteObject(…)`. */
+function doneBy(program: Program, { ref, callee: { operation, name } }: ReachedCall): string {
+  const effect = operation.is === 'remote-call' ? operation.effect : undefined;
+  return (typeof effect === 'object' && 'command' in effect ? commandClass(program, ref, effect.command) : undefined) ?? name;
+}
+
+function cleansUp(program: Program, { ref, callee }: ReachedCall, done: string): boolean {
+  if (callee.operation.is === 'unlock' || cleanups.test(done) || decorating.test(calleeName(ref.unit, ref.call))) return true;
   const statement = argument(program, ref, 0);
   const text = statement && sqlText(statement);
   return text !== undefined && (/^\s*(rollback|abort|drop|unlisten|close|deallocate|discard)\b/i.test(text) || isMadeOnce(text));
