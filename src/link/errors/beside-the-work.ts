@@ -4,6 +4,7 @@ import { argument } from '../calls/arguments.ts';
 import { sqlText } from '../calls/effect.ts';
 import { calleeName, valueName } from '../calls/name.ts';
 import type { ReachedCall } from '../calls/reach.ts';
+import { calledName, callOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { enclosing } from '../tree/enclosing.ts';
@@ -24,13 +25,21 @@ export function isBesideTheWork(program: Program, body: HandlerBody, calls: read
   if (asideFile.test(unit.path) || isOnTheWayOut(body) || calls.every((one) => isProbe(program, one) || prolongs(body, one))) return true;
   const remote = tried.filter((call) => calls.some(({ ref }) => ref.call === call) || failingCall(program, { unit, call }).calls.length > 0);
   if (remote.length === 0) return false;
-  return remote.every((call) => isNamedAside(unit, call) || (body.error === undefined && removesFile.test(calleeName(unit, call)))) || fillsCache(body, remote, calls);
+  return remote.every((call) => isNamedAside(unit, call) || isLeftToRun(body, call) || (body.error === undefined && removesFile.test(calleeName(unit, call)))) || fillsCache(body, remote, calls);
 }
 
 function isNamedAside(unit: FileUnit, call: CallEvent): boolean {
   const [first] = call.arguments;
   const given = first === undefined ? '' : valueName(unit, first.value);
   return aside.test(calleeName(unit, call)) || (/ur[li]$|endpoint$/i.test(given) && aside.test(given));
+}
+
+/** Said of work that is waited for, these words may mean the work itself. */
+const meanwhile = /progress|purge|prune|sweep|expir(ed|ation)|read_?receipt|typing/i;
+
+/** `void purgeReceipts(days).catch(() => {})`: it is done again, and nothing waits for it. */
+function isLeftToRun({ unit, promise, gives }: HandlerBody, call: CallEvent): boolean {
+  return promise && [...gives].every((id) => callOf(unit, id)?.used === 'dropped') && meanwhile.test(calledName(unit, call) ?? '');
 }
 
 /** `SELECT 1`: the next statement says the same. */

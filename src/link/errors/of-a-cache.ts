@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
 import { calleeName, valueName } from '../calls/name.ts';
 import { reachOf, type ReachedCall } from '../calls/reach.ts';
+import { calledName, receiverOf } from '../calls/words.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { HandlerBody } from './outcome.ts';
@@ -10,27 +11,37 @@ const storing = /^([hm]?set|p?setex|hmset|put|exec)$/i;
 /** With them entries are written together, and listed for whoever has to remove them. */
 const accompanying = /^(sadd|multi|pipeline|p?expire(at)?)$/i;
 /** An entry that was not removed stays wrong. */
-const invalidating = /invalidat|evict|clear|flush|purge|bust|bump|delete|remove|reset/i;
+const invalidating = /invalidat|evict|clear|flush|purge|bust|bump|delete|remove|reset|^(h?del|unlink)$/i;
 const filling = /(^|\.)[#_]?((write|set|store|save|put|fill|populate)\w*Cache|cache[A-Z]\w*)$/;
 
 /** `remote`: the tried calls that lead to the others. */
 export function fillsCache({ unit, within }: HandlerBody, remote: readonly CallEvent[], calls: readonly ReachedCall[]): boolean {
   const called = remote.map((call) => calleeName(unit, call));
-  const names = [nameOf(unit, within), ...called, ...remote.flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => valueName(unit, value)))];
+  const names = [nameOf(unit, within), ...called, ...remote.flatMap((call) => keysOf(unit, call))];
   if (!calls.every(isOfCache) || !names.some((name) => /cach/i.test(name)) || names.some((name) => invalidating.test(name))) return false;
   return called.every((name) => filling.test(name)) || (calls.some(({ callee }) => storing.test(callee.name)) && calls.every(({ callee: { name } }) => storing.test(name) || accompanying.test(name)));
 }
 
 /** `write` in `rates-cache.ts`: a bare verb leaves it to the file to say of what. */
 function nameOf({ path }: FileUnit, { name = '' }: FunctionFacts): string {
-  return /^(write|set|put|store|save)$/.test(name) ? path.slice(path.lastIndexOf('/') + 1) : name;
+  return /^(read|write|set|put|store|save)$/.test(name) ? path.slice(path.lastIndexOf('/') + 1) : name;
 }
 
-const lookingUp = /^[#_]?(read|get|load|lookup)(\w*Cache|Cached\w*)$/;
+/** What its key is called; of `batch.exec()`, the commands that were put into the batch, and their keys. */
+function keysOf(unit: FileUnit, call: CallEvent): readonly string[] {
+  const keyOf = (one: CallEvent) => one.arguments.slice(0, 1).map(({ value }) => valueName(unit, value));
+  const batch = call.arguments.length === 0 ? receiverOf(unit, call) : undefined;
+  if (batch === undefined) return keyOf(call);
+  return (unit.index.callsOf.get(call.function) ?? []).filter((one) => receiverOf(unit, one) === batch).flatMap((one) => [calledName(unit, one) ?? '', ...keyOf(one)]);
+}
 
-/** `null` of `readFromCache(key)`: who gets it knows that it says nothing of what there is. */
-export function isMiss({ within }: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
-  return (gives === 'null' || gives === 'undefined') && lookingUp.test(within.name ?? '') && calls.every(isOfCache);
+/** The name of a function, or of the file. */
+const lookingUp = /^[#_]?(read|get|load|lookup)(\w*Cache|Cached\w*)$|cache[^.]*\./;
+
+/** `null` of `readFromCache(key)` and of `redis.get(cacheKey)`: who gets it knows that it says nothing of what there is. */
+export function isMiss({ unit, within }: HandlerBody, calls: readonly ReachedCall[], gives: string | undefined): boolean {
+  const isEntry = ({ ref, callee }: ReachedCall) => reading.test(callee.name) && keysOf(ref.unit, ref.call).some((key) => /cach/i.test(key));
+  return (gives === 'null' || gives === 'undefined') && calls.every(isOfCache) && (lookingUp.test(nameOf(unit, within)) || calls.every(isEntry));
 }
 
 /** Whatever it is called: a function that reads a key, asks another store or service, and sets the key keeps a cache there. */
