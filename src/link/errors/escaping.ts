@@ -79,7 +79,7 @@ function tells(unit: FileUnit, call: CallEvent, calls: readonly CallEvent[], err
   return usesError(unit, error, within) || call.arguments.some(({ value }) => saysFailed(unit, value, 0));
 }
 
-function saysFailed(unit: FileUnit, id: ValueId, depth: number): boolean {
+export function saysFailed(unit: FileUnit, id: ValueId, depth: number): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'constant') return depth > 0 && typeof value.value === 'string' && /^(error(ed)?|fail(ed|ure)?)$/i.test(value.value);
   return value?.kind === 'object' && depth < 4 && value.members.some((member) => member.kind === 'property' && saysFailed(unit, member.value, depth + 1));

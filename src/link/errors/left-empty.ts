@@ -8,13 +8,27 @@ import type { HandlerBody } from './outcome.ts';
 
 /** The return behind the handler, with what it gives then. */
 export function leftOver(body: HandlerBody): ReturnEvent | undefined {
-  const end = endOf(body);
-  const [event, ...others] = returnsOf(body.within.body, [...body.block, ...body.answers]).filter(({ span }) => end !== undefined && span[0] >= end);
-  if (event?.value === undefined || others.length > 0 || body.promise || isInLoop(body)) return undefined;
+  const event = returnBehind(body);
+  if (event?.value === undefined) return undefined;
   const value = body.unit.facts.values[event.value];
   if (value?.kind !== 'merge') return isFilledIn(body, event.value) ? event : undefined;
   const [left, ...more] = value.values.filter((one) => !body.gives.has(one));
   return left === undefined || more.length > 0 || value.values.length === 1 ? undefined : { ...event, value: left };
+}
+
+/** The same with what the variable was given before the `try`, where the tried block writes it. */
+export function presetsOf(body: HandlerBody): readonly ReturnEvent[] {
+  const event = returnBehind(body);
+  const value = body.unit.facts.values[event?.value ?? -1];
+  const writes = value?.kind === 'merge' ? (body.unit.facts.bindings[value.binding]?.writes ?? []) : [];
+  const [first] = writes;
+  return event !== undefined && first !== undefined && !body.gives.has(first.value) && writes.some((write) => body.gives.has(write.value)) ? [{ ...event, value: first.value }] : [];
+}
+
+function returnBehind(body: HandlerBody): ReturnEvent | undefined {
+  const end = endOf(body);
+  const [event, ...others] = returnsOf(body.within.body, [...body.block, ...body.answers]).filter(({ span }) => end !== undefined && span[0] >= end);
+  return others.length > 0 || body.promise || isInLoop(body) ? undefined : event;
 }
 
 /** A list or a map to which something is added outside of the tried block is not empty when that fails. */

@@ -1,5 +1,5 @@
 /** What becomes of a caught failure. */
-import type { Block, CallEvent, FunctionFacts, Node, Span, ValueId } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionFacts, Node, ReturnEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { effectOf } from '../calls/effect.ts';
 import type { ReachedCall } from '../calls/reach.ts';
@@ -12,9 +12,10 @@ import { walk } from '../tree/walk.ts';
 import { runs } from './calls-after.ts';
 import { answeredInstead } from './answered-instead.ts';
 import { isCleanup } from './cleaning-up.ts';
+import { saysFailed } from './escaping.ts';
 import { instead } from './given.ts';
 import { returnsOf } from '../tree/returns.ts';
-import { leftOver } from './left-empty.ts';
+import { leftOver, presetsOf } from './left-empty.ts';
 import { isLog } from './log.ts';
 import { isMadeAnew } from './made-anew.ts';
 import { isTriedAgain } from './looped.ts';
@@ -168,6 +169,7 @@ function afterwards(program: Program, body: HandlerBody): Outcome {
   if (!body.promise && isThrownAfter(body.within.body, body.answers, body.block)) return { outcome: 'rethrown' };
   const empty = stayingEmpty(program, body);
   if (empty !== undefined) return empty;
+  if (staysFailed(program, body)) return { outcome: 'distinguishable' };
   const [answer] = returnsOf(body.answers);
   const next = answer === undefined || body.promise ? undefined : returnsOf(body.within.body, [...body.answers, ...body.block]).find(({ span }) => span[0] > answer.span[0]);
   return next === undefined ? { outcome: 'dropped' } : instead(program, body, next);
@@ -177,4 +179,10 @@ function stayingEmpty(program: Program, body: HandlerBody): Outcome | undefined 
   const left = leftOver(body);
   const outcome = left && instead(program, body, left);
   return outcome?.outcome === 'indistinguishable' ? outcome : undefined;
+}
+
+/** `let result = { status: 'error' }; try { result = await ask(); } catch {} return result;` is as good as returning that in the handler. */
+function staysFailed(program: Program, body: HandlerBody): boolean {
+  const isFailure = (event: ReturnEvent) => saysFailed(body.unit, event.value ?? -1, 0) || (simple(program, body.unit, event) === 'false' && instead(program, body, event).outcome === 'distinguishable');
+  return presetsOf(body).some(isFailure) && !isUnread(program, body);
 }
