@@ -132,7 +132,7 @@ function handler(program: Program, unit: FileUnit, span: readonly [number, numbe
   const silent = outcome.outcome === 'dropped' || outcome.outcome === 'indistinguishable';
   if (silent && (isToldAfter(program, unit, body.within, body.gives) || isToldBefore(program, unit, body.within, body.answers))) return [{ location: locate(unit, span), calls: shown, outcome: 'logged' }];
   if (silent && isOnlyAfterFailure(program, unit, body.within)) return [{ location: locate(unit, span), calls: shown, outcome: 'cleanup' }];
-  const judged = silent && (ownErrors || told || guessed === true || isReason(body.remark) || isExcused(program, body, calls, outcome.gives) || (outcome.gives === 'false' && isRefusedByCallers(program, body))) ? { outcome: 'unknown' as const } : outcome;
+  const judged = silent && (ownErrors || told || guessed === true || isReason(body.remark) || isExcused(program, body, calls, outcome.gives) || isRefusedByCallers(program, body, outcome.gives)) ? { outcome: 'unknown' as const } : outcome;
   return [{ location: locate(unit, span), calls: shown, ...judged }];
 }
 

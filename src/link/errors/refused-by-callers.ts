@@ -6,14 +6,16 @@ import type { FileUnit } from '../program/unit.ts';
 import { callersOf } from '../reach/callers.ts';
 import type { CallRef } from '../values/abstract.ts';
 import type { HandlerBody } from './outcome.ts';
-import { isToldAfter } from './told-after.ts';
+import { answersDown, isToldAfter } from './told-after.ts';
 
-export function isRefusedByCallers(program: Program, { unit, within }: HandlerBody): boolean {
+/** To throw on `null` says that there is none, which is the very mistake: there it takes an answer that says that somebody is down. */
+export function isRefusedByCallers(program: Program, { unit, within }: HandlerBody, gives: string | undefined): boolean {
+  if (gives !== 'false' && gives !== 'null' && gives !== 'undefined') return false;
   const known = callersOf(program, { is: 'function', unit, function: within.id });
   const callers = known.length > 0 ? known : calledByName(unit, within.name);
   return callers.length > 0 && callers.every((caller) => {
     const facts = caller.unit.facts.functions[caller.call.function];
-    return facts !== undefined && isToldAfter(program, caller.unit, facts, resultsOf(caller.unit, caller.call));
+    return facts !== undefined && isToldAfter(program, caller.unit, facts, resultsOf(caller.unit, caller.call), gives === 'false' ? undefined : answersDown);
   });
 }
 

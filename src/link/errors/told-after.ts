@@ -1,5 +1,6 @@
 /** Failures that are told where it shows that there is no answer: `const it = await ask().catch(() => null); if (!it) throw …`. */
-import type { Block, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import type { Block, FunctionFacts, Node, ValueId } from '../../extract/file-facts.ts';
+import { argument } from '../calls/arguments.ts';
 import type { Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import { innerBlocks, isRegion } from '../tree/regions.ts';
@@ -9,13 +10,13 @@ import { statusOf } from './outcome.ts';
 import { mentions } from './uses-error.ts';
 
 /** `answers`: what the handler gives, or what the tried block would have written. */
-export function isToldAfter(program: Program, unit: FileUnit, within: FunctionFacts, answers: ReadonlySet<ValueId>): boolean {
+export function isToldAfter(program: Program, unit: FileUnit, within: FunctionFacts, answers: ReadonlySet<ValueId>, says: Says = saysAnything): boolean {
   if (answers.size === 0) return false;
   let found = false;
   walk(within.body, (node) => {
     if (node.kind !== 'branch' || node.form !== 'if' || found) return;
     const arm = saysNone(unit, node.test, answers) ? node.then : mentions(unit, node.test, answers) ? node.else : [];
-    found = tells(program, unit, arm);
+    found = tells(program, unit, arm, says);
   });
   return found;
 }
@@ -41,9 +42,20 @@ function isNothing(unit: FileUnit, id: ValueId): boolean {
 }
 
 /** On its own way: what is thrown there under a further test is about something else. */
-function tells(program: Program, unit: FileUnit, arm: Block): boolean {
-  return arm.some((node) => {
-    if (node.kind === 'throw' || (node.kind === 'call' && (isLog(program, unit, node) || (statusOf(program, unit, node) ?? 0) >= 500))) return true;
-    return isRegion(node) && node.kind !== 'branch' && innerBlocks(node).some((inner) => tells(program, unit, inner));
-  });
+function tells(program: Program, unit: FileUnit, arm: Block, says: Says): boolean {
+  return arm.some((node) => says(program, unit, node) || (isRegion(node) && node.kind !== 'branch' && innerBlocks(node).some((inner) => tells(program, unit, inner, says))));
+}
+
+type Says = (program: Program, unit: FileUnit, node: Node) => boolean;
+
+function saysAnything(program: Program, unit: FileUnit, node: Node): boolean {
+  return node.kind === 'throw' || (node.kind === 'call' && isLog(program, unit, node)) || answersDown(program, unit, node);
+}
+
+/** `res.status(503)`, `Response.json(body, { status: 503 })`. */
+export function answersDown(program: Program, unit: FileUnit, node: Node): boolean {
+  if (node.kind !== 'call') return false;
+  const options = node.arguments.length === 2 ? argument(program, { unit, call: node }, 1) : undefined;
+  const written = options?.is === 'object' ? program.property(options, 'status') : undefined;
+  return (statusOf(program, unit, node) ?? (written?.is === 'constant' ? Number(written.value) : 0)) >= 500;
 }
