@@ -1,11 +1,13 @@
 /** The retries of a file that stand around one of its calls. */
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
+import { callees } from '../calls/callee.ts';
+import { callsWithin } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
 import type { FileUnit } from '../program/unit.ts';
 import type { FunctionValue } from '../values/abstract.ts';
 import { codeLayersIn } from './code-layers.ts';
 import type { CodeLayer } from './layer.ts';
-import { passesFailure } from './passes-failure.ts';
+import { isReject, passesFailure } from './passes-failure.ts';
 
 export interface Around {
   /** Innermost first. */
@@ -32,9 +34,29 @@ export function layersAround(program: Program, unit: FileUnit, call: CallEvent, 
     if (until !== undefined && running.includes(until)) break;
     layers.push(...running);
     if (passing === undefined) break;
+    passes &&= !endsFailureOf(program, unit, passing, at.function);
     at = passing;
   }
   return { layers, passes };
+}
+
+/** `orDefault(() => ask(), 0)`: the own function that is handed the work does not fail with it. */
+function endsFailureOf(program: Program, unit: FileUnit, call: CallEvent, work: FunctionId): boolean {
+  const index = call.arguments.findIndex(({ value }) => {
+    const given = unit.facts.values[value];
+    return given?.kind === 'function' && given.function === work;
+  });
+  return index !== -1 && callees(program, { unit, call }).every((callee) => callee.is === 'function' && endsFailureAt(program, callee.fn, index));
+}
+
+/** It is seen to run that parameter, and from no place where it does a failure comes out. */
+function endsFailureAt(program: Program, { unit, function: id }: FunctionValue, index: number): boolean {
+  const facts = unit.facts.functions[id];
+  return facts !== undefined && once(program, `nests: ends failure ${String(index)}`, facts, false, () => {
+    const runs = callsWithin(unit, id).filter(({ callee }) => callee === facts.parameters[index]?.value);
+    const rejects = callsWithin(unit, id).some((call) => isReject(unit, call));
+    return runs.length > 0 && !rejects && runs.every((call) => !layersAround(program, unit, call, undefined).passes);
+  });
 }
 
 /** The one call that a function is handed to, or that calls it where it is written. */
