@@ -39,6 +39,8 @@ function writtenInto(unit: FileUnit, call: CallEvent): readonly FunctionId[] {
 
 /** Undefined: a failure does not come back on that way. */
 export function layersOnTheWay(program: Program, seed: CodeLayer, { hops, ref }: Outgoing): readonly CodeLayer[] | undefined {
+  // Back at the same helper, by way of an interface that its own class has too: no object is seen to be wrapped in its like.
+  if (hops.some(({ call }) => call === seed.call)) return undefined;
   const found: CodeLayer[] = [];
   let above: CallRef | undefined;
   for (const call of [...hops, ref]) {
