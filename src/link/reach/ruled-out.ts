@@ -5,6 +5,7 @@ import { isRuledOut } from '../calls/reached.ts';
 import type { Program } from '../program/program.ts';
 import type { CallRef, Frame } from '../values/abstract.ts';
 import { outgoingWithin, type Outgoing, type Wanted } from './outgoing.ts';
+import { isOverNothing } from './over-nothing.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor } from './waited.ts';
 
@@ -66,11 +67,15 @@ export function openWay(program: Program, found: Outgoing, wanted: Wanted, accep
     if (seen.has(key)) continue;
     seen.add(key);
     const steps = stepsOf(program, way);
-    const closed = steps.findIndex((step) => step.frame !== undefined && (isRuledOut(program, step, step.frame, step.frame.function) || closes(program, step)));
+    const closed = steps.findIndex((step) => step.frame !== undefined && (isNotTaken(program, step, step.frame) || closes(program, step)));
     if (closed === -1 && accepts(way)) return way;
     if (closed !== -1) open.push(...steps.slice(0, closed + 1).flatMap((step, index) => besides(program, way, step, index, wanted, closes)).reverse());
   }
   return undefined;
+}
+
+function isNotTaken(program: Program, ref: CallRef, frame: Frame): boolean {
+  return isRuledOut(program, ref, frame, frame.function) || isOverNothing(program, ref.unit, ref.call, frame);
 }
 
 /** The nearest of them that has an open way. */
@@ -87,7 +92,7 @@ function besides(program: Program, { hops }: Outgoing, { unit, call: taken, fram
   if (frame === undefined) return [];
   const before = hops.slice(0, index + 1);
   const waits = before.every((hop) => isWaitedFor(hop));
-  const others = callsRunNow(unit, frame.function).filter((call) => call !== taken && !isRuledOut(program, { unit, call }, frame, frame.function) && !closes(program, { unit, call, frame }));
+  const others = callsRunNow(unit, frame.function).filter((call) => call !== taken && !isNotTaken(program, { unit, call }, frame) && !closes(program, { unit, call, frame }));
   return others.flatMap((call) => outgoingWithin(program, { unit, call }, frame.function, wanted)).map((one) => ({ ...one, hops: [...before, ...one.hops], waited: one.waited && waits }));
 }
 
