@@ -1,5 +1,5 @@
 /** What of a block nobody catches within it, by its own text. */
-import type { Block, CallEvent, TryRegion, ValueId } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, Region, TryRegion, ValueId } from '../../extract/file-facts.ts';
 import { argument } from '../calls/arguments.ts';
 import { methodCalls } from '../calls/search.ts';
 import { once, type Program } from '../program/program.ts';
@@ -34,7 +34,7 @@ export function escaping(program: Program, unit: FileUnit, block: Block): Escapi
       if (!isRegion(node)) continue;
       const escapes = node.kind === 'try' ? escapingBlocks(program, unit, node, block) : innerBlocks(node);
       told ||= node.kind === 'try' && node.catch !== undefined && !escapes.includes(node.catch.body);
-      escapes.forEach(visit);
+      escapes.filter((one) => !isTelling(program, unit, node, one)).forEach(visit);
     }
   };
   visit(block);
@@ -58,6 +58,11 @@ function escapingBlocks(program: Program, unit: FileUnit, region: TryRegion, wit
   return isTold(program, unit, handler.body, handler.parameter) ? last : [region.block, handler.body, ...last];
 }
 
+/** `catch (error) { await markFailed(id); log(error); }`: what fails in there follows on a failure that is told. */
+function isTelling(program: Program, unit: FileUnit, region: Region, block: Block): boolean {
+  return region.kind === 'try' && region.catch?.body === block && !mayThrow(block) && isTold(program, unit, block, region.catch.parameter);
+}
+
 /** It is logged, handed to somebody, or recorded as a failure. */
 function isTold(program: Program, unit: FileUnit, block: Block, error: ValueId | undefined): boolean {
   const calls: CallEvent[] = [];
@@ -74,7 +79,7 @@ function tells(unit: FileUnit, call: CallEvent, calls: readonly CallEvent[], err
   return usesError(unit, error, within) || call.arguments.some(({ value }) => saysFailed(unit, value, 0));
 }
 
-function saysFailed(unit: FileUnit, id: ValueId, depth: number): boolean {
+export function saysFailed(unit: FileUnit, id: ValueId, depth: number): boolean {
   const value = unit.facts.values[id];
   if (value?.kind === 'constant') return depth > 0 && typeof value.value === 'string' && /^(error(ed)?|fail(ed|ure)?)$/i.test(value.value);
   return value?.kind === 'object' && depth < 4 && value.members.some((member) => member.kind === 'property' && saysFailed(unit, member.value, depth + 1));

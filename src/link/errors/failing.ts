@@ -10,6 +10,7 @@ import type { FileUnit } from '../program/unit.ts';
 import { askedByWords } from '../reach/by-words.ts';
 import { calleesByCallers } from '../reach/from-callers.ts';
 import { isObserving, isWrapping } from '../reach/indirect.ts';
+import { isInProcess } from '../reach/in-process.ts';
 import { presumedRemote } from '../reach/presumed.ts';
 import { functionsInTable } from '../reach/table.ts';
 import { isWaitedFor, settles } from '../reach/waited.ts';
@@ -23,6 +24,7 @@ import { mostFailNowhere } from '../reach/stay-here.ts';
 import { isOwnError } from './own-error.ts';
 import { rejecting } from './rejecting.ts';
 import { runFor } from './run-for.ts';
+import { isSettledByOthers } from './settled-by-others.ts';
 import type { CallRef, Frame, FunctionValue } from '../values/abstract.ts';
 
 export { chainOf };
@@ -66,15 +68,15 @@ function begunBefore(unit: FileUnit, within: readonly CallEvent[], awaited: read
 function failingOf(program: Program, unit: FileUnit, block: Block, { calls, awaited, thrown, told }: Escaping, names: Names = 'followed', frame?: Frame): Failing {
   const translated = new Set(thrownInHandlers(block));
   const ownErrors = thrown.some((value) => !translated.has(value) && isOwnError(program, unit, value));
-  const direct = calls.map((call) => outOf(failingCall(program, { unit, call, frame }, names), call));
+  const direct = calls.map((call) => outOf(program, failingCall(program, { unit, call, frame }, names), { unit, call }));
   const all = together([{ ...nothing, ownErrors }, ...direct, { ...nothing, calls: direct.some((one) => one.calls.length > 0) ? [] : queriesAwaited(program, unit, awaited) }]);
   // What a function does around the work whose failure it tells is preparation.
   return told ? { ...all, told } : all;
 }
 
 /** The promise of `void report()` is nobody's: what it comes to does not come out here. */
-function outOf(failing: Failing, { used }: CallEvent): Failing {
-  return used === 'dropped' ? { ...failing, calls: [] } : failing;
+function outOf(program: Program, failing: Failing, ref: CallRef): Failing {
+  return failing.calls.length > 0 && (ref.call.used === 'dropped' || isSettledByOthers(program, ref)) ? { ...failing, calls: [] } : failing;
 }
 
 /** What a handler throws says in other words what it caught. */
@@ -156,7 +158,8 @@ function failingInTable(program: Program, ref: CallRef, names: Names): Failing |
 function failingUnseen(program: Program, ref: CallRef, callee: Callee): Failing {
   const known = namesakes(program, ref, callee);
   const asked = known.length === 0 ? askedByWords(ref, callee) : undefined;
-  return asked === undefined ? failingNamesakes(program, ref, known) : { ...nothing, calls: [{ ref, callee: asked }] };
+  if (asked === undefined) return failingNamesakes(program, ref, known);
+  return isInProcess(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame }) ? nothing : { ...nothing, calls: [{ ref, callee: asked }] };
 }
 
 /** Most functions of that name let the failure of a remote call out: whichever it is, this one is likely to. Of several that do, the others do it in ways that are not seen. */
