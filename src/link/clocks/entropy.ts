@@ -8,8 +8,8 @@ import { calledName, callOf, receiverOf } from '../calls/words.ts';
 export type Entropy = 'none' | 'short' | 'enough';
 
 const unique = /uuid|nanoid|cuid|ulid|random(Bytes|Hex|String|Id|UUID)|unique_?id|snowflake|getRandomValues/i;
-/** Fewer characters of base 36 than this meet soon. */
-const fewCharacters = 5;
+/** Fewer characters than this meet soon: they make less than a million texts. */
+const fewCharacters = { ofBase36: 4, ofAnyBase: 5 };
 const fewNumbers = 1e7;
 
 export function entropyOf(program: Program, unit: FileUnit, id: ValueId, depth = 0): Entropy {
@@ -68,7 +68,12 @@ function isCutShort(unit: FileUnit, call: CallEvent, name: string): boolean {
   const [from, to] = call.arguments.map(({ value }) => numberAt(unit, value));
   if (from === undefined || to === undefined || !/^(slice|substring|substr)$/.test(name)) return false;
   const length = name === 'substr' ? to : to - from;
-  return length >= 0 && length < fewCharacters;
+  return length >= 0 && length < (isOfBase36(unit, receiverOf(unit, call)) ? fewCharacters.ofBase36 : fewCharacters.ofAnyBase);
+}
+
+function isOfBase36(unit: FileUnit, text: ValueId | undefined): boolean {
+  const made = callOf(unit, text ?? -1);
+  return made !== undefined && calledName(unit, made) === 'toString' && numberAt(unit, made.arguments[0]?.value ?? -1) === 36;
 }
 
 function numberAt(unit: FileUnit, id: ValueId): number | undefined {
