@@ -2,12 +2,15 @@
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { argumentRef } from '../../calls/arguments.ts';
 import { callsWithin } from '../../calls/search.ts';
+import { calledName } from '../../calls/words.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import { enclosing } from '../../tree/enclosing.ts';
 import { optionsOf, type CallRef, type LibraryValue, type Ref } from '../../values/abstract.ts';
+import { continuationOf } from '../continuation.ts';
 import { methodOf } from './chain.ts';
 import { fieldIn, fieldsOf } from './fields.ts';
+import { handedUp } from './path.ts';
 import type { Statement } from './statement.ts';
 
 const merging = /^(onConflict\w*|onDuplicateKey\w*|orIgnore|orUpdate|ignore|merge)$/;
@@ -32,15 +35,25 @@ function addsOnlyNew(unit: FileUnit, one: CallEvent): boolean {
 
 const duplicate = /^(23505|P2002|11000|E11000|1062|ER_DUP_ENTRY|SQLITE_CONSTRAINT\w*)$|unique_?(constraint|violation)|duplicate/i;
 
-/** The catch around it knows the store's error for a key that is there already. */
+/** Whoever hears of its failure knows the store's error for a key that is there already; an insert may stand in the callback of a transaction. */
 function expectsDuplicates({ unit, call }: CallRef): boolean {
-  return enclosing(unit, call).some(({ region, block }) => region.kind === 'try' && block === region.block && region.catch !== undefined && namesDuplicate(unit, region.catch.span));
+  return [call, ...handedUp(unit, call, 0).slice(0, 1)].flatMap((one) => handlersOf(unit, one)).some((span) => namesDuplicate(unit, span));
+}
+
+/** The catch around it, its callback, and what is chained to it by `.catch`. */
+function handlersOf(unit: FileUnit, call: CallEvent): readonly Span[] {
+  const caught = enclosing(unit, call).flatMap(({ region, block }) => (region.kind === 'try' && block === region.block && region.catch !== undefined ? [region.catch.span] : []));
+  const chained = (unit.index.callsNamed.get('catch') ?? []).filter(({ span }) => span[0] === call.span[0] && span[1] > call.span[1]).map(({ span }): Span => [call.span[1], span[1]]);
+  const answered = continuationOf(unit, call);
+  return [...caught, ...chained, ...(answered === undefined ? [] : [answered.span])];
 }
 
 function namesDuplicate(unit: FileUnit, [start, end]: Span): boolean {
+  if (unit.facts.calls.some((call) => call.span[0] >= start && call.span[1] <= end && duplicate.test(calledName(unit, call) ?? ''))) return true;
   return unit.facts.values.some((value) => {
     if (value.span[0] < start || value.span[1] > end) return false;
     if (value.kind === 'constant') return duplicate.test(String(value.value));
+    if (value.kind === 'regexp') return (value.text.match(/\w+/g) ?? []).some((word) => duplicate.test(word));
     if (value.kind === 'import' || value.kind === 'global') return duplicate.test(value.name);
     return value.kind === 'member' && typeof value.property === 'string' && duplicate.test(value.property);
   });
