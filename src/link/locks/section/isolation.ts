@@ -1,5 +1,6 @@
 /** Database transactions with an isolation of their own: writes that meet a newer one in them are refused or wait. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { callees } from '../../calls/callee.ts';
 import { callsWithin } from '../../calls/search.ts';
 import { once, type Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
@@ -20,7 +21,15 @@ export function isIsolated(program: Program, on: LibraryValue | undefined): bool
 function isolates(program: Program, unit: FileUnit, call: CallEvent): boolean {
   if (call.arguments.some(({ value }) => namesIsolation(program, unit, value))) return true;
   const bodies = call.arguments.flatMap(({ value }) => optionsOf(program.evaluate({ unit, id: value })));
-  return bodies.some((body) => body.is === 'function' && callsWithin(body.unit, body.function).some((one) => locksRows(program, body.unit, one)));
+  return bodies.some((body) => body.is === 'function' && callsWithin(body.unit, body.function).some((one) => locksRows(program, body.unit, one))) || isolatesByHand(program, unit, call);
+}
+
+/** `const client = await pool.connect()`, and on it, in the same function, `BEGIN` and a lock of rows. */
+function isolatesByHand(program: Program, unit: FileUnit, made: CallEvent): boolean {
+  if (made.used !== 'awaited') return false;
+  const sent = (unit.index.callsOf.get(made.function) ?? []).filter((call) => callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.on?.creation?.call === made));
+  const begins = (call: CallEvent) => /^(begin|start)\s*(transaction|$|;|isolation)/i.test((sqlOf(program, { unit, call }) ?? methodOf(unit, call) ?? '').trim());
+  return sent.some(begins) && sent.some((call) => locksRows(program, unit, call));
 }
 
 function namesIsolation(program: Program, unit: FileUnit, id: number): boolean {
