@@ -2,20 +2,21 @@
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { returnsOf } from '../../calls/result.ts';
 import { calledName } from '../../calls/words.ts';
+import { usesOf } from '../../clocks/uses.ts';
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { deletionsAt, keyOfLock } from '../deletions.ts';
 import { areApart } from '../key-text.ts';
-import { returnsIt } from '../leaves.ts';
+import { resultsOf, returnsIt } from '../leaves.ts';
 import { releaseSites } from '../release-sites.ts';
 import type { Acquisition } from '../roles.ts';
 
-/** Of a lock whose function does not give it back. A token or a handle is meant to be given back; a mere yes is not. */
+/** Of a lock whose function does not give it back. A token or a handle is meant to be given back; a mere yes is not, nor what is only asked whether it is one. */
 export function isLeftOpen(program: Program, ref: CallRef, acquisition: Acquisition): boolean {
   const { facts, row, column } = acquisition.primitive;
   const through = helperOf(acquisition);
-  if (through === undefined || facts.scope !== 'lease' || row !== undefined || column !== undefined || !answersYesOrNo(program, through.fn)) return false;
+  if (through === undefined || facts.scope !== 'lease' || row !== undefined || column !== undefined || !(answersYesOrNo(program, through.fn) || isOnlyAsked(program, ref))) return false;
   return !returnsIt(ref.unit, ref.call) && !mayBeReleasedIn(program, ref.unit, acquisition) && releaseSites(program, ref, acquisition).length === 0;
 }
 
@@ -28,6 +29,12 @@ function answersYesOrNo(program: Program, { unit, function: id }: Pick<FunctionV
   const facts = unit.facts.functions[id];
   const answers = facts === undefined ? [] : returnsOf(program, facts);
   return answers.length > 0 && answers.every(({ value }) => value !== undefined && isTruth(unit, value));
+}
+
+/** `if (taken.isErr()) return;`, and nothing else is done with the answer. */
+function isOnlyAsked(program: Program, { unit, call }: CallRef): boolean {
+  const uses = [...resultsOf(unit, call)].flatMap((id) => usesOf(program, unit).get(id) ?? []).filter((use) => use.as !== 'same' || unit.facts.values[use.by]?.kind !== 'awaited');
+  return uses.length > 0 && uses.every((use) => use.as === 'object' && /^(is[A-Z]\w*|ok|success|acquired)$/.test(String(use.property)));
 }
 
 function isTruth(unit: FileUnit, id: ValueId): boolean {
