@@ -67,8 +67,7 @@ function judgeSection(lock: Site, ttl: number | undefined, section: Section, las
 
 /** It looks something up, deletes, or changes what is still in the state that it expects: the lock only saves work. */
 function onlyTidies({ effects, looksUp }: Section): boolean {
-  if (effects.length === 0) return looksUp === true;
-  return effects.every(({ deletes, effect, fence }) => deletes === true || (effect === 'idempotent' && fence === 'version'));
+  return looksUp === true || (effects.length > 0 && effects.every(({ deletes, effect, fence }) => deletes === true || (effect === 'idempotent' && fence === 'version')));
 }
 
 /** No peer keeps a call waiting that long: the lock of a daily job. */
