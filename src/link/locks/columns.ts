@@ -14,6 +14,7 @@ import { isAnswerUsed } from './leaves.ts';
 import { takesByName } from './lock-words.ts';
 import { calleesOrQuery } from './own-query.ts';
 import { countsFailures, isCleared } from './rows.ts';
+import { methodOf } from './section/chain.ts';
 import { itemRequest } from './section/item.ts';
 import { comparesAndSets, plainName, statementOf, type Named, type Statement } from './section/statement.ts';
 import { sqlOf } from './sql-text.ts';
@@ -26,6 +27,8 @@ export interface ColumnLock {
   readonly library: string;
   /** What the claim writes with it. */
   readonly beside?: readonly string[];
+  /** The state that the claim puts the row in. */
+  readonly state?: string | undefined;
   /** It holds no time: it is set or clear. */
   readonly flag?: true;
 }
@@ -47,7 +50,7 @@ export function columnLock(program: Program, ref: CallRef, callee: OperationCall
   const statement = updateAt(program, ref, callee);
   if (statement === undefined || isLockout(program, statement)) return undefined;
   const taken = statement.written.find((named) => agedHere.has(plainName(named.name)) && !isCleared(program, named, statement) && (asked.includes(plainName(named.name)) || isLookedAt(program, ref, statement, plainName(named.name))));
-  const lock = taken && { column: plainName(taken.name), library: callee.library.id, beside: statement.written.map(({ name }) => plainName(name)) };
+  const lock = taken && { column: plainName(taken.name), library: callee.library.id, beside: statement.written.map(({ name }) => plainName(name)), state: stateIn(program, statement.written) };
   return lock !== undefined && (namesHolder(program, statement) || (asked.includes(lock.column) && plainlyLock.test(lock.column) && isAnswerUsed(program, ref)) || isClearedSomewhere(program, ref.unit, lock)) ? lock : undefined;
 }
 
@@ -116,11 +119,25 @@ export function clearsColumn(program: Program, ref: CallRef, callee: OperationCa
 const owners = /owner|holder|by$|token|worker|(lock|lease|claim)id|instance/;
 
 /** The condition names the holder, or asks for the very value of what is cleared: the time at which it was taken, the id of the lease. */
-export function columnOwner(program: Program, ref: CallRef, callee: OperationCallee, { column, beside = [] }: ColumnLock): LockRelease['owner'] {
+export function columnOwner(program: Program, ref: CallRef, callee: OperationCallee, { column, beside = [], state }: ColumnLock): LockRelease['owner'] {
   const statement = updateAt(program, ref, callee);
   const ofLock = new Set([column, ...(statement?.written.flatMap((named) => (/id$/i.test(named.name) && isCleared(program, named, statement) ? [plainName(named.name)] : [])) ?? [])]);
   if ((statement?.condition ?? []).some((named) => (ofLock.has(plainName(named.name)) && !isMereLook(named)) || owners.test(plainName(named.name)))) return { kind: 'checked' };
+  if (isInOtherState(program, ref, statement, state)) return { kind: 'checked' };
   return statement !== undefined && leavesState(statement, beside) ? { kind: 'unknown', reason: 'whether anybody takes the row in its new state is not known' } : { kind: 'unchecked', why: 'plain-delete' };
+}
+
+/** `where: { status: 'failed' }`, where the claim sets `running`: no row that somebody holds is meant. */
+function isInOtherState(program: Program, { unit }: CallRef, statement: Statement | undefined, held: string | undefined): boolean {
+  // A builder may ask for any state but that one: `.where('status', '!=', 'done')`.
+  return held !== undefined && statement?.chain.every((one) => !/where/i.test(methodOf(unit, one) ?? '')) === true && (stateIn(program, statement.condition) ?? held) !== held;
+}
+
+/** The one state that is set, or that is asked for by being equal. */
+function stateIn(program: Program, columns: readonly Named[]): string | undefined {
+  const [only, ...others] = columns.filter(({ name }) => /^stat(e|us)$/i.test(name));
+  const value = only?.value === undefined || others.length > 0 ? undefined : program.evaluate(only.value);
+  return value?.is === 'constant' && typeof value.value === 'string' ? value.value : undefined;
 }
 
 /** From `active` to `cancelled`, where the claim sets no state: a step of the row's own, whoever holds it. */
