@@ -38,7 +38,7 @@ export default defineRule<object, MessageId>({
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, purpose, scope, ttl } = lock;
   if (purpose === 'claim') return notApplicable(location, 'a claim that is meant to stay, no lock');
-  if (purpose === 'for-callers') return notApplicable(location, 'judged where its callers take it');
+  if (purpose === 'for-callers' && !isSetLater(lock)) return notApplicable(location, 'judged where its callers take it');
   if (scope === 'session' || scope === 'transaction') return holds(location, `it ends with its ${scope}`);
   switch (ttl.kind) {
     case 'finite': return holds(location, ttl.ms === undefined ? 'it expires' : `it expires after ${duration(ttl.ms)}`);
@@ -48,12 +48,16 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   }
 }
 
+const isSetLater = ({ ttl, related }: LockAcquisition) => ttl.kind === 'none' && ttl.later === true && related.length === 0;
+
 type Endless = Extract<LockAcquisition['ttl'], { kind: 'none' }>;
 
 function judgeEndless({ location, scope, what, library, purpose, related }: LockAcquisition, { why, later }: Endless): SiteVerdict<MessageId> {
   const data = { what, library: library.title, because: why === undefined ? '' : `: ${why}` };
   return breaks(location, scope === 'row' ? 'row' : later === true ? 'later' : 'none', data, {
     related,
+    // No caller can make one command of the helper's two.
+    ...(later === true && related.length > 0 && { yieldsTo: { rules: ['require-lock-ttl'], at: related.map((one) => one.location) } }),
     // The election speaks for the lock that it is made of.
     ...(purpose === 'leadership' && { yieldsTo: { rules: ['no-homegrown-leader-election'], at: [location] } }),
   });

@@ -9,7 +9,7 @@ export interface LockAcquisition {
   readonly library: LibraryRef;
   /** 'lease' expires, 'session' ends with its connection, 'transaction' with its transaction, 'row' is a lock row or document. */
   readonly scope: 'lease' | 'session' | 'transaction' | 'row';
-  /** What the lock is for: only 'mutual-exclusion' is judged for fencing and release; 'for-callers', whose sections are judged there, for release alone. */
+  /** What the lock is for: only 'mutual-exclusion' is judged for fencing and release; 'for-callers', whose sections are judged there, for release and a late expiry alone. */
   readonly purpose: 'mutual-exclusion' | 'cooldown' | 'leadership' | 'claim' | 'for-callers';
   readonly ttl: { readonly kind: 'finite'; readonly ms?: number } | { readonly kind: 'none'; readonly why?: string; /** A second command sets one. */ readonly later?: boolean } | { readonly kind: 'bound' } | Unknown;
   /** How it is released: on all paths ('finally', 'callback', 'using', 'transaction'), on some, nowhere, or out of sight. */

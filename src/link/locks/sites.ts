@@ -59,7 +59,7 @@ function findLocks(program: Program, unit: FileUnit): Locks {
     const isKnown = isTakenAgain(unit, call, locks.keys());
     const lock = isForOthers || isKnown ? undefined : lockAt(program, ref, at, acquisition, owner);
     for (const { call: back, site } of releasesOf(program, ref, acquisition, lock)) given.set(back, site);
-    const found = lock ?? (isForOthers && !isKnown ? leakingHelper(program, ref, acquisition, owner) : undefined);
+    const found = lock ?? (isForOthers && !isKnown ? faultyHelper(program, ref, acquisition, owner) : undefined);
     if (found !== undefined && !locks.has(at.call)) locks.set(at.call, found);
   }
   for (const [one, primitive] of deletedForOthers(program, unit)) {
@@ -110,12 +110,22 @@ function isMeantToStay(program: Program, { primitive }: Acquisition, lock: LockA
 
 const isForEver = (ttl: LockAcquisition['ttl']) => ttl.kind === 'none' && ttl.later !== true;
 
-/** The function that runs its callers' sections leaves the lock taken on some way, or on a connection of the pool: that is its own fault, and said once. */
-function leakingHelper(program: Program, ref: CallRef, acquisition: Acquisition, owner: Owner): LockAcquisition | undefined {
-  if (owner.role.kind !== 'runs') return undefined;
-  const found = lockAt(program, ref, ref, acquisition, owner);
-  return found.release.kind === 'some-paths' || found.release.kind === 'other-connection' ? { ...found, purpose: 'for-callers' } : undefined;
+/**
+ * What no caller can mend is the helper's own fault, and said once: it sets the expiry by a second command, or it runs its
+ * callers' sections and leaves the lock taken on some way, or on a connection of the pool.
+ */
+function faultyHelper(program: Program, ref: CallRef, acquisition: Acquisition, owner: Owner): LockAcquisition | undefined {
+  const runs = owner.role.kind === 'runs';
+  // Where it offers no release, only the callers tell whether the key is a lock.
+  const expiresLater = acquisition.through === undefined && isSetLater(ttlOf(program, acquisition))
+    && releaseSites(program, ref, acquisition).some(({ call }) => runs || call.function !== ref.call.function);
+  if (!runs && !expiresLater) return undefined;
+  const found: LockAcquisition = { ...lockAt(program, ref, ref, acquisition, owner), purpose: 'for-callers', ...(!runs && { release: leftToCallers }) };
+  return expiresLater || found.release.kind === 'some-paths' || found.release.kind === 'other-connection' ? found : undefined;
 }
+
+const isSetLater = (ttl: LockAcquisition['ttl']) => ttl.kind === 'none' && ttl.later === true;
+const leftToCallers = { kind: 'unknown', reason: 'whoever asked for the lock gives it back' } as const;
 
 interface Owner {
   readonly role: Role;
