@@ -51,10 +51,18 @@ function judgeRetry(retry: RetryConstruct, libraryDefaults: boolean): SiteVerdic
   if (attempts.kind === 'finite' && attempts.count !== undefined && attempts.count <= 1) return notApplicable(location, 'it is done once');
   if (purpose === 'contention') return notApplicable(location, 'it waits for a lock: nothing has been done');
   if (retries === 'nothing-done' || purpose === 'credentials') return holds(location, 'only failures that prove that nothing was done are tried again');
-  const harmful = runs.filter(({ effect, key, presumed }) => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt'));
+  const harmful = runs.filter((run) => isUnkeyedDeed(run) && run.doubt === undefined);
   const [first] = harmful;
   return first === undefined ? judgeHarmless(retry) : judgeHarmful(retry, first, harmful, libraryDefaults);
 }
+
+const isUnkeyedDeed = ({ effect, key, presumed }: RepeatedEffect): boolean => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt');
+
+const doubts = {
+  kind: 'is not seen to be a message, a payment or a creation: its receiver may know the second time by what it is about',
+  stored: 'may be refused the second time, by a unique key or a condition that is not in sight, or may only count',
+  far: 'lies many calls away from the retry: a key or a guard on the way may not have been seen',
+} as const;
 
 function judgeHarmful(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[], libraryDefaults: boolean): SiteVerdict<MessageId> {
   if (retry.asUnasked === true && !libraryDefaults) return unknown(retry.location, { reason: 'it asks for no more attempts than the library makes by itself' });
@@ -64,6 +72,8 @@ function judgeHarmful(retry: RetryConstruct, first: RepeatedEffect, harmful: rea
 }
 
 function judgeHarmless({ location, runs, runsKnown }: RetryConstruct): SiteVerdict<MessageId> {
+  const doubted = runs.find(isUnkeyedDeed);
+  if (doubted?.doubt !== undefined) return unknown(location, { reason: `${doubted.callee} ${doubts[doubted.doubt]}` });
   const open = runs.find(({ effect, key }) => effect === 'unknown' || (effect === 'write' && key !== 'stable' && key !== 'automatic'));
   if (open) return unknown(location, { reason: `what a second ${open.callee} does is not known` });
   if (!runsKnown) return unknown(location, { reason: 'what it runs again is not known' });

@@ -94,6 +94,11 @@ export interface RepeatedEffect {
   readonly key: 'none' | 'stable' | 'per-attempt' | 'automatic' | 'unknown';
   /** A write by its method alone: nothing says that it creates, charges, sends or adds. */
   readonly presumed?: boolean;
+  /**
+   * Why a second one may do no harm all the same. 'kind': it is not seen to be a message, a payment or a creation; 'stored': the
+   * store may refuse it; 'far': too many functions lie between the retry and it.
+   */
+  readonly doubt?: 'kind' | 'stored' | 'far';
   /** Nothing that follows it can fail the attempt. */
   readonly last?: true;
 }

@@ -23,6 +23,12 @@ function addsToRow(program: Program, ref: CallRef): boolean {
   return added !== undefined && partsOf(program.evaluate(added)).some((one) => isAmount(program, one));
 }
 
+/** `{ $inc: { version: 1 } }`. */
+export function addsFixedStep(program: Program, ref: CallRef): boolean {
+  const added = memberSent(program, ref, (key) => key === '$inc');
+  return added !== undefined && !partsOf(program.evaluate(added)).some((one) => isAmount(program, one));
+}
+
 /** Whatever else is asked of the row may be what refuses the second time. */
 function isIdAlone(program: Program, filter: Abstract): boolean {
   const literal = filter.is === 'object' ? filter.ref.unit.facts.values[filter.ref.id] : undefined;

@@ -1,11 +1,17 @@
 /** Names and addresses that say that something is created, charged, sent or added. */
 
+const creating = new Set(['create', 'insert', 'append']);
+const paying = new Set(['charge', 'pay', 'bill', 'refund', 'transfer', 'credit', 'debit', 'deposit', 'withdraw', 'purchase', 'buy', 'order', 'book', 'reserve', 'mint']);
+const telling = new Set(['publish', 'broadcast', 'enqueue', 'dispatch', 'deliver', 'notify', 'alert', 'remind', 'invite', 'comment', 'reply', 'tweet']);
+
 const making = new Set([
-  'create', 'add', 'insert', 'append', 'new', 'place', 'book', 'order', 'reserve', 'issue', 'grant', 'award', 'provision', 'deploy', 'submit', 'record', 'track', 'increment',
-  'charge', 'pay', 'bill', 'capture', 'refund', 'transfer', 'credit', 'debit', 'deposit', 'withdraw', 'purchase', 'buy', 'checkout', 'redeem', 'finalize', 'mint',
-  'send', 'resend', 'post', 'push', 'publish', 'broadcast', 'emit', 'enqueue', 'dispatch', 'deliver', 'ship', 'notify', 'alert', 'remind', 'invite', 'report', 'comment', 'reply', 'tweet',
-  'start', 'trigger', 'launch', 'schedule',
+  ...creating, ...paying, ...telling,
+  'add', 'new', 'place', 'issue', 'grant', 'award', 'provision', 'deploy', 'submit', 'record', 'track', 'increment', 'capture', 'checkout', 'redeem', 'finalize',
+  'send', 'resend', 'post', 'push', 'emit', 'ship', 'report', 'start', 'trigger', 'launch', 'schedule',
 ]);
+
+const message = /^(message|e?mail|letter|receipt|reminder|invitation|invite|alert|comment|reply)s?$/;
+const payment = /^(payment|payout|charge|refund|transfer|order|invoice|booking)s?$/;
 
 /** What is looked up or worked out, and what is only a way in: a second one is left unused. */
 const keptNowhere = /^(fees?|estimates?|history|status(es)?|quotes?|previews?|costs?|rates?|summary|totals?|count|details|info|by|sort|results|stats|query|queries|embeddings?|completions?|transcriptions?|translations?|moderations?|classifications?|prompts?|tokens?|credentials|sessions?|logins?|signatures?|urls?|index|indexes|indices|heartbeats?|pings?|streams?|metrics?|telemetry)$/;
@@ -26,11 +32,19 @@ export const isTransport = (name: string): boolean => wordsIn(name).every((word)
 const intoSet = /^add(Label|Tag|Role|Assignee|Reviewer|Collaborator|Reaction)s?(To[A-Z]\w*)?$/i;
 
 /** `createOrder`, `getOrCreateCustomer`; and not `transferFee`, `createUploadSession` or `addLabels`. */
-export function namesDeed(name: string): boolean {
-  const words = wordsIn(name);
-  const verbs = words.filter((_, index) => index === 0 || /^(or|and|batch|bulk)$/.test(words[index - 1] ?? ''));
-  return verbs.some((verb) => making.has(verb)) && !isKeptNowhere(name) && !intoSet.test(name);
+export const namesDeed = (name: string): boolean => hasVerb(name, making) && !isKeptNowhere(name) && !intoSet.test(name);
+
+function hasVerb(name: string, verbs: ReadonlySet<string>): boolean {
+  return wordsIn(name).some((word, index, words) => verbs.has(word) && (index === 0 || /^(or|and|batch|bulk)$/.test(words[index - 1] ?? '')));
 }
+
+export const namesCreation = (name: string): boolean => hasVerb(name, creating);
+
+/** `notifyOwner`, `sendReceipt`; and not `sendBid`. */
+export const namesMessage = (name: string): boolean => hasVerb(name, telling) || namesDelivery(name) || wordsIn(name).some((word) => message.test(word));
+
+/** `chargeCard`, `submitPayment`; and not `addPaymentMethod`. */
+export const namesPayment = (name: string): boolean => hasVerb(name, paying) || payment.test(wordsIn(name).at(-1) ?? '');
 
 export const isKeptNowhere = (name: string): boolean => keptNowhere.test(wordsIn(name).at(-1) ?? '');
 
@@ -38,7 +52,8 @@ export const isKeptNowhere = (name: string): boolean => keptNowhere.test(wordsIn
 export const namesDelivery = (text: string): boolean => wordsIn(text).some((word) => delivered.test(word));
 
 /** The last part of a path: a deed (`/charge`, `/chat.postMessage`), or a collection, to which a POST adds (`/orders`). */
-export function isPlaceOfDeed(part: string): boolean {
-  const last = part.replace(/\.json$/, '').split(/[.:]/).at(-1) ?? '';
-  return namesDeed(last) || (/^[a-z_-]{2,}[^su]s$/i.test(last) && !isKeptNowhere(last));
-}
+export const isPlaceOfDeed = (part: string): boolean => namesDeed(endOf(part)) || isCollection(part);
+
+export const isCollection = (part: string): boolean => /^[a-z_-]{2,}[^su]s$/i.test(endOf(part)) && !isKeptNowhere(endOf(part));
+
+const endOf = (part: string): string => part.replace(/\.json$/, '').split(/[.:]/).at(-1) ?? '';

@@ -36,7 +36,7 @@ function isNamed(program: Program, ref: CallRef, { library, name }: OperationCal
   return library.category === 'cloud' && /^(create|startExecution)/i.test(command ?? name) && memberSent(program, ref, (key) => /name$/i.test(key)) !== undefined;
 }
 
-function commandOf(program: Program, ref: CallRef, effect: Effect | undefined): string | undefined {
+export function commandOf(program: Program, ref: CallRef, effect: Effect | undefined): string | undefined {
   return typeof effect === 'object' && 'command' in effect ? commandName(program, ref, effect.command)?.replace(/Command$/, '') : undefined;
 }
 
@@ -53,21 +53,28 @@ function isMethodForDeed({ unit, call }: CallRef, method: string, names: Names):
 
 function isRequestForDeed(program: Program, ref: CallRef, names: Names): boolean {
   const address = addressText(program, ref);
-  const place = /([^/]*)\/?$/.exec(address.replace(/^\w+:\/\/[^/]*|\?.*$/g, ''))?.[1] ?? '';
+  const place = placeOf(address);
   if (asksOnly(program, ref) || isKeptNowhere(place) || isHarmlessByName(names)) return false;
-  // `/api/chat.update`: the address names the procedure.
-  const procedures = [...proceduresOf(program, ref), ...(/^[a-z][\w.]*\.(?!json$|xml$|php$|aspx?$|x$)([a-z]\w+)$/.exec(place)?.slice(1) ?? [])];
+  const procedures = proceduresAt(program, ref, place);
   if (procedures.length > 0) return procedures.some(namesDeed);
   const purpose = purposeIn(names) ?? '';
   if (namesDeed(purpose) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery)) return true;
   return isPlaceOfDeed(place) && !isKeptNowhere(purpose) && ![place, ...names].some((name) => question.test(name ?? ''));
 }
 
+/** The last part of its path. */
+export const placeOf = (address: string): string => /([^/]*)\/?$/.exec(address.replace(/^\w+:\/\/[^/]*|\?.*$/g, ''))?.[1] ?? '';
+
+/** In what is sent, or in the address: `/api/chat.update`. */
+export function proceduresAt(program: Program, ref: CallRef, place: string): readonly string[] {
+  return [...proceduresOf(program, ref), ...(/^[a-z][\w.]*\.(?!json$|xml$|php$|aspx?$|x$)([a-z]\w+)$/.exec(place)?.slice(1) ?? [])];
+}
+
 /** On the way to an answer a collection is searched, not added to. */
 const question = /^[_#]*(get|is|has|find|list|search)(?![a-z])(?!.*(Or|And)[A-Z])/;
 
 /** The first name that says more than that something is sent. */
-function purposeIn(names: Names): string | undefined {
+export function purposeIn(names: Names): string | undefined {
   return names.find((name) => name !== undefined && !isPassing(name));
 }
 
@@ -77,6 +84,6 @@ export function isPassing(name: string): boolean {
   return isGeneral(name) && !namesDelivery(name) && (!namesDeed(name) || /^[_#]*(send|post|dispatch|submit)/.test(name));
 }
 
-function wordsOfAddress({ unit, call: { arguments: [first] } }: CallRef): readonly string[] {
+export function wordsOfAddress({ unit, call: { arguments: [first] } }: CallRef): readonly string[] {
   return first === undefined ? [] : wordsWithin(unit, first.value);
 }

@@ -11,6 +11,7 @@ import type { RepeatedEffect } from '../../program-facts.ts';
 import { presumedCallees } from '../../reach/presumed.ts';
 import { functionsInTable } from '../../reach/table.ts';
 import { optionsOf, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
+import { doubtAbout } from './doubt.ts';
 import { keyOf } from './idempotency.ts';
 import { isForOtherJob } from './job-handlers.ts';
 import { addressText, isHarmlessByName, nameAround } from './question.ts';
@@ -26,7 +27,10 @@ export interface Effects {
   readonly picked?: true;
 }
 
-export const isHarmful = ({ effect, presumed, key }: RepeatedEffect): boolean => effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt');
+export const isHarmful = (run: RepeatedEffect): boolean => weightOf(run) === 3 && (run.key === 'none' || run.key === 'per-attempt');
+
+/** A call that is come to on several ways counts by the one that says most. */
+const weightOf = ({ effect, presumed, doubt }: Pick<RepeatedEffect, 'effect' | 'presumed' | 'doubt'>): number => (effect !== 'write' ? 0 : presumed === true ? 1 : doubt === undefined ? 3 : 2);
 
 /** It is asked only where there is something to be done twice. */
 export function pickedBy({ runs }: Effects, isPicked: () => boolean): Pick<Effects, 'picked'> {
@@ -199,21 +203,27 @@ function record(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'ope
   const names = namesOf(search, ref);
   const found = secondTime(search.program, ref, callee, names, search.attempt.by);
   const effect = found.effect === 'write' && search.afterFailure ? 'unknown' : found.effect;
-  const presumed = effect === 'write' && found.presumed;
+  const harm = effect === 'write' ? harmOf(search, ref, callee, found.presumed) : {};
   if (callee.library.category === 'http') for (const fn of search.within) search.requesting.add(fn);
   const location = locate(ref.unit, ref.call.span);
   const key = `${location.path}:${location.start.offset}`;
   const known = search.runs.get(key);
-  if (known !== undefined && ((known.effect === 'write' && known.presumed !== true) || effect !== 'write')) return;
+  if (known !== undefined && weightOf(known) >= weightOf({ effect, ...harm })) return;
   search.runs.set(key, {
     location,
     callee: calleeName(ref.unit, ref.call),
     library: libraryRef(search.program, callee.library, ref.unit.path),
     effect,
     key: effect === 'write' ? keyOf(search.program, ref, callee, search.attempt) : 'none',
-    ...(presumed && { presumed }),
+    ...harm,
     ...(!search.more && { last: true }),
   });
+}
+
+function harmOf(search: Search, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>, presumed: boolean): Pick<RepeatedEffect, 'presumed' | 'doubt'> {
+  if (presumed) return { presumed };
+  const doubt = doubtAbout(search.program, ref, callee, namesOf(search, ref), search.within.length);
+  return doubt === undefined ? {} : { doubt };
 }
 
 /** The innermost first. Those of a wrapper say what it is for only where they say that it is harmless. */

@@ -17,6 +17,9 @@ const harmless = [
   /(^| )(payment intents (capture|confirm)|finalize invoice|conversations (create|invite)|views publish)$/,
 ];
 
+/** `createTag`. */
+export const isOncePerName = (name: string): boolean => harmless.some((pattern) => pattern.test(wordsIn(name).join(' ')));
+
 /** `command` is the name of the command that is sent, if one is. */
 export function isHarmlessTwice({ unit, call }: CallRef, command: string | undefined): boolean {
   const parts = command === undefined ? calleeName(unit, call).split('.').slice(-3) : [command];
