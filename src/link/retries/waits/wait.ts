@@ -203,7 +203,7 @@ export function awaitedIn(program: Program, fn: FunctionValue): readonly number[
 
 // ------------------------------------------------------------------------------------------------ by name
 
-const sleeps = /^(sleep|delay|wait|pause|snooze|backoff|backOff|waitFor|waitForTimeout|setTimeout)(Ms|For|Async|Seconds|Between\w*|Before\w*)?$|^(apply|do|perform)Backoff$/;
+const sleeps = /^(sleep|delay|wait|pause|snooze|backoff|backOff|waitFor|setTimeout)(Ms|For|Async|Seconds|Between\w*|Before\w*)?$|^(apply|do|perform)Backoff$/;
 /** With nothing but a time to go by, other names say the same: `Utils.timeout(500)`, `asyncWait(pause)`. */
 const sleepsFor = /^\$?(async|promise|p|do)?_?(sleep|delay|wait|timeout|timer)(Promise|Millis(econds)?|Time|Util)?\$?$/i;
 
