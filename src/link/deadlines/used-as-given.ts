@@ -11,7 +11,8 @@ const most = 12;
 export function asGiven(program: Program, ref: CallRef, id: ValueId | undefined): readonly CallRef[] {
   const { unit } = ref;
   const value = unit.facts.values[id ?? -1];
-  if (value?.kind !== 'parameter') return [];
+  // Without a type what is sent through it is not recognised, and a use that sends nothing would seem the only one.
+  if (id === undefined || value?.kind !== 'parameter' || program.evaluate({ unit, id }).is !== 'library') return [];
   const fn = { is: 'function', unit, function: value.function } as const;
   const callers = callersOf(program, fn);
   return (callers.length > most ? [] : callers).flatMap((caller) => {

@@ -25,9 +25,10 @@ const lookingUp = /^[_#]*(get|list|find|fetch|load|read|look_?up)(?![a-z])(?!\w*
 
 export function criticalSection(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
   const section = sectionUnder(program, ref, acquisition);
-  const names = [nameAround(ref.unit, ref.call.function), acquisition.runs && calledName(ref.unit, ref.call)];
+  // `getRouter` wraps handlers, and does not wait for them.
+  const names = [ref.call.used !== 'kept' && nameAround(ref.unit, ref.call.function), acquisition.runs && calledName(ref.unit, ref.call)];
   // A POST of which nothing says that it makes anything, such as that for a token, is no change that is seen.
-  return section.effects.every(({ effect }) => effect === 'unknown') && names.some((name) => lookingUp.test(name ?? '')) ? { ...section, looksUp: true } : section;
+  return section.effects.every(({ effect }) => effect === 'unknown') && names.some((name) => typeof name === 'string' && lookingUp.test(name)) ? { ...section, looksUp: true } : section;
 }
 
 function sectionUnder(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {

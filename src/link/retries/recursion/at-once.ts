@@ -2,7 +2,7 @@
 import type { Program } from '../../program/program.ts';
 import type { FileUnit } from '../../program/unit.ts';
 import type { Delay, RetryConstruct } from '../../program-facts.ts';
-import { connects } from '../judge/names.ts';
+import { connects, isRestarting } from '../judge/names.ts';
 import { waitsOf } from '../waits/wait.ts';
 import type { Circle } from './circles.ts';
 import type { Invocation } from './invocations.ts';
@@ -29,6 +29,8 @@ function listensOnceThere(unit: FileUnit, { start, chain: [first] }: Circle): bo
 }
 
 /** `work` calls `finish` however it came out, and that takes the next job and calls `work`. */
-function goesByOthers({ facts: { functions } }: FileUnit, { chain }: Circle): boolean {
-  return chain.some(({ to, how }) => how === 'call' && functions[to]?.name !== undefined);
+function goesByOthers(unit: FileUnit, { chain }: Circle): boolean {
+  const { functions } = unit.facts;
+  // A `reconnect` that waits for nothing is there for this alone.
+  return chain.some(({ to, how }) => how === 'call' && functions[to]?.name !== undefined && (functions[to].async || !isRestarting(unit, to)));
 }
