@@ -1,3 +1,5 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { compareHosts, type Difference, type Hosts } from './compare-hosts.ts';
@@ -10,6 +12,8 @@ if (positionals.length === 0) {
   console.error(USAGE);
   process.exitCode = 2;
 }
+// With the facts that an earlier check left behind, ESLint would seem to see the whole program.
+process.env.XDG_CACHE_HOME = mkdtempSync(path.join(tmpdir(), 'fallacies-agreement-'));
 const built = new URL('../../dist/index.js', import.meta.url);
 const { analyse, default: plugin } = (await import(built.href)) as { analyse: Hosts['analyse']; default: Hosts['plugin'] };
 for (const directory of positionals) {
