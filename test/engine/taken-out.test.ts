@@ -1,21 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { analyse } from '../../src/engine.ts';
-import { scratch } from '../support/scratch.ts';
+import { ASK, reportedUnder } from '../support/grown-service.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const ASK = "fetch('https://parcels.acme.dev/due')";
-const many = Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`src/steps/step-${String(at)}.ts`, `export const step${String(at)} = ${String(at)};\n`]));
 const manifest = (more: object = {}): string => JSON.stringify({ name: 'parcels', private: true, dependencies: { express: '5', pg: '8' }, ...more });
-
-/** Files with findings, beside the one that starts the service. */
-async function reported(start: string, files: Files): Promise<readonly string[]> {
-  const main = `import express from 'express';\n${start}\nexpress().get('/', () => ${ASK}).listen(80);\n`;
-  const { findings } = await analyse({ root: scratch({ ...many, 'package.json': manifest(), 'src/main.ts': main, ...files }), contexts: ['server'], rules: ['require-timeout'] });
-  const paths = findings.map(({ location }) => location.path);
-  expect(paths).toContain('src/main.ts');
-  return paths.filter((path) => path !== 'src/main.ts');
-}
+const reported = reportedUnder(manifest());
 
 describe('a module that was taken out', () => {
   it('is one whose import is a comment', async () => {
