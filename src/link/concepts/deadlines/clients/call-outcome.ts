@@ -11,7 +11,7 @@ import { deadlineFacts, type RemoteCallee } from '../model/callees.ts';
 import { clientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
 import { unknownIfConfigurable } from '../options/conditional-options.ts';
-import { libraryDefaultsOutcome } from '../options/defaults.ts';
+import { libraryDefaultsOutcome, unknownIfIntercepted } from '../options/defaults.ts';
 import { optionsOutcome } from '../options/options.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';
@@ -53,7 +53,8 @@ export function perCallOutcome(program: Program, ref: CallRef, callee: RemoteCal
   );
   const { library } = callee;
   const fromOptions = optionsOutcome(program, facts, { place: 'call', options, call: ref, library });
-  const outcome = unknownIfClearedEarly(ref, unknownIfConfigurable(ref, fromOptions));
+  const afterInterceptors = callee.on === undefined ? fromOptions : unknownIfIntercepted(program, callee.on, facts, ref, fromOptions);
+  const outcome = unknownIfClearedEarly(ref, unknownIfConfigurable(ref, afterInterceptors));
   // A response with an `ok` member is fetch-like: it arrives before its body has been read.
   const resolvesAtHeaders = callee.operation.failureIn?.includes('ok') === true;
   return strongest([

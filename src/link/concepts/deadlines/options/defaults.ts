@@ -6,6 +6,7 @@ import type { DeadlineFacts, LibraryFacts } from '../../../../catalog/schema.ts'
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { unitsInScope } from '../../../callgraph/callers.ts';
 import { operationsPerClient, type FoundCall } from '../../../callgraph/search.ts';
+import { literalProperty } from '../../../ir/literals.ts';
 import { append, type FileUnit, type MemberWrite } from '../../../ir/unit.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../query/query.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
@@ -32,7 +33,40 @@ export function unknownIfReset(program: Program, target: LibraryValue, facts: De
     .flatMap(({ write }) => assignedDefaults(program, target, write, call));
   const mayBeUnset = assigned.some((value = absent) => singleOptionOutcome(program, facts, option, { target, call, value }).kind !== 'set');
   const isDisabledBySetter = setterOutcomes(program, target, facts, call).some(({ kind }) => kind === 'off');
-  return mayBeUnset || isDisabledBySetter ? { kind: 'unknown', reason: 'another statement may disable the timeout' } : outcome;
+  return mayBeUnset || isDisabledBySetter
+    ? { kind: 'unknown', reason: 'another statement may disable the timeout' }
+    : unknownIfIntercepted(program, target, facts, call, outcome);
+}
+
+/** `(config) => { config.timeout = 0; return config; }` overrides the option of both the client and the call. */
+export function unknownIfIntercepted(
+  program: Program,
+  target: LibraryValue,
+  facts: DeadlineFacts,
+  call: CallRef,
+  outcome: Outcome,
+): Outcome {
+  if (outcome.kind !== 'set') return outcome;
+  const option = outcome.how;
+  const mayBeUnset = settersOn(program, target, call)
+    .filter(({ callee }) => callee.operation.transforms === true)
+    .flatMap((setter) => valuesSetByInterceptor(program, setterArgument(program, setter), option))
+    .some((value) => singleOptionOutcome(program, facts, option, { target, call, value }).kind !== 'set');
+  return mayBeUnset ? { kind: 'unknown', reason: 'an interceptor may disable the timeout' } : outcome;
+}
+
+/** `ms` in `config.timeout = ms` and `return { ...config, timeout: ms }`. A deleted option is absent. */
+function valuesSetByInterceptor(program: Program, interceptor: Abstract, option: string): readonly Abstract[] {
+  if (interceptor.is !== 'function') return [];
+  const { unit, frame } = interceptor;
+  const config = unit.facts.functions[interceptor.function]?.parameters[0]?.value;
+  const assigned = (unit.index.memberWrites.get(config ?? -1) ?? [])
+    .filter(({ property }) => property === option)
+    .map(({ event }) => (event.value === undefined ? absent : program.evaluate({ unit, frame, id: event.value })));
+  const returned = possibleValuesOf(program.returns(interceptor, undefined))
+    .filter((result) => result.is === 'object' && literalProperty(result.ref.unit, result.ref.id, option) !== undefined)
+    .map((result) => program.property(result, option));
+  return [...assigned, ...returned];
 }
 
 /** The timeout from the defaults alone, for a target without constructor options: `axios.defaults.timeout = ms`. */
@@ -135,12 +169,18 @@ function isMemberPath(program: Program, unit: FileUnit, object: ValueId, keys: r
 type FoundSetter = FoundCall<'setter'> & { readonly unit: FileUnit };
 
 function setterOutcomes(program: Program, target: LibraryValue, facts: DeadlineFacts, call: CallRef): readonly Outcome[] {
-  return settersOn(program, target, call).map(({ unit, call: setter, callee }) => {
-    const value = argument(program, { unit, call: setter }, callee.operation.argument) ?? absent;
-    const { transforms: isInterceptor, hook, option } = callee.operation;
+  return settersOn(program, target, call).map((setter) => {
+    const value = setterArgument(program, setter);
+    const { transforms: isInterceptor, option } = setter.callee.operation;
     if (isInterceptor !== true) return singleOptionOutcome(program, facts, option, { target, call, value });
-    return interceptorOutcome(program, hook === undefined ? value : program.property(value, hook), facts, call, target);
+    return interceptorOutcome(program, value, facts, call, target);
   });
+}
+
+/** The value that a setter receives. For `use({ onRequest })`, it is the hook. */
+function setterArgument(program: Program, { unit, call, callee: { operation } }: FoundSetter): Abstract {
+  const value = argument(program, { unit, call }, operation.argument) ?? absent;
+  return operation.hook === undefined ? value : program.property(value, operation.hook);
 }
 
 /** Whether a request interceptor is registered, which can change any option. */
