@@ -75,7 +75,7 @@ export class PathWalker {
   /** Paths that ended in a `break` or `continue` whose target has not been reached yet. */
   jumps: Jump[] = [];
   private readonly semantics: PathSemantics;
-  /** For each enclosing `try`, the paths that enter its catch clause. */
+  /** For each enclosing `try`, the paths that an exception sends to its catch or finally clause. */
   private readonly catchStack: Set<Path>[] = [];
   private finallyDepth = 0;
 
@@ -252,6 +252,8 @@ export class PathWalker {
     const before = this.jumps;
     this.jumps = [];
     const returnsBefore = this.returns.length;
+    const thrown = new Set<Path>();
+    if (region.finally !== undefined) this.catchStack.push(thrown);
     const completed = region.catch === undefined ? this.block(region.block, paths) : this.walkTryCatch(region, region.catch.body, paths);
     const inner = this.jumps;
     this.jumps = before;
@@ -259,9 +261,12 @@ export class PathWalker {
       this.jumps.push(...inner);
       return completed;
     }
+    this.catchStack.pop();
     this.finallyDepth += 1;
     this.runFinallyForJumps(region.finally, inner);
     this.runFinallyForReturns(region.finally, returnsBefore);
+    const exceptions = [...thrown].map((path) => ({ path }));
+    this.mayThrow(this.runFinally(region.finally, exceptions, 1));
     const after = this.block(region.finally, completed);
     this.finallyDepth -= 1;
     return after;
