@@ -144,7 +144,8 @@ function contradictsComparisons(unit: FileUnit, path: Path, atom: Atom): boolean
   );
 }
 
-const ERROR_STATUSES = [400, 401, 403, 404, 408, 409, 422, 425, 429, 500, 502, 503, 504];
+/** Every status from 400 to 599, because services use unregistered ones such as 529. */
+const ERROR_STATUSES = Array.from({ length: 200 }, (_, offset) => 400 + offset);
 
 /** Whether other tests rule out the path's failure: `!response.ok` followed by `response.status === 302` is a redirect. */
 export function isFailureRuledOut({ unit }: Scope, path: Path): boolean {
