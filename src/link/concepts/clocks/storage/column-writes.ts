@@ -22,7 +22,7 @@ interface ColumnWrite extends Property {
 export function writesColumn(program: Program, unit: FileUnit, column: string, span = WHOLE_FILE): boolean {
   return (
     columnWritesIn(program, unit, span).some(({ key }) => key === column) ||
-    setClausesIn(unit, span).some((clause) => clause.includes(column))
+    setClausesIn(unit, span).some((clause) => clause.split(/\W+/).includes(column))
   );
 }
 
