@@ -7,7 +7,8 @@ import { isAsyncResult } from '../conditions/call-results.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { usesServerDelay } from './retry-after.ts';
-import { selectedByAttempt, worstShape, grows, sameGrowthAndJitter, type Shape } from './shape.ts';
+import { worstShape, grows, sameGrowthAndJitter, type Shape } from './shape.ts';
+import { steppedShape } from './stepped-shape.ts';
 
 export const OPTION_SELECTS_DELAY = 'an option selects the delay';
 
@@ -31,7 +32,12 @@ function ternaryShape(context: ShapeContext, test: Ref, whenTrue: Shape, whenFal
   const arms = [whenTrue, whenFalse];
   const inProduction = truthInProduction(context, test);
   if (inProduction !== undefined) return inProduction ? whenTrue : whenFalse;
-  if (dependsOnIteration(context, test)) return selectedByAttempt(arms);
+  if (dependsOnIteration(context, test)) {
+    return steppedShape({ ...test, shapeOf: context.shapeOf }, [
+      { shape: whenTrue, guards: [{ test: test.id, wanted: true }] },
+      { shape: whenFalse, guards: [{ test: test.id, wanted: false }] },
+    ]);
+  }
 
   // `isNaN(retryAfter) ? 1000 : retryAfter * 1000`
   const hasOneServerArm = whenTrue.fromServer !== whenFalse.fromServer && whenTrue.growth === whenFalse.growth;

@@ -2,7 +2,7 @@
 import type { ReturnEvent } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
 import { enclosuresOf, type Enclosure } from '../../../ir/enclosing.ts';
-import { guardOfArm, testOfRegion } from '../../../ir/guards.ts';
+import { guardOfArm, guardsOf, testOfRegion, type Guard } from '../../../ir/guards.ts';
 import { isUnresolvedValue } from '../../../summaries/written-options.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../values/abstract.ts';
 import { truthOf, truthAssumingDefaults } from '../../../values/operators.ts';
@@ -10,7 +10,8 @@ import { returnsOf } from '../../../values/result.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { OPTION_SELECTS_DELAY, selectedByOption, stringComparison } from './choice-shape.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
-import { selectedByAttempt, worstShape, grows, serverShape, unknownShape, type Shape } from './shape.ts';
+import { worstShape, grows, serverShape, unknownShape, type Shape } from './shape.ts';
+import { steppedShape, type DelayStep } from './stepped-shape.ts';
 
 /** The callee's file, with the arguments of the call. */
 type Scope = Pick<Ref, 'unit' | 'frame'>;
@@ -19,6 +20,7 @@ type Scope = Pick<Ref, 'unit' | 'frame'>;
 interface Return {
   readonly value: ReturnEvent['value'];
   readonly enclosures: readonly Enclosure[];
+  readonly guards: readonly Guard[];
 }
 
 export function functionShape(context: ShapeContext, call: CallRef, fn: FunctionValue): Shape {
@@ -27,16 +29,22 @@ export function functionShape(context: ShapeContext, call: CallRef, fn: Function
   if (facts === undefined || frame === undefined) return unknownShape('the delay is computed recursively');
   if (facts.body.length === 0) return unknownShape(`${facts.name ?? 'the function'} has no body here`);
   const scope = { unit: fn.unit, frame };
-  const shapesOf = (returns: readonly Return[]): Shape[] =>
-    returns.flatMap(({ value }) => (value === undefined ? [] : [context.shapeOf({ ...scope, id: value })]));
+  const stepsOf = (returns: readonly Return[]): DelayStep[] =>
+    returns.flatMap(({ value, guards }) => (value === undefined ? [] : [{ shape: context.shapeOf({ ...scope, id: value }), guards }]));
+  const shapesOf = (returns: readonly Return[]): Shape[] => stepsOf(returns).map(({ shape }) => shape);
 
   const allReturns = returnsOf(context.program, facts).map((event) => ({
     value: event.value,
     enclosures: enclosuresOf(facts.body, event),
+    guards: guardsOf(facts.body, event),
   }));
   if (conditionsOf(scope, allReturns).some((test) => testsUnresolvedStrategy(context, test))) return selectedByOption(shapesOf(allReturns));
   const reachable = reachableReturns(context, scope, allReturns);
-  return combineReturns(context, shapesOf(reachable), conditionsOf(scope, reachable));
+  const conditions = conditionsOf(scope, reachable);
+  const hasSeveralResults = reachable.filter(({ value }) => value !== undefined).length > 1;
+  return hasSeveralResults && conditions.some((test) => dependsOnIteration(context, test))
+    ? steppedShape({ ...scope, shapeOf: context.shapeOf }, stepsOf(reachable))
+    : combineReturns(context, shapesOf(reachable), conditions);
 }
 
 /** The conditions that select among the returned values. */
@@ -75,7 +83,6 @@ function reachableReturns(context: ShapeContext, scope: Scope, returns: readonly
 
 function combineReturns(context: ShapeContext, shapes: readonly Shape[], conditions: readonly Ref[]): Shape {
   if (shapes.length === 0) return unknownShape('the delay function returns nothing');
-  if (shapes.length > 1 && conditions.some((test) => dependsOnIteration(context, test))) return selectedByAttempt(shapes);
 
   // `if (retryAfter) return retryAfter; return 1000;`
   const setByClient = shapes.filter(({ fromServer }) => !fromServer);

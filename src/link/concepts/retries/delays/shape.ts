@@ -86,14 +86,6 @@ function worseOf(a: Shape, b: Shape): Shape {
   };
 }
 
-/** `attempt === 1 ? 100 : 1000`: the attempt number selects the alternative, so different constants count as growth. */
-export function selectedByAttempt(alternatives: readonly Shape[]): Shape {
-  if (alternatives.some(grows)) return worstShape(alternatives.filter(grows));
-  const worst = worstShape(alternatives);
-  const differ = alternatives.some(({ first }) => first !== alternatives[0]?.first);
-  return differ && worst.growthUnknown === undefined ? { ...worst, growth: 'other' } : worst;
-}
-
 /** `a + b`, or another operator if one is passed. The result grows, or is random, if either operand does. */
 export function combineShapes(a: Shape, b: Shape, operator: Operator = (x, y) => x + y): Shape {
   const first = applyIfKnown(operator, a.first, b.first);

@@ -3,16 +3,18 @@
  * It finds the values that are assigned or passed to it, and then compares each with the previous value.
  */
 import type { BindingId, CallId, FileFacts, ObjectMember, Value, ValueId } from '../../../../extract/file-facts.ts';
+import { factsOf } from '../../../callgraph/callers.ts';
 import { flowsFrom, search } from '../../../dataflow/index.ts';
 import { operands, rootOf } from '../../../ir/operands.ts';
 import { sameValue, variableReadBy } from '../../../ir/same-value.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
-import type { Ref } from '../../../values/abstract.ts';
+import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import { frameOf } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
+import { returnsOf } from '../../../values/result.ts';
 import { callOf } from '../../../values/words.ts';
 import { asPropertyRead, type Expression } from '../conditions/expressions.ts';
 import { isRepeated, nextArgument, type Iteration } from './iteration.ts';
@@ -24,7 +26,7 @@ export interface Change {
   readonly step?: number;
   /** The value decreases by subtraction. */
   readonly decreases?: boolean;
-  /** The update only reduces the value, by any operator: `delay -= 100`, `delay *= 0.5`, `delay /= 2`. */
+  /** No update is known to increase the value: `delay -= 100`, `delay *= 0.5`, `delay = unresolved(delay)`. */
   readonly shrinks?: boolean;
   /** The constant cap of the update: `Math.min(delay * 2, 30_000)`. */
   readonly cap?: number;
@@ -245,16 +247,39 @@ function reducesOperand(operator: string, amount = Infinity): boolean {
   return ['-', '>>', '>>>'].includes(operator) && amount > 0;
 }
 
-/** Matches `Math.min(delay * 2, cap)`. Any other function of the previous value, such as `nextDelay(delay)`, is assumed to multiply it. */
+/** Matches `Math.min(delay * 2, cap)` and `nextDelay(delay)`. The growth may be in an argument or in the called function. */
 function callUpdate(program: Program, ref: Ref, isPrevious: IsPrevious, depth: number): Change | undefined {
   const call = callOf(ref.unit, ref.id);
   if (!call?.arguments.some(({ value }) => dependsOnPrevious(ref.unit, value, isPrevious))) return undefined;
-  const [callee] = callees(program, { ...ref, call });
-  if (callee?.is !== 'builtin' || !callee.name.startsWith('Math.') || depth > limits.retryPaths.updateDepth) return { kind: 'multiplied' };
+  if (depth > limits.retryPaths.updateDepth) return { kind: 'multiplied', shrinks: true };
+  const targets = callees(program, { ...ref, call });
+  const [callee] = targets;
   const inputs = call.arguments.map(({ value }) => ({ ...ref, id: value }));
   const change = fastestChange(inputs.map((input) => classifyUpdate(program, input, isPrevious, depth + 1)));
+  if (callee?.is !== 'builtin' || !callee.name.startsWith('Math.')) {
+    const inCallees = targets
+      .filter((target) => target.is === 'function')
+      .map(({ fn }) => updateInCallee(program, { ...ref, call }, fn, isPrevious, depth + 1));
+    const known = [change, ...inCallees].filter((update) => update !== undefined);
+    return { kind: 'multiplied', shrinks: known.length === 0 || known.some(({ shrinks }) => shrinks === true) };
+  }
   const [cap] = callee.name === 'Math.min' ? inputs.flatMap((input) => asNumber(program.evaluate(input)) ?? []) : [];
   return change !== undefined && cap !== undefined ? { ...change, cap } : change;
+}
+
+/** How `(ms) => ms * 2` changes the parameter that receives the previous value. */
+function updateInCallee(program: Program, ref: CallRef, fn: FunctionValue, isPrevious: IsPrevious, depth: number): Change | undefined {
+  const facts = factsOf(fn);
+  const frame = program.frame(fn, ref);
+  if (facts === undefined || frame === undefined) return undefined;
+  const { unit } = fn;
+  const receivesPrevious = (id: ValueId): boolean => {
+    const value = unit.facts.values[id];
+    const argument = value?.kind === 'parameter' && value.function === fn.function ? ref.call.arguments[value.index] : undefined;
+    return argument !== undefined && dependsOnPrevious(ref.unit, argument.value, isPrevious);
+  };
+  const results = returnsOf(program, facts).flatMap(({ value }) => value ?? []);
+  return fastestChange(results.map((id) => classifyUpdate(program, { unit, frame, id }, receivesPrevious, depth)));
 }
 
 /** Matches `DELAYS.indexOf(delay)` when each iteration assigns `delay = DELAYS[index + 1]`. The index then acts as a counter. */

@@ -1,6 +1,7 @@
 /** Which delay results from a callback in the retry options? A delay function returns the delay, and a hook sleeps by itself. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
+import { guardsOf } from '../../../ir/guards.ts';
 import type { FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
@@ -10,8 +11,9 @@ import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { isNewError } from '../attempts/failure-values.ts';
 import { withIndirectGrowth } from '../delays/indirect-growth.ts';
 import { shapeOf } from '../delays/shape-of.ts';
-import { selectedByAttempt, constantShape, combineShapes, unknownShape, type Shape } from '../delays/shape.ts';
+import { constantShape, combineShapes, unknownShape, type Shape } from '../delays/shape.ts';
 import { awaitedIn } from '../delays/promises.ts';
+import { steppedShape } from '../delays/stepped-shape.ts';
 import { waitsOf } from '../delays/wait.ts';
 import { parameterKey, type Iteration } from '../iterations/iteration.ts';
 import { optionValues, unsplitOptionValues, type RetryConfig } from './config.ts';
@@ -40,23 +42,24 @@ export function analyseDelayFunction(program: Program, fn: FunctionValue, stopVa
   const { unit, frame } = fn;
   const stops = (id: ValueId): boolean => endsRetries(program, { unit, id, frame }, stopValue);
   // `done ? null : delay` counts as two results, so that the arm that stops is not read as a delay.
-  const results = returnsOf(program, facts).flatMap(({ value: id }): readonly (ValueId | undefined)[] => {
-    const value = id === undefined ? undefined : unit.facts.values[id];
+  const results = returnsOf(program, facts).flatMap((event) => {
+    const value = unit.facts.values[event.value ?? -1];
     const hasStoppingArm = value?.kind === 'choice' && value.operator === '?:' && value.options.some(stops);
-    return hasStoppingArm ? value.options : [id];
+    return (hasStoppingArm ? value.options : [event.value]).map((id) => ({ id, guards: guardsOf(facts.body, event) }));
   });
-  const durations = results.flatMap((id) => (id === undefined || stops(id) ? [] : [{ unit, id, frame }]));
+  const delays = results.flatMap(({ id, guards }) => (id === undefined || stops(id) ? [] : [{ ref: { unit, id, frame }, guards }]));
+  const durations = delays.map(({ ref }) => ref);
   const canStop = durations.length < results.length || hasThrowStatement(fn);
   if (durations.length === 0) return { shape: unknownShape('the delay function returns no duration'), canStop, durations };
   const iteration = callbackIteration(fn);
-  const shapes = durations.map((ref) => {
+  const steps = delays.map(({ ref, guards }) => {
     const apparent = returnedDelay(program, ref, iteration);
     // A delay that looks fixed may still depend on the attempt, for example through an argument of an unresolved call.
-    return withIndirectGrowth(program, ref, iteration, apparent);
+    return { shape: withIndirectGrowth(program, ref, iteration, apparent), guards };
   });
-  const soleShape = shapes.length === 1 ? shapes[0] : undefined;
-  // With several returns, the attempt number is assumed to select among them.
-  return { shape: soleShape ?? selectedByAttempt(shapes), canStop, durations };
+  const soleShape = steps.length === 1 ? steps[0]?.shape : undefined;
+  const scope = { unit, frame, shapeOf: (ref: Ref): Shape => shapeOf(program, ref, iteration) };
+  return { shape: soleShape ?? steppedShape(scope, steps), canStop, durations };
 }
 
 /** Models a callback that runs once per attempt. Each parameter from position `firstCounter` on may be the attempt number. */

@@ -1,0 +1,76 @@
+/** The shape of a delay that the attempt number selects: `attempt < 3 ? 100 : 1000`, or a function with one `return` for each step. */
+import type { Guard } from '../../../ir/guards.ts';
+import type { Ref } from '../../../values/abstract.ts';
+import { impliesEqual, isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
+import type { ShapeContext } from './context.ts';
+import { grows, isZero, mayShrink, worstShape, type Shape } from './shape.ts';
+
+/** One of the alternative delays, with the conditions that select it. */
+export interface DelayStep {
+  readonly shape: Shape;
+  readonly guards: readonly Guard[];
+}
+
+/** The file and call context of the guards. */
+type Scope = Pick<Ref, 'unit' | 'frame'> & Pick<ShapeContext, 'shapeOf'>;
+
+/** `attempt === 2` is read as a test for an early attempt. A higher number may be the last attempt. */
+const HIGHEST_EARLY_ATTEMPT = 2;
+
+/** Fixed steps count as backoff only if later attempts get the longer ones. `steps` are in source order. */
+export function steppedShape(scope: Scope, steps: readonly DelayStep[]): Shape {
+  const shapes = steps.map(({ shape }) => shape);
+  if (shapes.some(grows)) return worstShape(shapes.filter(grows));
+  const worst = worstShape(shapes);
+  if (!differInLength(shapes) || worst.growthUnknown !== undefined) return worst;
+  // `attempt === 0 ? 0 : 1000` only skips one wait, which is no evidence of growth.
+  const waits = steps.filter(({ shape }) => !isZero(shape));
+  const ascends =
+    differInLength(waits.map(({ shape }) => shape)) &&
+    waits.every((step, index) => waits.slice(index + 1).every((next) => areAscending(scope, step, next)));
+  return { ...worst, growth: 'other', shrinks: !ascends };
+}
+
+function differInLength(shapes: readonly Shape[]): boolean {
+  return shapes.some(({ first }) => first !== shapes[0]?.first);
+}
+
+/** Whether the shorter of two steps is known to be used before the longer one. */
+function areAscending(scope: Scope, step: DelayStep, next: DelayStep): boolean {
+  const [length, nextLength] = [step.shape.first, next.shape.first];
+  if (length === undefined || nextLength === undefined) return false;
+  if (length === nextLength) return true;
+  const selector = step.guards.find(({ test, wanted }) => !next.guards.some((guard) => guard.test === test && guard.wanted === wanted));
+  // The cases of a switch have no guards, and are assumed to be written in the order of the attempts.
+  const isUsedFirst = selector === undefined || selectsEarlyAttempts(scope, selector);
+  const isShorter = length < nextLength;
+  return isUsedFirst === isShorter;
+}
+
+/** True for `attempt < 3`, false for `attempt >= 3` and `retriesLeft < 3`, and undefined if the guard implies no order. */
+function selectsEarlyAttempts(scope: Scope, { test, wanted }: Guard): boolean | undefined {
+  const { unit, frame, shapeOf } = scope;
+  const value = unit.facts.values[test];
+  if (value?.kind === 'unary' && value.operator === '!') return selectsEarlyAttempts(scope, { test: value.operand, wanted: !wanted });
+  // A bare `attempt` is false only at zero.
+  if (value?.kind !== 'binary') return selectsStartOfCount(scope, { unit, frame, id: test }, !wanted);
+  if (!isComparisonOperator(value.operator)) return undefined;
+  const left = { unit, frame, id: value.left };
+  const right = { unit, frame, id: value.right };
+  const [counter, limit] = grows(shapeOf(left)) ? [left, shapeOf(right)] : [right, shapeOf(left)];
+  if (grows(limit)) return undefined;
+  if (isEqualityOperator(value.operator)) {
+    const isLow = limit.first !== undefined && limit.first <= HIGHEST_EARLY_ATTEMPT;
+    return isLow ? selectsStartOfCount(scope, counter, impliesEqual(value.operator, wanted)) : undefined;
+  }
+  const isTrueBelowLimit = value.operator.startsWith(counter === left ? '<' : '>');
+  return selectsStartOfCount(scope, counter, isTrueBelowLimit === wanted);
+}
+
+/** A counter starts at its low values, unless it counts down. `attempt % 2` and `attempt > 1 && isBusy` are not counters. */
+function selectsStartOfCount({ shapeOf }: Scope, counter: Ref, selectsLowValues: boolean): boolean | undefined {
+  const value = counter.unit.facts.values[counter.id];
+  const isPeriodic = value?.kind === 'binary' && ['%', '&'].includes(value.operator);
+  const shape = shapeOf(counter);
+  return isPeriodic || !grows(shape) ? undefined : selectsLowValues !== mayShrink(shape);
+}
