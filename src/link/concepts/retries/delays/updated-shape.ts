@@ -3,7 +3,7 @@ import type { ValueId } from '../../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Expression } from '../conditions/expressions.ts';
-import type { Change } from '../iterations/changes.ts';
+import type { Change } from '../iterations/updates.ts';
 import { parameterKey } from '../iterations/iteration.ts';
 import type { ShapeContext } from './context.ts';
 import { fixedShape, type Shape } from './shape.ts';
