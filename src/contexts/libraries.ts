@@ -1,4 +1,5 @@
 /** Lists the packages whose import shows where code runs. */
+import { NODE_ONLY_MODULES } from '../base/node-only-modules.ts';
 
 /** Package names. A name that ends in `/` or `-` is a prefix. */
 type Names = readonly string[];
@@ -343,33 +344,6 @@ const SERVER: Names = [
   '@trpc/react-query/rsc',
 ];
 
-/** Built-ins that bundlers do not replace for a browser. */
-const NODE_ONLY = new Set([
-  'fs',
-  'net',
-  'http',
-  'https',
-  'http2',
-  'child_process',
-  'cluster',
-  'dgram',
-  'dns',
-  'tls',
-  'os',
-  'worker_threads',
-  'readline',
-  'vm',
-  'v8',
-  'perf_hooks',
-  'async_hooks',
-  'module',
-  'zlib',
-  'inspector',
-  'repl',
-  'tty',
-  'sqlite',
-]);
-
 /** Packages that only tests import. */
 const TEST: Names = [
   'vitest',
@@ -456,7 +430,7 @@ const SHARES_TYPES = new Set(['@prisma/client', 'stripe', '@nestjs/swagger', 'mo
 export function isServerOnly(specifier: string): boolean {
   const builtin = specifier.startsWith('node:') ? specifier.slice('node:'.length) : specifier;
   return (
-    NODE_ONLY.has(packageOf(builtin)) ||
+    NODE_ONLY_MODULES.has(packageOf(builtin)) ||
     (isServerLibrary(specifier) && !SHARES_TYPES.has(packageOf(specifier)) && specifier !== '@trpc/server/observable')
   );
 }

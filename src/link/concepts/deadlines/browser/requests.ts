@@ -1,4 +1,5 @@
 /** Recognises requests that only make sense in a browser: they use a relative URL, or ask for the browser's cookies. */
+import { NODE_ONLY_MODULES } from '../../../../base/node-only-modules.ts';
 import { webFrameworks } from '../../../../catalog/index.ts';
 import type { OptionPositions } from '../../../../catalog/schema.ts';
 import { builtinModule } from '../../../bind/builtin.ts';
@@ -79,24 +80,6 @@ function setsCookieHeader(program: Program, options: Abstract): boolean {
   });
 }
 
-/** The built-in modules that bundlers do not provide in a browser. */
-const NODE_ONLY = new Set([
-  'fs',
-  'net',
-  'http',
-  'https',
-  'http2',
-  'child_process',
-  'cluster',
-  'dgram',
-  'dns',
-  'tls',
-  'os',
-  'worker_threads',
-  'async_hooks',
-  'zlib',
-]);
-
 const SERVER_ONLY_CATEGORIES: ReadonlySet<string> = new Set(['database', 'queue', 'broker', 'cache', 'lock']);
 
 const importsServerModule = defineQuery((program: Program, unit: FileUnit): boolean => {
@@ -107,7 +90,7 @@ function isServerModule(program: Program, specifier: string): boolean {
   if (webFrameworks.serverOnlyModule.test(specifier)) return true;
   if (specifier.startsWith('.')) return false;
   const builtin = builtinModule(specifier);
-  if (builtin !== undefined) return NODE_ONLY.has(builtin.name.slice('node:'.length));
+  if (builtin !== undefined) return NODE_ONLY_MODULES.has(builtin.name.slice('node:'.length));
   return program.catalog.libraries.some(({ category, packages }) => SERVER_ONLY_CATEGORIES.has(category) && packages.includes(specifier));
 }
 
