@@ -2,6 +2,9 @@ import type { HotspotKind, Location, OptionChange, OptionEdit, Related, Suggesti
 
 export type Severity = 'critical' | 'high' | 'medium' | 'low';
 
+/** What a fault can cost, worst first: money, balances or stock; lost or duplicated work; a hung request; telemetry, caches or logs. */
+export type Stakes = 'money' | 'work' | 'request' | 'telemetry';
+
 export type Fallacy =
   | 'the network is reliable' | 'latency is zero' | 'bandwidth is infinite' | 'the network is secure'
   | 'topology does not change' | 'there is one administrator' | 'transport cost is zero' | 'the network is homogeneous'
@@ -68,6 +71,11 @@ export interface Finding {
   readonly context: FileContext;
   /** Address of the rule's page. */
   readonly url: string;
+  readonly stakes?: Stakes;
+  /** Its place by harm among the reported findings: 1 is the worst. A suppressed finding has none. */
+  readonly rank?: number;
+  /** What goes wrong, in a short phrase: `a retry can repeat stripe.charges.create`. */
+  readonly rankReason?: string;
   readonly suppression?: Suppression;
 }
 
@@ -100,6 +108,8 @@ export interface Hotspot {
   readonly question: string;
   /** The checklist items that it keeps open. */
   readonly items: readonly string[];
+  /** What is at stake if the answer is no. */
+  readonly stakes?: Stakes;
   /** Survives moved lines, like that of a finding. */
   readonly fingerprint: string;
   readonly suppression?: Suppression;
