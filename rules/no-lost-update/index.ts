@@ -1,7 +1,7 @@
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'rows' | 'keys' | 'kv' | 'd1';
+export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb';
 
 const WHY = 'Two concurrent runs read the same value, and the second write erases the first.';
 
@@ -33,6 +33,16 @@ export default defineRule<object, MessageId>({
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
       why: WHY,
       fix: 'Compute the value in the UPDATE, or make it conditional on a version and retry if meta.changes is 0.',
+    },
+    supabase: {
+      what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
+      why: WHY,
+      fix: 'Compute the value in one UPDATE, in a function called with rpc(). Or update with .eq() on the old value and .select(), and retry if no row comes back.',
+    },
+    dynamodb: {
+      what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
+      why: WHY,
+      fix: 'Add a ConditionExpression on the old value or a version, and read again if it fails. Or compute the value in the UpdateExpression.',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

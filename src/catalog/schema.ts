@@ -73,6 +73,8 @@ export interface LibraryFacts {
   readonly answers?: Readonly<Record<string, AnswerFacts>>;
   readonly idempotency?: IdempotencyFacts;
   readonly concurrency?: ConcurrencyFacts;
+  /** The kind whose methods are PostgREST queries on one table. Each is a transaction of its own, and gives `{ data, error, count }`. */
+  readonly postgrest?: string;
   readonly items?: ItemFacts;
   readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */

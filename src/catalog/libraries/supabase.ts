@@ -65,6 +65,7 @@ export default {
     },
     functions: { members: { invoke: { ...call, effect: 'write', options: [1] } } },
   },
+  postgrest: 'table',
   deadlines: {
     client: {
       byDefault: {

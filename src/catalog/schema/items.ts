@@ -18,5 +18,13 @@ export interface ItemFacts {
   readonly values: string;
   /** The function of a condition that holds where there is no such item yet. */
   readonly absent: string;
+  /** The function of a condition that holds whatever the field's value is. */
+  readonly present: string;
+  /** The list of requests in a transaction, each under the name of its action. */
+  readonly transaction: string;
+  /** The function that converts a plain object to typed values, such as `{ N: '1' }`. */
+  readonly encoder: string;
+  /** The tags of those typed values. */
+  readonly types: readonly string[];
   readonly evidence: readonly Evidence[];
 }

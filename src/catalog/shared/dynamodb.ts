@@ -10,6 +10,10 @@ export const items = {
   names: 'ExpressionAttributeNames',
   values: 'ExpressionAttributeValues',
   absent: 'attribute_not_exists',
+  present: 'attribute_exists',
+  transaction: 'TransactItems',
+  encoder: 'marshall',
+  types: ['S', 'N', 'B', 'BOOL', 'L', 'M', 'SS', 'NS', 'BS'],
   evidence: [
     {
       kind: 'documented',

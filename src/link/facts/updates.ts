@@ -4,6 +4,8 @@ import type { Location } from './place.ts';
 /** `possible`: a condition or lock was found, but not shown to cover the update. */
 export type UpdateProtection = 'version' | 'isolation' | 'lock' | 'watch' | 'possible' | 'none';
 
+export type StoreKind = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb';
+
 export interface ReadModifyWrite {
   /** The call that leads to the write, in the function that also leads to the read. */
   readonly location: Location;
@@ -11,7 +13,7 @@ export interface ReadModifyWrite {
   readonly read: Location;
   /** Absent where the whole value of a key is written. */
   readonly field?: string;
-  readonly store: 'rows' | 'keys' | 'kv' | 'd1';
+  readonly store: StoreKind;
   readonly protection: UpdateProtection;
   /** Why an unprotected update is not proved to lose data. */
   readonly doubt?: 'remote-call' | 'record' | 'cache';

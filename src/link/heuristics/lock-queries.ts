@@ -8,6 +8,8 @@ export const SQL_SENDER = heuristic(
 );
 export const RAW_QUERY_METHOD = heuristic(/^(query|execute|raw|run)$/, ['query', 'raw'], ['queryBuilder']);
 export const FILTER_METHOD = heuristic(/^(and|or)?where|^(match|filter|eq|is|in|andWhere|orWhere)$/i, ['where', 'eq'], ['orderBy']);
+/** PostgREST filters that take a column and a value. */
+export const COMPARISON_METHOD = heuristic(/^(?:neq|not|[gl]te?)$/, ['neq', 'gte'], ['limit']);
 export const WHERE_METHOD = heuristic(/where/i, ['where', 'andWhere'], ['eq']);
 export const VALUES_METHOD = heuristic(/^(set|values|update)$/, ['set', 'values'], ['setLock']);
 export const REPLACE_METHOD = heuristic(/^(replaceOne|findOneAndReplace)$/, ['replaceOne'], ['updateOne']);

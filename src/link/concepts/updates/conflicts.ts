@@ -1,12 +1,14 @@
 /** Whether the code notices that a conditional write met a conflict. */
+import type { ValueId } from '../../../extract/file-facts.ts';
 import { forwardSlice, mentions } from '../../dataflow/index.ts';
 import { directCalls } from '../../ir/calls.ts';
 import { methodName } from '../../ir/chain.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { evaluatorAt } from '../../summaries/side-effects/miss-expressions.ts';
+import { isPostgrestQuery } from '../../summaries/side-effects/postgrest.ts';
 import { isResultUsed } from '../../summaries/side-effects/result-use.ts';
-import { EMPTY, memberOf, REJECTED, truthOf } from '../../summaries/side-effects/miss-values.ts';
+import { EMPTY, memberOf, REJECTED, truthOf, type MissValue } from '../../summaries/side-effects/miss-values.ts';
 import { claimOf } from '../../summaries/side-effects/miss.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
@@ -24,7 +26,19 @@ export function noticesConflict(program: Program, site: CallRef, effect: SideEff
   // A wrapper or a `then` callback may turn the driver's result into a boolean.
   const isDriverResult = miss === EMPTY && result.call === last && methodName(result.unit, last) !== 'then';
   if (!isResultUsed(program, result) || isOnlyLogged(program, result)) return false;
+  if (isPostgrestQuery(effect.callee) && result.call === last) return readsMissFromResponse(program, result, miss);
   return !usesOnlyTruthyParts(program, result, isDriverResult) && !(isDriverResult && throwsOnlyOnSuccess(result));
+}
+
+/** After a miss, PostgREST's `error` is usually null and its `data` an empty list. Testing their truth then reveals nothing. */
+function readsMissFromResponse(program: Program, { unit, call }: CallRef, miss: MissValue): boolean {
+  const usesOf = (id: ValueId) => forwardSlice(program, unit, id, { edges: ['same'] }).ends;
+  return usesOf(call.result).some((use) => {
+    if (use.as !== 'object') return true;
+    const member = memberOf(miss, String(use.property));
+    if (use.property === 'error' && truthOf(member) === false) return false;
+    return usesOf(use.by).some(({ as }) => member !== EMPTY || (as !== 'test' && as !== 'operand'));
+  });
 }
 
 /** `log.info({ updated: result.count })` */

@@ -7,6 +7,7 @@ import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
 import { effectCallees } from '../../summaries/side-effects/callees.ts';
 import { callsProducing, parameterSources } from '../../summaries/side-effects/earlier-read.ts';
 import { accessOf, type Access } from '../../summaries/side-effects/operation.ts';
+import { isPostgrestQuery } from '../../summaries/side-effects/postgrest.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';
@@ -31,8 +32,11 @@ export interface Origin extends Flow {
   readonly read: Access;
 }
 
-export function isStore({ callee: { library } }: Pick<Access, 'callee'>): boolean {
-  return library.category === 'database' || library.category === 'cache';
+/** Only the statement tells DynamoDB from the other services of its SDK. Without one, the answer is whether it may be a store. */
+export function isStore({ callee, statement }: Pick<Access, 'callee'> & Partial<Pick<Access, 'statement'>>): boolean {
+  const { category, items } = callee.library;
+  if (items !== undefined) return statement === undefined || statement.item !== undefined;
+  return category === 'database' || category === 'cache' || isPostgrestQuery(callee);
 }
 
 /** The reads that the member `path` of a value is computed from. */
@@ -53,12 +57,17 @@ export function originsOf(program: Program, start: Ref, path: readonly string[] 
       const accesses = callsProducing(program, value, step.ref).flatMap((call) => accessesAt(program, call));
       for (const read of accesses) {
         if (read.operation === 'read' || read.callee.name === 'findOrCreate')
-          origins.push({ read, path: [...selectedColumn(program, read), ...step.path], change: step.change });
+          origins.push({ read, path: [...selectedColumn(program, read), ...withoutTypeTags(read, step.path)], change: step.change });
       }
       return accesses.length > 0 ? [] : [...assignedMembers(step), ...sources(program, step, value)];
     },
   });
   return origins;
+}
+
+/** `Item.stock.N` is the field `stock`. */
+function withoutTypeTags({ callee }: Access, path: readonly string[]): readonly string[] {
+  return path.filter((name) => callee.library.items?.types.includes(name) !== true);
 }
 
 /** `used` in `statement.first('used')`. */
@@ -68,9 +77,11 @@ function selectedColumn(program: Program, { ref, callee: { operation } }: Access
 }
 
 function accessesAt(program: Program, ref: CallRef): readonly Access[] {
-  return effectCallees(program, ref).flatMap((callee) =>
-    callee.is === 'operation' && callee.operation.is === 'remote-call' && isStore({ callee }) ? accessOf(program, ref, callee) : [],
-  );
+  return effectCallees(program, ref)
+    .flatMap((callee) =>
+      callee.is === 'operation' && callee.operation.is === 'remote-call' && isStore({ callee }) ? accessOf(program, ref, callee) : [],
+    )
+    .filter(isStore);
 }
 
 function computed(step: Step): Step {

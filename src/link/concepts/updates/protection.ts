@@ -8,7 +8,7 @@ import { columnTestsOf } from '../../summaries/side-effects/column-tests.ts';
 import type { Certainty } from '../../summaries/side-effects/connections.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
 import { heldProtectionOf } from '../../summaries/side-effects/protection.ts';
-import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { partsOfEffect, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { provedIf } from '../../summaries/side-effects/transaction-protection.ts';
 import { isWaitedFor } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -37,17 +37,23 @@ export function protectionOf(program: Program, site: CallRef, read: Access, writ
 /** The guard says whether the condition can reject a write. To protect this read, it must not test a version from another one. */
 function conditionProtects(program: Program, read: Access, effect: SideEffect): Certainty {
   const { guard } = effect;
+  if (guard === 'none' && hasGuardedSibling(program, effect)) return 'maybe';
   if (guard === 'none' || guard === 'row-lock') return 'no';
   // A version alone selects no record, as after `eq(cards.id, id) && eq(cards.version, version)`.
-  const { condition, sql } = effect.statement;
+  const { condition, sql, item } = effect.statement;
   const testsOnlyVersion = sql === undefined && condition.length === 1 && condition.every(({ name }) => VERSION_COLUMN.test(name));
-  if (testsOnlyVersion && read.statement.condition.length > 0) return 'maybe';
+  if (testsOnlyVersion && item === undefined && read.statement.condition.length > 0) return 'maybe';
   const sources = columnTestsOf(program, effect)
     .filter(({ column, stores }) => stores !== 'nothing' || AUTOMATIC_REVISION.test(column))
     .filter(({ relation }) => relation !== 'above')
     .flatMap(({ operand }) => (operand === undefined ? [] : originsOf(program, operand)));
   const testsThisRead = sources.some((source) => source.read.ref.call === read.ref.call && source.read.ref.frame === read.ref.frame);
   return provedIf(testsThisRead ? guard !== 'unknown' : sources.length === 0 && (guard === 'version' || guard === 'token'));
+}
+
+/** A version test on any item cancels a whole DynamoDB transaction, and may stand for this item too. */
+function hasGuardedSibling(program: Program, effect: SideEffect): boolean {
+  return partsOfEffect(program, effect).some((part) => part.operation !== 'insert' && part.guard === 'version');
 }
 
 const ARRAY_BUILDERS = new Set(['filter', 'concat', 'map', 'slice', 'from', 'union', 'uniq', 'without', 'reject']);

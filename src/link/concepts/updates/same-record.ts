@@ -2,7 +2,7 @@
 import { isSameSyntax } from '../../ir/same.ts';
 import { keyText } from '../../summaries/side-effects/key-text.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
-import { builderTable, selectorsOf } from '../../summaries/side-effects/selectors.ts';
+import { builderTable, selectorsOf, storedRecord } from '../../summaries/side-effects/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
 import { mayBeSameStore, receiverName } from '../../summaries/side-effects/store.ts';
 import type { Ref } from '../../values/abstract.ts';
@@ -17,6 +17,8 @@ export function isSameRecord(program: Program, read: Access, { effect, entity, k
     originsOf(program, ref, path).filter((origin) => origin.read.ref.call === read.ref.call && origin.read.ref.frame === read.ref.frame);
   if (effect !== undefined && isOtherBinding(read, effect)) return false;
   if (read.callee.library.category === 'cache') return key !== undefined && read.resource.key?.exact === keyText(program, key).exact;
+  const record = effect && storedRecord(effect);
+  if (effect !== undefined && record !== undefined) return isSameTable(read, effect) && hasKeyOfRead(program, read, effect, record);
   if (entity !== undefined) return fromRead(entity, ['id']).some(({ change }) => change === 'none');
   if (effect === undefined || key !== undefined) return false;
   if (!isSameTable(read, effect)) {
@@ -38,6 +40,21 @@ export function isSameRecord(program: Program, read: Access, { effect, entity, k
   // In `{ id, tenantId }` the id decides: many records have the same tenant.
   const idIndex = selectors.findIndex(({ name }) => normaliseColumnName(name) === 'id');
   return idIndex < 0 ? matches.find(Boolean) : matches[idIndex];
+}
+
+/** Whether a record that is stored whole keeps the key that was read: `{ id, points }` or `{ ...card, points }`. */
+function hasKeyOfRead(program: Program, read: Access, write: Access, record: Ref): boolean | undefined {
+  const isCopied = (name: string): boolean =>
+    originsOf(program, record, [name]).some(
+      (origin) => origin.read.ref.call === read.ref.call && origin.change === 'none' && origin.path.at(-1) === name,
+    );
+  const matches = selectorsOf(program, read).map(({ name, value }) => {
+    if (isCopied(name)) return true;
+    const stored = write.statement.written.findLast((field) => field.name === name)?.value;
+    return value && stored && isSameValue(program, value, stored);
+  });
+  if (matches.includes(false)) return false;
+  return matches.length > 0 && matches.every(Boolean) ? true : undefined;
 }
 
 /** A Worker's bindings are separate stores: `env.ARCHIVE.put(id, …)` does not overwrite `env.LIVE.get(id)`. */

@@ -23,6 +23,7 @@ import { bindingNameOf } from '../../values/worker-stores.ts';
 import { isStore, originsOf, type Origin } from './origins.ts';
 import { protectionOf } from './protection.ts';
 import { isSameRecord } from './same-record.ts';
+import { storeKindOf } from './store-kind.ts';
 import { transactionResults } from './transaction-results.ts';
 import { isQueuedSet, writesAt, type FieldWrite } from './writes.ts';
 
@@ -111,15 +112,15 @@ function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWr
   const { read } = origin;
   const isSame = isSameRecord(program, read, write);
   if (isSame === false) return undefined;
-  const store = read.callee.library.category === 'cache' ? 'keys' : 'rows';
+  const hasFields = read.callee.library.category !== 'cache';
   const doubt = isSame ? doubtAbout(origin) : 'record';
   return {
     location: locate(ref.unit, ref.call.span),
     callee: calleeName(ref.unit, ref.call),
     read: locate(read.ref.unit, read.ref.call.span),
-    store: read.callee.library.binding ?? store,
+    store: storeKindOf(read),
     protection: protectionOf(program, ref, read, write),
-    ...(store === 'rows' && write.field !== undefined && { field: write.field }),
+    ...(hasFields && write.field !== undefined && { field: write.field }),
     ...(doubt && { doubt }),
   };
 }

@@ -8,7 +8,8 @@ import { savedEntities } from '../../summaries/side-effects/assignments.ts';
 import { parameterSources } from '../../summaries/side-effects/earlier-read.ts';
 import { keyText } from '../../summaries/side-effects/key-text.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
-import { sideEffectOf, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { storedRecord } from '../../summaries/side-effects/selectors.ts';
+import { partsOfEffect, sideEffectOf, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { fieldsOf } from '../../values/fields.ts';
 import { batchedStatements } from '../../values/prepared-statements.ts';
@@ -38,7 +39,8 @@ export function writesAt(program: Program, ref: CallRef): readonly FieldWrite[] 
   const { effects } = sideEffectsOfCalls(program, [ref], limits.updates.wrapperHops);
   if (effects.length === 0) return ref.call.used === 'dropped' ? [] : entityFields(program, ref);
   return effects
-    .flatMap(({ effect }) => [{ effect }, ...effectsInBatch(program, effect)])
+    .flatMap(({ effect }) => partsOfEffect(program, effect))
+    .flatMap((effect) => [{ effect }, ...effectsInBatch(program, effect)])
     .filter(({ effect }) => isStore(effect) && effect.operation !== 'read' && effect.operation !== 'delete')
     .flatMap((sent) => storedBy(program, sent.effect).map((one) => ({ ...one, ...sent })));
 }
@@ -64,7 +66,8 @@ function storedBy(program: Program, effect: SideEffect): readonly FieldWrite[] {
   const columns = effect.assignments
     .filter(({ relative }) => !relative)
     .flatMap(({ column, values }) => values.map((value) => ({ field: column, value })));
-  const ofEntity = entityFields(program, effect.ref);
+  const record = storedRecord(effect);
+  const ofEntity = record === undefined ? entityFields(program, effect.ref) : assignedFields(program, effect.ref, [record]);
   return [...ofEntity, ...columns.filter(({ field }) => !ofEntity.some((one) => one.field === field))];
 }
 
@@ -89,22 +92,26 @@ function entityFields(program: Program, ref: CallRef): readonly FieldWrite[] {
   if (methodOf(unit, call) === 'update' && !isQuery && receiver && patch && originsOf(program, receiver).length > 0) {
     return fieldsOf(program, patch).map(({ key, ref: value }) => ({ field: key, value, entity: receiver }));
   }
+  // `repository.save({ ...card, points })`.
+  const copied = methodOf(unit, call) === 'save' ? saved.slice(1) : [];
+  return [
+    ...assignedFields(program, ref, saved),
+    ...copied.flatMap((entity) => fieldsOf(program, entity).map(({ key, ref: value }) => ({ field: key, value, entity }))),
+  ];
+}
+
+/** The members of the saved objects that are assigned before the call. */
+function assignedFields(program: Program, { unit, call }: CallRef, saved: readonly Ref[]): readonly FieldWrite[] {
   const entities = search(saved, {
     key: refKeys(),
     next: (entity) => [...passedAs(entity), ...transactionResults(program, entity)],
   }).visited;
-  const assigned = entities.flatMap((entity) =>
+  return entities.flatMap((entity) =>
     (entity.unit.index.memberWrites.get(entity.id) ?? []).flatMap(({ property, event, function: id }) => {
       const isLater = entity.unit === unit && id === call.function && event.span[0] > call.span[0];
       return typeof property !== 'string' || isLater ? [] : { field: property, value: entity, path: [property], entity };
     }),
   );
-  // `repository.save({ ...card, points })`.
-  const copied = methodOf(unit, call) === 'save' ? saved.slice(1) : [];
-  return [
-    ...assigned,
-    ...copied.flatMap((entity) => fieldsOf(program, entity).map(({ key, ref: value }) => ({ field: key, value, entity }))),
-  ];
 }
 
 function passedAs(ref: Ref): readonly Ref[] {

@@ -83,13 +83,13 @@ function sqlTests(program: Program, { ref }: Access, sql: string): readonly Colu
   });
 }
 
-function fieldTest(program: Program, { name, value, operator = '' }: Named, written: readonly Named[]): ColumnTest {
+function fieldTest(program: Program, { name, value, operator = '', anyValue }: Named, written: readonly Named[]): ColumnTest {
   const column = normaliseColumnName(name);
   const wrapped = value && operatorsIn(program, value).find(({ key }) => relationOf(key) !== undefined);
   const operand = wrapped?.ref ?? value;
   const test = { column, relation: relationOf(wrapped?.key ?? operator) ?? 'equal', operand };
   const stored = written.find((field) => normaliseColumnName(field.name) === column && field.onInsert !== true);
-  if (stored === undefined) return { ...test, stores: 'nothing' };
+  if (stored === undefined || (anyValue === true && stored.unset !== true)) return { ...test, stores: 'nothing' };
   if (stored.value === undefined || operand === undefined || stored.added === true) return { ...test, stores: 'other' };
   const listed = (arrayElements(operand.unit, operand.id) ?? []).map((id) => ({ ...operand, id }));
   return { ...test, stores: classifyStored(program, stored.value, [operand, ...listed]) };

@@ -47,13 +47,15 @@ function guardOfWrittenColumn({ assignments }: Access, { column, relation, store
   return assignments.some((one) => one.relative && normaliseColumnName(one.column) === column) ? 'condition' : 'unknown';
 }
 
-function guardOfUnwrittenColumn(program: Program, access: Access, { column, relation }: ColumnTest): WriteGuard {
+function guardOfUnwrittenColumn(program: Program, access: Access, { column, relation, operand }: ColumnTest): WriteGuard {
   const { statement, callee } = access;
   if (AUTOMATIC_REVISION.test(column) && relation === 'equal') {
     // Outside an ORM, `updated_at` changes only if there is a trigger.
     return column !== 'updatedat' || (statement.sql === undefined && SETS_TIMESTAMPS.test(callee.library.id)) ? 'condition' : 'unknown';
   }
   if (CLAIM_OWNER_COLUMN.test(column)) return 'unknown';
+  const putsUnresolvedFields = statement.item?.record !== undefined && statement.written.length === 0;
+  if (putsUnresolvedFields && operand !== undefined) return 'unknown';
   if (!VERSION_COLUMN.test(column)) return 'none';
   if (statement.verb === 'delete') return 'condition';
   const holderMaySetIt = HOLDER_COLUMN.test(column) && relation === 'equal';

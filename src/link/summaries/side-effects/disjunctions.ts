@@ -14,8 +14,15 @@ import { comparedIn, conditionFields, conditionIn, fieldsOfEach, normaliseColumn
 /** For each alternative, the normalised names that it mentions. */
 type Disjunction = readonly (readonly string[])[];
 
-export function disjunctionsOf(program: Program, { ref, statement: { sql, chain } }: Access): readonly Disjunction[] {
+export function disjunctionsOf(program: Program, { ref, callee, statement: { sql, chain, item } }: Access): readonly Disjunction[] {
   if (sql !== undefined) return inSql(whereClause(sql));
+  if (item !== undefined) {
+    // `attribute_not_exists(pk) OR version = :seen`: the first alternative matches no stored item.
+    const absent = normaliseColumnName(callee.library.items?.absent ?? '');
+    return inSql(item.conditionText)
+      .map((alternatives) => alternatives.filter((names) => !names.includes(absent)))
+      .filter(hasAlternatives);
+  }
   const calls = chain.toSorted((a, b) => a.span[1] - b.span[1]).map((call) => ({ ...ref, call }));
   const inArguments = calls.flatMap((call) => [
     ...inText(program, call),

@@ -33,7 +33,7 @@ export function guardOf(program: Program, access: Access): WriteGuard {
   const byTransaction = isProtectedByTransaction(program, access);
   if (byTransaction === 'yes') return 'row-lock';
   if (byTransaction === 'maybe') return 'unknown';
-  if (repeated === 'write' && !isRowStore(program, ref, callee)) return idempotencyGuard(program, access);
+  if (repeated === 'write' && statement.item === undefined && !isRowStore(program, ref, callee)) return idempotencyGuard(program, access);
   return operation === 'overwrite' && mayHideCondition(program, access) ? 'unknown' : byCondition;
 }
 
@@ -67,7 +67,8 @@ function mentionsKeys({ unit, frame }: CallRef): boolean {
 }
 
 /** An unresolved filter or set of headers, or an unresolved store that is passed a version or the lock. */
-function mayHideCondition(program: Program, { ref, callee, statement: { sql, condition } }: Access): boolean {
+function mayHideCondition(program: Program, { ref, callee, statement: { sql, condition, item } }: Access): boolean {
+  if (item !== undefined) return item.conditionText.includes('?');
   if (sql !== undefined) return condition.length === 0 && whereClause(sql).includes('?');
   const filter = memberSent(program, ref, (key) => key === 'where' || key === 'headers');
   if (filter !== undefined && isOpen(program, program.evaluate(filter))) return true;

@@ -22,6 +22,10 @@ export const EMPTY: MissValue = { is: 'empty' };
 export const REJECTED: MissValue = { is: 'rejected' };
 
 export const constant = (value: unknown): MissValue => ({ is: 'constant', value });
+export const objectOf = (members: Readonly<Record<string, MissValue>>): MissValue => ({
+  is: 'object',
+  members: new Map(Object.entries(members)),
+});
 export const literal = (value: unknown): MissValue => ({ is: 'constant', value, isLiteral: true });
 
 export function dependsOnMiss(value: MissValue): boolean {

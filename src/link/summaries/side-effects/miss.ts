@@ -19,9 +19,10 @@ import { projectCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
 import { unseenStore } from '../unresolved-clients.ts';
+import { isPostgrestQuery, postgrestMiss } from './postgrest.ts';
 import { isResultUsed } from './result-use.ts';
 import { flowAfterMiss, type Miss, type MissFlow } from './miss-flow.ts';
-import { constant, EMPTY, NOTHING, REJECTED, UNKNOWN, type MissValue } from './miss-values.ts';
+import { constant, EMPTY, NOTHING, objectOf, REJECTED, UNKNOWN, type MissValue } from './miss-values.ts';
 import type { Access } from './operation.ts';
 import type { ReachedEffect } from './reached.ts';
 import { skipsDuplicates } from './unique.ts';
@@ -74,7 +75,8 @@ export function bestOf(answers: readonly Stops[]): Stops {
   return answers.includes('unknown') ? 'unknown' : 'no';
 }
 
-function resultOfMiss(program: Program, { ref, callee: { library, name }, statement }: Access): MissValue {
+function resultOfMiss(program: Program, { ref, callee, statement }: Access): MissValue {
+  const { library, name } = callee;
   const methods = statement.chain.map((call) => methodName(ref.unit, call));
   if (library.category === 'cache') {
     if (name === 'set') return constant(null);
@@ -84,13 +86,13 @@ function resultOfMiss(program: Program, { ref, callee: { library, name }, statem
   if (library === unseenStore && statement.sql === undefined && statement.condition.length === 0 && !isResultUsed(program, ref))
     return REJECTED;
   if (callName(ref.unit, ref.call) === 'fetch') return PRECONDITION_FAILED;
+  const failsOnDuplicate = statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
+  if (isPostgrestQuery(callee)) return postgrestMiss(methods, failsOnDuplicate);
   if (library.items !== undefined || library.category !== 'database' || methods.some((method) => THROWS_ON_MISS.test(method)))
     return REJECTED;
   if (TRIES_LOCK.test(statement.sql ?? '') && statement.condition.length === 0 && library.id === 'pg') return REFUSED_LOCK;
   // `ON CONFLICT DO UPDATE` without a condition affects a row either way.
   if (UPDATES_ON_CONFLICT.test(statement.sql ?? '') && statement.condition.length === 0) return UNKNOWN;
-  const failsOnDuplicate = statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
-  if (library.id.includes('supabase') && !methods.includes('throwOnError')) return failsOnDuplicate ? RETURNED_ERROR : EMPTY;
   if (failsOnDuplicate || (library.id.includes('prisma') && (name === 'update' || name === 'delete'))) return REJECTED;
   const returnsCount = /^(?:knex|objection)/.test(library.id) && statement.sql === undefined && !methods.includes('returning');
   // A project's own query helper may return the rows, one row or a count.
@@ -98,10 +100,8 @@ function resultOfMiss(program: Program, { ref, callee: { library, name }, statem
   return returnsCount || isUnknownShape || methods.some((method) => RETURNS_ROW_OR_COUNT.test(method)) ? NOTHING : EMPTY;
 }
 
-const objectOf = (members: Readonly<Record<string, MissValue>>): MissValue => ({ is: 'object', members: new Map(Object.entries(members)) });
 const PRECONDITION_FAILED = objectOf({ ok: constant(false), status: constant(412) });
 const REFUSED_LOCK = objectOf({ rowCount: constant(1), rows: objectOf({ length: constant(1), 0: NOTHING }) });
-const RETURNED_ERROR = objectOf({ data: constant(null), error: objectOf({ code: constant('23505') }) });
 
 /** The flow in each function of the claim's path, innermost first. Each function's result is the miss of its caller. */
 const flowsOf = defineQuery((program: Program, claim: Claim): readonly { readonly ref: CallRef; readonly flow: MissFlow }[] => {

@@ -18,6 +18,7 @@ import { addsByExpression } from './additive-writes.ts';
 import { assignmentsOf, type Assignment } from './assignments.ts';
 import { enclosingFunctionAsAttempt, differsPerAttempt } from './fresh-values.ts';
 import { isCounter, isPopCommand } from './harmless-duplicates.ts';
+import type { ItemRequest } from './item.ts';
 import { memberSent } from './payload.ts';
 import { statementOf, type Statement } from './statement.ts';
 import { isRowStore, storeOf, type Store } from './store.ts';
@@ -37,15 +38,21 @@ export interface Access {
 type Parsed = Omit<Access, 'operation' | 'repeated'>;
 type Classified = readonly [SideEffectOperation, PlainEffect];
 
-export function accessOf(program: Program, ref: CallRef, callee: OperationCallee): Access {
-  const statement = statementOf(program, ref, callee);
-  const catalogued = cataloguedEffect(program, ref, callee, statement);
-  const hasRows = catalogued !== 'read' && isRowStore(program, ref, callee);
+/** With `part`, it describes that one request of the call's transaction. */
+export function accessOf(program: Program, ref: CallRef, callee: OperationCallee, part?: ItemRequest): Access {
+  const statement = statementOf(program, ref, callee, part);
+  const catalogued = part === undefined ? cataloguedEffect(program, ref, callee, statement) : effectOfPart(part);
+  const hasRows = catalogued !== 'read' && (statement.item !== undefined || isRowStore(program, ref, callee));
   const assignments = hasRows ? assignmentsOf(program, ref, statement) : [];
   const parsed = { ref, callee, statement, assignments, resource: storeOf(program, ref, callee, statement) };
   if (catalogued === 'read') return { ...parsed, operation: 'read', repeated: 'read' };
   const [operation, repeated] = (hasRows ? classifyRowWrite : classifyRequest)(program, parsed, catalogued);
   return { ...parsed, operation, repeated };
+}
+
+/** `Get` and `ConditionCheck` change nothing. */
+function effectOfPart({ action, verb }: ItemRequest): PlainEffect {
+  return verb === 'delete' || OVERWRITE_METHOD.test(action) ? 'idempotent' : 'read';
 }
 
 function cataloguedEffect(program: Program, ref: CallRef, callee: OperationCallee, { sql }: Statement): PlainEffect {
@@ -98,7 +105,8 @@ function classifyRequest(program: Program, parsed: Parsed, effect: PlainEffect):
 }
 
 /** The HTTP method, the class of the command that is sent, or else the name of the method. */
-function operationName(program: Program, { ref, callee }: Parsed): string {
+function operationName(program: Program, { ref, callee, statement: { item } }: Parsed): string {
+  if (item !== undefined && OVERWRITE_METHOD.test(item.action)) return item.action;
   const effect = callee.operation.is === 'remote-call' ? callee.operation.effect : undefined;
   const command = typeof effect === 'object' && 'command' in effect ? commandClass(program, ref, effect.command) : undefined;
   return command ?? httpMethodOf(program, ref, callee) ?? callee.name.split('.').at(-1) ?? '';

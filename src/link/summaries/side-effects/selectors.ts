@@ -10,6 +10,7 @@ import { callOf, wordOf } from '../../values/words.ts';
 import { BOUND_VALUE, boundSql } from '../bound-sql.ts';
 import { argumentsAt } from './callback-uses.ts';
 import type { Access } from './operation.ts';
+import { isPostgrestQuery } from './postgrest.ts';
 import { comparedIn, type Named } from './statement.ts';
 import { receiverName } from './store.ts';
 
@@ -21,7 +22,8 @@ export function builderTable({ ref: { unit }, statement: { chain } }: Access): s
 }
 
 /** `WHERE id = $1`, `{ where: { id } }`, `{ where: eq(cards.id, id) }`, `findOne({ id })`, `findById(id)`. */
-export function selectorsOf(program: Program, { ref, statement: { sql, condition } }: Access): readonly Named[] {
+export function selectorsOf(program: Program, { ref, statement: { sql, condition, item } }: Access): readonly Named[] {
+  if (item !== undefined) return item.key;
   if (sql !== undefined) {
     const bound = boundSql(program, ref);
     return [...whereClause(bound?.text ?? '').matchAll(/\b(\w+)["`]?\s*=\s*'?\?(\d+)\?/g)].flatMap(([, name = '', index]) => {
@@ -35,6 +37,11 @@ export function selectorsOf(program: Program, { ref, statement: { sql, condition
   const value = { unit: ref.unit, id: first.value, frame: ref.frame };
   const where = fieldsOf(program, value).find(({ key }) => key === 'where');
   return where === undefined ? compoundParts(program, { name: 'id', value }) : comparedIn({ ...where.ref, call: ref.call }, where.ref.id);
+}
+
+/** The object of a write that has no filter, since the object holds its own key: `put({ Item: card })`, `upsert(card)`. */
+export function storedRecord({ ref, callee, statement }: Access): Ref | undefined {
+  return isPostgrestQuery(callee) && callee.name === 'upsert' ? argumentsAt(ref)[0] : statement.item?.record;
 }
 
 /** `userId_day: { userId, day }`. */

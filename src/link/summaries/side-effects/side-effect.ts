@@ -8,6 +8,7 @@ import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { earlierReadOf, type EarlierRead } from './earlier-read.ts';
 import { guardOf } from './guard.ts';
+import { transactionItems } from './item.ts';
 import { accessOf, type Access } from './operation.ts';
 import { addressText } from './safe-posts.ts';
 
@@ -19,7 +20,17 @@ export interface SideEffect extends Access {
 
 /** Summarises one remote call. `guard` and `earlierRead` are computed on first use. */
 export function sideEffectOf(program: Program, ref: CallRef, callee: OperationCallee): SideEffect {
-  const access = accessOf(program, ref, callee);
+  return summarise(program, accessOf(program, ref, callee));
+}
+
+/** One summary for each request of a DynamoDB transaction. Any other call is its own only part. */
+export function partsOfEffect(program: Program, effect: SideEffect): readonly SideEffect[] {
+  const { ref, callee } = effect;
+  const parts = transactionItems(program, ref, callee);
+  return parts.length === 0 ? [effect] : parts.map((part) => summarise(program, accessOf(program, ref, callee, part)));
+}
+
+function summarise(program: Program, access: Access): SideEffect {
   let guard: WriteGuard | undefined;
   let earlierRead: EarlierRead | undefined;
   return {

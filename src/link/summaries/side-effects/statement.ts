@@ -3,6 +3,7 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind, search, sourcesOf } from '../../dataflow/index.ts';
 import {
   BUILDER_VERB,
+  COMPARISON_METHOD,
   DELETE_METHOD,
   FILTER_METHOD,
   INSERT_METHOD,
@@ -11,6 +12,7 @@ import {
   VALUES_METHOD,
 } from '../../heuristics/lock-queries.ts';
 import { ADDITIVE_OPERATOR, MERGING_OPERATOR } from '../../heuristics/call-effects.ts';
+import { INCREMENT_METHOD } from '../../heuristics/retry-writes.ts';
 import { chainOf, methodOf } from '../../ir/chain.ts';
 import { isSameSyntax } from '../../ir/same.ts';
 import { parseSql } from '../../sql/clauses.ts';
@@ -22,7 +24,7 @@ import { fieldIn, fieldsOf, type Field } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';
 import { sqlOf } from '../../values/sql-text.ts';
 import { calledName } from '../../values/words.ts';
-import { itemRequest } from './item.ts';
+import { itemRequest, type ItemRequest } from './item.ts';
 
 export type Verb = 'insert' | 'delete' | 'other';
 
@@ -34,14 +36,18 @@ export interface Statement {
   /** Every call of the fluent statement. */
   readonly chain: readonly CallEvent[];
   readonly sql: string | undefined;
+  /** Present for a DynamoDB request. */
+  readonly item?: ItemRequest;
 }
 
 /** A column or field, with the value it is compared with or set to where that is an expression of its own. */
 export interface Named {
   readonly name: string;
   readonly value?: Ref;
-  /** The operator or method of a comparison, where the value does not contain it: `<`, `lt`, `whereNot`. */
+  /** The operator or method of a comparison, where the value does not contain it: `<`, `lt`, `whereNot`. For an added amount, its sign. */
   readonly operator?: string | undefined;
+  /** The condition only requires that the field exists. */
+  readonly anyValue?: true;
   readonly unset?: true;
   /** Written to a new row alone: what is there stays as it is. */
   readonly onInsert?: true;
@@ -54,13 +60,19 @@ export interface Named {
 const data = ['data', 'set', 'values', '$set', 'create', 'update'] as const;
 
 /** Reads the statement that a database call sends, from its SQL, its arguments and the other calls of its method chain. */
-export function statementOf(program: Program, ref: CallRef, callee: OperationCallee): Statement {
+export function statementOf(
+  program: Program,
+  ref: CallRef,
+  callee: OperationCallee,
+  item: ItemRequest | undefined = itemRequest(program, ref, callee),
+): Statement {
   const chain = chainOf(program, ref.unit, ref.call);
-  const item = itemRequest(program, ref, callee);
-  if (item !== undefined) return { verb: item.verb, sql: undefined, chain, condition: item.condition, written: item.written };
+  if (item !== undefined) return { verb: item.verb, sql: undefined, chain, item, condition: item.condition, written: item.written };
   const sql = sqlOf(program, ref);
   const parts = sql === undefined ? undefined : parseSql(sql);
   const own = DELETE_METHOD.test(callee.name) ? erased(program, ref) : ownArguments(program, ref, updateAt(callee));
+  // In `await db('cards').where('id', id)`, the call that sends the statement is also its filter.
+  const isBuilder = callee.on?.kind === 'builder';
   const others = chain.filter((one) => one !== ref.call);
   return {
     verb: verbOf(program, ref, callee, sql),
@@ -69,9 +81,14 @@ export function statementOf(program: Program, ref: CallRef, callee: OperationCal
     condition: [
       ...(parts?.condition ?? []).map(named),
       ...own.condition,
-      ...others.flatMap((one) => conditionIn(program, { ...ref, call: one })),
+      ...(isBuilder ? chain : others).flatMap((one) => conditionIn(program, { ...ref, call: one })),
     ],
-    written: [...(parts?.written ?? []).map(named), ...own.written, ...others.flatMap((one) => writtenIn(program, { ...ref, call: one }))],
+    written: [
+      ...(parts?.written ?? []).map(named),
+      ...own.written,
+      ...(isBuilder ? writtenByName(ref) : []),
+      ...others.flatMap((one) => writtenIn(program, { ...ref, call: one })),
+    ],
   };
 }
 
@@ -176,14 +193,16 @@ function flatFields(program: Program, fields: readonly Field[]): readonly Named[
 /** `.where({ id })`, `.where('state', 'open')`, `.whereNull('lockedAt')`, `.where(and(eq(t.id, id), isNull(t.lockedAt)))`. */
 export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
   const method = methodOf(ref.unit, ref.call);
-  if (method === undefined || !FILTER_METHOD.test(method)) return [];
+  if (method === undefined) return [];
+  const comparesColumn = COMPARISON_METHOD.test(method) && ref.call.arguments.length > 1;
+  if (!comparesColumn && !FILTER_METHOD.test(method)) return [];
   const [first, ...others] = ref.call.arguments;
   if (first === undefined) return [];
   const value = program.evaluate({ unit: ref.unit, id: first.value, frame: ref.frame });
   if (value.is === 'constant')
     return columnsIn(String(value.value)).map((name) => ({
       name,
-      operator: operatorOf(ref, String(value.value), name) ?? method,
+      operator: comparesColumn ? method : (operatorOf(ref, String(value.value), name) ?? method),
       ...(others.length > 0 && { value: at(ref, others.at(-1)?.value ?? first.value) }),
     }));
   const fields = conditionFields(program, at(ref, first.value));
@@ -230,11 +249,21 @@ export function comparedIn(ref: CallRef, id: ValueId): readonly Named[] {
   });
 }
 
+/** A query builder's `.update('stock', left)` and `.decrement('stock', quantity)`. */
+function writtenByName(ref: CallRef): readonly Named[] {
+  const method = methodOf(ref.unit, ref.call) ?? '';
+  const [first, second] = ref.call.arguments;
+  const column = ref.unit.facts.values[first?.value ?? -1];
+  if (column?.kind !== 'constant') return [];
+  const field = { name: String(column.value), ...(second && { value: at(ref, second.value) }) };
+  if (INCREMENT_METHOD.test(method)) return [{ ...field, operator: method === 'decrement' ? '-' : '+', added: true }];
+  return method === 'update' && second !== undefined ? [field] : [];
+}
+
 function writtenIn(program: Program, ref: CallRef): readonly Named[] {
   const method = methodOf(ref.unit, ref.call);
   const [first] = ref.call.arguments;
-  const incremented = method === 'increment' ? ref.unit.facts.values[first?.value ?? -1] : undefined;
-  if (incremented?.kind === 'constant') return [{ name: String(incremented.value), added: true }];
+  if (INCREMENT_METHOD.test(method ?? '')) return writtenByName(ref);
   return method !== undefined && VALUES_METHOD.test(method) && first !== undefined
     ? operated(program, fieldsOf(program, at(ref, first.value)))
     : [];

@@ -22,9 +22,13 @@ export interface Store {
 }
 
 /** The resource that a call accesses: its library, and its table and key where they are known. */
-export function storeOf(program: Program, ref: CallRef, callee: OperationCallee, { sql }: Pick<Statement, 'sql'>): Store {
-  const table =
-    firstTable(sql ?? '') ?? itemRequest(program, ref, callee)?.table ?? modelOf(program, ref, callee.on) ?? chainedTable(program, ref);
+export function storeOf(
+  program: Program,
+  ref: CallRef,
+  callee: OperationCallee,
+  { sql, item = itemRequest(program, ref, callee) }: Pick<Statement, 'sql' | 'item'>,
+): Store {
+  const table = firstTable(sql ?? '') ?? item?.table ?? modelOf(program, ref, callee.on) ?? chainedTable(program, ref);
   const key = keyArgument(program, ref, callee);
   return {
     library: callee.library.id,
