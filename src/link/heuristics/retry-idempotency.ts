@@ -113,3 +113,17 @@ export const HEADER_ONLY_API = heuristic(
   ['https://api.stripe.com/v1'],
   ['https://connect.squareup.com'],
 );
+/** The last segment of a path at which a POST plainly creates something. */
+export const CREATING_RESOURCE = heuristic(
+  /^(?:orders|payments|charges|refunds|transfers|payouts|withdrawals|deposits|purchases|invoices|bookings|reservations|shipments)$/i,
+  ['orders', 'payments'],
+  ['events', 'search'],
+);
+export const KEY_MENTION = heuristic(
+  /idempoten|dedup|^nonce$|^(?:request|external)_?id$|^client_?(?:token|order_?id|ref)/i,
+  ['Idempotency-Key', 'clientOrderId'],
+  ['apiKey'],
+);
+export const ID_GENERATOR_NAME = heuristic(/uuid|^(?:nanoid|ulid|cuid|createId|v[457])$/i, ['randomUUID', 'nanoid'], ['random']);
+/** A word in the name of a table that has one row for each call. */
+export const ATTEMPT_RECORD_WORD = heuristic(/^(?:usage|attempt|log|audit|metric|trace|cost)s?$/, ['usage', 'attempts'], ['order']);

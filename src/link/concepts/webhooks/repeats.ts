@@ -15,6 +15,7 @@ import { countsByOne } from '../../summaries/side-effects/harmless-duplicates.ts
 import { assessIdempotencyKey } from '../../summaries/side-effects/idempotency.ts';
 import type { KeyAssessment } from '../../summaries/side-effects/key-value.ts';
 import { isNonIdempotent, isPaymentOrMessage } from '../../summaries/side-effects/non-idempotent.ts';
+import { mayReplaceDeletedRows } from '../../summaries/side-effects/replaced-rows.ts';
 import { effectOfRepeating, isReadModifyWrite } from '../../summaries/side-effects/side-effect.ts';
 import { isRowStore } from '../../summaries/side-effects/store.ts';
 import type { Program } from '../../values/program.ts';
@@ -91,6 +92,9 @@ function outcomeOf(program: Program, entry: WebhookEntry, step: Step, steps: rea
   const isPassedOn = isQueued(step) || (effect.operation === 'insert' && isEventRecord(step));
   if ((repeated !== 'write' && !isReadModifyWrite(effect) && !callsAddingProcedure(step)) || isPassedOn || isIncidental(program, step)) {
     return { kind: 'unknown', reason: `cannot tell whether a duplicate of ${name} matters` };
+  }
+  if (mayReplaceDeletedRows(program, step, steps)) {
+    return { kind: 'unknown', reason: `${name} appears to replace deleted rows, but two deliveries may overlap` };
   }
   const deduplication = deduplicationOf(program, step, steps, listsAllWrites(program, entry));
   if (deduplication === 'likely' || entry.detectsRetries === true) {

@@ -84,6 +84,13 @@ function keySent(program: Program, ref: CallRef, callee: OperationCallee, attemp
   return isOpen(program, options) || (callee.library.category === 'http' && assignsKeyHeader(ref)) ? 'unknown' : body;
 }
 
+/** Whether an unresolved body is the only part of an HTTP request that may hold a key. */
+export function hasOnlyOpaqueBody(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): boolean {
+  if (!sendsOpaque(program, ref, callee) || headerKey(program, ref, callee, attempt) !== 'none') return false;
+  if (isOpen(program, optionsArgument(program, ref, callee.operation.options ?? 'any'))) return false;
+  return queryKey(program, ref, attempt) === undefined && !ref.call.arguments.some(({ value: id }) => mayNestKey(program, { ...ref, id }));
+}
+
 /** `charges.create({ amount, idempotencyKey })` and `fetch(url, { body, idempotencyKey })`: the library does not look there. */
 function hasKeyInWrongArgument(program: Program, ref: CallRef, { library, name }: OperationCallee): boolean {
   const given = ref.call.arguments.map(({ value: id }) => program.evaluate({ ...ref, id }));

@@ -11,7 +11,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import { firstMethodCallOnResult } from '../../../summaries/waited.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
-import { calledName, callOf } from '../../../values/words.ts';
+import { calledName, callOf, wordOf } from '../../../values/words.ts';
 import { reachOfCall } from '../operations/reach.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
 
@@ -49,11 +49,29 @@ export function isFailureHiddenFromRetry(program: Program, ref: CallRef): boolea
 export function isFailureHiddenFromCaller(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const handler = errorHandlerOf(ref);
-  const isSideEffect = (node: Node): boolean =>
-    node.kind === 'write' || (node.kind === 'call' && !ERROR_REPORTING_CALL.test(calledName(unit, node) ?? ''));
-  if (handler === undefined || reportsFailure(program, ref, handler, isSideEffect)) return false;
+  if (handler === undefined || reportsFailure(program, ref, handler, (node) => doesMoreThanLog(unit, node))) return false;
   const returnsValue = reachableNodes(ref).some((node) => node.kind === 'return' && node.value !== undefined);
   return !returnsValue && !enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.span[1] > handler.end);
+}
+
+/** Matches `save(row).catch(console.error)`, and a handler that does no more than that. A `catch` in a loop may be the retry itself. */
+export function isFailureOnlyLogged(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  const next = call.used === 'chained' ? firstMethodCallOnResult(unit, call) : undefined;
+  const hasCatchCall = next !== undefined && calledName(unit, next) === 'catch';
+  if (hasCatchCall && !hasCallback({ unit, call: next }))
+    return ERROR_REPORTING_CALL.test(wordOf(unit, next.arguments[0]?.value ?? -1) ?? '');
+  const handler = errorHandlerOf(ref);
+  if (
+    handler === undefined ||
+    reportsFailure(program, ref, handler, (node) => (node.kind === 'return' ? !hasCatchCall : doesMoreThanLog(unit, node)))
+  )
+    return false;
+  return hasCatchCall || !enclosing(unit, call).some(({ region }) => region.kind === 'loop');
+}
+
+function doesMoreThanLog(unit: FileUnit, node: Node): boolean {
+  return node.kind === 'write' || (node.kind === 'call' && !ERROR_REPORTING_CALL.test(calledName(unit, node) ?? ''));
 }
 
 /** Whether the handler throws or otherwise reports a failure, except one that is safe to retry, such as status 429. */

@@ -19,8 +19,10 @@ import { isPatch } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
 import { reachOfCall } from '../operations/reach.ts';
+import { isAttemptRecord } from './attempt-records.ts';
 import { doubtAboutDuplicate } from './duplicate-harm.ts';
 import { isSkippedIfListed } from './existence-checks.ts';
+import { isKeylessCreation } from './keyless-creation.ts';
 
 export interface RepeatedCall {
   readonly ref: CallRef;
@@ -59,6 +61,7 @@ export function classifyRepeatedCall(
   }
   if (harm.effect !== 'write') return { ...harm, key: 'none' };
   const key = assessIdempotencyKey(program, ref, callee, context.attempt);
+  if (key === 'unknown' && isKeylessCreation(program, ref, callee, context.attempt)) return { ...harm, key: 'none' };
   const mayBeUnique = key === 'business-id' && !isPaymentOrMessage(program, ref, callee, callerNames);
   return { ...harm, ...keyFields(key), ...(mayBeUnique && { doubt: 'business-id' }) };
 }
@@ -90,6 +93,7 @@ function effectOfSecondCall(program: Program, call: RepeatedCall, by: Attempt['b
 /** An apparent write may be guarded by a lookup, or may be a query such as `POST /search`. */
 function refineWrite(program: Program, { ref, callee, callerNames }: RepeatedCall): PlainEffect {
   const { category } = callee.library;
+  if (isAttemptRecord(program, ref, callee)) return 'unknown';
   if (category === 'database') return isSkippedIfListed(program, ref) ? 'idempotent' : 'write';
   if (category !== 'http') return 'write';
   if (hasSafeToRepeatUrl(program, ref) || isHarmlessByName(callerNames)) return 'unknown';

@@ -1,0 +1,16 @@
+/** Rows that record an attempt, such as its cost. Each attempt is meant to add one, so a shared key would lose rows. */
+import { ATTEMPT_RECORD_WORD } from '../../../heuristics/retry-idempotency.ts';
+import { tokenise } from '../../../heuristics/tokenise.ts';
+import { accessOf } from '../../../summaries/side-effects/operation.ts';
+import { tableNameOf } from '../../../summaries/side-effects/selectors.ts';
+import type { CallRef } from '../../../values/abstract.ts';
+import type { OperationCallee } from '../../../values/callee.ts';
+import type { Program } from '../../../values/program.ts';
+import { isFailureOnlyLogged } from './failure-visibility.ts';
+
+/** `await db.usage.create({ data }).catch(log)`: the table is named like such a record, and a failed insert starts no retry. */
+export function isAttemptRecord(program: Program, ref: CallRef, callee: OperationCallee): boolean {
+  if (callee.library.category !== 'database' || !isFailureOnlyLogged(program, ref)) return false;
+  const access = accessOf(program, ref, callee);
+  return access.operation === 'insert' && tokenise(tableNameOf(access) ?? '').some((word) => ATTEMPT_RECORD_WORD.test(word));
+}

@@ -1,0 +1,34 @@
+/** An unresolved body may hold an idempotency key. This file recognises the requests for which that is too unlikely to excuse a retry. */
+import { allUnits } from '../../../callgraph/callers.ts';
+import { CREATING_RESOURCE, ID_GENERATOR_NAME, KEY_MENTION } from '../../../heuristics/retry-idempotency.ts';
+import type { FileUnit } from '../../../ir/unit.ts';
+import { defineLocalQuery } from '../../../query/query.ts';
+import { hasOnlyOpaqueBody } from '../../../summaries/side-effects/idempotency.ts';
+import type { Attempt } from '../../../summaries/side-effects/fresh-values.ts';
+import { lastUrlSegment } from '../../../summaries/side-effects/non-idempotent.ts';
+import { addressText } from '../../../summaries/side-effects/safe-posts.ts';
+import type { CallRef } from '../../../values/abstract.ts';
+import type { OperationCallee } from '../../../values/callee.ts';
+import type { Program } from '../../../values/program.ts';
+import { callName } from '../../../values/words.ts';
+
+/** `fetch('/orders', { method: 'POST', body })` in a project that makes no key. That cannot be told from a single file. */
+export function isKeylessCreation(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): boolean {
+  if (callee.library.category !== 'http' || program.files === undefined) return false;
+  if (!CREATING_RESOURCE.test(lastUrlSegment(addressText(program, ref))) || !hasOnlyOpaqueBody(program, ref, callee, attempt)) return false;
+  return !allUnits(program).some((unit) => mayMakeKey(unit));
+}
+
+/** Whether the file generates an id, or names a key in a variable, property or header. */
+const mayMakeKey = defineLocalQuery((unit: FileUnit): boolean => {
+  const { calls, bindings, values } = unit.facts;
+  const namesKey = (name: unknown): boolean => typeof name === 'string' && KEY_MENTION.test(name);
+  return (
+    calls.some((call) => ID_GENERATOR_NAME.test(callName(unit, call))) ||
+    bindings.some(({ name }) => namesKey(name)) ||
+    values.some((value) => {
+      if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && namesKey(member.key));
+      return value.kind === 'member' ? namesKey(value.property) : value.kind === 'constant' && namesKey(value.value);
+    })
+  );
+});
