@@ -1,4 +1,4 @@
-import type { FileSites, Location, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
+import type { FileSites, Location, DelayChange, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
 import type { Fallacy, Judgement, Severity, YieldsTo } from './finding.ts';
 import { isMigration } from './low-severity.ts';
 import { judgeWithinLimits } from './truncated.ts';
@@ -51,6 +51,7 @@ export type SiteVerdict<MessageId extends string> =
       readonly severity?: Severity;
       readonly edits?: readonly OptionEdit[];
       readonly changes?: readonly OptionChange[] | undefined;
+readonly delayChanges?: readonly DelayChange[] | undefined;
       readonly sharedFix?: string | undefined;
       /** Where one of these rules reports at one of these places, it speaks and this becomes a related note of it. */
       readonly yieldsTo?: YieldsTo;
@@ -91,6 +92,7 @@ function judgement<Options extends object, MessageId extends string>(
     severity: isMigration(site.location.path) && definition.fallacy !== 'the network is secure' ? 'low' : severity,
     edits,
     ...(site.changes && { changes: site.changes }),
+...(site.delayChanges && { delayChanges: site.delayChanges }),
     ...(site.sharedFix !== undefined && { sharedFix: site.sharedFix }),
     ...(yieldsTo && { yieldsTo }),
   };

@@ -1,4 +1,4 @@
-import type { HotspotKind, Location, OptionChange, OptionEdit, Related, Suggestion, UnsafeSuggestion } from '../src/link/program-facts.ts';
+import type { HotspotKind, Location, DelayChange, OptionChange, OptionEdit, Related, Suggestion, UnsafeSuggestion } from '../src/link/program-facts.ts';
 
 export type Severity = 'critical' | 'high' | 'medium' | 'low';
 
@@ -30,6 +30,8 @@ export interface Judgement {
   readonly edits?: readonly OptionEdit[];
   /** For 'breaks': the complete fix, from which the finding's `suggestion` is written. */
   readonly changes?: readonly OptionChange[];
+/** The delays that the fix adds jitter to. */
+readonly delayChanges?: readonly DelayChange[];
   /** For 'breaks': a key shared by the findings of this rule that one set-once option clears together. */
   readonly sharedFix?: string;
   /** For 'breaks': who speaks instead of it; settled by `one-cause.ts`. */

@@ -22,7 +22,7 @@ export function breaks<MessageId extends string>(
   location: Location,
   messageId: MessageId,
   data: Break<MessageId>['data'],
-  more: Pick<Break<MessageId>, 'related' | 'severity' | 'edits' | 'changes' | 'sharedFix' | 'yieldsTo'> = {},
+  more: Pick<Break<MessageId>, 'related' | 'severity' | 'edits' | 'changes' | 'delayChanges' | 'sharedFix' | 'yieldsTo'> = {},
 ): SiteVerdict<MessageId> {
   return { verdict: 'breaks', location, messageId, data, ...more };
 }

@@ -77,7 +77,7 @@ function whyFewEnough({ attempts, purpose, healthCheck, asUnasked }: RetryConstr
 }
 
 function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | undefined): SiteVerdict<MessageId> {
-  const { location, what, library, purpose, remedy, related, jitterChanges } = retry;
+  const { location, what, library, purpose, remedy, related, jitterChanges, delayChanges } = retry;
   const messageId = branch ? 'branch' : purpose === 'contention' ? 'contention' : 'none';
   const data = {
     what,
@@ -88,6 +88,7 @@ function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | un
   return breaks(location, messageId, data, {
     related: branch ? [{ location: branch, message: 'this delay has no jitter' }, ...related] : related,
     changes: jitterChanges,
+    delayChanges,
     ...lowIfPerProcess(retry),
   });
 }

@@ -1,5 +1,15 @@
 import { suggestedMs } from '../catalog/index.ts';
-import type { ChangeTarget, NewValue, OptionChange, OptionEdit, Replacement, Suggestion, UnsafeSuggestion } from '../link/index.ts';
+import type {
+  ChangeTarget,
+  DelayChange,
+  NewValue,
+  OptionChange,
+  OptionEdit,
+  Replacement,
+  Suggestion,
+  UnsafeSuggestion,
+} from '../link/index.ts';
+import { jitterSuggestion } from './jitter.ts';
 import { appendArgument, appendProperties, prependProperties, quoteOf, replaceProperty, spreadArgument, spreadProperty } from './layout.ts';
 import { splitOptionPath, writeValue } from './option.ts';
 import { valueOfProperty, writeProperties, type WrittenOption } from './properties.ts';
@@ -12,11 +22,13 @@ export interface EditSettings {
 /** The part of a judgement that describes its fix. `changes` takes precedence over `edits`. */
 export interface Fixable {
   readonly changes?: readonly OptionChange[];
+  readonly delayChanges?: readonly DelayChange[];
   readonly edits?: readonly OptionEdit[];
 }
 
 /** The text edit for a judgement. Undefined when it has no fix, or when any part of the fix cannot be written. */
 export function suggestionFor(judgement: Fixable, text: string, settings: EditSettings): Suggestion | UnsafeSuggestion | undefined {
+  if (judgement.delayChanges !== undefined) return jitterSuggestion(judgement.delayChanges, text);
   const replacements: Replacement[] = [];
   const described = new Set<string>();
   for (const change of judgement.changes ?? judgement.edits?.map(asChange) ?? []) {

@@ -1,6 +1,7 @@
-import type { CodeFlow, Location as SarifLocation, Result, Suppression as SarifSuppression } from 'sarif';
+import type { CodeFlow, Fix, Location as SarifLocation, Result, Suppression as SarifSuppression } from 'sarif';
 import type { Finding, Suppression } from '../../rules/finding.ts';
-import { physicalLocation } from './sarif-location.ts';
+import type { Suggestion } from '../link/program-facts.ts';
+import { physicalLocation, toUri } from './sarif-location.ts';
 import { levelOf } from './sarif-level.ts';
 import { visible } from './visible.ts';
 
@@ -16,9 +17,21 @@ export function resultOf(finding: Finding, ruleIndex: number | undefined): Resul
       relatedLocations: related.map((one, index) => ({ id: index + 1, ...noted(one) })),
       codeFlows: [codeFlow(finding)],
     }),
+    ...(finding.suggestion && { fixes: [fixOf(finding.suggestion, location.path)] }),
     partialFingerprints: { 'fallacies/v1': fingerprint },
     ...(suppression && { suppressions: [suppressionOf(suppression)] }),
     properties: { severity, fallacy, guideline, item, context },
+  };
+}
+
+function fixOf({ title, replacements }: Suggestion, path: string): Fix {
+  const edits = replacements.map(({ start, end, text }) => ({
+    deletedRegion: { charOffset: start, charLength: end - start },
+    insertedContent: { text },
+  }));
+  return {
+    description: { text: plain(title) },
+    artifactChanges: [{ artifactLocation: { uri: toUri(path), uriBaseId: 'SRCROOT' }, replacements: edits }],
   };
 }
 

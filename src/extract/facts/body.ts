@@ -35,6 +35,10 @@ export interface CallAnchors {
   readonly open: number;
   /** After the last argument (and before a trailing comma), or `open`. */
   readonly afterLast: number;
+  /** After the first argument, or `open`. */
+  readonly afterFirst: number;
+  /** After the comma that precedes the last argument, or `open`. */
+  readonly beforeLast: number;
   readonly parenthesised: boolean;
   readonly trailingComma: boolean;
   /** Start of the statement that holds the call. */

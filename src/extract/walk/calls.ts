@@ -99,12 +99,23 @@ function calleeSpan(walk: Walk, node: ts.Expression, callee: ValueId): Span {
 function anchorsOf(walk: Walk, given: ts.NodeArray<ts.Expression> | undefined, end: number): CallAnchors {
   const { start: statement, indentation } = walk.place();
   if (given === undefined) {
-    return { open: end, afterLast: end, parenthesised: false, trailingComma: false, statement, indentation };
+    return {
+      open: end,
+      afterLast: end,
+      afterFirst: end,
+      beforeLast: end,
+      parenthesised: false,
+      trailingComma: false,
+      statement,
+      indentation,
+    };
   }
   const last = given[given.length - 1];
   return {
     open: given.pos,
     afterLast: last === undefined ? given.pos : last.end,
+    afterFirst: given[0]?.end ?? given.pos,
+    beforeLast: last?.pos ?? given.pos,
     parenthesised: true,
     trailingComma: given.hasTrailingComma,
     statement,

@@ -37,6 +37,14 @@ export type NewValue =
   /** The value of the property that is replaced, as it is or as the argument of `AbortSignal.timeout`. */
   | { readonly kind: 'previous'; readonly asSignal?: boolean };
 
+/** A hand-written delay, in milliseconds, that gets jitter. */
+export interface DelayChange {
+  /** The argument, with any white space and comments before it. */
+  readonly span: Span;
+  /** A longer delay may exceed the limit of a timer, which would then fire at once. */
+  readonly mayOverflow: boolean;
+}
+
 /** Text that replaces a range of a file. Offsets count UTF-16 code units after any byte-order mark. */
 export interface Replacement {
   readonly start: number;

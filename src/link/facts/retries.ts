@@ -1,5 +1,5 @@
 /** The site types for retries and for the side effects that they repeat. */
-import type { OptionChange } from './changes.ts';
+import type { DelayChange, OptionChange } from './changes.ts';
 import type { LibraryRef, PlainEffect } from './deadlines.ts';
 import type { Location, Related, Unknown } from './place.ts';
 
@@ -65,6 +65,8 @@ export interface RetryConstruct {
   readonly backoffChanges?: readonly OptionChange[];
   /** Sets the library's option for jitter. */
   readonly jitterChanges?: readonly OptionChange[];
+  /** Adds jitter to a hand-written delay. */
+  readonly delayChanges?: readonly DelayChange[];
 }
 
 /** Nested retries, whose attempts multiply. The site is at the outermost retry in the project's code. */

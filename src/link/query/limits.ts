@@ -195,6 +195,8 @@ export const limits = {
   },
 
   retries: {
+    /** Data-flow steps that are searched for a server's delay before jitter is added. */
+    delaySources: 24,
     /** Definition: further wrappers around a prompt or a child process. */
     localWrappers: 1,
     /** Functions that only pass their work on. */

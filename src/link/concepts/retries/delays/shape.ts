@@ -138,8 +138,13 @@ export function roundedDown(shape: Shape): Shape {
   return isRandomBelow(shape, 1) ? constantShape(0) : shape;
 }
 
+/** A timer with a longer delay fires at once. */
+export const MAX_TIMER_MS = 2 ** 31 - 1;
+
 /** `Math.min(delay, cap)` */
 export function minimum(delay: Shape, cap: Shape): Shape {
+  // A guard against overflow does not replace the real cap.
+  if (exactValue(cap) === MAX_TIMER_MS) return delay;
   const combined = combineShapes(delay, cap, Math.min);
   if (grows(cap)) return combined;
   const isCapResolved = cap.growthUnknown === undefined;

@@ -8,6 +8,7 @@ import { attemptsOf } from '../policy/attempts.ts';
 import { lifetimeOf } from '../policy/background.ts';
 import { delayFromCallers, attemptsFromCallers, purposeFromCallers } from '../policy/caller-settings.ts';
 import { delayOf, isWorkflowActivity, type DelayAndJitter } from '../policy/delay.ts';
+import { jitterEdit } from '../policy/jitter-edit.ts';
 import { unlessEndedByThrow } from '../policy/possible-bounds.ts';
 import { errorsRetried } from '../policy/retried-errors.ts';
 import { purposeOf } from '../policy/purpose.ts';
@@ -56,6 +57,7 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
     attempts: unlessEndedByThrow(unit, region.span, { attempts, retries }),
     delay: isWorkflowStep ? { kind: 'unknown', reason: 'the engine that runs it adds its own delay' } : delay,
     jitter,
+    ...(jitter.kind === 'no' && jitterEdit({ program, iteration, scope: { unit }, failing: paths.failurePaths })),
     purpose,
     ...rollbackFacts(program, unit, paths.failurePaths),
     // Such a loop may count hops, pages or list entries instead of attempts.

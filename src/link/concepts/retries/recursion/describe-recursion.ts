@@ -12,6 +12,7 @@ import { attemptsOf } from '../policy/attempts.ts';
 import { isSingleFlight } from '../policy/flags.ts';
 import { delayFromCallers, attemptsFromCallers } from '../policy/caller-settings.ts';
 import { delayOf, type DelayAndJitter, type Timer } from '../policy/delay.ts';
+import { jitterEdit } from '../policy/jitter-edit.ts';
 import { unlessEndedByThrow } from '../policy/possible-bounds.ts';
 import { errorsRetried } from '../policy/retried-errors.ts';
 import { purposeOf } from '../policy/purpose.ts';
@@ -53,6 +54,8 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
     attempts: unlessEndedByThrow(unit, span, { attempts, retries }),
     delay: doubt === undefined ? delay : { kind: 'unknown', reason: doubt },
     jitter,
+    ...(jitter.kind === 'no' &&
+      jitterEdit({ program, iteration: retry.iteration, scope: { unit }, failing: failurePaths }, closingTimer(program, unit, cycle))),
     purpose,
     ...rollbackFacts(program, unit, failurePaths),
     lifetime: bound.shutdown || purpose === 'connection' ? 'process' : 'request',

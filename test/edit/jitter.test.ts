@@ -1,0 +1,100 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { Linter } from 'eslint';
+import type { Log } from 'sarif';
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
+import plugin from '../../src/eslint/index.ts';
+import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const HELPERS = `const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+const nap = (ms = 1000) => sleep(ms);
+const backoff = (attempt) => sleep(100 * 2 ** attempt);
+const delayFor = (error, attempt) => error.retryAfter ?? 100 * 2 ** attempt;
+`;
+const loop = (wait: string): string => `${HELPERS}
+export async function load(url, options) {
+  for (let attempt = 0; attempt < 5; attempt++) {
+    try { return await fetch(url); } catch (error) { ${wait} }
+  }
+}`;
+const TIMER = `${HELPERS}
+export async function load(url, attempt = 0) {
+  try { return await fetch(url); } catch { if (attempt < 5) setTimeout(() => load(url, attempt + 1), 100 * 2 ** attempt); }
+}`;
+const project = (code: string): string => scratch({ 'package.json': '{}', 'a.js': code });
+
+async function fix(code: string): Promise<{ edited: string; stdout: string }> {
+  const cwd = project(code);
+  const { stdout } = await runCli(['fix', '--rule', 'require-jitter'], { cwd, analyse });
+  return { edited: readFileSync(join(cwd, 'a.js'), 'utf8'), stdout };
+}
+
+/** Runs the code against a peer that always fails, and returns the durations of its timers. */
+async function delaysOf(code: string, random: number, retryAfter?: number): Promise<number[]> {
+  const delays: number[] = [];
+  runInNewContext(`Math.random = () => ${random}; ${code.replace('export ', '')}; load('url');`, {
+    fetch: () => Promise.reject(Object.assign(new Error('down'), { retryAfter })),
+    setTimeout: (callback: () => void, ms: number) => {
+      delays.push(ms);
+      callback();
+    },
+  });
+  await new Promise((resolve) => setImmediate(resolve));
+  return delays;
+}
+
+describe('jitter for a hand-written delay', () => {
+  it.each([
+    ...[
+      'await nap(500);',
+      'await sleep(1000 - 10 + attempt * 100);',
+      'await sleep(100 << attempt);',
+      'await sleep(attempt > 1 ? 900 : 300);',
+      'await sleep(// why (\n 101 * 1.5 ** attempt,\n);',
+      'await sleep(1e8 * 2 ** attempt);',
+      'const ms = Math.min(100 * 2 ** attempt, 400); await new Promise((done) => setTimeout(done, ms));',
+    ].map((wait) => [wait, loop(wait)]),
+    ['a timer that starts the next attempt', TIMER],
+  ])('only lengthens %s', async (_, code) => {
+    const { edited, stdout } = await fix(code);
+    expect(stdout).toContain('Fixed 1 finding in 1 file. No findings left.');
+    expect(edited).toContain(HELPERS);
+    const before = await delaysOf(code, 0);
+    expect(before).toHaveLength(5);
+    expect(await delaysOf(edited, 0)).toEqual(before.map(Math.ceil));
+    expect(await delaysOf(edited, 1)).toEqual(before.map((ms) => Math.min(Math.ceil(ms * 1.5), 2 ** 31 - 1)));
+  });
+
+  it('edits the fallback, and not the branch for Retry-After', async () => {
+    const { edited } = await fix(loop('if (error.retryAfter) await sleep(error.retryAfter * 1000); else await sleep(100 * 2 ** attempt);'));
+    expect(await delaysOf(edited, 1, 2)).toEqual([2000, 2000, 2000, 2000, 2000]);
+    expect(await delaysOf(edited, 1)).toEqual([150, 300, 600, 1200, 2400]);
+  });
+
+  it.each([
+    'await sleep(error.retryAfter ?? 100 * 2 ** attempt);',
+    'await sleep(delayFor(error, attempt));',
+    'await sleep(Math.min(100 * 2 ** attempt, options.deadline - Date.now()));',
+    'await backoff(attempt);',
+    'await nap(options.delay);',
+  ])('has no edit for %s', async (wait) => {
+    expect((await fix(loop(wait))).stdout).toMatch(/^No file was changed. 1 finding left to fix by hand/);
+  });
+
+  it('gives the same edit in JSON, SARIF and ESLint', async () => {
+    const code = loop('await sleep(500);');
+    const [cwd, start, text] = [project(code), code.indexOf('500'), 'Math.ceil(500 * (1 + Math.random() / 2))'];
+    const check = async (format: string): Promise<unknown> =>
+      JSON.parse((await runCli(['check', '--rule', 'require-jitter', '--format', format], { cwd, analyse })).stdout) as unknown;
+    expect(await check('json')).toMatchObject({ findings: [{ suggestion: { replacements: [{ start, end: start + 3, text }] } }] });
+    expect(((await check('sarif')) as Log).runs[0]?.results?.[0]?.fixes?.[0]?.artifactChanges[0]?.replacements).toEqual([
+      { deletedRegion: { charOffset: start, charLength: 3 }, insertedContent: { text } },
+    ]);
+    const config: Linter.Config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-jitter': 'error' } };
+    const [message] = new Linter({ cwd }).verify(code, config, join(cwd, 'a.js'));
+    expect(message?.suggestions?.[0]?.fix).toEqual({ range: [start, start + 3], text });
+  });
+});
