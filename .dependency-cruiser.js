@@ -203,6 +203,7 @@ const LINK_FOLDERS = within('src/link', [
     'responses',
     'transport',
     'updates',
+    'races',
     'service-links',
     'topology',
     'schedules',

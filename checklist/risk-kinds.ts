@@ -94,6 +94,14 @@ export const riskKinds = {
     consequence: "Concurrent requests overwrite each other's changes.",
     fix: 'Use an atomic update, or make the write conditional on a version.',
   },
+  'check-then-act': {
+    family: 'updates',
+    impact: 'data',
+    severity: 'high',
+    rules: ['no-check-then-act'],
+    consequence: 'Concurrent requests pass the same check, and each moves money or stock.',
+    fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
+  },
   'unfenced-lock': {
     family: 'locks',
     impact: 'data',

@@ -48,5 +48,12 @@ export const coordinationIsExpensive: Guideline = {
         lookAt: 'The TTL column of the lock inventory, and the timeouts of the calls under each lock.',
       },
     },
+    {
+      id: '6.5',
+      title: 'A check that guards money or stock is atomic with its write',
+      question: 'Can only one of two concurrent requests pass a check that guards money or stock?',
+      rules: [{ rule: 'no-check-then-act' }],
+      whenEmpty: 'No test of a stored status or limit was seen to guard money, a balance or stock.',
+    },
   ],
 };

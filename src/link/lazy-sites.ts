@@ -54,6 +54,7 @@ export function noSites(path: string): FileSites {
     publishPromises: [],
     unfinishedWork: [],
     updates: [],
+    races: [],
     callLoops: [],
     transports: [],
   };

@@ -12,6 +12,7 @@ import type { EntryLatency, RemoteLatency, TimeoutBound } from './facts/latencie
 import type { LeaderLease, LockAcquisition, LockRelease, TwoStepLock } from './facts/locks.ts';
 import type { Acknowledgement, ConsumerSite, DualWrite, PublishSite, UnfinishedWork } from './facts/messaging.ts';
 import type { Location, Truncation } from './facts/place.ts';
+import type { CheckThenAct } from './facts/races.ts';
 import type { RetryConstruct, RetryNest } from './facts/retries.ts';
 import type { ScheduleSite } from './facts/schedules.ts';
 import type { TransactionSite } from './facts/transactions.ts';
@@ -31,6 +32,7 @@ export type * from './facts/latencies.ts';
 export type * from './facts/locks.ts';
 export type * from './facts/messaging.ts';
 export type * from './facts/place.ts';
+export type * from './facts/races.ts';
 export type * from './facts/retries.ts';
 export type * from './facts/schedules.ts';
 export type * from './facts/side-effects.ts';
@@ -85,6 +87,7 @@ export interface FileSites {
   readonly acknowledgements: readonly Acknowledgement[];
   readonly dualWrites: readonly DualWrite[];
   readonly updates: readonly ReadModifyWrite[];
+  readonly races: readonly CheckThenAct[];
   readonly callLoops: readonly CallLoop[];
   readonly transports: readonly TransportSite[];
   /** Retries of writes that a library does by itself, where no option speaks of them. */

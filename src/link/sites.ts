@@ -27,6 +27,7 @@ import { dualWritesOf } from './concepts/messaging/dual-writes.ts';
 import { publishesOf, publishPromisesOf } from './concepts/messaging/publishes.ts';
 import { redeliveredIn } from './concepts/messaging/redelivered.ts';
 import { unfinishedWorkOf } from './concepts/messaging/unfinished-work.ts';
+import { racesOf } from './concepts/races/sites.ts';
 import { bulkReadsOf } from './concepts/responses/bulk-reads.ts';
 import { responsesOf } from './concepts/responses/status-checks.ts';
 import { nestsOf } from './concepts/retries/nested/nests.ts';
@@ -94,6 +95,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   acknowledgements: acknowledgementsOf,
   dualWrites: dualWritesOf,
   updates: updatesOf,
+  races: racesOf,
   callLoops: callLoopsOf,
   transports: transportsOf,
 };

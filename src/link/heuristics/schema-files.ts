@@ -21,3 +21,5 @@ export const FRESH_VALUE_CALL = heuristic(
   ['generateCode', 'newOrderId'],
   ['findById', 'uuidv5'],
 );
+
+export const MODEL_FILE = heuristic(/schema|entit|model|\bdb\b/i, ['src/db.ts', 'wallet.entity.ts'], ['src/server.ts']);

@@ -290,6 +290,10 @@ export const limits = {
   },
 
   updates: {
+    /** Parts of one condition, including those in the predicates that it calls. */
+    testParts: 40,
+    /** Callers that are searched for the read of a record that a function tests. */
+    checkCallers: 4,
     /** Values visited between a written field and its reads. */
     flowNodes: 600,
     /** Wrappers between a read-modify-write and the write itself. */

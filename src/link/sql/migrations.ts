@@ -30,7 +30,7 @@ const COMMENT_OR_STRING = /--.*|\/\*[\s\S]*?(?:\*\/|$)|'[^']*'/g;
 const MODIFIER = / (?:if (?:not )?exists|concurrently|only|unlogged|nulls (?:not )?distinct|using \w+)\b/g;
 
 /** In lower case, with single spaces, and without comments, strings, quotes and modifiers. */
-function statementsOf(migration: string): readonly string[] {
+export function statementsOf(migration: string): readonly string[] {
   const [forward = ''] = migration.split(ROLLBACK_SECTION);
   return forward
     .toLowerCase()

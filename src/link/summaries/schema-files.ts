@@ -37,15 +37,26 @@ export function prismaSchemasOf({ manifests }: Program, path: string): readonly 
   return [];
 }
 
-function filesBelow(host: ManifestHost, directory: string): readonly string[] {
-  const { visited } = search([directory], { next: (folder) => schemaFoldersIn(host, folder), maxDepth: 'locks.schemaFolders' });
+/** The files in all schema and migration folders above a file, in the order in which migrations apply. */
+export function schemaFilesAround({ manifests }: Program, path: string): readonly string[] {
+  if (manifests === undefined) return [];
+  const segments = path.split('/');
+  const files = segments.flatMap((_segment, length) => filesBelow(manifests, segments.slice(0, length).join('/'), true));
+  return [...new Set(files)].filter((file) => !ROLLBACK_FILE.test(file)).sort(byVersion);
+}
+
+function filesBelow(host: ManifestHost, directory: string, allMigrations = false): readonly string[] {
+  const { visited } = search([directory], {
+    next: (folder) => schemaFoldersIn(host, folder, allMigrations),
+    maxDepth: 'locks.schemaFolders',
+  });
   return visited.flatMap((folder) => (host.listDirectory(folder) ?? []).map((name) => join(folder, name)));
 }
 
-function schemaFoldersIn(host: ManifestHost, folder: string): readonly string[] {
+function schemaFoldersIn(host: ManifestHost, folder: string, allMigrations: boolean): readonly string[] {
   const names = host.listDirectory(folder) ?? [];
-  // A Prisma schema already states the outcome of the migrations beside it.
-  const readsMigrations = !names.some(isPrismaSchema);
+  // A Prisma schema already states the keys of the migrations beside it.
+  const readsMigrations = allMigrations || !names.some(isPrismaSchema);
   return names
     .filter((name) => SCHEMA_FOLDER.test(name) || (readsMigrations && MIGRATIONS_PATH.test(join(folder, name))))
     .map((name) => join(folder, name));

@@ -1,2 +1,7 @@
 /** What other concepts use of updates. */
+export { noticesConflict } from './conflicts.ts';
+export { originsOf } from './origins.ts';
+export { isSameRecord } from './same-record.ts';
 export { updatesOf } from './sites.ts';
+export { isVersionedEntity } from './versioned-models.ts';
+export { writesAt, type FieldWrite } from './writes.ts';

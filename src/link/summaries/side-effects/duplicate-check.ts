@@ -73,7 +73,7 @@ function judgeClaim(program: Program, claim: ReachedEffect, write: ReachedEffect
   return hasConstantKey(program, effect) ? 'doubtful' : 'stops';
 }
 
-function canMiss(program: Program, { ref, callee, guard, assignments }: SideEffect): boolean {
+export function canMiss(program: Program, { ref, callee, guard, assignments }: SideEffect): boolean {
   if (callee.library.category !== 'cache') {
     // The next attempt reads the raised version, and matches again.
     const changesStatus = guard === 'version' && !assignments.some(({ column }) => VERSION_FIELD.test(column));
@@ -88,7 +88,7 @@ function canMiss(program: Program, { ref, callee, guard, assignments }: SideEffe
 }
 
 /** `$transaction([claim, write])` runs both later, and rolls both back. */
-function isInBatch({ effect: { ref } }: ReachedEffect): boolean {
+export function isInBatch({ effect: { ref } }: ReachedEffect): boolean {
   return (ref.unit.index.callsNamed.get('$transaction') ?? []).some(
     (batch) => batch.function === ref.call.function && contains(batch.span, ref.call.span),
   );

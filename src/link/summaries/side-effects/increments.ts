@@ -57,7 +57,7 @@ function decreases(program: Program, { column, values: [value] }: Assignment, sq
   return text?.kind === 'constant' ? String(text.value).includes('-') : isNegative(program, { ...value, id: operand });
 }
 
-function isNegative(program: Program, amount: Ref | undefined): boolean {
+export function isNegative(program: Program, amount: Ref | undefined): boolean {
   if (amount === undefined) return false;
   const { unit, id } = passedValue(amount);
   const [written, evaluated] = [unit.facts.values[id], program.evaluate(amount)];

@@ -1,0 +1,156 @@
+/** What a function does after a check: the writes of the tested field, and the movements of value. */
+import { enclosingCallbackCalls } from '../../ir/calls.ts';
+import type { ReadModifyWrite } from '../../program-facts.ts';
+import { savedEntities } from '../../summaries/side-effects/assignments.ts';
+import { pathOf } from '../../summaries/side-effects/effect-order.ts';
+import { incrementsOf, isNegative } from '../../summaries/side-effects/increments.ts';
+import { keyText } from '../../summaries/side-effects/key-text.ts';
+import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
+import { passedValue } from '../../summaries/side-effects/column-tests.ts';
+import { namesTableOf, recordKeysOf, tableNameOf } from '../../summaries/side-effects/selectors.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
+import { isFullRefund, valueMovedBy, type MovedValue } from '../../summaries/side-effects/value-movement.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
+import { fieldsOf } from '../../values/fields.ts';
+import type { Program } from '../../values/program.ts';
+import { receiverOf, wordOf } from '../../values/words.ts';
+import { isSameRecord, originsOf, updatesOf, writesAt, type FieldWrite } from '../updates/index.ts';
+import { fieldOfKey, isCheckedField, type Check } from './checks.ts';
+
+export interface Movement extends ReachedEffect {
+  readonly value: MovedValue;
+}
+
+export interface StatusWrite {
+  readonly site: CallRef;
+  readonly write: FieldWrite;
+  /** Absent for an entity method that the catalog does not resolve. */
+  readonly reached: ReachedEffect | undefined;
+}
+
+/** The call in the checking function that leads to a side effect. */
+export const siteOf = ({ hops, effect }: ReachedEffect): CallRef => hops[0] ?? effect.ref;
+
+export function isGuardedBy({ guarded }: Check, { unit, call }: CallRef): boolean {
+  return [call, ...enclosingCallbackCalls(unit, call, 0)].some((one) => guarded.includes(one));
+}
+
+/** The side effects that move value again when they run again. Stored value is left to `no-lost-update` where that reports it. */
+export function movementsAmong(program: Program, effects: readonly ReachedEffect[]): readonly Movement[] {
+  const movements = effects.flatMap((reached): readonly Movement[] => {
+    const { effect } = reached;
+    const value = valueMovedBy(program, effect);
+    if (value === undefined || isFullRefund(program, effect.ref, effect.callee)) return [];
+    const setsTotal = value !== 'money' && effect.operation !== 'increment' && effect.operation !== 'insert';
+    return setsTotal && updatesAt(program, pathOf(reached)).length === 0 ? [] : [{ ...reached, value }];
+  });
+  return movements.some((one) => losesUpdate(program, pathOf(one))) ? movements.filter(({ value }) => value === 'money') : movements;
+}
+
+function updatesAt(program: Program, path: readonly CallRef[]): readonly ReadModifyWrite[] {
+  return path.flatMap(({ unit, call }) => updatesOf(program, unit).filter(({ location }) => location.start.offset === call.span[0]));
+}
+
+export function losesUpdate(program: Program, path: readonly CallRef[]): boolean {
+  return updatesAt(program, path).some(({ protection, doubt }) => protection === 'none' && doubt === undefined);
+}
+
+/** The writes behind a call that make the check fail for a later run. */
+export function statusWritesAt(program: Program, check: Check, site: CallRef, effects: readonly ReachedEffect[]): readonly StatusWrite[] {
+  const behind = effects.filter((one) => siteOf(one).call === site.call && !['read', 'insert'].includes(one.effect.operation));
+  if (behind.length === 0 && savedEntities(site).length === 0) return [];
+  const computed = writesAt(program, site).map((write) => ({ write, stored: storedStatus(program, write) }));
+  // A literal in SQL has no expression of its own.
+  const literal = behind.flatMap(({ effect }) =>
+    effect.assignments
+      .filter(({ values }) => values.length === 0)
+      .map(({ column, constant }) => ({
+        write: { effect, field: column, value: check.requirement.subject },
+        stored: typeof constant === 'string' ? constant.toLowerCase() : undefined,
+      })),
+  );
+  return [...computed, ...literal]
+    .filter(
+      ({ write, stored }) =>
+        isCheckedField(check, write.field ?? write.effect?.resource.key?.pattern) && failsCheck(program, check, stored),
+    )
+    .filter(({ write }) => isCheckedRecord(program, check, write))
+    .map(({ write }) => ({ site, write, reached: behind.find(({ effect }) => effect.ref.call === write.effect?.ref.call) }));
+}
+
+function storedStatus(program: Program, { value, path }: FieldWrite): string | undefined {
+  if (path === undefined) return statusText(program, value);
+  const [only, other] = (value.unit.index.memberWrites.get(value.id) ?? []).filter(({ property }) => property === path[0]);
+  const id = other === undefined ? only?.event.value : undefined;
+  return id === undefined ? undefined : statusText(program, { ...value, id });
+}
+
+/** A constant, or the name of a member of an unresolved enum: `Status.PAID`. */
+function statusText(program: Program, ref: Ref): string | undefined {
+  const value = program.evaluate(ref);
+  if (value.is === 'constant') return String(value.value).toLowerCase();
+  const { unit, id } = passedValue(ref);
+  const name = wordOf(unit, id) ?? '';
+  return /^[A-Z]/.test(name) ? name.toLowerCase() : undefined;
+}
+
+/** After `if (status === 'banned') return`, storing 'active' stops no later run, so that test was never meant to. */
+function failsCheck(program: Program, { requirement }: Check, stored: string | undefined): boolean {
+  if (requirement.kind !== 'status' || stored === undefined) return true;
+  const tested = requirement.values.map((value) => statusText(program, value));
+  if (tested.length === 0) return stored !== 'false' && stored !== 'null';
+  return tested.includes(stored) !== requirement.isAmong;
+}
+
+/** Whether the write lowers a field that must have a minimum, or raises one that has a maximum. */
+export function approachesLimit(program: Program, check: Check, { effect }: ReachedEffect): boolean {
+  const { requirement } = check;
+  if (requirement.kind !== 'limit' || effect.operation !== 'increment') return false;
+  const { ref, callee } = effect;
+  const write = { effect, value: requirement.subject };
+  if (callee.library.category === 'cache') {
+    const given = argumentsAt(ref);
+    const isDecrease = callee.name.startsWith('decr') !== isNegative(program, given.at(-1));
+    const isSameField = isCheckedField(check, fieldOfKey(program, effect));
+    return isDecrease === requirement.isMinimum && isSameField && isCheckedRecord(program, check, { ...write, key: given[0] });
+  }
+  const approaches = incrementsOf(program, effect).some(
+    (one) => isCheckedField(check, one.column) && one.isDecrease === requirement.isMinimum,
+  );
+  if (!approaches) return false;
+  // `product.decrement('stock')`.
+  const entity = { ...ref, id: receiverOf(ref.unit, ref.call) ?? -1 };
+  return (
+    isCheckedRecord(program, check, write) ||
+    (effect.statement.condition.length === 0 && isCheckedRecord(program, check, { ...write, entity }))
+  );
+}
+
+function isCheckedRecord(program: Program, check: Check, write: FieldWrite): boolean {
+  const { read, requirement } = check;
+  if (isSameRecord(program, read, { ...write, value: requirement.subject }) === true) return true;
+  const { effect } = write;
+  if (effect === undefined || read.callee.library.category === 'cache') return false;
+  const table = tableNameOf(effect);
+  const keys = recordKeysOf(program, effect).flatMap((key) => [key, ...fieldsOf(program, key).map((field) => field.ref)]);
+  const keyPaths = keys.flatMap((key) => originsOf(program, key)).filter((origin) => origin.read.ref.call === read.ref.call);
+  // `item.product.stock` is tested, and the product is selected by `item.productId` or `item.product.id`.
+  const relation = originsOf(program, requirement.subject)[0]?.path.at(-2)?.toLowerCase();
+  if (relation !== undefined && table?.toLowerCase().startsWith(relation) === true)
+    return keyPaths.some(({ path }) => normaliseColumnName(path.join('')).endsWith(`${relation}id`));
+  if (!namesTableOf(table, read)) return false;
+  if (keyPaths.some(({ path }) => normaliseColumnName(path.at(-1) ?? '') === 'id')) return true;
+  // One loop tests `item.productId`, and a second one over the same list writes it.
+  const asked = recordKeysOf(program, read).flatMap((key) => elementKey(program, key) ?? []);
+  return keys.some((key) => asked.includes(elementKey(program, key) ?? ''));
+}
+
+function elementKey(program: Program, key: Ref): string | undefined {
+  const ref = passedValue(key);
+  const { values } = ref.unit.facts;
+  const member = values[ref.id];
+  if (member?.kind !== 'member') return undefined;
+  const element = values[member.object];
+  return element?.kind === 'element' ? `${keyText(program, { ...ref, id: element.of }).exact} ${String(member.property)}` : undefined;
+}

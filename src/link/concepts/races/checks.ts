@@ -1,0 +1,108 @@
+/** The stored fields that a function tests, and the calls that run only if the test passes. */
+import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { ASSERTION } from '../../heuristics/races.ts';
+import { callsInBlock, directCalls } from '../../ir/calls.ts';
+import { cannotFollow } from '../../ir/dominance.ts';
+import { functionBody } from '../../ir/enclosing.ts';
+import { stepsIn } from '../../ir/guards.ts';
+import { nodesIn } from '../../ir/nodes.ts';
+import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
+import { keyText } from '../../summaries/side-effects/key-text.ts';
+import type { Access } from '../../summaries/side-effects/operation.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
+import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { callName } from '../../values/words.ts';
+import { originsOf } from '../updates/index.ts';
+import { functionsCalledBy, isStatusName, requirementsOf, statusAmong, type Requirement, type Test } from './requirements.ts';
+
+export type Scope = Pick<FunctionValue, 'unit' | 'function' | 'frame'>;
+
+export interface Precondition {
+  readonly requirement: Requirement;
+  /** The direct calls of the function that depend on it. */
+  readonly guarded: readonly CallEvent[];
+}
+
+/** A precondition on a field that was read from a store. */
+export interface Check extends Precondition {
+  readonly read: Access;
+  readonly field: string;
+}
+
+export function preconditionsIn(program: Program, scope: Scope): readonly Precondition[] {
+  return [...ofBranches(program, scope), ...ofSwitches(scope), ...ofAssertions(program, scope)].filter(({ guarded }) => guarded.length > 0);
+}
+
+export function checksOf(program: Program, precondition: Precondition): readonly Check[] {
+  const { subject, kind } = precondition.requirement;
+  return originsOf(program, subject).flatMap(({ read, path, change }) => {
+    const field = path.at(-1) ?? fieldOfKey(program, read);
+    if (field === undefined || change === 'remote' || (kind === 'status' && !isStatusName(field))) return [];
+    return { ...precondition, read, field };
+  });
+}
+
+/** The field of `hget(key, field)`, or the key of `get(key)`. */
+export function fieldOfKey(program: Program, { ref, callee, resource }: Access): string | undefined {
+  if (callee.library.category !== 'cache') return undefined;
+  const field = callee.name.startsWith('h') ? argumentsAt(ref)[1] : undefined;
+  return field === undefined ? resource.key?.pattern : keyText(program, field).pattern;
+}
+
+export function isCheckedField({ field }: Check, column = ''): boolean {
+  return field === column || normaliseColumnName(field) === normaliseColumnName(column.split('.').at(-1) ?? '');
+}
+
+function ofBranches(program: Program, { unit, function: id, frame }: Scope): readonly Precondition[] {
+  const body = functionBody(unit, id);
+  const steps = stepsIn(body);
+  return [...new Set(steps.flatMap(({ passed }) => passed))].flatMap((atom) =>
+    requirementsOf(program, { ref: { unit, id: atom.value, frame }, truth: atom.truth }).map((requirement) => {
+      const own = steps.flatMap(({ node, passed }) => (node?.kind === 'call' && passed.includes(atom) ? node : []));
+      // A loop that validates every item guards the calls after it.
+      const loop = nodesIn(body).find(
+        (node) => node.kind === 'loop' && !atom.truth && rejectingTests(node.body, ['throw', 'return']).includes(atom.value),
+      );
+      const afterLoop = loop === undefined ? [] : directCalls(unit, id).filter(({ span }) => span[0] >= loop.span[1]);
+      return { requirement, guarded: [...own, ...afterLoop] };
+    }),
+  );
+}
+
+function ofSwitches({ unit, function: id, frame }: Scope): readonly Precondition[] {
+  const switches = nodesIn(functionBody(unit, id)).filter((node) => node.kind === 'switch');
+  return switches.flatMap(({ subject, cases }) =>
+    cases.flatMap(({ test, body }) => {
+      const requirements = test === undefined ? [] : statusAmong({ unit, id: subject, frame }, [{ unit, id: test, frame }], true);
+      return requirements.map((requirement) => ({ requirement, guarded: callsInBlock(body) }));
+    }),
+  );
+}
+
+function ofAssertions(program: Program, { unit, function: id, frame }: Scope): readonly Precondition[] {
+  const calls = directCalls(unit, id);
+  return calls.flatMap((call) =>
+    assertedBy(program, { unit, call, frame })
+      .flatMap((test) => requirementsOf(program, test))
+      .map((requirement) => ({
+        requirement,
+        guarded: calls.filter((later) => later.span[0] >= call.span[1] && !cannotFollow(unit, call, later)),
+      })),
+  );
+}
+
+/** `assert(test)`, or a helper that throws unless its tests pass: `await this.loadPending(id)`. */
+function assertedBy(program: Program, ref: CallRef): readonly Test[] {
+  const [first] = argumentsAt(ref);
+  if (first === undefined || ref.call.construct) return [];
+  if (ASSERTION.test(callName(ref.unit, ref.call))) return [{ ref: first, truth: true }];
+  return functionsCalledBy(program, ref).flatMap(({ unit, function: id, frame }) =>
+    rejectingTests(functionBody(unit, id), ['throw']).map((test) => ({ ref: { unit, id: test, frame }, truth: false })),
+  );
+}
+
+/** The tests of the block's own `if` statements that end in one of these exits. */
+function rejectingTests(block: Block, exits: readonly string[]): readonly ValueId[] {
+  return block.flatMap((node) => (node.kind === 'branch' && exits.includes(node.then.at(-1)?.kind ?? '') ? node.test : []));
+}

@@ -1,0 +1,176 @@
+/** What stops the second of two runs that both passed a check. */
+import { WHERE_METHOD } from '../../heuristics/lock-queries.ts';
+import { DEDUPLICATING_COLUMN } from '../../heuristics/races.ts';
+import { methodName } from '../../ir/chain.ts';
+import { functionBody } from '../../ir/enclosing.ts';
+import { nodesIn } from '../../ir/nodes.ts';
+import { mentions, sourcesOf } from '../../dataflow/index.ts';
+import type { RaceProtection } from '../../program-facts.ts';
+import { whereClause } from '../../sql/clauses.ts';
+import { checkConstraintOn } from '../../summaries/check-constraints.ts';
+import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
+import { columnTestsOf } from '../../summaries/side-effects/column-tests.ts';
+import { connectionOf, runsOn } from '../../summaries/side-effects/connections.ts';
+import { canMiss, isInBatch } from '../../summaries/side-effects/duplicate-check.ts';
+import { pathOf, precedes } from '../../summaries/side-effects/effect-order.ts';
+import { enclosingFunctionAsAttempt } from '../../summaries/side-effects/fresh-values.ts';
+import { assessIdempotencyKey } from '../../summaries/side-effects/idempotency.ts';
+import { missStops } from '../../summaries/side-effects/miss.ts';
+import { heldProtectionOf } from '../../summaries/side-effects/protection.ts';
+import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import { namesTableOf, tableNameOf } from '../../summaries/side-effects/selectors.ts';
+import { databaseLockAt } from '../../summaries/side-effects/session-commands.ts';
+import { sessionHeldAt } from '../../summaries/side-effects/session-holds.ts';
+import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { skipsDuplicates } from '../../summaries/side-effects/unique.ts';
+import { lastOfChain } from '../../summaries/waited.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { fieldIn, fieldsOf } from '../../values/fields.ts';
+import type { Program } from '../../values/program.ts';
+import { wordsWithin } from '../../values/words.ts';
+import { lockedAt } from '../locks/index.ts';
+import { isVersionedEntity, noticesConflict } from '../updates/index.ts';
+import { siteOf, type Movement, type StatusWrite } from './actions.ts';
+import { isCheckedField, type Check } from './checks.ts';
+
+export interface Race {
+  readonly check: Check;
+  readonly movement: Movement;
+  /** All side effects of the checking function. */
+  readonly effects: readonly ReachedEffect[];
+}
+
+/** From 0 for no protection to 2 for a proved one. */
+export function strengthOf(protection: RaceProtection): number {
+  if (protection === 'none') return 0;
+  return protection === 'possible' ? 1 : 2;
+}
+
+function strongest(found: readonly RaceProtection[]): RaceProtection {
+  return found.reduce((a, b) => (strengthOf(b) > strengthOf(a) ? b : a), 'none');
+}
+
+export function statusProtection(program: Program, race: Race, status: StatusWrite): RaceProtection {
+  const others = race.effects.filter((one) => one !== status.reached && one.effect.operation !== 'read');
+  return strongest([
+    byCondition(program, race, status),
+    byExclusion(program, race, status.site, status.write.effect?.ref ?? status.site),
+    byKey(program, race.movement),
+    ...others.map((other) => byOtherWrite(program, race.movement, other)),
+  ]);
+}
+
+export function limitProtection(program: Program, race: Race, isMinimum: boolean): RaceProtection {
+  const { check, movement } = race;
+  const { effect } = movement;
+  const found = strongest([
+    byBound(program, race, isMinimum),
+    byExclusion(program, race, siteOf(movement), effect.ref),
+    testsNewValue(race) ? 'possible' : 'none',
+  ]);
+  if (found !== 'none' || effect.callee.library.category === 'cache') return found;
+  const constraint = checkConstraintOn(program, effect.ref.unit, { table: tableNameOf(effect) ?? '', column: check.field, isMinimum });
+  return ({ yes: 'constraint', maybe: 'possible', no: 'none' } as const)[constraint];
+}
+
+/** Whether the filter of a write names the tested field, in any form. */
+export function filtersOnField(check: Check, { statement: { condition, sql = '' } }: SideEffect): boolean {
+  return [...condition.map(({ name }) => name), ...whereClause(sql).split(/\W+/)].some((name) => isCheckedField(check, name));
+}
+
+function byCondition(program: Program, { check, movement }: Race, { site, write, reached }: StatusWrite): RaceProtection {
+  if (isVersionedEntity(program, check.read, write)) return site.call.span[1] <= siteOf(movement).call.span[0] ? 'claim' : 'possible';
+  if (reached === undefined) return 'none';
+  const { effect } = reached;
+  if (effect.guard === 'none' || effect.guard === 'row-lock') return filtersOnField(check, effect) ? 'possible' : 'none';
+  if (effect.guard === 'unknown')
+    return hasOpaqueFilter(program, effect) || columnTestsOf(program, effect).length > 0 ? 'possible' : 'none';
+  if (effect === movement.effect) return 'claim';
+  const stops = precedes(reached, movement) ? missStops(program, reached, pathOf(movement)) : 'no';
+  if (stops !== 'no') return stops === 'yes' ? 'claim' : 'possible';
+  // A conflict that is noticed later may still roll back or reverse a stored movement.
+  return movement.value !== 'money' && noticesConflict(program, site, effect) ? 'possible' : 'none';
+}
+
+/** A filter with parts that the statement model does not list: `` sql`…` ``, `$expr`, a spread. */
+function hasOpaqueFilter(program: Program, { ref, statement: { chain, condition, sql } }: SideEffect): boolean {
+  if (sql !== undefined) return false;
+  if (condition.some(({ name }) => name.startsWith('$'))) return true;
+  const filters = chain.flatMap((call) => {
+    const given = argumentsAt({ ...ref, call });
+    if (WHERE_METHOD.test(methodName(ref.unit, call))) return given.slice(0, 1);
+    return given.flatMap((argument) => fieldIn(fieldsOf(program, argument), 'where')?.ref ?? []);
+  });
+  return filters.some(({ unit, id }) =>
+    sourcesOf(unit, id, { edges: ['argument'] }).values.some(
+      (value) => value.kind === 'template' || (value.kind === 'object' && value.members.some(({ kind }) => kind !== 'property')),
+    ),
+  );
+}
+
+function byBound(program: Program, { check, movement }: Race, isMinimum: boolean): RaceProtection {
+  const { effect } = movement;
+  const relation = isMinimum ? 'above' : 'below';
+  const isBounded = columnTestsOf(program, effect).some((test) => isCheckedField(check, test.column) && test.relation === relation);
+  if (isBounded || effect.guard === 'version') return noticesConflict(program, siteOf(movement), effect) ? 'bound' : 'possible';
+  return filtersOnField(check, effect) || hasOpaqueFilter(program, effect) || effect.guard === 'condition' ? 'possible' : 'none';
+}
+
+/** `const after = await debit(…); if (after.balance < 0) throw …`. */
+function testsNewValue({ check, movement }: Race): boolean {
+  const isCounter = movement.effect.callee.library.category === 'cache';
+  return pathOf(movement).some(({ unit, call }) => {
+    const result = new Set([lastOfChain(unit, call).result]);
+    return nodesIn(functionBody(unit, call.function)).some((node) => {
+      if (node.kind !== 'branch' || node.form !== 'if' || node.span[1] < call.span[1] || !mentions(unit, node.test, result)) return false;
+      return isCounter || wordsWithin(unit, node.test).some((word) => isCheckedField(check, word));
+    });
+  });
+}
+
+function byExclusion(program: Program, { check: { read }, movement, effects }: Race, site: CallRef, write: CallRef): RaceProtection {
+  const held = heldProtectionOf(program, { site, read, write }, lockedAt);
+  if (held === 'possible') return held;
+  if (held !== 'none') {
+    // An isolation level or WATCH rejects the loser only at its write, which takes no earlier payment back.
+    const paysFirst = movement.value === 'money' && siteOf(movement).call.span[1] <= site.call.span[0];
+    return paysFirst && held !== 'lock' && databaseLockAt(program, read.ref) === undefined ? 'possible' : 'exclusion';
+  }
+  // The check may be only a shortcut, which a helper repeats under a lock.
+  const isReadAgainUnderLock = effects
+    .filter((one) => one.effect.operation === 'read' && one.effect.ref.call !== read.ref.call && precedes(one, movement))
+    .filter(({ effect }) => namesTableOf(tableNameOf(effect), read))
+    .some(({ effect }) => heldProtectionOf(program, { site: write, read: effect, write }, lockedAt) !== 'none');
+  return isReadAgainUnderLock ? 'possible' : 'none';
+}
+
+function byKey(program: Program, movement: Movement): RaceProtection {
+  if (movement.value !== 'money') return 'none';
+  const { ref, callee } = movement.effect;
+  const key = assessIdempotencyKey(program, ref, callee, enclosingFunctionAsAttempt(siteOf(movement)));
+  if (key === 'stable') return 'key';
+  return key === 'unknown' || key === 'unproved' ? 'possible' : 'none';
+}
+
+/** A unique insert, or a claim of another record. */
+function byOtherWrite(program: Program, movement: Movement, other: ReachedEffect): RaceProtection {
+  const { effect } = other;
+  const isInsert = effect.operation === 'insert';
+  if (!canMiss(program, effect)) {
+    const fields = effect.statement.chain.flatMap((call) => call.arguments.flatMap(({ value }) => wordsWithin(effect.ref.unit, value)));
+    const names = [...fields, ...effect.statement.written.map(({ name }) => name)];
+    return isInsert && names.some((name) => DEDUPLICATING_COLUMN.test(name)) ? 'possible' : 'none';
+  }
+  // The key of another record need not be the same for both runs, so only a unique key is a proof.
+  const proved = effect.guard === 'unique-key' ? 'unique' : 'possible';
+  if (effect === movement.effect) return proved;
+  if (precedes(other, movement))
+    return ({ yes: proved, unknown: 'possible', no: 'none' } as const)[missStops(program, other, pathOf(movement))];
+  const mayRollBack = movement.value !== 'money' && !skipsDuplicates(program, effect.ref, effect.statement);
+  if (!mayRollBack || !precedes(movement, other)) return 'none';
+  if (isInBatch(other)) return 'possible';
+  const inTransaction = sessionHeldAt(program, effect.ref, ({ kind }) => kind === 'transaction');
+  if (inTransaction === 'none') return 'none';
+  const sharesConnection = runsOn(connectionOf(program, movement.effect.ref), connectionOf(program, effect.ref)) === 'yes';
+  return inTransaction === 'all' && sharesConnection ? proved : 'possible';
+}

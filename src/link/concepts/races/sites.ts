@@ -1,0 +1,146 @@
+/** Finds checks of a stored status or quantity that two runs can pass before either acts. */
+import { callersOf } from '../../callgraph/callers.ts';
+import { valueHeldIn } from '../../heuristics/value-movement.ts';
+import { directCalls } from '../../ir/calls.ts';
+import { cannotFollow } from '../../ir/dominance.ts';
+import { isInCatch } from '../../ir/enclosing.ts';
+import { rootOf } from '../../ir/operands.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { CheckThenAct } from '../../program-facts.ts';
+import { limits } from '../../query/limits.ts';
+import { defineQuery } from '../../query/query.ts';
+import { sitesAt } from '../../query/truncation.ts';
+import { callsRunNow } from '../../summaries/run-now.ts';
+import { precedes, runsOnFailure } from '../../summaries/side-effects/effect-order.ts';
+import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import { tableNameOf } from '../../summaries/side-effects/selectors.ts';
+import { valueMovedBy } from '../../summaries/side-effects/value-movement.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { calleeName } from '../../values/name.ts';
+import type { Program } from '../../values/program.ts';
+import {
+  approachesLimit,
+  isGuardedBy,
+  losesUpdate,
+  movementsAmong,
+  siteOf,
+  statusWritesAt,
+  type Movement,
+  type StatusWrite,
+} from './actions.ts';
+import { checksOf, preconditionsIn, type Check, type Precondition, type Scope } from './checks.ts';
+import { filtersOnField, limitProtection, statusProtection, strengthOf, type Race } from './protection.ts';
+import { functionsCalledBy } from './requirements.ts';
+
+/** `if (order.status !== 'paid') return; await refund(order); await setStatus(order.id, 'refunded')`. */
+export const racesOf = defineQuery((program: Program, unit: FileUnit): readonly CheckThenAct[] => {
+  const candidates = unit.facts.functions.filter(({ id }) => directCalls(unit, id).some(({ used }) => used === 'awaited'));
+  const sites = sitesAt(unit, candidates, ({ id }) => racesIn(program, { unit, function: id, frame: undefined }));
+  // One protected check of a field suffices for a write, and one unprotected field makes it a race.
+  const byField = new Map(sites.toSorted(weakestFirst).map((site) => [`${String(site.location.start.offset)} ${site.field}`, site]));
+  const strongestFirst = [...byField.values()].sort(weakestFirst).reverse();
+  return [...new Map(strongestFirst.map((site) => [site.location.start.offset, site])).values()];
+});
+
+const weakestFirst = (a: CheckThenAct, b: CheckThenAct): number => strengthOf(a.protection) - strengthOf(b.protection);
+
+function racesIn(program: Program, scope: Scope): readonly CheckThenAct[] {
+  const preconditions = preconditionsIn(program, scope);
+  const own = racesAfter(program, scope, preconditions);
+  if (own.length > 0 || !preconditions.some(testsParameter)) return own;
+  const calls = callsOf(scope);
+  if (!effectsOf(program, calls).some(({ effect }) => valueMovedBy(program, effect) !== undefined)) return [];
+  // A caller reads the record and passes it in.
+  return callersOf(program, scope)
+    .slice(0, limits.updates.checkCallers)
+    .flatMap((caller) => functionsCalledBy(program, caller))
+    .filter((called) => called.unit === scope.unit && called.function === scope.function)
+    .flatMap((called) => racesAfter(program, called, preconditionsIn(program, called)));
+}
+
+function testsParameter({ requirement: { subject } }: Precondition): boolean {
+  const { facts } = subject.unit;
+  return subject.frame === undefined && facts.values[rootOf(facts, subject.id)]?.kind === 'parameter';
+}
+
+function callsOf({ unit, function: id, frame }: Scope): readonly CallRef[] {
+  return callsRunNow(unit, id).map((call) => ({ unit, call, frame }));
+}
+
+function effectsOf(program: Program, calls: readonly CallRef[]): readonly ReachedEffect[] {
+  return sideEffectsOfCalls(program, calls, limits.updates.wrapperHops).effects.filter((one) => !runsOnFailure(one));
+}
+
+function racesAfter(program: Program, scope: Scope, preconditions: readonly Precondition[]): readonly CheckThenAct[] {
+  const checks = preconditions.flatMap((one) => checksOf(program, one));
+  if (checks.length === 0) return [];
+  const calls = callsOf(scope);
+  const effects = effectsOf(program, calls);
+  return checks.flatMap((check) =>
+    check.requirement.kind === 'limit' ? limitRaces(program, check, effects) : statusRaces(program, check, effects, calls),
+  );
+}
+
+function limitRaces(program: Program, check: Check, effects: readonly ReachedEffect[]): readonly CheckThenAct[] {
+  const { requirement } = check;
+  if (requirement.kind !== 'limit') return [];
+  return effects.flatMap((reached) => {
+    const site = siteOf(reached);
+    if (!isGuardedBy(check, site) || !approachesLimit(program, check, reached) || losesUpdate(program, [site])) return [];
+    // The limit may say what is counted: `enrolled < capacity`.
+    const value = [check.field, ...requirement.names].map((name) => valueHeldIn(name, tableNameOf(reached.effect))).find(Boolean);
+    if (value === undefined) return [];
+    const race = { check, effects, movement: { ...reached, value } };
+    return { ...describe(race, site), kind: 'limit', protection: limitProtection(program, race, requirement.isMinimum) };
+  });
+}
+
+/** Each movement is judged with the best of the writes on its path. The least protected movement gives the site. */
+function statusRaces(
+  program: Program,
+  check: Check,
+  effects: readonly ReachedEffect[],
+  calls: readonly CallRef[],
+): readonly CheckThenAct[] {
+  const movements = movementsAmong(
+    program,
+    effects.filter((one) => isGuardedBy(check, siteOf(one))),
+  );
+  if (movements.length === 0) return [];
+  const writes = calls.filter(({ unit, call }) => !isInCatch(unit, call)).flatMap((site) => statusWritesAt(program, check, site, effects));
+  const sites = movements.flatMap((movement) => {
+    const race = { check, effects, movement };
+    return writes
+      .filter((write) => isOnOnePath(write, movement) && !losesUpdate(program, [write.site]))
+      .map((write): CheckThenAct => ({
+        ...describe(race, write.site),
+        kind: write.reached && filtersOnField(check, write.reached.effect) ? 'claim' : 'status',
+        protection: statusProtection(program, race, write),
+      }))
+      .sort((a, b) => weakestFirst(b, a))
+      .slice(0, 1);
+  });
+  return sites.sort(weakestFirst).slice(0, 1);
+}
+
+function isOnOnePath({ site: { unit, call }, reached }: StatusWrite, movement: Movement): boolean {
+  if (reached !== undefined) return reached.effect === movement.effect || precedes(reached, movement) || precedes(movement, reached);
+  const other = siteOf(movement).call;
+  if (call.function !== other.function) return true;
+  return call.span[1] <= other.span[1] ? !cannotFollow(unit, call, other) : !cannotFollow(unit, other, call);
+}
+
+function describe({ check, movement }: Race, { unit, call }: CallRef): Omit<CheckThenAct, 'kind' | 'protection'> {
+  const { read, field } = check;
+  const { subject } = check.requirement;
+  const { ref } = movement.effect;
+  return {
+    location: locate(unit, call.span),
+    callee: calleeName(unit, call),
+    field,
+    store: read.callee.library.binding ?? (read.callee.library.category === 'cache' ? 'keys' : 'rows'),
+    read: locate(read.ref.unit, read.ref.call.span),
+    test: locate(subject.unit, subject.unit.facts.values[subject.id]?.span ?? [0, 0]),
+    movement: { location: locate(ref.unit, ref.call.span), callee: calleeName(unit, siteOf(movement).call), value: movement.value },
+  };
+}

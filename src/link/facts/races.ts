@@ -1,0 +1,20 @@
+/** Stored values that are tested and then acted on. */
+import type { Location } from './place.ts';
+import type { ReadModifyWrite } from './updates.ts';
+
+/** `possible`: a safeguard was found, but not shown to stop a second run. */
+export type RaceProtection = 'claim' | 'bound' | 'constraint' | 'exclusion' | 'key' | 'unique' | 'possible' | 'none';
+
+export interface CheckThenAct {
+  /** `claim`: the write of the status has a condition, which does not keep the value from moving. */
+  readonly kind: 'status' | 'claim' | 'limit';
+  /** The call that leads to the write of the tested field. */
+  readonly location: Location;
+  readonly callee: string;
+  readonly field: string;
+  readonly store: ReadModifyWrite['store'];
+  readonly read: Location;
+  readonly test: Location;
+  readonly movement: { readonly location: Location; readonly callee: string; readonly value: 'money' | 'balance' | 'stock' };
+  readonly protection: RaceProtection;
+}
