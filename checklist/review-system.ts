@@ -1,5 +1,5 @@
 /** The parts of a review that describe the system as a whole: services, peers, risks, blind spots and questions. */
-import type { Severity } from '../rules/finding.ts';
+import type { Severity, Stakes } from '../rules/finding.ts';
 import type { Dependency, EntryPoint, Latency, Place, Retry, Timeout } from './review.ts';
 
 /** A deployable unit. */
@@ -139,16 +139,19 @@ export interface SystemRisk {
   /** The entry points that were seen to reach `at`; at most 20 of `entryPointCount`. */
   readonly entryPoints?: readonly { readonly service: string; readonly name: string; readonly at: Place }[];
   readonly entryPointCount?: number;
+  readonly stakes?: Stakes;
   readonly score?: RiskScore;
 }
 
-/** What a risk is ranked by. The weights may change between releases. */
+/** What a risk is ranked by, after its stakes. The weights may change between releases. */
 export interface RiskScore {
   /** The product of the next three. */
   readonly total: number;
   readonly consequence: number;
   readonly certainty: number;
   readonly reach: number;
+  /** Orders risks with the same stakes. */
+  readonly weight?: number;
   /** What raised or lowered the consequence or the certainty. */
   readonly reasons: readonly string[];
 }

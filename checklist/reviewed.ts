@@ -2,6 +2,7 @@ import type { Analysis } from '../src/engine/result.ts';
 import type { DeadlineSite, FileSites, Location } from '../src/link/program-facts.ts';
 import { isRunOnlyByOthers, type DependencyModel, type ServiceModel, type SystemModel } from '../src/system/index.ts';
 import type { FileContext, Finding, Judgement } from '../rules/finding.ts';
+import { renumbered } from '../rules/ranking.ts';
 import { asJudged } from './as-judged.ts';
 import { findGaps, nothingJudged, type Gap } from './blind-spots.ts';
 import { whyNothingJudged } from './nothing-judged.ts';
@@ -82,7 +83,7 @@ export function selectReviewed(
   const system = isWhole ? whole : narrow(whole, service ? [service] : whole.services.filter(hasFilesInside));
   const isReviewed = ({ location }: { readonly location: Location }): boolean =>
     inside.has(location.path) && (service === undefined || !isRunOnlyByOthers(service, location, whole.servicesAt));
-  const findings = analysis.findings.filter(isReviewed);
+  const findings = renumbered(analysis.findings.filter(isReviewed));
   const sites = asJudged(
     analysis.sites.filter(({ path }) => inside.has(path)),
     analysis.judgements,

@@ -1,13 +1,25 @@
-/** Scores a risk as consequence × certainty × reach. The weights are a judgement, and docs/review.md lists them. */
+/** Gives a risk its stakes and score. The weights are a judgement, and docs/review.md lists them. */
+import type { Stakes } from '../rules/finding.ts';
+import { harmOf } from '../rules/harms.ts';
+import { compareHarm, SEVERITY_WEIGHT, type Priority } from '../rules/ranking.ts';
 import type { RiskScore, SystemRisk } from './review.ts';
 import type { RiskSite } from './risk-sites.ts';
 
 const IMPACT = { money: 16, messages: 6, data: 5, outage: 4, security: 4, degradation: 2 } as const;
-const SEVERITY = { critical: 1.5, high: 1, medium: 0.75, low: 0.25 } as const;
+const STAKES_OF_IMPACT: Readonly<Record<SystemRisk['impact'], Stakes>> = {
+  money: 'money',
+  messages: 'work',
+  data: 'work',
+  outage: 'request',
+  security: 'request',
+  degradation: 'request',
+};
+/** For the evidence of a check, which has no rule to give its certainty. */
+const CHECK_CERTAINTY = { money: 1, messages: 1, data: 0.5, outage: 1, security: 0.75, degradation: 0.5 } as const;
 const MAX_REACH = 3;
 
 /** A medium outage with nothing in doubt just qualifies. */
-export const FIRST_PAGE_SCORE = IMPACT.outage * SEVERITY.medium;
+export const FIRST_PAGE_SCORE = IMPACT.outage * SEVERITY_WEIGHT.medium;
 
 interface Adjustment {
   readonly of: 'consequence' | 'certainty';
@@ -87,10 +99,35 @@ function isPublicHost(host = ''): boolean {
 export function scoreOf(site: RiskSite, impact: SystemRisk['impact'], entryPoints: number): RiskScore {
   const applied = ADJUSTMENTS.filter(({ applies }) => applies(site));
   const product = (part: Adjustment['of']): number => applied.filter(({ of }) => of === part).reduce((all, { factor }) => all * factor, 1);
-  const consequence = rounded(IMPACT[impact] * SEVERITY[site.evidence.severity ?? 'low'] * product('consequence'));
+  const severity = SEVERITY_WEIGHT[site.evidence.severity ?? 'low'] * product('consequence');
+  const consequence = rounded(IMPACT[impact] * severity);
   const certainty = rounded(product('certainty'));
   const reach = rounded(Math.min(MAX_REACH, 1 + Math.log10(1 + entryPoints)));
-  return { total: rounded(consequence * certainty * reach), consequence, certainty, reach, reasons: applied.map(({ reason }) => reason) };
+  const weight = rounded(severity * certainty * (site.judgement ? harmOf(site.judgement).certainty : CHECK_CERTAINTY[impact]));
+  return {
+    total: rounded(consequence * certainty * reach),
+    consequence,
+    certainty,
+    reach,
+    weight,
+    reasons: applied.map(({ reason }) => reason),
+  };
+}
+
+/** A finding has the same stakes as in `check`. */
+export function stakesAt({ finding }: RiskSite, impact: SystemRisk['impact']): Stakes {
+  return finding?.stakes ?? STAKES_OF_IMPACT[impact];
+}
+
+type Rankable = Pick<SystemRisk, 'severity' | 'stakes' | 'score'>;
+
+/** Worst first. */
+export function compareRisks(a: Rankable, b: Rankable): number {
+  return compareHarm(priorityOf(a), priorityOf(b));
+}
+
+function priorityOf({ severity, stakes = 'request', score }: Rankable): Priority {
+  return { stakes, severity, weight: score?.weight ?? 0, reach: score?.reach ?? 1 };
 }
 
 function rounded(value: number): number {

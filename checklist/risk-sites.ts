@@ -1,16 +1,17 @@
 /** Joins failing evidence to the system: its service, the entry points that reach it, and its peer. */
-import type { Judgement } from '../rules/finding.ts';
+import type { Finding, Judgement } from '../rules/finding.ts';
 import type { CodeContext, Location, PeerCall } from '../src/link/index.ts';
 import type { DependencyModel, Peer, ServiceModel } from '../src/system/index.ts';
 import type { ServiceEntry } from './entry-label.ts';
 import { placeOf } from './place.ts';
 import type { Evidence, Place } from './review.ts';
-import type { Reviewed } from './reviewed.ts';
+import { findingKey, type Reviewed } from './reviewed.ts';
 
 export interface RiskSite {
   readonly evidence: Evidence;
   /** Undefined for the evidence of a check. */
   readonly judgement: Judgement | undefined;
+  readonly finding: Finding | undefined;
   readonly context: CodeContext | undefined;
   readonly service: ServiceModel | undefined;
   /** Several services import the code, and none was seen to call it. */
@@ -42,7 +43,7 @@ function keyOf(at: Parameters<typeof placeOf>[0]): string {
 }
 
 /** Returns the function that joins one piece of evidence. */
-export function riskSites({ system, judgements, sites }: Reviewed): (evidence: Evidence) => RiskSite {
+export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (evidence: Evidence) => RiskSite {
   const judgementAt = new Map(
     judgements.filter(({ verdict }) => verdict === 'breaks').map((one) => [`${one.rule} ${keyOf(one.location)}`, one]),
   );
@@ -91,6 +92,7 @@ export function riskSites({ system, judgements, sites }: Reviewed): (evidence: E
     return {
       evidence,
       judgement,
+      finding: judgement && findingAt.get(findingKey(judgement.rule, judgement.location)),
       context,
       service,
       isUnattributed,

@@ -4,7 +4,7 @@ import { comparePlaces, placeOf } from './place.ts';
 import type { ItemReview, RiskScore, SystemRisk } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
 import { riskKinds, type RiskKind } from './risk-kinds.ts';
-import { FIRST_PAGE_SCORE, scoreOf } from './risk-score.ts';
+import { compareRisks, FIRST_PAGE_SCORE, scoreOf, stakesAt } from './risk-score.ts';
 import { placeKey, riskSites, type RiskSite } from './risk-sites.ts';
 import { consequenceAt, headline } from './risk-wording.ts';
 
@@ -13,7 +13,7 @@ const MAX_PLACES = 20;
 
 type ScoredRisk = SystemRisk & { readonly score: RiskScore };
 
-/** Those of the first page, then the others; each part by score. */
+/** Those of the first page, then the others; each part by harm. */
 export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed): readonly SystemRisk[] {
   const failing = items
     .filter(({ verdict }) => verdict === 'fail')
@@ -25,25 +25,31 @@ export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed): r
       const risk = riskOf(id, kind, own.map(siteOf), [...new Set(own.map(({ item }) => item))]);
       return risk === undefined ? [] : [{ risk, family: kind.family }];
     })
-    .sort((a, b) => b.risk.score.total - a.risk.score.total);
+    .sort((a, b) => compareRisks(a.risk, b.risk));
 
   const first: typeof ranked = [];
-  for (const one of ranked.filter(({ risk }) => risk.severity !== 'low' && risk.score.total >= FIRST_PAGE_SCORE)) {
+  for (const one of ranked.filter(({ risk }) => deservesFirstPage(risk))) {
     if (first.length < MAX_FIRST_PAGE && first.every(({ family }) => family !== one.family)) first.push(one);
   }
   return [...new Set([...first, ...ranked])].map((one) => ({ ...one.risk, firstPage: first.includes(one) }));
 }
 
-/** The site with the highest score represents the risk. */
+function deservesFirstPage({ severity, stakes, score }: ScoredRisk): boolean {
+  return severity !== 'low' && stakes !== 'telemetry' && score.total >= FIRST_PAGE_SCORE;
+}
+
+/** The most harmful site represents the risk. */
 function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: readonly string[]): ScoredRisk | undefined {
   const scored = sites
     .map((site) => {
-      const impact = id === 'duplicate-write' && site.calls.some(({ payment }) => payment) ? 'money' : kind.impact;
-      return { ...site, impact, score: scoreOf(site, impact, site.entries.length) };
+      const repeatsPayment = id === 'duplicate-write' && site.calls.some(({ payment }) => payment);
+      const stakes = stakesAt(site, repeatsPayment ? 'money' : kind.impact);
+      const impact = stakes === 'money' ? 'money' : kind.impact;
+      return { ...site, impact, stakes, severity: site.evidence.severity ?? 'low', score: scoreOf(site, impact, site.entries.length) };
     })
     .sort(
       (a, b) =>
-        b.score.total - a.score.total ||
+        compareRisks(a, b) ||
         b.entries.length - a.entries.length ||
         Number(peerLabel(a.peer) === undefined) - Number(peerLabel(b.peer) === undefined) ||
         sizeOf(b) - sizeOf(a) ||
@@ -58,7 +64,9 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     entries,
     score: { consequence, certainty },
   } = lead;
-  const asBad = scored.filter(({ score }) => score.consequence * score.certainty >= consequence * certainty);
+  const asBad = scored.filter(
+    ({ stakes, score }) => stakes === lead.stakes && score.consequence * score.certainty >= consequence * certainty,
+  );
   const reached = new Set(asBad.flatMap((site) => site.entries.map(({ entry }) => entry)));
   const untraced = new Set(
     asBad
@@ -70,7 +78,8 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
   return {
     id,
     impact,
-    severity: evidence.severity ?? 'low',
+    stakes: lead.stakes,
+    severity: lead.severity,
     what: headline(lead),
     consequence: consequenceAt(lead) ?? kind.consequence,
     fix: kind.fix,

@@ -3,6 +3,7 @@ import { countEvidence } from '../evidence-counts.ts';
 import { placeOf } from '../place.ts';
 import type { GuidelineReview } from '../review.ts';
 import { severities } from '../severity.ts';
+import { compareRisks } from '../risk-score.ts';
 import { tierOf } from '../system-risks.ts';
 import type {
   Acceptance,
@@ -74,11 +75,13 @@ function failingServices({ items }: GuidelineReview): ReadonlySet<string> {
 function rankedRisks(reports: readonly MergedReport[]): readonly MergedRisk[] {
   const severityOf = ({ severity }: MergedRisk): number => severities.indexOf(severity);
   const all = reports.flatMap((report) => risksOf(report).map((risk, position) => ({ risk, position })));
-  // Reports of earlier releases have no scores.
+  // Reports of earlier releases have no stakes, or no scores either.
+  const hasStakes = all.every(({ risk }) => risk.stakes !== undefined);
   const isScored = all.every(({ risk }) => risk.score !== undefined);
   const rankOf = (risk: MergedRisk): number => (isScored ? -(risk.score?.total ?? 0) : tierOf(risk));
+  const compare = (a: MergedRisk, b: MergedRisk): number => (hasStakes ? compareRisks(a, b) : rankOf(a) - rankOf(b));
   return all
-    .sort((a, b) => rankOf(a.risk) - rankOf(b.risk) || severityOf(a.risk) - severityOf(b.risk) || a.position - b.position)
+    .sort((a, b) => compare(a.risk, b.risk) || severityOf(a.risk) - severityOf(b.risk) || a.position - b.position)
     .map(({ risk }) => risk);
 }
 

@@ -35,7 +35,7 @@ export interface MergedRisk
   extends
     Attributed,
     Pick<SystemRisk, 'id' | 'severity' | 'what' | 'count'>,
-    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'score'>> {}
+    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score'>> {}
 
 /** A peer that at least two services name. */
 export interface SharedDependency {

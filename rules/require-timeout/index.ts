@@ -89,6 +89,7 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<Messag
     {
       related: relatedOf(site, deadline.at),
       ...((site.letGo === true || site.inLambda === true) && { severity: 'medium' }),
+      ...(site.unawaitedTelemetry === true && { severity: 'low' }),
       sharedFix: site.sharedFix,
       changes: remedy.changes,
       ...(remedy.edit && { edits: [remedy.edit] }),

@@ -8,6 +8,7 @@ import { hotspotsIn } from './hotspots.ts';
 import { byPathAndLine, suppressionWarning, syntaxWarning } from './input-warnings.ts';
 import type { JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
+import { rankFindings } from './rank.ts';
 import { suppressionsIn } from './suppressions.ts';
 import type { World } from './world.ts';
 
@@ -18,7 +19,7 @@ export interface Conclusion {
   readonly warnings: readonly InputWarning[];
 }
 
-/** Turns judgements into findings and warnings: merges shared causes, applies suppressions and adds suggestions. */
+/** Turns judgements into findings and warnings: merges shared causes, applies suppressions, and adds suggestions and ranks. */
 export function conclude(
   judged: readonly JudgedFile[],
   contextOf: (path: string) => FileContext,
@@ -31,7 +32,8 @@ export function conclude(
     if (file === undefined) return { findings: [], warnings: [] };
     return concludeFile(one, file, shown.get(one.path) ?? [], contextOf(one.path), settingsOf(one.path), world);
   });
-  return { findings: files.flatMap(({ findings }) => findings), warnings: files.flatMap(({ warnings }) => warnings).sort(byPathAndLine) };
+  const findings = files.flatMap((file) => file.findings);
+  return { findings: rankFindings(findings, world), warnings: files.flatMap(({ warnings }) => warnings).sort(byPathAndLine) };
 }
 
 function concludeFile(

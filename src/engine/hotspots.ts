@@ -3,13 +3,16 @@ import { raiseHotspots, type HotspotInput } from '../../rules/hotspots.ts';
 import { fingerprints } from './fingerprint.ts';
 import { brokenIn, type JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
+import { stakesOfHotspot } from './rank.ts';
 import { suppressionsIn } from './suppressions.ts';
 import type { World } from './world.ts';
 
 /** The hotspots of all judged files, by location, suppressed ones included. Findings in `others` can answer them too. */
 export function findHotspots(judged: readonly JudgedFile[], world: World, others: readonly JudgedFile[] = []): readonly Hotspot[] {
   const broken = [...judged, ...others].flatMap(brokenIn);
-  return judged.flatMap((file) => hotspotsIn(file, world, broken));
+  return judged
+    .flatMap((file) => hotspotsIn(file, world, broken))
+    .map((hotspot) => ({ ...hotspot, stakes: stakesOfHotspot(hotspot, world) }));
 }
 
 /** The hotspots of one file, outside the parts that only a browser runs. */

@@ -1,4 +1,5 @@
 import type { Hotspot, Judgement } from '../../rules/finding.ts';
+import { renumbered } from '../../rules/ranking.ts';
 import type { DiskHost } from '../discover/index.ts';
 import type { CatalogIndex, createBinder } from '../link/index.ts';
 import { Modules, pruneUnused } from '../reachability/index.ts';
@@ -117,7 +118,7 @@ export class Revision {
       judged,
       imports,
       judgements: involved.flatMap(({ judgements }) => judgements).filter(({ location }) => found.isSelected(location.path)),
-      findings: findings.filter(({ location }) => found.isSelected(location.path)),
+      findings: renumbered(findings.filter(({ location }) => found.isSelected(location.path))),
       warnings: warnings.filter(({ path }) => found.isSelected(path)),
       hotspots: () => hotspotsOfSubset(judged, world, run),
     });

@@ -3,6 +3,7 @@ import {
   callsAnother,
   createBinder,
   createProgram,
+  exposureOf,
   hotspotSitesOf,
   lazySites,
   noSites,
@@ -12,6 +13,8 @@ import {
   nonServerSpansIn,
   type CatalogIndex,
   type DeclaredBinding,
+  type Exposure,
+  type ExposureRequest,
   type FileSites,
   type HotspotSite,
   type InfrastructureTrace,
@@ -174,6 +177,17 @@ export class World {
       return found;
     };
     return this.faults.contain(path, 'the search for hotspots', search) ?? [];
+  }
+
+  /** What a fault can affect. A search that cannot finish gives a warning. */
+  exposure(request: ExposureRequest): Exposure {
+    const { path } = request.location;
+    const search = (): Exposure | undefined => {
+      const found = exposureOf(this.#program, request);
+      if (found === undefined) this.#abandon('stakes', path);
+      return found;
+    };
+    return this.faults.contain(path, 'the search for stakes', search) ?? { calls: [], callers: 0 };
   }
 
   /** The peers, entry points and shutdown code of these files, for a review. */

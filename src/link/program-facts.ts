@@ -27,6 +27,7 @@ export type * from './facts/clocks.ts';
 export type * from './facts/deadlines.ts';
 export type * from './facts/entries.ts';
 export type * from './facts/errors.ts';
+export type * from './facts/exposure.ts';
 export type * from './facts/hotspots.ts';
 export type * from './facts/latencies.ts';
 export type * from './facts/locks.ts';

@@ -25,7 +25,9 @@ export const order = (amount: number) => retry(() => pay(amount), { retries: 3 }
 };
 
 function resultsIn({ findings, judgements, hotspots = [] }: Analysis, file?: string): readonly (readonly object[])[] {
-  return [findings, judgements, hotspots].map((list) => [...list].filter(({ location }) => file === undefined || location.path === file));
+  // A rank is relative to the other findings of a run.
+  const unranked = findings.map((finding) => ({ ...finding, rank: undefined }));
+  return [unranked, judgements, hotspots].map((list) => [...list].filter(({ location }) => file === undefined || location.path === file));
 }
 
 describe('judging one file equals the full run', () => {

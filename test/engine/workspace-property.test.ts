@@ -11,7 +11,9 @@ const seed = Number(process.env.PROPERTY_SEED ?? 1);
 const REPOSITORIES = path.resolve(import.meta.dirname, '../../fixtures/repositories');
 
 function resultsIn({ findings, judgements, hotspots = [] }: Analysis, file: string) {
-  return [findings, judgements, hotspots].map((list) => list.filter(({ location }) => location.path === file));
+  // A rank is relative to the other findings of a run.
+  const unranked = findings.map((finding) => ({ ...finding, rank: undefined }));
+  return [unranked, judgements, hotspots].map((list) => list.filter(({ location }) => location.path === file));
 }
 
 async function outcome(run: () => Analysis | Promise<Analysis>): Promise<Analysis | string> {

@@ -30,13 +30,10 @@ describe('the ranking of risks', () => {
     });
   });
 
-  it.each([
-    [1, 'dual-write'],
-    [12, 'no-timeout'],
-  ])('with %i routes behind a missing timeout, leads with %s', async (total, id) => {
+  it.each([1, 12])('with %i routes behind a missing timeout, leads with the lost message', async (total) => {
     const order = `async function order() { ${SAVE} await queue.add('sent', row); }\n${route('/a', 'order()') + route('/b', 'order()')}`;
     const { systemRisks = [] } = await reviewOf(server('api', STORES + order + RATES + routes(total, 'rates()')));
-    expect(systemRisks[0]?.id).toBe(id);
+    expect(systemRisks[0]?.id).toBe('dual-write');
   });
 
   it('does not lead with a publish that the code treats as optional', async () => {

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../rules/finding.ts';
+import { renumbered } from '../../../rules/ranking.ts';
 import { BASELINE_FILE, unaccepted as withoutMatched, type Baseline, type Matches } from '../../baseline/index.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { Summary } from '../../report/index.ts';
@@ -37,7 +38,7 @@ export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: 
   const notes = [...analysis.notes, ...(explain?.() ?? []), ...(matches ? baselineNotes(matches, stale, findings) : [])];
   if (preexisting && old) notes.push(...newSinceNotes(preexisting, old, findings));
   return {
-    analysis: { ...analysis, findings, judgements, notes },
+    analysis: { ...analysis, findings: renumbered(findings), judgements, notes },
     leftOut: {
       ...(baseline && { baselined: analysis.findings.length - unaccepted.length }),
       ...(old && { preexisting: unaccepted.length - added.length }),

@@ -33,6 +33,8 @@ export interface DeadlineSite {
   readonly urlEvidence?: string;
   /** The request is not awaited. */
   readonly letGo?: true;
+  /** It only sends metrics, analytics or logs, and nothing waits for it. */
+  readonly unawaitedTelemetry?: true;
   /** It runs in a Lambda function, whose own time limit ends the wait. */
   readonly inLambda?: true;
   /** Sites with the same key are fixed by one process-wide setting. */

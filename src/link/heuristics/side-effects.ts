@@ -7,6 +7,7 @@ export const EXPENDABLE_MESSAGE = heuristic(
   ['orders.publish'],
 );
 export const LOG_MESSAGE = heuristic(/(?:\blog|Log)(?:s|ger)?(?![a-z])/, ['publishAuditLog', 'logger.send'], ['publishLogin']);
+export const CACHE_WORD = heuristic(/^cache[ds]?$/, ['cache', 'cached'], ['cachet']);
 export const OUTBOX_WORD = heuristic(/outbox/i, ['outbox.insert'], ['inbox.insert']);
 export const WAITS_WITHOUT_WORK = heuristic(
   /(^|\.|new )(Promise|sleep|delay|wait|then|catch|finally)\b/,

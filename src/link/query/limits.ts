@@ -65,6 +65,10 @@ export const limits = {
     startupFunctions: 40,
   },
   summaries: {
+    /** Calls between a finding and the side effects that decide its stakes. */
+    exposureDepth: 3,
+    /** Calls between a telemetry request and the caller that does not wait for it. */
+    unawaitedDepth: 4,
     /** Calls between a route and the verification of a webhook's signature. */
     webhookVerification: 3,
     /** Calls between a webhook's handler and a side effect, beyond which it is only a hotspot. */

@@ -1,15 +1,21 @@
 /** Recognises requests that no code waits for. If such a request hangs, it holds a socket but blocks no caller. */
 import type { DeadlineFacts } from '../../../../catalog/schema.ts';
 import type { CallEvent } from '../../../../extract/file-facts.ts';
+import { callbackEdgeOf, callersOf, functionOf } from '../../../callgraph/callers.ts';
+import { everyCaller } from '../../../callgraph/traverse.ts';
 import { COMPLETION_CALLBACK } from '../../../heuristics/deadline-names.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { callsOnReceiver } from '../../../ir/lookups.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { isOutcomeConsumed } from '../../../summaries/waited.ts';
+import { limits } from '../../../query/limits.ts';
+import { endsInCallback } from '../../../summaries/continuation.ts';
+import { purposeOf } from '../../../summaries/side-effects/purpose.ts';
+import { isOutcomeConsumed, isWaitedFor } from '../../../summaries/waited.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
+import type { OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
-import { wordOf } from '../../../values/words.ts';
+import { calledName, wordOf } from '../../../values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { argumentSyntax, callsInCallback } from '../model/syntax.ts';
@@ -22,6 +28,31 @@ export function isUnawaitedRequest(program: Program, { unit, call }: CallRef, { 
   // A script cannot exit until its top-level requests end.
   const isTopLevel = unit.facts.functions[call.function]?.kind === 'module';
   return isPromise && !isTopLevel && !hasContinuation(program, unit, call) && !isOutcomeConsumed({ unit, call });
+}
+
+/** `cloudWatch.send(metric).catch(log)`, or `void report()` around it. `ref` is the request or its client, and `uses` are the requests. */
+export function isUnawaitedTelemetry(program: Program, ref: CallRef, callee: OperationCallee, uses: readonly CallRef[]): boolean {
+  return uses.length > 0 && purposeOf(program, ref, callee) === 'telemetry' && uses.every((use) => isNeverAwaited(program, use));
+}
+
+const TIMERS: ReadonlySet<string> = new Set(['setInterval', 'setTimeout', 'setImmediate']);
+
+function isNeverAwaited(program: Program, ref: CallRef): boolean {
+  if (isDetached(program, ref)) return true;
+  const answer = everyCaller(program, functionOf(ref), {
+    edges: (fn) => [...callersOf(program, fn), callbackEdgeOf(fn)].filter((edge) => edge !== undefined),
+    matches: (edge) => (edge.label === 'callback' ? TIMERS.has(calledName(edge.unit, edge.call) ?? '') : isDetached(program, edge)),
+    // Any other receiver of a callback, such as a router, may wait for it.
+    barrier: ({ label }) => label === 'callback',
+    maxDepth: limits.summaries.unawaitedDepth,
+  });
+  return answer === 'yes';
+}
+
+/** `main()` at the top level is not detached: it is the program. */
+function isDetached(program: Program, { unit, call }: CallRef): boolean {
+  const isTopLevel = unit.facts.functions[call.function]?.kind === 'module';
+  return !isTopLevel && !isWaitedFor({ unit, call }) && !endsInCallback(unit, call) && !hasContinuation(program, unit, call);
 }
 
 /** `stats.track(name, traits)`: the method reports completion only through a callback, and its last argument may be plain data. */

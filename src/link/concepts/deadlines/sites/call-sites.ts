@@ -10,7 +10,7 @@ import { callOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
 import { callExemption } from '../exemptions/calls.ts';
 import { readsBundledFile } from '../exemptions/local-targets.ts';
 import { unknownIfIntentionalWait } from '../exemptions/long-waits.ts';
-import { isUnawaitedRequest } from '../exemptions/unawaited-calls.ts';
+import { isUnawaitedRequest, isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { clientOf, requestFacts } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
@@ -40,6 +40,7 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee): 
     // One process-wide setting fixes all such calls in the package.
     ...(facts.setOnce && client === undefined && { sharedFix: `${library.id} ${program.binder.packageOf(ref.unit.path)}` }),
     ...(deadline.kind === 'none' && isUnawaitedRequest(program, ref, callee) && { letGo: true }),
+    ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, [ref]) && { unawaitedTelemetry: true }),
     related,
     effect: effectOf(program, ref, callee),
     kind: operation.stream === true ? 'stream' : delivery,

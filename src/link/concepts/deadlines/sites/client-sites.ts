@@ -15,6 +15,7 @@ import { clientOutcome } from '../clients/client-outcome.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { clientExemption } from '../exemptions/clients.ts';
+import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
@@ -34,6 +35,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   const allUses = usesOfClient(program, ref.unit, ref.call);
   const uses = allUses.filter(({ local }) => !local);
   if (allUses.length > 0 && uses.length === 0) return undefined;
+  const requests = uses.map((use) => use.ref);
   const remedy = remedyFor(program, facts, ref, operation.options);
   const deadline = clientDeadline(program, client, facts, uses);
   if (deadline.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
@@ -45,12 +47,10 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...adjustForBlockingCommands(program, client, uses, withWarning(program, facts, ref, remedy, deadline)),
     ...urlEvidenceOf(program, client, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
+    ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, requests) && { unawaitedTelemetry: true }),
     kind: opensStream(client) ? 'stream' : 'sync',
     uses: uses.length,
-    related: relatedCalls(
-      uses.map((use) => use.ref),
-      'used here',
-    ),
+    related: relatedCalls(requests, 'used here'),
   };
 }
 

@@ -13,6 +13,7 @@ import { usesOfInstance } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { unknownIfIntentionalWait } from '../exemptions/long-waits.ts';
 import { isRacedByCallers, racedByCallers } from '../exemptions/raced-by-callers.ts';
+import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
 import { clientCreatedAt } from '../model/client.ts';
 import { defaultDeadline, toDeadline } from '../model/deadline.ts';
@@ -66,6 +67,9 @@ function siteOfFirstWrapped(program: Program, caller: CallRef, [wrapped]: readon
       deadline: exemption ?? deadline,
       related: relatedCalls([inner], isRemote(callee) ? 'the remote call is made here' : 'the client is created here'),
       ...urlEvidenceOf(program, clientCreatedAt(inner, callee), deadline),
+      ...(deadline.kind === 'none' &&
+        isRemote(callee) &&
+        isUnawaitedTelemetry(program, inner, callee, [caller]) && { unawaitedTelemetry: true }),
       uses: 1,
       remedy: withWarning(program, facts, inner, remedy, deadline, caller.unit),
       ...(hasWorkerOptions(program, { creation: inner, operation: callee.operation }) && { blocking: 'perhaps' }),

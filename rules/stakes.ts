@@ -1,0 +1,62 @@
+/** Decides what a fault puts at stake, from its kind and the remote calls that it affects. */
+import type { ExposedCall } from '../src/link/program-facts.ts';
+import type { Stakes } from './finding.ts';
+import type { Harm } from './harms.ts';
+import { compareStakes } from './ranking.ts';
+
+const MAX_REASON_LENGTH = 60;
+
+/** A data store fails less often than an API, and key-value data is often short-lived. */
+const CERTAINTY_BY_TARGET: Readonly<Record<ExposedCall['target'], number>> = {
+  payments: 1,
+  service: 0.9,
+  database: 0.75,
+  'key-value': 0.6,
+  cache: 0.5,
+  telemetry: 0.5,
+};
+const CERTAINTY_WITHOUT_CALL = 0.7;
+
+export interface Assessment {
+  readonly stakes: Stakes;
+  readonly certainty: number;
+  readonly reason: string;
+}
+
+/** The call with the most at stake decides. Among equals, a write is named before a read. */
+export function assess(harm: Harm, calls: readonly ExposedCall[]): Assessment {
+  const writesFirst = calls.toSorted((a, b) => Number(a.change === 'none') - Number(b.change === 'none'));
+  const [worst] = writesFirst.map((call) => assessCall(harm, call)).sort((a, b) => compareStakes(a, b) || b.certainty - a.certainty);
+  return worst ?? assessCall(harm, undefined);
+}
+
+function assessCall(harm: Harm, call: ExposedCall | undefined): Assessment {
+  return {
+    stakes: stakesOf(harm, call),
+    certainty: harm.certainty * (call === undefined ? CERTAINTY_WITHOUT_CALL : CERTAINTY_BY_TARGET[call.target]),
+    reason: reasonFor(harm, call?.callee),
+  };
+}
+
+function stakesOf({ damages }: Harm, call: ExposedCall | undefined): Stakes {
+  if (damages === 'value') return 'money';
+  if (call === undefined) return damages === 'work' ? 'work' : 'request';
+  const { target, change } = call;
+  if (target === 'telemetry') return 'telemetry';
+  // A stalled cache holds up a request like any other store. Only its data is expendable.
+  if (damages === 'availability') return 'request';
+  if (target === 'cache') return 'telemetry';
+  if (change === 'value') return 'money';
+  if (damages === 'work') return 'work';
+  // Repeated writes to a key-value store are mostly counters, or those of a lock itself.
+  const losesWork = damages === 'write' ? change !== 'none' : change === 'cumulative' && target !== 'key-value';
+  return losesWork ? 'work' : 'request';
+}
+
+/** A long name loses its first parts: `this.prisma.wallet.update` becomes `wallet.update`. */
+function reasonFor({ reason }: Harm, callee: string | undefined): string {
+  const withName = (name: string): string => reason.replace('{call}', () => name);
+  const parts = callee?.replace(/^this\./, '').split('.') ?? [];
+  const candidates = parts.map((_, index) => withName(parts.slice(index).join('.')));
+  return candidates.find(({ length }) => length <= MAX_REASON_LENGTH) ?? withName('a remote call');
+}

@@ -1,0 +1,33 @@
+/** Ranks findings by harm. ESLint reports judgements, so it never runs this. */
+import type { Finding, Hotspot, Stakes } from '../../rules/finding.ts';
+import { harmOf, harmOfHotspot } from '../../rules/harms.ts';
+import { compareHarm, SEVERITY_WEIGHT, withRanks, type Priority } from '../../rules/ranking.ts';
+import { assess } from '../../rules/stakes.ts';
+import type { World } from './world.ts';
+
+/** Adds `stakes`, `rankReason` and, unless the finding is suppressed, `rank`. Equal findings rank in the order of the list. */
+export function rankFindings(findings: readonly Finding[], world: World): readonly Finding[] {
+  const assessed = findings.map((finding) => assessFinding(finding, world));
+  const worstFirst = assessed.filter(({ finding }) => finding.suppression === undefined).sort(compareHarm);
+  return withRanks(
+    assessed.map(({ finding }) => finding),
+    worstFirst.map(({ finding }) => finding),
+  );
+}
+
+function assessFinding(finding: Finding, world: World): Priority & { readonly finding: Finding } {
+  const { location, related, severity } = finding;
+  const harm = harmOf(finding);
+  const evidence = related.map((one) => one.location);
+  const { calls, callers } = world.exposure({ location, evidence, scope: harm.scope });
+  const { stakes, certainty, reason } = assess(harm, calls);
+  const weight = SEVERITY_WEIGHT[severity] * certainty;
+  return { finding: { ...finding, stakes, rankReason: reason }, stakes, severity, weight, reach: callers };
+}
+
+/** What would be at stake if the hotspot were a finding. */
+export function stakesOfHotspot(hotspot: Hotspot, world: World): Stakes {
+  const harm = harmOfHotspot(hotspot);
+  const { calls } = world.exposure({ location: hotspot.location, evidence: [], scope: harm.scope });
+  return assess(harm, calls).stakes;
+}

@@ -1,0 +1,29 @@
+/** What a fault at some place can affect. */
+import type { Location } from './place.ts';
+
+export interface ExposureRequest {
+  readonly location: Location;
+  /** Related places. The remote calls among them are the affected ones; without any, those behind `location` are. */
+  readonly evidence: readonly Location[];
+  /**
+   * What is affected instead. `function`: all the work of the function around it, as for a lock.
+   * `write-back`: the write behind `location` to the resource that the evidence reads.
+   */
+  readonly scope: 'function' | 'write-back' | undefined;
+}
+
+export interface Exposure {
+  /** Nearest first. It may be incomplete. */
+  readonly calls: readonly ExposedCall[];
+  /** The number of calls to the functions that contain the location and the evidence. */
+  readonly callers: number;
+}
+
+export interface ExposedCall {
+  /** As written: `stripe.charges.create`. For a client with no known use: `a call with axios`. */
+  readonly callee: string;
+  /** `cache` is data that is named as one. `key-value` is any other use of a store such as Redis. */
+  readonly target: 'payments' | 'service' | 'database' | 'key-value' | 'cache' | 'telemetry';
+  /** `value` moves money, a balance or stock. `cumulative` is any other write that has a second effect if it runs twice. */
+  readonly change: 'value' | 'cumulative' | 'other' | 'none';
+}

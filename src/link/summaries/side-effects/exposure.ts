@@ -1,0 +1,103 @@
+/** Finds the remote calls that a finding or hotspot affects, so that it can be ranked by what is at stake. */
+import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
+import { callersOf } from '../../callgraph/callers.ts';
+import { directCalls } from '../../ir/calls.ts';
+import { contains } from '../../ir/span.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import type { ExposedCall, Exposure, ExposureRequest, Location } from '../../program-facts.ts';
+import { limits } from '../../query/limits.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { callees } from '../../values/callee.ts';
+import { calleeName } from '../../values/name.ts';
+import type { Program } from '../../values/program.ts';
+import { callsRunNow } from '../run-now.ts';
+import { purposeOf } from './purpose.ts';
+import { sideEffectsOfCalls } from './reached.ts';
+import { tableNameOf } from './selectors.ts';
+import { isReadModifyWrite, isWrite, type SideEffect } from './side-effect.ts';
+import { valueMovedBy } from './value-movement.ts';
+
+interface Code {
+  readonly unit: FileUnit;
+  readonly span: Span;
+  /** The innermost function around it. */
+  readonly fn: FunctionFacts;
+}
+
+const EFFECTS_BY_SCOPE = { evidence: effectsShown, function: effectsOfFunction, 'write-back': effectsWritingBack };
+
+/** Undefined if the search exceeded its budget. */
+export function exposureOf(program: Program, { location, evidence, scope }: ExposureRequest): Exposure | undefined {
+  return program.effort.within('stakes', () => {
+    const own = codeAt(program, location);
+    if (own === undefined) return { calls: [], callers: 0 };
+    const related = evidence.flatMap((at) => codeAt(program, at) ?? []);
+    const effects = EFFECTS_BY_SCOPE[scope ?? 'evidence'](program, own, related);
+    const calls = effects.length > 0 ? effects.map((effect) => describe(program, effect)) : clientsCreated(program, own);
+    const callers = [own, ...related].flatMap(({ unit, fn }) => callersOf(program, { unit, function: fn.id }));
+    return { calls, callers: new Set(callers.map(({ call }) => call)).size };
+  });
+}
+
+function codeAt(program: Program, { path, start, end }: Location): Code | undefined {
+  const unit = program.unit(path);
+  const span: Span = [start.offset, end.offset];
+  const fn = unit?.facts.functions.findLast((one) => one.kind === 'module' || contains(one.span, span));
+  return unit && fn && { unit, span, fn };
+}
+
+/** A location may cover only the head of a call. */
+function callsIn({ unit, span, fn }: Code): readonly CallRef[] {
+  return directCalls(unit, fn.id)
+    .filter((call) => call.span[0] === span[0] || contains(span, call.span))
+    .map((call) => ({ unit, call }));
+}
+
+function effectsOf(program: Program, calls: readonly CallRef[], maxHops: number): readonly SideEffect[] {
+  return sideEffectsOfCalls(program, calls, maxHops).effects.map(({ effect }) => effect);
+}
+
+function effectsOfFunction(program: Program, { unit, fn }: Code): readonly SideEffect[] {
+  const calls = callsRunNow(unit, fn.id).map((call) => ({ unit, call }));
+  return effectsOf(program, calls, limits.summaries.exposureDepth);
+}
+
+/** A call that is reached from the finding has the arguments of its wrappers, so that view of it is preferred. */
+function effectsShown(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
+  const behind = effectsOf(program, callsIn(own), limits.summaries.exposureDepth);
+  const shown = [...related, own].flatMap(callsIn).flatMap((ref) => {
+    const reached = behind.filter((effect) => effect.ref.call === ref.call);
+    return reached.length > 0 ? reached : effectsOf(program, [ref], 0);
+  });
+  return shown.length > 0 ? shown : behind;
+}
+
+/** A helper that saves a counter may also move money elsewhere, which the lost update does not touch. */
+function effectsWritingBack(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
+  const writes = effectsOf(program, callsIn(own), limits.summaries.exposureDepth).filter(isWrite);
+  const tables = effectsOf(program, related.flatMap(callsIn), 0).flatMap((read) => tableNameOf(read) ?? []);
+  const toSameTable = writes.filter((write) => tables.includes(tableNameOf(write) ?? ''));
+  return toSameTable.length > 0 ? toSameTable : writes.slice(0, 1);
+}
+
+function describe(program: Program, effect: SideEffect): ExposedCall {
+  const { ref, callee, resource } = effect;
+  return { callee: calleeName(ref.unit, ref.call), target: purposeOf(program, ref, callee, resource), change: changeOf(program, effect) };
+}
+
+function changeOf(program: Program, effect: SideEffect): ExposedCall['change'] {
+  if (!isWrite(effect)) return 'none';
+  if (valueMovedBy(program, effect) !== undefined) return 'value';
+  return effect.repeated === 'write' || isReadModifyWrite(effect) ? 'cumulative' : 'other';
+}
+
+/** A client with no known use still has a purpose. */
+function clientsCreated(program: Program, code: Code): readonly ExposedCall[] {
+  return callsIn(code).flatMap((ref) =>
+    callees(program, ref).flatMap((callee): ExposedCall[] =>
+      callee.is === 'operation' && callee.operation.is === 'client'
+        ? [{ callee: `a call with ${callee.library.title}`, target: purposeOf(program, ref, callee), change: 'none' }]
+        : [],
+    ),
+  );
+}
