@@ -24,6 +24,10 @@ const redrive = { RedrivePolicy: { deadLetterTargetArn: { 'Fn::GetAtt': ['DeadLe
 
 const db = "import pg from 'pg';\nconst db = new pg.Pool({ query_timeout: 1000 });\n";
 const kafka = "import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [process.env.KAFKA] }).producer();\n";
+const takeOne = (column: string, bound = '') => `const { rows } = await db.query('SELECT * FROM items WHERE id = $1', [req.body.id]);
+  if (rows[0].${column} < 1) return;
+  const taken = await db.query('UPDATE items SET ${column} = ${column} - 1 WHERE id = $1 ${bound}', [req.body.id]);
+  if (taken.rowCount === 0) return;`;
 const publish = "await producer.send({ topic: 'orders', messages: [{ value: req.body.id }] });";
 const posting = (head: string, body: string): Files =>
   server('api', `${head}app.post('/orders', async (req, res) => { ${body} res.end(); });`);
@@ -208,6 +212,11 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
     ],
     ['fail', 'a write, then a publish', posting(db + kafka, `await db.query('INSERT INTO orders VALUES ($1)', [req.body.id]); ${publish}`)],
     ['n/a', 'decoy: a read, then a publish', posting(db + kafka, `await db.query('SELECT 1'); ${publish}`)],
+  ],
+  '6.5': [
+    ['pass', 'the update repeats the limit', posting(db, takeOne('stock', 'AND stock > 0'))],
+    ['fail', 'only the read tests the limit', posting(db, takeOne('stock'))],
+    ['n/a', 'decoy: the counter holds no value', posting(db, takeOne('reminders'))],
   ],
   '4.6': [
     [

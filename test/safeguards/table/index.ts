@@ -6,6 +6,7 @@ import { failures } from './failures.ts';
 import { fencing } from './fencing.ts';
 import { idempotency } from './idempotency.ts';
 import { locks } from './locks.ts';
+import { races } from './races.ts';
 import { retries } from './retries.ts';
 import { updates } from './updates.ts';
 import { usage } from './usage.ts';
@@ -21,6 +22,7 @@ export const safeguards: readonly Safeguard[] = [
   locks,
   retries,
   updates,
+  races,
   usage,
 ].flat();
 

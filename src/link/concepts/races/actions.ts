@@ -1,10 +1,11 @@
 /** What a function does after a check: the writes of the tested field, and the movements of value. */
+import { flowsFrom } from '../../dataflow/index.ts';
+import { ITERATING_METHOD } from '../../heuristics/misses.ts';
 import { enclosingCallbackCalls } from '../../ir/calls.ts';
 import type { ReadModifyWrite } from '../../program-facts.ts';
 import { savedEntities } from '../../summaries/side-effects/assignments.ts';
 import { pathOf } from '../../summaries/side-effects/effect-order.ts';
 import { incrementsOf, isNegative } from '../../summaries/side-effects/increments.ts';
-import { keyText } from '../../summaries/side-effects/key-text.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
 import { passedValue } from '../../summaries/side-effects/column-tests.ts';
@@ -14,7 +15,7 @@ import { isFullRefund, valueMovedBy, type MovedValue } from '../../summaries/sid
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { fieldsOf } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';
-import { receiverOf, wordOf } from '../../values/words.ts';
+import { callName, receiverOf, wordOf } from '../../values/words.ts';
 import { isSameRecord, originsOf, updatesOf, writesAt, type FieldWrite } from '../updates/index.ts';
 import { fieldOfKey, isCheckedField, type Check } from './checks.ts';
 
@@ -141,16 +142,17 @@ function isCheckedRecord(program: Program, check: Check, write: FieldWrite): boo
     return keyPaths.some(({ path }) => normaliseColumnName(path.join('')).endsWith(`${relation}id`));
   if (!namesTableOf(table, read)) return false;
   if (keyPaths.some(({ path }) => normaliseColumnName(path.at(-1) ?? '') === 'id')) return true;
-  // One loop tests `item.productId`, and a second one over the same list writes it.
-  const asked = recordKeysOf(program, read).flatMap((key) => elementKey(program, key) ?? []);
-  return keys.some((key) => asked.includes(elementKey(program, key) ?? ''));
+  // One loop tests the stock of each item, and a second one lowers it.
+  return requirement.kind === 'limit' && keys.some(isOfListItem);
 }
 
-function elementKey(program: Program, key: Ref): string | undefined {
-  const ref = passedValue(key);
-  const { values } = ref.unit.facts;
-  const member = values[ref.id];
-  if (member?.kind !== 'member') return undefined;
-  const element = values[member.object];
-  return element?.kind === 'element' ? `${keyText(program, { ...ref, id: element.of }).exact} ${String(member.property)}` : undefined;
+function isOfListItem(key: Ref): boolean {
+  const { unit, id } = passedValue(key);
+  return flowsFrom(unit, id, {
+    edges: ['member'],
+    matches: (value) => {
+      const runner = value.kind === 'parameter' ? unit.index.passedTo.get(value.function) : undefined;
+      return runner === undefined ? value.kind === 'element' : ITERATING_METHOD.test(callName(unit, runner.call));
+    },
+  }).found;
 }

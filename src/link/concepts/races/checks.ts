@@ -1,5 +1,6 @@
 /** The stored fields that a function tests, and the calls that run only if the test passes. */
 import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { ITERATING_METHOD } from '../../heuristics/misses.ts';
 import { ASSERTION } from '../../heuristics/races.ts';
 import { callsInBlock, directCalls } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
@@ -9,6 +10,7 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
 import { keyText } from '../../summaries/side-effects/key-text.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
+import { selectorsOf } from '../../summaries/side-effects/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
@@ -31,15 +33,26 @@ export interface Check extends Precondition {
 }
 
 export function preconditionsIn(program: Program, scope: Scope): readonly Precondition[] {
-  return [...ofBranches(program, scope), ...ofSwitches(scope), ...ofAssertions(program, scope)].filter(({ guarded }) => guarded.length > 0);
+  return [...ofBranches(program, scope), ...ofLoops(program, scope), ...ofSwitches(scope), ...ofAssertions(program, scope)].filter(
+    ({ guarded }) => guarded.length > 0,
+  );
 }
 
 export function checksOf(program: Program, precondition: Precondition): readonly Check[] {
   const { subject, kind } = precondition.requirement;
   return originsOf(program, subject).flatMap(({ read, path, change }) => {
+    if (kind === 'found') return path.length === 0 ? checksInFilter(program, precondition, read) : [];
     const field = path.at(-1) ?? fieldOfKey(program, read);
     if (field === undefined || change === 'remote' || (kind === 'status' && !isStatusName(field))) return [];
     return { ...precondition, read, field };
+  });
+}
+
+/** `const order = await findOne({ id, status: 'paid' }); if (!order) return`. */
+function checksInFilter(program: Program, { requirement: { subject }, guarded }: Precondition, read: Access): readonly Check[] {
+  return selectorsOf(program, read).flatMap(({ name, value }) => {
+    if (value === undefined || !isStatusName(name)) return [];
+    return { requirement: { kind: 'status', subject, isAmong: true, values: [value] }, guarded, read, field: name };
   });
 }
 
@@ -60,13 +73,18 @@ function ofBranches(program: Program, { unit, function: id, frame }: Scope): rea
   return [...new Set(steps.flatMap(({ passed }) => passed))].flatMap((atom) =>
     requirementsOf(program, { ref: { unit, id: atom.value, frame }, truth: atom.truth }).map((requirement) => {
       const own = steps.flatMap(({ node, passed }) => (node?.kind === 'call' && passed.includes(atom) ? node : []));
-      // A loop that validates every item guards the calls after it.
-      const loop = nodesIn(body).find(
-        (node) => node.kind === 'loop' && !atom.truth && rejectingTests(node.body, ['throw', 'return']).includes(atom.value),
-      );
-      const afterLoop = loop === undefined ? [] : directCalls(unit, id).filter(({ span }) => span[0] >= loop.span[1]);
-      return { requirement, guarded: [...own, ...afterLoop] };
+      return { requirement, guarded: own };
     }),
+  );
+}
+
+/** A loop that validates every item guards the calls after it. */
+function ofLoops(program: Program, { unit, function: id, frame }: Scope): readonly Precondition[] {
+  const loops = nodesIn(functionBody(unit, id)).filter((node) => node.kind === 'loop');
+  return loops.flatMap((loop) =>
+    rejectingTests(nodesIn(loop.body), ['throw', 'return'])
+      .flatMap((test) => requirementsOf(program, { ref: { unit, id: test, frame }, truth: false }))
+      .map((requirement) => ({ requirement, guarded: directCalls(unit, id).filter(({ span }) => span[0] >= loop.span[1]) })),
   );
 }
 
@@ -92,12 +110,15 @@ function ofAssertions(program: Program, { unit, function: id, frame }: Scope): r
   );
 }
 
-/** `assert(test)`, or a helper that throws unless its tests pass: `await this.loadPending(id)`. */
+/** `assert(test)`, or a helper or `map` callback that throws unless its tests pass: `await this.loadPending(id)`. */
 function assertedBy(program: Program, ref: CallRef): readonly Test[] {
   const [first] = argumentsAt(ref);
   if (first === undefined || ref.call.construct) return [];
   if (ASSERTION.test(callName(ref.unit, ref.call))) return [{ ref: first, truth: true }];
-  return functionsCalledBy(program, ref).flatMap(({ unit, function: id, frame }) =>
+  const callback = ITERATING_METHOD.test(callName(ref.unit, ref.call)) ? ref.unit.facts.values[first.id] : undefined;
+  const helpers: readonly Scope[] =
+    callback?.kind === 'function' ? [{ unit: ref.unit, function: callback.function, frame: ref.frame }] : functionsCalledBy(program, ref);
+  return helpers.flatMap(({ unit, function: id, frame }) =>
     rejectingTests(functionBody(unit, id), ['throw']).map((test) => ({ ref: { unit, id: test, frame }, truth: false })),
   );
 }

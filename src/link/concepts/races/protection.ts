@@ -85,9 +85,12 @@ function byCondition(program: Program, { check, movement }: Race, { site, write,
   if (effect.guard === 'none' || effect.guard === 'row-lock') return filtersOnField(check, effect) ? 'possible' : 'none';
   if (effect.guard === 'unknown')
     return hasOpaqueFilter(program, effect) || columnTestsOf(program, effect).length > 0 ? 'possible' : 'none';
-  if (effect === movement.effect) return 'claim';
+  // `SET status = 'refunded' WHERE status <> 'lost'` matches a second time.
+  const matchesAgain = columnTestsOf(program, effect).some(({ relation, stores }) => relation === 'different' && stores === 'other');
+  const proved = matchesAgain ? 'possible' : 'claim';
+  if (effect === movement.effect) return proved;
   const stops = precedes(reached, movement) ? missStops(program, reached, pathOf(movement)) : 'no';
-  if (stops !== 'no') return stops === 'yes' ? 'claim' : 'possible';
+  if (stops !== 'no') return stops === 'yes' ? proved : 'possible';
   // A conflict that is noticed later may still roll back or reverse a stored movement.
   return movement.value !== 'money' && noticesConflict(program, site, effect) ? 'possible' : 'none';
 }

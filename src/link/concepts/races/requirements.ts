@@ -22,6 +22,8 @@ export interface Test {
 }
 
 export type Requirement =
+  /** A lookup by status returned a record. */
+  | { readonly kind: 'found'; readonly subject: Ref }
   /** `values` is empty where they are unresolved. */
   | { readonly kind: 'status'; readonly subject: Ref; readonly isAmong: boolean; readonly values: readonly Ref[] }
   /** `names` are those on both sides of the comparison. */
@@ -38,12 +40,19 @@ export function requirementsOf(program: Program, test: Test): readonly Requireme
     key: ({ ref }) => keyOf(ref),
     maxNodes: 'updates.testParts',
     next: (one) => {
+      if (one.truth && looksUpStatus(one.ref)) found.push({ kind: 'found', subject: one.ref });
       const parts = partsOf(program, one);
       if (parts.length === 0) found.push(...limitsIn(one), ...statusesIn(one));
       return parts;
     },
   });
   return found;
+}
+
+function looksUpStatus({ unit, id }: Ref): boolean {
+  if (unit.facts.values[id]?.kind !== 'awaited') return false;
+  const { values } = sourcesOf(unit, id, { edges: ['awaited', 'receiver', 'argument', 'property'] });
+  return values.some((value) => value.kind === 'object' && value.members.some((one) => one.kind === 'property' && isStatusName(one.key)));
 }
 
 export function functionsCalledBy(program: Program, ref: CallRef): readonly FunctionValue[] {
@@ -78,8 +87,12 @@ function operationAt(ref: Ref): { readonly operator: string; readonly left: Ref;
 }
 
 function namesIn({ unit, id }: Ref): readonly string[] {
-  const { ids } = sourcesOf(unit, id, { edges: [...ALIAS, ...OPERATOR, 'receiver', 'argument'] });
-  return ids.flatMap((one) => wordOf(unit, one) ?? []);
+  const { ids, values } = sourcesOf(unit, id, { edges: [...ALIAS, ...OPERATOR, 'receiver', 'argument'] });
+  const keyTexts = values.flatMap((value) => {
+    if (value.kind === 'template') return value.quasis;
+    return value.kind === 'constant' && typeof value.value === 'string' ? value.value : [];
+  });
+  return [...ids.flatMap((one) => wordOf(unit, one) ?? []), ...keyTexts];
 }
 
 /** `capacity - taken >= wanted` sets a minimum for `capacity`, and a maximum for `taken`. */

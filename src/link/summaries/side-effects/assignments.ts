@@ -1,7 +1,9 @@
 /** The values that a write stores. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import { ADDITIVE_OPERATOR } from '../../heuristics/call-effects.ts';
 import { SAVE_METHOD } from '../../heuristics/lock-queries.ts';
+import { functionBody } from '../../ir/enclosing.ts';
+import { returnsOf } from '../../ir/exits.ts';
 import { setClauses } from '../../sql/clauses.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { fieldsOf } from '../../values/fields.ts';
@@ -29,7 +31,7 @@ export function assignmentsOf(program: Program, ref: CallRef, { sql, written }: 
       column: name,
       values: value === undefined ? [] : [value],
       constant: constantOf(program, value),
-      relative: added === true || ADDITIVE_OPERATOR.test(name) || (value !== undefined && isRelative(program, value)),
+      relative: added === true || ADDITIVE_OPERATOR.test(name) || (value !== undefined && isRelative(program, value, name)),
     }));
   return fields.length > 0 ? fields : entityAssignments(program, ref);
 }
@@ -56,13 +58,30 @@ function sqlAssignments(program: Program, ref: CallRef, sql: string): readonly A
 }
 
 /** `{ increment: 1 }`, `` sql`${t.count} + 1` ``, `db.raw('count + 1')`, `FieldValue.increment(1)`. */
-function isRelative(program: Program, ref: Ref): boolean {
+function isRelative(program: Program, ref: Ref, column: string): boolean {
   if (fieldsOf(program, ref).some(({ key }) => ADDITIVE_OPERATOR.test(key))) return true;
   const call = callOf(ref.unit, ref.id);
-  if (call === undefined) return false;
+  if (call === undefined) return returnsSumOf(ref, column);
   const name = calledName(ref.unit, call) ?? '';
   if (!call.tagged && !/^(?:raw|literal|sql)$/.test(name)) return name === 'increment';
-  const text = ref.unit.facts.values[call.arguments[0]?.value ?? -1];
+  return addsInSql(ref.unit.facts.values[call.arguments[0]?.value ?? -1]);
+}
+
+/** The text in TypeORM's `{ stock: () => 'stock - 1' }`. */
+export function returnedSql({ unit, id }: Ref): ValueId | undefined {
+  const value = unit.facts.values[id];
+  return value?.kind === 'function' ? returnsOf(functionBody(unit, value.function))[0]?.value : undefined;
+}
+
+/** The text must name the column: `NOW() + :delay` does not depend on the stored value. */
+function returnsSumOf(ref: Ref, column: string): boolean {
+  const text = ref.unit.facts.values[returnedSql(ref) ?? -1];
+  if (text?.kind !== 'template' && text?.kind !== 'constant') return false;
+  const sql = text.kind === 'template' ? text.quasis.join(' ') : String(text.value);
+  return addsInSql(text) && normaliseColumnName(sql).includes(normaliseColumnName(column));
+}
+
+function addsInSql(text: Value | undefined): boolean {
   if (text?.kind === 'template') return text.quasis.some((part) => /[+-]\s*\d*$|^\s*[+-]/.test(part));
   return text?.kind === 'constant' && /[\w"`]\s*[+-]\s*[\w?:]/.test(String(text.value));
 }

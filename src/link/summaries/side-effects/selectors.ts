@@ -22,7 +22,7 @@ export function builderTable({ ref: { unit }, statement: { chain } }: Access): s
 }
 
 /** `WHERE id = $1`, `{ where: { id } }`, `{ where: eq(cards.id, id) }`, `findOne({ id })`, `findById(id)`. */
-export function selectorsOf(program: Program, { ref, statement: { sql, condition, item } }: Access): readonly Named[] {
+export function selectorsOf(program: Program, { ref, callee, statement: { sql, condition, item } }: Access): readonly Named[] {
   if (item !== undefined) return item.key;
   if (sql !== undefined) {
     const bound = boundSql(program, ref);
@@ -32,7 +32,8 @@ export function selectorsOf(program: Program, { ref, statement: { sql, condition
     });
   }
   if (condition.length > 0) return condition.flatMap((one) => compoundParts(program, one));
-  const first = ref.call.arguments[0];
+  // An entity manager takes the entity's class before the filter.
+  const first = (callee.on?.kind === 'manager' ? ref.call.arguments[1] : undefined) ?? ref.call.arguments[0];
   if (first === undefined) return [];
   const value = { unit: ref.unit, id: first.value, frame: ref.frame };
   const where = fieldsOf(program, value).find(({ key }) => key === 'where');

@@ -70,7 +70,9 @@ export function statementOf(
   if (item !== undefined) return { verb: item.verb, sql: undefined, chain, item, condition: item.condition, written: item.written };
   const sql = sqlOf(program, ref);
   const parts = sql === undefined ? undefined : parseSql(sql);
-  const own = DELETE_METHOD.test(callee.name) ? erased(program, ref) : ownArguments(program, ref, updateAt(callee));
+  const own = DELETE_METHOD.test(callee.name)
+    ? erased(program, ref)
+    : (filteredIncrement(program, ref, callee) ?? ownArguments(program, ref, updateAt(callee)));
   // In `await db('cards').where('id', id)`, the call that sends the statement is also its filter.
   const isBuilder = callee.on?.kind === 'builder';
   const others = chain.filter((one) => one !== ref.call);
@@ -113,6 +115,15 @@ function builtAs(program: Program, { unit, call }: CallRef): string {
       .map((one) => methodOf(unit, one) ?? '')
       .find((method) => BUILDER_VERB.test(method)) ?? ''
   );
+}
+
+/** `repository.decrement({ id }, 'stock', n)`, `manager.increment(Product, { id }, 'stock', n)`. */
+function filteredIncrement(program: Program, ref: CallRef, { name }: OperationCallee): Parts | undefined {
+  if (name !== 'increment' && name !== 'decrement') return undefined;
+  const [filter, column, amount] = ref.call.arguments.slice(-3).map(({ value }) => at(ref, value));
+  const columnName = column && program.evaluate(column);
+  if (filter === undefined || amount === undefined || columnName?.is !== 'constant') return undefined;
+  return { condition: conditionFields(program, filter), written: [{ name: String(columnName.value), value: amount, added: true }] };
 }
 
 /** What is deleted is asked for and not set. */
