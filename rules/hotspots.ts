@@ -141,9 +141,16 @@ function openTimeouts({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('require-timeout')) return [];
   const { deadlines, unseenClients = [] } = sites;
   const leftToUrl = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'url');
+  // One answer covers every call on the injected client.
+  const leftToModule = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'module').slice(0, 1);
   return [
     ...leftToUrl.map(({ callee, location }): Candidate => ({ kind: 'url-timeout', subject: callee, location, extent: location })),
-    ...unseenClients.map(({ callee, location }): Candidate => ({ kind: 'unseen-client', subject: callee, location, extent: location })),
+    ...[...unseenClients, ...leftToModule].map(({ callee, location }): Candidate => ({
+      kind: 'unseen-client',
+      subject: callee,
+      location,
+      extent: location,
+    })),
   ];
 }
 

@@ -27,6 +27,17 @@ describe('a client that is created elsewhere', () => {
     expect(await results(code.replace(from, to))).toBe('');
   });
 
+  it('is one hotspot for an HttpService that no module provides', async () => {
+    const service = (options: string) => `import { HttpService } from '@nestjs/axios';
+      export class Rates {
+        constructor(private readonly http: HttpService) {}
+        today() { return this.http.get('/today', ${options}); }
+        history() { return this.http.get('/history', ${options}); }
+      }`;
+    expect(await results(service('{}'))).toBe('unknown,unknown,unseen-client');
+    expect(await results(service('{ timeout: 900 }'))).toBe('holds,holds');
+  });
+
   it('is not asked about if the program creates one', async () => {
     const pool = "import { Pool } from 'pg'; export const pool = new Pool({ query_timeout: 900 });";
     expect(await results(QUERY, { 'src/pool.ts': pool })).toBe('holds');

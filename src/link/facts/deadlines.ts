@@ -93,8 +93,8 @@ export type Deadline =
       readonly at?: Location;
     }
   | { readonly kind: 'not-applicable'; readonly why: 'stream' | 'blocking-connection' | NoNeed }
-  /** `open`: only the connection URL could still set a timeout. */
-  | (Unknown & { readonly open?: 'url' });
+  /** `open`: only the connection URL, or a NestJS module that was not found, could still set a timeout. */
+  | (Unknown & { readonly open?: 'url' | 'module' });
 
 export interface Remedy {
   /** `timeout: 5000 in the config`. */

@@ -51,6 +51,9 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee): 
 function callDeadline(program: Program, ref: CallRef, callee: RemoteCallee, facts: DeadlineFacts, outcome: Outcome): Deadline {
   if (callee.operation.stream === true || callee.operation.blocking === true) return { kind: 'not-applicable', why: 'stream' };
   const deadline = unknownIfIntentionalWait(ref, toDeadline(outcome, facts));
+  const isLeftToModule = deadline.kind === 'unknown' && deadline.seen === 'injected' && isInjectedWithoutModule(program, callee);
+  // A file that is analysed alone is not expected to contain the module.
+  if (isLeftToModule && program.files !== undefined) return { ...deadline, open: 'module' };
   // Exemptions apply to an omitted timeout, not to one that is disabled or ineffective.
   const isOmitted = deadline.kind === 'none' && deadline.cause === 'nothing-set';
   return isOmitted ? (callExemption(program, ref, callee, facts) ?? deadline) : deadline;
