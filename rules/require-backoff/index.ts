@@ -105,15 +105,13 @@ function whyFewEnough({ attempts, purpose, healthCheck }: RetryConstruct): strin
 type FlatDelay = Extract<Delay, { kind: 'none' | 'constant' }>;
 
 function judgeFlat(retry: RetryConstruct, delay: FlatDelay): SiteVerdict<MessageId> {
-  const { location, related, purpose, backoffChanges: changes } = retry;
+  const { location, related, backoffChanges: changes } = retry;
   if (retry.unsupported?.backoff === true) return unknown(location, { reason: 'the library has no backoff option' });
   if (!seemsRemote(retry)) return unknown(location, { reason: 'cannot tell whether the retried call is remote' });
-  if (delay.kind === 'none')
-    return breaks(location, noDelayMessage(delay), messageData(retry), { related, changes, ...lowIfPerProcess(retry) });
+  const more = { changes, severity: severityOf(retry), ...lowIfPerProcess(retry) };
+  if (delay.kind === 'none') return breaks(location, noDelayMessage(delay), messageData(retry), { ...more, related });
   const { branch } = delay;
   const ms = delay.least === true ? undefined : delay.ms;
-  const severity = purpose === 'connection' || purpose === 'local-conflict' ? 'medium' : 'high';
-  const more = { changes, severity, ...lowIfPerProcess(retry) } as const;
   if (branch) {
     const data = { ...messageData(retry, ms), line: String(branch.start.line) };
     return breaks(location, 'branch', data, {
@@ -122,6 +120,14 @@ function judgeFlat(retry: RetryConstruct, delay: FlatDelay): SiteVerdict<Message
     });
   }
   return breaks(location, retry.jitter.kind === 'yes' ? 'random' : 'constant', messageData(retry, ms), { ...more, related });
+}
+
+/** Up to this many attempts, the limit itself keeps the extra load moderate. */
+const FEW_ATTEMPTS = 4;
+
+function severityOf({ attempts, delay, purpose }: RetryConstruct): 'medium' | 'high' {
+  if (attempts.kind === 'finite' && (attempts.count ?? Infinity) <= FEW_ATTEMPTS) return 'medium';
+  return delay.kind === 'constant' && (purpose === 'connection' || purpose === 'local-conflict') ? 'medium' : 'high';
 }
 
 /**

@@ -56,6 +56,11 @@ describe('require-backoff: what breaks', () => {
     expect(judgement.message).toContain("Use backoff: { type: 'exponential', delay: 1000 }.");
   });
 
+  it.each([{ kind: 'none' }, { kind: 'constant', ms: 500 }] as const)('is medium for at most four attempts: $kind', (delay) => {
+    const severities = [3, 4, 5].map((count) => judge({ delay, jitter: { kind: 'no' }, attempts: times(count) }).severity);
+    expect(severities).toEqual(['medium', 'medium', 'high']);
+  });
+
   it('is low for a connection, unless it is a busy loop', () => {
     expect(judge({ purpose: 'connection', delay: { kind: 'constant', ms: 500 } }).severity).toBe('low');
     expect(judge({ purpose: 'connection', attempts: { kind: 'endless' }, delay: { kind: 'none' } }).severity).toBe('high');

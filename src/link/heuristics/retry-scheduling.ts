@@ -6,6 +6,7 @@ export const FAILURE_EVENT = heuristic(
   ['error', 'close', 'connect_error'],
   ['message'],
 );
+export const DISCONNECTED_STATUS = heuristic(/^(?:closed?|disconnect(?:ed)?)$/i, ['close', 'DISCONNECTED'], ['failed', 'open']);
 export const OPEN_STREAM_METHOD = heuristic(/^(?:subscribe|stream|watch|listen|onSnapshot)/, ['subscribe', 'watch'], ['unsubscribe']);
 export const DISCONNECT_HANDLER = heuristic(/^on(?:close|disconnect(?:ed)?|connectionLost)$/i, ['onClose', 'onDisconnected'], ['onOpen']);
 export const OBSERVER_ERROR_PARAMETER = heuristic(/^(err|error)$/, ['error', 'err'], ['e']);

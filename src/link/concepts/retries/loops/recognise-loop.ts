@@ -5,10 +5,12 @@
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { callsInBlock } from '../../../ir/calls.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
+import { nodesIn } from '../../../ir/nodes.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { withLimitsAttributedTo } from '../../../query/truncation.ts';
+import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { promptsUser } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
@@ -89,10 +91,22 @@ function samenessAfterFailure(
 }
 
 /** A function that cannot await gets no network response between iterations, unless it makes a known blocking call. */
-function isSynchronousAndLocal(program: Program, { loop: { unit, function: id }, paths, retriedCalls }: LoopCandidate): boolean {
-  const fn = unit.facts.functions[id];
-  const canAwait = fn === undefined || fn.async || fn.generator || fn.kind === 'module';
+function isSynchronousAndLocal(program: Program, candidate: LoopCandidate): boolean {
+  const { loop, paths, retriedCalls } = candidate;
+  const { unit } = loop;
+  const fn = unit.facts.functions[loop.function];
+  const canAwait = fn === undefined || fn.async || fn.kind === 'module' || (fn.generator && yieldsRetriedCall(program, candidate));
   return !canAwait && !paths.failurePaths.some(hasDelay) && retriedCalls.every((call) => reachOfCall(program, { unit, call }) !== 'remote');
+}
+
+/** A coroutine awaits with `yield send(order)`. A generator that only yields values, or delegates to itself, is an iterator. */
+function yieldsRetriedCall(program: Program, { loop: { unit, region, function: id }, retriedCalls }: LoopCandidate): boolean {
+  const isRecursive = (call: CallEvent): boolean =>
+    projectCallees(program, { unit, call }).some((fn) => fn.unit === unit && fn.function === id);
+  const attempts = retriedCalls.filter((call) => !isRecursive(call));
+  return nodesIn([region])
+    .filter((node) => node.kind === 'yield')
+    .some(({ span, value }) => attempts.some((call) => contains(span, call.span) || sourceCallsOf(unit, value ?? -1).includes(call)));
 }
 
 function delaysOutsideInnerLoops({ loop: { unit, region }, paths }: LoopCandidate): boolean {

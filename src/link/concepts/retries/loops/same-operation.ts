@@ -55,7 +55,7 @@ export type Sameness = 'same' | 'counter' | 'differs';
 type Classify = (id: ValueId) => Sameness;
 
 /** Methods that return another element at each call. */
-const CONSUMING_METHODS: ReadonlySet<unknown> = new Set(['shift', 'pop', 'next', 'dequeue', 'splice', 'take']);
+export const CONSUMING_METHODS: ReadonlySet<unknown> = new Set(['shift', 'pop', 'next', 'dequeue', 'splice', 'take']);
 
 export function operationSameness(program: Program, code: RepeatedCode, calls: readonly CallEvent[]): Sameness {
   const inputs = calls

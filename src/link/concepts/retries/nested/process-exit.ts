@@ -2,17 +2,15 @@
  * Recognises a retry that ends the process when it gives up: `catch { if (attempt === max) process.exit(1); }`.
  * No outer retry sees its failure, so their attempts do not multiply.
  */
-import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { atomsOf } from '../../../ir/atoms.ts';
 import { functionBody, isInCatch } from '../../../ir/enclosing.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
 import type { FunctionValue } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
 import { truthOf } from '../../../values/operators.ts';
 import type { Program } from '../../../values/program.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
 import { ENTRY_PATH } from '../conditions/path.ts';
 import { isFailurePath } from '../loops/path-predicates.ts';
+import { endsProcess } from '../operations/ends-process.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker } from '../paths/walk-paths.ts';
 
@@ -40,20 +38,4 @@ export function exitsOnFailure(program: Program, fn: Pick<FunctionValue, 'unit' 
   walker.block(functionBody(unit, id), [ENTRY_PATH]);
 
   return exitCalls.flatMap((call) => walker.pathsToCall.get(call.id) ?? []).some(isFailurePath) && ![...walker.throws].some(isFailurePath);
-}
-
-/** `process.exit()`, or a project function that ends with it. */
-function endsProcess(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return (
-    isExitCall(program, unit, call) ||
-    callees(program, { unit, call }).some((callee) => {
-      if (callee.is !== 'function') return false;
-      const last = functionBody(callee.fn.unit, callee.fn.function).at(-1);
-      return last?.kind === 'call' && isExitCall(program, callee.fn.unit, last);
-    })
-  );
-}
-
-function isExitCall(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return callees(program, { unit, call }).some((callee) => callee.is === 'builtin' && callee.name === 'process.exit');
 }

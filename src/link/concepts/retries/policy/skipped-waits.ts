@@ -48,7 +48,12 @@ export function skipsWaitInitially({ program, iteration, scope }: RetryPaths, pa
 /** `if (options.delay) await sleep(options.delay)`, for a caller that passes no delay. Without the guard, a default may apply. */
 export function callerOmitsDelay({ program, scope }: RetryPaths, path: Path): boolean {
   const isUnset = (ref: Ref | undefined): boolean => ref !== undefined && program.evaluate(ref).is === 'undefined';
-  if (scope.frame === undefined || !testsOf(path).some(({ value, truth }) => truth && isUnset({ ...scope, id: value }))) return false;
+  const requiresUnsetValue = ({ value, truth }: Atom): boolean => {
+    // The guard requires the value that its other branch finds empty.
+    const id = valueFoundEmpty(scope.unit, { value, truth: !truth });
+    return id !== undefined && isUnset({ ...scope, id });
+  };
+  if (scope.frame === undefined || !testsOf(path).some(requiresUnsetValue)) return false;
   return path.waits.every((id) => {
     const waits = waitsOf(program, { ...scope, id });
     return waits.length > 0 && waits.every(({ duration }) => isUnset(duration));

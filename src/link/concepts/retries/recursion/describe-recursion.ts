@@ -23,6 +23,7 @@ import { hasFailureEvent, type Cycle } from './cycles.ts';
 import { reasonToDoubtImmediacy } from './immediate.ts';
 import type { Invocation } from './invocations.ts';
 import type { RecursiveRetry } from './recognise.ts';
+import { reconnectsOnStatus } from './reconnects.ts';
 
 export function describeRecursion(program: Program, retry: RecursiveRetry): RetryConstruct | undefined {
   const { unit, cycle, failurePaths, retriedCalls } = retry;
@@ -42,7 +43,8 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
 
   // A function that a busy flag keeps from running twice at once is taken to be a background task.
   const isBackgroundTask = isSingleFlight(program, unit, cycle.start);
-  const isLongLived = hasFailureEvent(cycle) || isBackgroundTask || isConnectFunction(unit, cycle.start);
+  const isLongLived =
+    hasFailureEvent(cycle) || isBackgroundTask || isConnectFunction(unit, cycle.start) || reconnectsOnStatus(program, retry);
   const purpose = isLongLived ? 'connection' : purposeOf(program, unit, retriedCalls, failurePaths);
   const retries = errorsRetried(program, unit, failurePaths);
   // A background task or a restart may resume where it stopped, so its side effects are not known to repeat.

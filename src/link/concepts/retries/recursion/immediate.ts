@@ -7,6 +7,7 @@ import { isConnectCall, isRestartFunction } from '../conditions/names.ts';
 import { hasWait } from '../delays/wait.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
+import { reconnectsOnStatus } from './reconnects.ts';
 
 /** The reason for doubt, or undefined if the retry is immediate. */
 export function reasonToDoubtImmediacy(program: Program, retry: RecursiveRetry, attempts: RetryConstruct['attempts']): string | undefined {
@@ -14,14 +15,18 @@ export function reasonToDoubtImmediacy(program: Program, retry: RecursiveRetry, 
   if (retriedCalls.some((call) => hasWait(program, { unit, id: call.result }))) return 'the retried call has its own delay';
   // The remaining doubts concern code that may not be a plain retry. A counter of attempts outweighs them.
   if (attempts.kind === 'finite' && attempts.by === 'count') return undefined;
-  if (hasFailureEvent(cycle) && listensAfterConnecting(unit, cycle)) return 'a failed connection attempt is not retried';
+  const isStatusReconnect = reconnectsOnStatus(program, retry);
+  if ((hasFailureEvent(cycle) || isStatusReconnect) && listensAfterConnecting(unit, cycle))
+    return 'a failed connection attempt is not retried';
   if (usesUnresolvedScheduler(unit, cycle)) return 'the next attempt is passed to a function that may delay it';
-  return passesThroughOtherFunctions(unit, cycle) ? 'the functions in the cycle may move on to other work' : undefined;
+  return !isStatusReconnect && passesThroughOtherFunctions(unit, cycle)
+    ? 'the functions in the cycle may move on to other work'
+    : undefined;
 }
 
 /** Matches `later(() => open(), ms)` after the failure, where it is unknown how `later` runs its callback. */
 function usesUnresolvedScheduler(unit: FileUnit, { chain, closing }: Cycle): boolean {
-  const failureIndex = chain.findLastIndex(({ trigger }) => trigger === 'failed-event' || trigger === 'rejected');
+  const failureIndex = chain.findLastIndex(({ trigger }) => trigger === 'failed-event' || trigger === 'rejected' || trigger === 'event');
   return (
     failureIndex >= 0 &&
     [...chain.slice(failureIndex + 1), closing].some(

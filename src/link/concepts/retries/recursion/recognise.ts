@@ -31,6 +31,8 @@ import { cyclesIn, encloses, isMutualRecursion, closingCallSpan, type Cycle } fr
 import { withoutDuplicates } from './duplicates.ts';
 import { isIndirectEventHandler, isRecoveryStepOfLoop, restartsAfterRepair, restartsRetryLoop } from './exemptions.ts';
 import { retryIntervalsIn } from './intervals.ts';
+import { localFunctionsAt } from './local-functions.ts';
+import { exitsIfReconnectFails, reconnectsOnStatus } from './reconnects.ts';
 import { defersStart, isBoundedByCount, isPeriodicWork, passesRetryCounter } from './success-cycles.ts';
 
 export interface FailureCycle {
@@ -46,8 +48,9 @@ export interface RecursiveRetry extends FailureCycle {
   readonly retriedCalls: readonly CallEvent[];
 }
 
-interface WalkedCycle extends FailureCycle {
+export interface WalkedCycle extends FailureCycle {
   readonly repeatsOnSuccess: boolean;
+  readonly successPaths: readonly Path[];
   /** The retry that the cycle is when considered alone. */
   readonly retry: RecursiveRetry | undefined;
 }
@@ -98,6 +101,16 @@ export function failureCyclesOfTimers(program: Program, unit: FileUnit): readonl
   });
 }
 
+/** Functions that call themselves after a success and a failure alike, and have no ordinary retry. */
+export function recursivePollsIn(program: Program, unit: FileUnit): readonly WalkedCycle[] {
+  const withRetry = new Set(recursiveRetries(program, unit).map(({ cycle }) => cycle.start));
+  return walkedCyclesIn(program, unit).filter(({ cycle: { start, chain, closing }, failurePaths, repeatsOnSuccess }) => {
+    const callsItself =
+      chain.length === 0 && closing.trigger === 'call' && localFunctionsAt(program, unit, closing.call?.callee).includes(start);
+    return callsItself && repeatsOnSuccess && failurePaths.length > 0 && !withRetry.has(start);
+  });
+}
+
 const walkedCyclesIn = defineQuery(
   (program: Program, unit: FileUnit): readonly WalkedCycle[] => {
     const walkCycle = createCycleWalker(program, unit);
@@ -107,7 +120,8 @@ const walkedCyclesIn = defineQuery(
         .filter((path) => !isExemptPath(program, unit, cycle, path));
       if (paths.length === 0) return [];
       const failurePaths = paths.filter(isFailurePath);
-      const repeatsOnSuccess = failurePaths.length < paths.length;
+      const successPaths = paths.filter((path) => !isFailurePath(path));
+      const repeatsOnSuccess = successPaths.length > 0;
       const isCandidate = failurePaths.length > 0 && (!repeatsOnSuccess || passesRetryCounter(unit, cycle, paths));
       // `withLimitsAttributedTo` and `inheritLimit` attribute an analysis limit to the one cycle that reached it.
       const retry = isCandidate
@@ -115,8 +129,9 @@ const walkedCyclesIn = defineQuery(
             recogniseCycle(program, unit, { cycle: inheritLimit(cycle), failurePaths }),
           )
         : undefined;
-      const lacksEvidence = retry !== undefined && isMutualRecursion(unit, cycle) && !countsAndDelays(program, retry);
-      return [{ cycle, failurePaths, repeatsOnSuccess, retry: lacksEvidence ? undefined : retry }];
+      const lacksEvidence =
+        retry !== undefined && isMutualRecursion(unit, cycle) && !countsAndDelays(program, retry) && !reconnectsOnStatus(program, retry);
+      return [{ cycle, failurePaths, successPaths, repeatsOnSuccess, retry: lacksEvidence ? undefined : retry }];
     });
   },
   { initial: [] },
@@ -128,6 +143,7 @@ function recogniseCycle(program: Program, unit: FileUnit, { cycle, failurePaths 
   if (hasPollingName(unit, cycle.start) && !allPathsBackOff(program, unit, failurePaths)) return undefined;
   if (isIndirectEventHandler(program, unit, cycle) || restartsRetryLoop(program, unit, cycle) || isRecoveryStepOfLoop(unit, cycle))
     return undefined;
+  if (exitsIfReconnectFails(program, unit, cycle)) return undefined;
   const retriedCalls = retriedCallsOfCycle(program, unit, { cycle, failurePaths });
   const candidate = { unit, cycle, failurePaths, iteration: cycleIteration(unit, cycle), retriedCalls };
   if (retriedCalls.length === 0 || !repeatsOperation(program, candidate)) return undefined;
@@ -135,7 +151,7 @@ function recogniseCycle(program: Program, unit: FileUnit, { cycle, failurePaths 
   if (promptsUser(program, unit, callsWithin(unit, cycle.start))) return undefined;
   const retry = withPreamble(candidate);
   const onlyStartsOver = cycle.closing.trigger === 'call' && restartsAfterRepair(program, retry) && !isBoundedByCount(program, retry);
-  return onlyStartsOver ? undefined : retry;
+  return onlyStartsOver && !reconnectsOnStatus(program, retry) ? undefined : retry;
 }
 
 /** The path cannot repeat, or it removes the cause of the failure so that the next call is a different request. */
