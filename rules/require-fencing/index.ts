@@ -140,13 +140,28 @@ function severityOf(unfenced: readonly SectionEffect[]): Severity {
   return unfenced.every(({ late }) => late === 'overwrite') ? 'medium' : 'high';
 }
 
+function severityUnder(lock: LockAcquisition, unfenced: readonly SectionEffect[]): Severity {
+  const movesMoney = unfenced.some(({ money, movesFunds }) => money === true || movesFunds === true);
+  return isRarelyLost(lock) && !movesMoney ? 'medium' : severityOf(unfenced);
+}
+
+const FIVE_MINUTES = 5 * 60_000;
+
+/** Only a long pause lets a second holder into a lease that is taken atomically, and is renewed or long. */
+function isRarelyLost(lock: LockAcquisition): boolean {
+  const { ttl, scope, section, nonAtomic, ineffectiveRenewal } = lock;
+  if (nonAtomic === true || isConnectionBound(scope)) return false;
+  const isRenewed = (lock.extends || section.lasts?.extended === true) && ineffectiveRenewal === undefined;
+  return isRenewed || (ttl.kind === 'finite' && (ttl.ms ?? ttl.shortestMs ?? 0) >= FIVE_MINUTES);
+}
+
 function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly SectionEffect[]): SiteVerdict<MessageId> {
   return breaks(
     lock.location,
     isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced',
     { ...messageData(lock), effect: first.callee },
     {
-      severity: severityOf([first, ...others]),
+      severity: severityUnder(lock, [first, ...others]),
       related: [first, ...others].map(({ location, callee }) => ({ location, message: `${callee} is not fenced` })).concat(lock.related),
       ...(lock.purpose === 'leadership' && { yieldsTo: { rules: ['no-homegrown-leader-election'], at: [lock.location] } }),
     },

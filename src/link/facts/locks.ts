@@ -23,6 +23,8 @@ export interface LockAcquisition {
     | {
         readonly kind: 'finite';
         readonly ms?: number;
+        /** Without `ms`: the shortest of several lengths, the default of a setting, or a number without a unit read as milliseconds. */
+        readonly shortestMs?: number;
         /** The next holder compares a stored time with its own clock. */ readonly byLocalClock?: true;
       }
     | { readonly kind: 'none'; readonly why?: string; /** A second command sets one. */ readonly later?: boolean }
@@ -40,6 +42,8 @@ export interface LockAcquisition {
       }
     | { readonly kind: 'never' | 'other-connection' }
     | Unknown;
+  /** It is checked and taken in separate steps, so two processes can hold it however long the lease is. */
+  readonly nonAtomic?: true;
   readonly extends: boolean;
   /** Its only renewal cannot keep the lease alive: where that is, and why. */
   readonly ineffectiveRenewal?: Related;
@@ -110,6 +114,8 @@ export interface SectionEffect {
   readonly late: LateOutcome;
   /** A duplicate moves money. */
   readonly money?: true;
+  /** It makes a payment or writes a balance, whatever its late outcome. */
+  readonly movesFunds?: true;
   /**
    * What rejects it when the lease has run out; 'earlier-check': it follows a write that stops a late holder.
    * 'signal-checked' rejects nothing: the holder only looked at its lock first.

@@ -64,6 +64,12 @@ export const SHARED_LOCK_NAME = heuristic(
   ['distributedLock', 'redis_mutex'],
   ['postgresLock'],
 );
+/** Excludes `lockManager`, the name of the in-process Web Locks API, and `advisoryLockService`, whose locks end with a session. */
+export const LOCK_SERVICE = heuristic(
+  /^[_#]?(lock(s|ing)?|leases?)_?(service|server|client)$/i,
+  ['lockService', 'leaseClient'],
+  ['lockManager', 'blockService'],
+);
 export const LOCK_KEY_OPTION = heuristic(/^(key|name|resource|lock(Key|Name))$/, ['key', 'lockName'], ['ttl']);
 export const KEY_SUFFIX = heuristic(/key\b/i, ['orderKey'], ['keyboard']);
 export const CHECK_STEP = heuristic(/^(get|has|exists|ttl|is|check)([A-Z]\w*)?$/, ['get', 'isLocked'], ['issue']);

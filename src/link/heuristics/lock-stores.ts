@@ -32,6 +32,7 @@ export const CACHE_DELETE = heuristic(
   ['del', 'removeItem'],
   ['deleteUser'],
 );
+export const HASH_FIELD_DELETE = heuristic(/^hdel(Async)?$/i, ['hdel', 'hDel'], ['del']);
 export const HASH_COMMAND = heuristic(/^h|fields?$/i, ['hdel', 'deleteField'], ['del']);
 export const WATCH_CALL = heuristic(/watch$/i, ['watch'], ['watcher']);
 export const SCRIPT_DELETES_KEY = heuristic(/['"](del|unlink)['"]/i, ['call("del")'], ['call("hdel")']);

@@ -11,6 +11,7 @@ import { hasOptionalNx } from './lock-usage.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { acquiredHere, describeCall, type Ttl } from './model/site-fields.ts';
 import { releasePathsOf, unlessTruncated } from './paths/release-paths.ts';
+import { isNonAtomic } from './primitives/atomicity.ts';
 import { renewsItself, ttlOf } from './primitives/ttl.ts';
 import { lockPurposeOf, withUnknownPurpose } from './purpose.ts';
 import { sectionOfUnknownCallers } from './section/caller-section.ts';
@@ -50,6 +51,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     ...(facts.ownerChecked && primitive.isLibraryPresumed !== true && { ownerChecked: true }),
     ttl,
     release: unlessTruncated(program, ref, primitive, release),
+    ...(isNonAtomic(program, primitive) && { nonAtomic: true }),
     extends: renewsItself(program, primitive) || isRenewedByWrapper(acquisition) || timerRenewal === 'yes',
     ...(renewalFault !== undefined && { ineffectiveRenewal: renewalFault }),
     ...(purpose === 'leadership' && isOnPool(program, primitive) && { pooled: true }),

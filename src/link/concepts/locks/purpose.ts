@@ -31,7 +31,8 @@ export function lockPurposeOf(
 /** Weakens a site whose purpose is unknown: its section has no known end, and a missing TTL may be intended. */
 export function withUnknownPurpose(lock: LockAcquisition, primitive: Primitive): LockAcquisition {
   const unknownTtl: Ttl = { kind: 'unknown', reason: 'no release was found, so it may be a permanent claim' };
-  const ttl = mayBePermanentClaim(primitive, lock.ttl) ? unknownTtl : lock.ttl;
+  const isMeantToExpire = lock.ttl.kind === 'none' && lock.ttl.later === true;
+  const ttl = mayBePermanentClaim(primitive, lock.ttl) && !isMeantToExpire ? unknownTtl : lock.ttl;
   return { ...lock, purposeUnknown: true, ttl, section: { ...lock.section, open: true } };
 }
 

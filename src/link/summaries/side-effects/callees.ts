@@ -23,14 +23,16 @@ export function effectCallees(program: Program, ref: CallRef): readonly Callee[]
 /**
  * An awaited, unresolved call, by its verb: `storage.readFile(name)`, `db.update(row)`, `ledgerApi.transfer(sum)`.
  * Use it only where the context shows that a shared resource is meant, as under a lock. It never proves a call harmless.
+ * With `blocking`, the code calls remote services synchronously, so the call need not be awaited.
  */
 export function operationByVerb(
   program: Program,
   ref: CallRef,
   callee: Callee,
   reads: readonly Access[] = [],
+  { blocking = false } = {},
 ): OperationCallee | undefined {
-  if (ref.call.construct || !isUnresolvedCallee(callee) || !isTreatedAsPromise(program, ref, false)) return undefined;
+  if (ref.call.construct || !isUnresolvedCallee(callee) || !(blocking || isTreatedAsPromise(program, ref, false))) return undefined;
   const name = calledName(ref.unit, ref.call) ?? '';
   const request = remoteByName(ref, callee);
   const isRequest = request !== undefined && request.library !== unseenStore;

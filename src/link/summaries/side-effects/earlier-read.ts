@@ -57,12 +57,14 @@ function comparedValues({ ref: { unit, call, frame }, assignments }: Access): re
 /** The read of the written resource that one value is computed from. */
 export function readBehind(program: Program, write: Access, start: Ref): EarlierRead {
   const reads: Access[] = [];
+  // An unresolved store that is written synchronously is read that way too.
+  const blocking = write.callee.library === unseenStore && write.ref.call.used === 'dropped';
   const { truncated } = flowsFromRef(start, {
     edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'array', 'member', 'element', 'rest'],
     matches: (value, ref) => {
       reads.push(
         ...callsProducing(program, value, ref)
-          .flatMap((call) => readsAt(program, call))
+          .flatMap((call) => readsAt(program, call, blocking))
           .filter((read) => sharesResource(read, write)),
       );
       return reads.length > 0;
@@ -77,10 +79,10 @@ export function readBehind(program: Program, write: Access, start: Ref): Earlier
   return reads[0] ?? (truncated ? 'unknown' : 'none');
 }
 
-function readsAt(program: Program, ref: CallRef): readonly Access[] {
+function readsAt(program: Program, ref: CallRef, blocking = false): readonly Access[] {
   return effectCallees(program, ref)
     .flatMap((found) => {
-      const callee = operationByVerb(program, ref, found) ?? found;
+      const callee = operationByVerb(program, ref, found, [], { blocking }) ?? found;
       const isRemote = callee.is === 'operation' && callee.operation.is === 'remote-call' && !TTL_COMMAND.test(callee.name);
       return isRemote ? accessOf(program, ref, callee) : [];
     })

@@ -1,8 +1,8 @@
 /** What does a function do with the result of an acquiring call: ignore it, use it or return it? */
-import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom, forwardSlice } from '../../../dataflow/index.ts';
 import { ACQUIRE_STEP } from '../../../heuristics/lock-names.ts';
-import { functionBody } from '../../../ir/enclosing.ts';
+import { enclosing, functionBody } from '../../../ir/enclosing.ts';
 import { exitsOf } from '../../../ir/exits.ts';
 import { isLiteral } from '../../../ir/literals.ts';
 import { awaitsOf } from '../../../ir/lookups.ts';
@@ -45,19 +45,26 @@ export function returnsOutcome(unit: FileUnit, acquire: CallEvent): boolean {
   return returnedValues(unit, acquire.function).some((id) => dependsOnResult(unit, id, acquire)) || returnsTrueOrFalse(unit, acquire);
 }
 
-/** `if (!acquired) return false; return true;`, with no other work after the acquisition. */
+/** `if (!acquired) return false; return true;`, with no other work while the lock is held. */
 function returnsTrueOrFalse(unit: FileUnit, acquire: CallEvent): boolean {
   const [branch, next] = functionBody(unit, acquire.function).filter(
-    ({ kind, span }) => (kind === 'branch' || kind === 'return') && span[1] > acquire.span[1],
+    (node) => (node.kind === 'return' || (node.kind === 'branch' && node.form === 'if')) && node.span[1] > acquire.span[1],
   );
-  if (branch?.kind !== 'branch' || !dependsOnResult(unit, branch.test, acquire) || awaitsWorkAfter(unit, acquire)) return false;
+  if (branch?.kind !== 'branch' || !dependsOnResult(unit, branch.test, acquire)) return false;
+  const refusal = [branch.then, branch.else].find((block) => returnsLiteral(unit, block.at(-1), false));
+  if (awaitsWorkAfter(unit, acquire, refusal)) return false;
   const exits = [branch.then.at(-1), branch.else.at(-1) ?? next];
-  return [true, false].every((truth) => exits.some((exit) => exit?.kind === 'return' && isLiteral(unit, exit.value ?? -1, truth)));
+  return [true, false].every((truth) => exits.some((exit) => returnsLiteral(unit, exit, truth)));
+}
+
+function returnsLiteral(unit: FileUnit, node: Block[number] | undefined, value: boolean): boolean {
+  return node?.kind === 'return' && isLiteral(unit, node.value ?? -1, value);
 }
 
 /** Whether the function goes on to wait for a call that, unlike `sleep` or `expire`, is no part of acquiring the lock. */
-export function awaitsWorkAfter(unit: FileUnit, acquire: CallEvent): boolean {
+export function awaitsWorkAfter(unit: FileUnit, acquire: CallEvent, ignored?: Block): boolean {
   return callsAfter(unit, acquire).some((call) => {
+    if (ignored !== undefined && enclosing(unit, call).some(({ block }) => block === ignored)) return false;
     const mayBeAwaited = call.used !== 'kept' && call.used !== 'dropped' && !call.construct;
     return call.function === acquire.function && mayBeAwaited && !ACQUIRE_STEP.test(callName(unit, call));
   });

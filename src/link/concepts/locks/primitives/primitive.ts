@@ -18,7 +18,7 @@ import { usesOutcome } from '../model/results.ts';
 import { argumentRefs, firstArgumentText } from '../model/syntax.ts';
 import { leaseAcquiredBy, ROW_LEASE_FACTS } from '../rows/leases.ts';
 import { rowStatementAt } from '../rows/statements.ts';
-import { isOnPool, pooledQueryBehind } from '../stores/pools.ts';
+import { isOnPool, pooledQueriesBehind } from '../stores/pools.ts';
 import { rawSetNx } from '../stores/raw-commands.ts';
 import { ttlSentBy } from '../stores/stored-expiry.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
@@ -104,11 +104,12 @@ function connectionOfQuery(program: Program, { ref, library, receiver }: CallFie
 function fromWrappedSql(program: Program, ref: CallRef): Primitive | undefined {
   const sql = firstArgumentText(ref.unit, ref.call);
   const lock = sql === '' ? undefined : sqlLocks.find(({ facts, pattern }) => facts.scope === 'session' && pattern.test(sql));
-  const query = lock && pooledQueryBehind(program, ref);
-  if (lock === undefined || query === undefined) return undefined;
-  const { library, operation, on } = query.callee;
-  const primitive = { ref, library, operation, receiver: on, facts: lock.facts };
-  return isOnPool(program, { ...primitive, ref: query.ref }) ? primitive : undefined;
+  if (lock === undefined) return undefined;
+  const queries = pooledQueriesBehind(program, ref).map(({ ref: query, callee: { library, operation, on } }): Primitive => {
+    return { ref: query, library, operation, receiver: on, facts: lock.facts };
+  });
+  const [first] = queries;
+  return first !== undefined && queries.every((query) => isOnPool(program, query)) ? { ...first, ref } : undefined;
 }
 
 /** Tries the forms that the catalog does not describe: a script, a raw command, set-if-absent, a counter and a lock helper. */

@@ -43,5 +43,6 @@ export function ttlFromArgument(program: Program, arg: TtlArgument | undefined):
   const inSeconds = arg.names.some((name) => SECONDS_SUFFIX.test(name) && !MILLISECONDS_SUFFIX.test(name));
   const ttl = ttlFromValue(value, inSeconds ? 's' : 'ms');
   if (ttl.kind !== 'finite') return isEndlessTtl(value) ? ttl : UNRESOLVED_TTL;
-  return inSeconds || arg.names.some((name) => MILLISECONDS_SUFFIX.test(name)) ? ttl : { kind: 'finite' };
+  const hasUnit = inSeconds || arg.names.some((name) => MILLISECONDS_SUFFIX.test(name));
+  return hasUnit || ttl.ms === undefined ? ttl : { kind: 'finite', shortestMs: ttl.ms };
 }

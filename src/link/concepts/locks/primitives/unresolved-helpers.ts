@@ -11,6 +11,7 @@ import {
   LOCK_KEY_OPTION,
   LOCK_METHOD,
   LOCK_OBJECT_METHOD,
+  LOCK_SERVICE,
   NON_EXCLUSIVE_RESOURCE,
   PLAIN_ACQUIRE_METHOD,
   POOL_OR_LIMITER,
@@ -101,7 +102,7 @@ function isLeaseDuration(program: Program, ref: CallRef, duration: TtlArgument, 
 }
 
 /**
- * Accepts a name such as `redisLock`, or a package's `if (await locks.acquire(key))` with `await locks.release(key)`.
+ * Accepts a name such as `redisLock` or `lockService`, or a package's `if (await locks.acquire(key))` with `await locks.release(key)`.
  * An in-process mutex would wait instead of reporting failure, and would release synchronously.
  */
 function isDistributedWithoutTtl(program: Program, ref: CallRef): boolean {
@@ -109,6 +110,7 @@ function isDistributedWithoutTtl(program: Program, ref: CallRef): boolean {
   if (!hasLockName(ref) || call.arguments.length === 0) return false;
   const receiverAndMethod = namesInChain(unit, call.callee).slice(-2);
   if (receiverAndMethod.some((word) => SHARED_LOCK_NAME.test(word))) return true;
+  if (receiverAndMethod.some((word) => LOCK_SERVICE.test(word)) && isFollowedByRelease(ref)) return true;
   if (call.used !== 'awaited' || !usesOutcome(program, ref) || !callees(program, ref).every(({ is }) => is === 'external')) return false;
   return callsNamed(unit, ['release']).some(
     (release) =>

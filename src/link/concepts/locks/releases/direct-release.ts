@@ -61,7 +61,7 @@ function closesConnection(program: Program, { unit, call }: CallRef, { receiver 
 function releasesPresumedLock(program: Program, ref: CallRef, primitive: Primitive): boolean {
   const script = scriptAt(program, ref)?.text;
   const deletes = script === undefined ? isPresumedDelete(program, ref) : SCRIPT_DELETES_KEY.test(script);
-  if (!deletes || isInGenericDelete(ref, primitive)) return false;
+  if (!deletes || isInGenericDelete(program, ref, primitive)) return false;
   const isHolderOrCleanup =
     shareTopLevelFunction(ref.unit, primitive.ref.call, ref.call) ||
     allEnclosingFunctionNames(ref).some((name) => hasLockingWord(name) || CLEANUP_FUNCTION.test(name));
@@ -71,7 +71,7 @@ function releasesPresumedLock(program: Program, ref: CallRef, primitive: Primiti
 function releasesByLibrary(program: Program, ref: CallRef, callee: OperationCallee, primitive: Primitive): boolean {
   const { library, row, isAcquiredByScript } = primitive;
   if (callee.operation.is === 'unlock') return callee.library === library && unlocksSameLock(program, ref, callee, primitive);
-  const mayRelease = isReleaseCommand(program, ref, callee, primitive) && !isInGenericDelete(ref, primitive);
+  const mayRelease = isReleaseCommand(program, ref, callee, primitive) && !isInGenericDelete(program, ref, primitive);
   if (mayRelease && (passesLockKey(ref, primitive) || isInCounterpartMethod(program, ref, primitive))) return true;
   if (row !== undefined) return releasesRow(program, ref, row) && isInLockScope(ref, primitive);
   return isAcquiredByScript === true && releaseScript(program, ref) !== undefined && passesLockKey(ref, primitive);

@@ -3,12 +3,19 @@
  * from the acquisition, the more evidence it needs.
  */
 import type { ValueId } from '../../../../extract/file-facts.ts';
-import { hasLockingWord, LOCK_KEY, mentionsDoneMarker, mentionsInProgress, lockSubjectOf } from '../../../heuristics/lock-names.ts';
+import { madeOf } from '../../../dataflow/made-of.ts';
+import {
+  hasLockingWord,
+  LOCK_KEY,
+  mentionsDoneMarker,
+  mentionsInProgress,
+  mentionsLock,
+  lockSubjectOf,
+} from '../../../heuristics/lock-names.ts';
 import { GENERIC_CACHE_METHOD, isDeleteName, RELEASE_WORD } from '../../../heuristics/lock-releases.ts';
 import { CACHE_RECEIVER } from '../../../heuristics/lock-stores.ts';
-import { argumentIds } from '../../../ir/calls.ts';
 import { classAround, enclosingClassName } from '../../../ir/class-around.ts';
-import { functionName } from '../../../ir/functions.ts';
+import { functionName, parameterIds } from '../../../ir/functions.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { sameKey, isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -21,17 +28,17 @@ import { isUnconditionalRelease } from '../model/keys.ts';
 import { functionChain, shareTopLevelFunction, topLevelFunction } from '../model/position.ts';
 import { returnsOutcome } from '../model/results.ts';
 import { elementsOrSelf, firstArgumentId } from '../model/syntax.ts';
-import { isGenericDeleteName } from '../stores/deletions.ts';
+import { isGenericDeleteName, keyArguments } from '../stores/deletions.ts';
 
 const KEY_OPTIONS = new Set(['keys', 'key', 'acquire', 'release']);
 
 /** Whether an argument of the call is the lock's key. */
 export function passesLockKey(ref: CallRef, primitive: Primitive): boolean {
-  const { unit, call } = ref;
+  const { unit } = ref;
   if (primitive.key?.unit !== unit) return false;
   const lockKeys = keysIn(unit, primitive.key.id);
-  return argumentIds(call)
-    .flatMap((id) => keysIn(unit, id))
+  return keyArguments(ref)
+    .flatMap(({ id }) => keysIn(unit, id))
     .some((key) => lockKeys.some((lockKey) => keysMatch(ref, primitive, key, lockKey)));
 }
 
@@ -89,13 +96,23 @@ export function isInCounterpartMethod(program: Program, { unit, call }: CallRef,
 }
 
 /** `del(key) { return this.client.del(key); }` beside `acquireLock(key)`. Only its callers know whether the key is a lock. */
-export function isInGenericDelete(ref: CallRef, { ref: acquire }: Primitive): boolean {
+export function isInGenericDelete(program: Program, ref: CallRef, { ref: acquire }: Primitive): boolean {
   const { unit, call } = ref;
   const key = unit.facts.values[firstArgumentId(call)];
-  if (key?.kind !== 'parameter' || key.function !== call.function || shareTopLevelFunction(unit, acquire.call, call)) return false;
+  if (shareTopLevelFunction(unit, acquire.call, call)) return false;
   const name = functionName(unit, call.function);
   const isLockCode = [...allEnclosingFunctionNames(ref), enclosingClassName(unit, call.function)].some(hasLockingWord);
+  const isBesideLockMethod = !isLockCode && allEnclosingFunctionNames(acquire).some(hasLockingWord);
+  if (isBesideLockMethod && isGenericDeleteName(name) && deletesAnyKey(program, ref)) return true;
+  if (key?.kind !== 'parameter' || key.function !== call.function) return false;
   return (GENERIC_CACHE_METHOD.test(name) && !isLockCode) || isNamedForOtherData(name, acquire);
+}
+
+/** `del(this.prefixed(name))`: the caller chooses the key, and the prefix does not mention a lock. */
+function deletesAnyKey(program: Program, { unit, call }: CallRef): boolean {
+  const id = firstArgumentId(call);
+  const parameters = parameterIds(unit, call.function);
+  return madeOf(unit, [id]).some((part) => parameters.includes(part)) && !mentionsLock(keyText(program, { unit, id }).words);
 }
 
 /** `deleteCachedPage(key)` beside `acquire(key)`. */

@@ -1,18 +1,20 @@
 /** Where in the acquiring file is a lock released, and does each release check the owner? */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { madeOf } from '../../../dataflow/made-of.ts';
-import { ADMINISTRATIVE_RELEASE } from '../../../heuristics/lock-releases.ts';
+import { ADMINISTRATIVE_RELEASE, OWNER_VALUE } from '../../../heuristics/lock-releases.ts';
 import { DEL_METHOD } from '../../../heuristics/lock-stores.ts';
 import { callsWithin } from '../../../ir/calls.ts';
-import { conditionsUpTo } from '../../../ir/guards.ts';
+import { conditionsUpTo, guardsUpTo } from '../../../ir/guards.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LockRelease } from '../../../program-facts.ts';
-import type { CallRef } from '../../../values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import { libraryRef } from '../../../values/effect.ts';
+import { truthOf } from '../../../values/operators.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, wordOf } from '../../../values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
+import { framesBinding } from '../model/caller-frames.ts';
 import { endsBefore } from '../model/position.ts';
 import { acquiredHere, describeCall, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
@@ -35,7 +37,9 @@ export function releasesInFile(program: Program, acquire: CallRef, acquisition: 
   const deletes = lockDeletionsInFile(program, acquire, acquisition)
     .filter(({ site }) => !releases.some(({ call }) => call === site.call))
     .map((deletion) => ({ call: deletion.site.call, owner: ownerCheckOfDeletion(program, deletion) }));
-  return [...releases, ...deletes].filter(({ call }) => !isFallbackForScript(acquire.unit, call));
+  return [...releases, ...deletes].filter(
+    ({ call }) => !isFallbackForScript(acquire.unit, call) && !isUnusedFallback(program, acquire.unit, call),
+  );
 }
 
 export function releaseSite(program: Program, unit: FileUnit, { call, owner }: Release, primitive: Primitive): LockRelease {
@@ -92,4 +96,21 @@ function isFallbackForScript(unit: FileUnit, call: CallEvent): boolean {
   if (!DEL_METHOD.test(callName(unit, call)) || !unit.index.callsNamed.has('eval')) return false;
   const isFeatureTest = (id: ValueId): boolean => wordOf(unit, id) === 'eval' && !unit.facts.calls.some(({ callee }) => callee === id);
   return conditionsUpTo(unit, call, call.function).some(({ test }) => test !== undefined && madeOf(unit, [test]).some(isFeatureTest));
+}
+
+/** The `del` in `if (owner) return compareAndDelete(key, owner); return del(key);`, if every caller passes an owner. */
+export function isUnusedFallback(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return guardsUpTo(unit, call, call.function).some(({ test, wanted }) => {
+    const value = unit.facts.values[test];
+    const [id, runsIfTrue] = value?.kind === 'unary' && value.operator === '!' ? [value.operand, !wanted] : [test, wanted];
+    if (runsIfTrue || !OWNER_VALUE.test(wordOf(unit, id) ?? '')) return false;
+    return framesBinding(program, { unit, id }).every(
+      (frame) => frame !== undefined && isOwnerGiven(program.evaluate({ unit, id, frame })),
+    );
+  });
+}
+
+/** `null` beside a token is the result of a refused acquisition, after which nothing is released. */
+function isOwnerGiven(owner: Abstract): boolean {
+  return truthOf(owner) !== false && possibleValuesOf(owner).every(({ is }) => is !== 'undefined' && is !== 'parameter');
 }

@@ -6,6 +6,7 @@ import { presumedRemote } from '../../../summaries/presumed.ts';
 import { operationByVerb } from '../../../summaries/side-effects/callees.ts';
 import { queryHelperOperation } from '../../../summaries/side-effects/query-wrappers.ts';
 import { isUnresolvedCallee, unseenStore } from '../../../summaries/unresolved-clients.ts';
+import { isTreatedAsPromise } from '../../../summaries/unresolved-waits.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';
 import { isAbstractStub } from '../../../values/class-members.ts';
@@ -33,17 +34,28 @@ export function resolveInSection(visit: Visit, ref: CallRef): { readonly ref: Ca
 /** Treats an unresolved `this.orders.save(order)` as a remote call. A database counts only under a lease: its connection is unknown. */
 function presumedOperation(visit: Visit, ref: CallRef, callee: Callee): Callee | undefined {
   const byClient = presumedRemote(visit.program, ref, callee);
-  const operation = byClient ?? operationByVerb(visit.program, ref, callee, visit.reads) ?? writeWithToken(visit, ref, callee);
+  const operation =
+    byClient ??
+    operationByVerb(visit.program, ref, callee, visit.reads, { blocking: isBlockingStyle(visit, ref) }) ??
+    writeWithToken(visit, ref, callee);
   // A verb can show that a call writes, but not that it does nothing else.
   if (byClient === undefined && operation !== undefined) visit.complete = false;
   return operation?.library.category === 'database' && visit.primitive.facts.scope !== 'lease' ? undefined : operation;
+}
+
+/** After `const lock = lockService.acquireLock(name)` with no `await`, the holder's calls of a store are synchronous too. */
+function isBlockingStyle({ program, primitive }: Visit, { unit, call }: CallRef): boolean {
+  const { ref: acquire, unresolvedHelper } = primitive;
+  if (unresolvedHelper === undefined || unit !== acquire.unit || call.function !== acquire.call.function) return false;
+  return receiverOf(unit, call) !== undefined && acquire.call.used === 'kept' && !isTreatedAsPromise(program, acquire, false);
 }
 
 /** `await ledger.append(entry, token)` is a write, whatever its verb. */
 function writeWithToken(visit: Visit, ref: CallRef, callee: Callee): OperationCallee | undefined {
   const { unit, call } = ref;
   const name = callName(unit, call);
-  const isMethodOfStore = isUnresolvedCallee(callee) && receiverOf(unit, call) !== undefined && call.used === 'awaited';
+  const isWaitedFor = call.used === 'awaited' || isBlockingStyle(visit, ref);
+  const isMethodOfStore = isUnresolvedCallee(callee) && receiverOf(unit, call) !== undefined && isWaitedFor;
   if (!isMethodOfStore || mentionsLock(calleeName(unit, call)) || LOCK_CHECK_METHOD.test(name) || !passesIssuedToken(visit, ref))
     return undefined;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'unknown' }, library: unseenStore, name };

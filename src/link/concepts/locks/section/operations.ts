@@ -10,6 +10,7 @@ import { scriptAt, scriptEffect, type Script } from '../../../summaries/scripts.
 import { testsOwner } from '../../../summaries/side-effects/guard.ts';
 import { keyText } from '../../../summaries/side-effects/key-text.ts';
 import { involvesMoney, sideEffectOf, type SideEffect } from '../../../summaries/side-effects/side-effect.ts';
+import { valueMovedBy } from '../../../summaries/side-effects/value-movement.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import { calleeName } from '../../../values/name.ts';
@@ -117,7 +118,13 @@ function describeWrite(visit: Visit, write: SideEffect): SectionEffect {
     ...(late === 'lost-update' && { undoesNewer: true }),
     ...(operation === 'delete' && { deletes: true }),
     ...(late === 'duplicate' && involvesMoney(program, write) && { money: true }),
+    ...(movesFunds(program, write) && { movesFunds: true }),
   };
+}
+
+function movesFunds(program: Program, write: SideEffect): boolean {
+  const value = valueMovedBy(program, write);
+  return value === 'money' || value === 'balance';
 }
 
 /** The effect is 'write' only if a duplicate is known to do harm. */

@@ -8,7 +8,7 @@ import {
   MAY_LEAD_TO_DELETE,
   OWNER_PARAMETER,
 } from '../../../heuristics/lock-releases.ts';
-import { CACHE_DELETE, DEL_OR_HDEL, DELETING_COMMAND, SCRIPT_DELETES } from '../../../heuristics/lock-stores.ts';
+import { CACHE_DELETE, DEL_OR_HDEL, DELETING_COMMAND, HASH_FIELD_DELETE, SCRIPT_DELETES } from '../../../heuristics/lock-stores.ts';
 import { callsIncludingCallbacks, callsWithin } from '../../../ir/calls.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
 import { functionName, parameterIds } from '../../../ir/functions.ts';
@@ -19,7 +19,7 @@ import { endsInCallback } from '../../../summaries/continuation.ts';
 import { registersCallback } from '../../../summaries/run-now.ts';
 import { scriptAt } from '../../../summaries/scripts.ts';
 import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.ts';
-import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
+import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
 import { frameOfCall } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
@@ -95,9 +95,14 @@ function directDeletion(program: Program, ref: CallRef, callee: Callee): readonl
   const script = isDelete ? undefined : scriptAt(program, ref);
   const isDeletingScript = script !== undefined && SCRIPT_DELETES.test(script.text);
   if ((!isDelete && !isDeletingScript) || !mayRunInFrame(program, ref)) return [];
-  const keys = (script?.keys ?? argumentRefs(ref)).map((key) => keyText(program, key));
+  const keys = (script?.keys ?? keyArguments(ref)).map((key) => keyText(program, key));
   const owner = optionalOwner(program, ref);
   return [{ command: ref, site: ref, keys, mayCheckOwner: isDeletingScript || owner === 'passed', ownerOmitted: owner === 'omitted' }];
+}
+
+/** The arguments that may be keys. In `hdel(key, field)`, only the first is one. */
+export function keyArguments(ref: CallRef): readonly Ref[] {
+  return HASH_FIELD_DELETE.test(callName(ref.unit, ref.call)) ? argumentRefs(ref).slice(0, 1) : argumentRefs(ref);
 }
 
 /** For the `del` in `if (token) compareAndDelete(key, token); else del(key);`, says whether the caller passed the token. */

@@ -2,17 +2,20 @@
  * Is a session lock acquired on a connection pool? After `pool.query('SELECT pg_advisory_lock(1)')`, the unlock may be
  * sent on another connection, where it does nothing.
  */
-import type { ValueId } from '../../../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { comesFrom, search } from '../../../dataflow/index.ts';
 import { POOL_SIZE_OPTION } from '../../../heuristics/lock-stores.ts';
-import { reachOfCall, type ReachedCall } from '../../../summaries/reach.ts';
+import { callsIncludingCallbacks } from '../../../ir/calls.ts';
+import type { ReachedCall } from '../../../summaries/reach.ts';
 import type { CallRef, LibraryValue } from '../../../values/abstract.ts';
-import { callees, libraryCallees } from '../../../values/callee.ts';
+import { callees, libraryCallees, projectCallees } from '../../../values/callee.ts';
 import { fieldsOf } from '../../../values/fields.ts';
+import { frameOfCall } from '../../../values/frames.ts';
 import { creationOptions, optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf } from '../../../values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
+import { framesBinding } from '../model/caller-frames.ts';
 import { argumentRefs } from '../model/syntax.ts';
 
 /** A pool that is created in one of these kinds of function outlives any single call. */
@@ -73,12 +76,41 @@ function hasOneConnection(program: Program, { creation }: LibraryValue): boolean
   );
 }
 
-/** The query on a pool to which a project function passes its SQL: `store.exec('SELECT pg_advisory_lock(1)')`. */
-export function pooledQueryBehind(program: Program, ref: CallRef): ReachedCall | undefined {
-  const [query, ...others] = reachOfCall(program, ref).calls;
+/** The queries to which a project function passes its SQL, if all are sent to a pool: `store.exec('SELECT pg_advisory_lock(1)')`. */
+export function pooledQueriesBehind(program: Program, ref: CallRef): readonly ReachedCall[] {
+  const { unit, call } = ref;
   // An argument after the text and its values may select a connection.
-  if (query === undefined || others.length > 0 || ref.call.arguments.length > 2) return undefined;
+  if (call.arguments.length > 2) return [];
+  // A driver interface may have a pooled and a transactional implementation. The callers show which one is used.
+  const frames = framesBinding(program, { unit, id: receiverOf(unit, call) ?? -1 });
+  const queries = frames.map((frame) => onlyPooledQuery(program, { unit, call, frame: frame ?? ref.frame }));
+  return queries.every((query) => query !== undefined) ? queries : [];
+}
+
+function onlyPooledQuery(program: Program, start: CallRef): ReachedCall | undefined {
+  const [query, ...others] = callsInContext(program, start).flatMap((ref) =>
+    libraryCallees(program, ref).flatMap((callee) => (callee.operation.is === 'remote-call' ? [{ ref, callee }] : [])),
+  );
+  if (query === undefined || others.some(({ ref, callee }) => ref.call !== query.ref.call || callee.on?.kind !== query.callee.on?.kind))
+    return undefined;
   const { library, on } = query.callee;
   // With a choice of receivers, as in `(transaction ?? pool).query(text)`, the connection is unknown.
   return on !== undefined && library.kinds[on.kind]?.pooled !== undefined && callees(program, query.ref).length === 1 ? query : undefined;
+}
+
+/** The calls behind a call, with their callers' arguments, so that `target` is known in `send(this.pool, text)`. */
+function callsInContext(program: Program, start: CallRef): readonly CallRef[] {
+  // A function is entered once for each call of it, which bounds the search by the size of the call graph.
+  const entered = new Set<CallEvent>();
+  return search([start], {
+    key: (ref) => ref,
+    next: (ref): readonly CallRef[] => {
+      if (entered.has(ref.call)) return [];
+      entered.add(ref.call);
+      return projectCallees(program, ref).flatMap((fn) => {
+        const frame = frameOfCall(program, fn, ref);
+        return callsIncludingCallbacks(fn.unit, fn.function).map((call) => ({ unit: fn.unit, call, frame }));
+      });
+    },
+  }).visited;
 }

@@ -21,14 +21,26 @@ export function ttlFromValue(value: Abstract, unit: 'ms' | 's'): Ttl {
   }
   const [only] = alternatives;
   const amount = only !== undefined && alternatives.length === 1 ? amountOf(only) : undefined;
-  if (amount === undefined) return { kind: 'finite' };
+  if (amount === undefined) return ttlOfAlternatives(value, unit);
   const ms = unit === 's' ? amount * 1000 : amount;
   return ms < ENDLESS_MS ? { kind: 'finite', ms } : ENDLESS_TTL;
 }
 
+/** `slow ? 900 : 600` and `process.env.LOCK_TTL ?? 600` have no single length, but a shortest one that the source shows. */
+function ttlOfAlternatives(value: Abstract, unit: 'ms' | 's'): Ttl {
+  const alternatives = possibleValuesOf(value);
+  const inSource = alternatives.filter(({ is }) => is !== 'environment');
+  // The variable's own default hides that of a wrapper to which it is passed.
+  const isSetting = value.is === 'choice' && value.fallback && alternatives[0]?.is === 'environment';
+  const amounts = (isSetting ? inSource.slice(0, 1) : inSource).map(amountOf);
+  if (amounts.length === 0 || !amounts.every((amount) => amount !== undefined)) return { kind: 'finite' };
+  return { kind: 'finite', shortestMs: Math.min(...amounts) * (MS_PER_UNIT[unit] ?? 1) };
+}
+
 function amountOf(value: Abstract): number | undefined {
   if (isEndlessTtl(value)) return Infinity;
-  if (value.is === 'constant') return typeof value.value === 'number' ? value.value : undefined;
+  if (value.is === 'constant')
+    return typeof value.value === 'number' || /^[1-9]\d*$/.test(String(value.value)) ? Number(value.value) : undefined;
   const unresolvedCall = value.is === 'unknown' ? value.made : undefined;
   return unresolvedCall && resultOfMsCall(unresolvedCall);
 }

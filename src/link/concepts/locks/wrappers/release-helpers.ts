@@ -18,7 +18,7 @@ import { enclosingFunctionName } from '../model/syntax.ts';
 import { callsNamedAsDelete } from '../releases/key-deletions.ts';
 import { ownerCheckOfDeletion } from '../releases/owner-check.ts';
 import { deletionsOfLock } from '../releases/release-calls.ts';
-import { releaseSite } from '../releases/release-sites.ts';
+import { isUnusedFallback, releaseSite } from '../releases/release-sites.ts';
 import { acquisitionAt } from './acquisitions.ts';
 
 export function releasesForCallers(program: Program, unit: FileUnit): readonly (readonly [CallEvent, LockRelease])[] {
@@ -27,7 +27,7 @@ export function releasesForCallers(program: Program, unit: FileUnit): readonly (
     const isInReleaseHelper =
       isReleaseName(name) && mentionsLock(`${name} ${enclosingClassName(unit, call.function)}`) && !FORCED_RELEASE.test(name);
     // A call of `deleteLock(…)` is judged inside that function.
-    if (!isInReleaseHelper || mentionsLock(callName(unit, call))) return [];
+    if (!isInReleaseHelper || mentionsLock(callName(unit, call)) || isUnusedFallback(program, unit, call)) return [];
     const callers = callersOf(program, { unit, function: topLevelFunction(unit, call.function) });
     const [site] = callers.flatMap((caller) => sitesForCaller(program, caller, { unit, call }));
     return site === undefined ? [] : [[call, site] as const];
