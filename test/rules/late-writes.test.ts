@@ -26,7 +26,10 @@ const PRELUDE = `
 
 /** The severity of the finding, the source of the hotspot, or else the verdict. */
 async function outcome(body: string) {
-  const text = `${PRELUDE}\nexport const run = (id, value, passed) => redlock.using([id], 5000, async () => { ${body} });`;
+  const text = `${PRELUDE}\nexport const run = async (id, value, passed) => {
+    const lock = await redlock.acquire([id], 5000);
+    try { ${body} } finally { await lock.release(); }
+  };`;
   const root = scratch({ 'src/app.ts': text });
   const { findings, hotspots = [], judgements } = await analyse({ root, contexts: ['server'], rules: ['require-fencing'], hotspots: true });
   const reported = [...findings.map(({ severity }) => severity), ...hotspots.map(({ source }) => source)];
@@ -65,7 +68,7 @@ describe('a write under an expiring lock', () => {
     ['expiring-lock', `passed.throwIfAborted(); await note(id)`],
     ['expiring-lock', `await redis.set(id, value)`],
     ['expiring-lock', `await prisma.doc.updateMany({ where: passed, data: { value } })`],
-    ['lock-write', `await prisma.jobLock.update({ where: { id }, data: { held: false } })`],
+    ['expiring-lock,lock-write', `await prisma.jobLock.update({ where: { id }, data: { held: false } })`],
     ['expiring-lock', `annotate(id, value)`],
     ['expiring-lock', `await prisma.order.update({ where: { id }, data: { pending: false } })`],
     ['expiring-lock', `await doWork(id); await doMore(id)`],

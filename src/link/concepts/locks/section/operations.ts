@@ -2,6 +2,7 @@
 import { forwardSlice } from '../../../dataflow/index.ts';
 import { mentionsLock } from '../../../heuristics/lock-names.ts';
 import { FENCING_COUNTER, isLogName } from '../../../heuristics/lock-sections.ts';
+import { valueHeldIn } from '../../../heuristics/value-movement.ts';
 import { locate } from '../../../ir/unit.ts';
 import type { LateOutcome, PlainEffect, SectionEffect } from '../../../program-facts.ts';
 import { FOR_UPDATE } from '../../../sql/locks.ts';
@@ -123,7 +124,8 @@ function describeWrite(visit: Visit, write: SideEffect): SectionEffect {
 }
 
 function movesFunds(program: Program, write: SideEffect): boolean {
-  const value = valueMovedBy(program, write);
+  // An unresolved `setBalance(id, sum)` shows no columns, only its name.
+  const value = valueMovedBy(program, write) ?? valueHeldIn(write.callee.name);
   return value === 'money' || value === 'balance';
 }
 
