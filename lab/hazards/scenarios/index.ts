@@ -3,6 +3,7 @@ import { abortCheck } from './abort-check.ts';
 import { crashedLockHolder } from './crashed-lock-holder.ts';
 import { cronOnThreeReplicas } from './cron-on-three-replicas.ts';
 import { cronOnTwoReplicas } from './cron-on-two-replicas.ts';
+import { doubleRefund } from './double-refund.ts';
 import { lostUpdate } from './lost-update.ts';
 import { overlappingCredits } from './overlapping-credits.ts';
 import { pausedLockHolder } from './paused-lock-holder.ts';
@@ -17,6 +18,7 @@ export const pageExamples: Readonly<Record<string, Scenario>> = {
   'retried-charge': retriedCharge,
   'redelivered-webhook': redeliveredWebhook,
   'lost-update': lostUpdate,
+  'double-refund': doubleRefund,
   'cron-on-two-replicas': cronOnTwoReplicas,
 };
 
