@@ -9,6 +9,7 @@ import type { Field } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
 import type { Access } from './operation.ts';
+import { alternativeFilters } from './postgrest.ts';
 import { comparedIn, conditionFields, conditionIn, fieldsOfEach, normaliseColumnName, type Named } from './statement.ts';
 
 /** For each alternative, the normalised names that it mentions. */
@@ -27,6 +28,7 @@ export function disjunctionsOf(program: Program, { ref, callee, statement: { sql
   const inArguments = calls.flatMap((call) => [
     ...inText(program, call),
     ...inExpressions(call),
+    alternativeFilters(program, call).map((test) => namesOf([test])),
     ...argumentIds(call.call).flatMap((id) => inObject(program, { ...ref, id })),
   ]);
   return [inChain(program, calls), ...inArguments].filter(hasAlternatives);

@@ -25,6 +25,7 @@ import type { Program } from '../../values/program.ts';
 import { sqlOf } from '../../values/sql-text.ts';
 import { calledName } from '../../values/words.ts';
 import { itemRequest, type ItemRequest } from './item.ts';
+import { alternativeFilters } from './postgrest.ts';
 
 export type Verb = 'insert' | 'delete' | 'other';
 
@@ -75,6 +76,7 @@ export function statementOf(
     : (filteredIncrement(program, ref, callee) ?? ownArguments(program, ref, updateAt(callee)));
   // In `await db('cards').where('id', id)`, the call that sends the statement is also its filter.
   const isBuilder = callee.on?.kind === 'builder';
+  const byBuilder = isBuilder ? writtenByName(program, ref) : [];
   const others = chain.filter((one) => one !== ref.call);
   return {
     verb: verbOf(program, ref, callee, sql),
@@ -87,8 +89,7 @@ export function statementOf(
     ],
     written: [
       ...(parts?.written ?? []).map(named),
-      ...own.written,
-      ...(isBuilder ? writtenByName(ref) : []),
+      ...(byBuilder.length > 0 ? byBuilder : own.written),
       ...others.flatMap((one) => writtenIn(program, { ...ref, call: one })),
     ],
   };
@@ -205,6 +206,7 @@ function flatFields(program: Program, fields: readonly Field[]): readonly Named[
 export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
   const method = methodOf(ref.unit, ref.call);
   if (method === undefined) return [];
+  if (method === 'or') return alternativeFilters(program, ref);
   const comparesColumn = COMPARISON_METHOD.test(method) && ref.call.arguments.length > 1;
   if (!comparesColumn && !FILTER_METHOD.test(method)) return [];
   const [first, ...others] = ref.call.arguments;
@@ -260,21 +262,21 @@ export function comparedIn(ref: CallRef, id: ValueId): readonly Named[] {
   });
 }
 
-/** A query builder's `.update('stock', left)` and `.decrement('stock', quantity)`. */
-function writtenByName(ref: CallRef): readonly Named[] {
+/** A query builder's `.update('stock', left)`, `.decrement('stock', quantity)` and `.decrement({ stock: quantity })`. */
+function writtenByName(program: Program, ref: CallRef): readonly Named[] {
   const method = methodOf(ref.unit, ref.call) ?? '';
   const [first, second] = ref.call.arguments;
   const column = ref.unit.facts.values[first?.value ?? -1];
-  if (column?.kind !== 'constant') return [];
-  const field = { name: String(column.value), ...(second && { value: at(ref, second.value) }) };
-  if (INCREMENT_METHOD.test(method)) return [{ ...field, operator: method === 'decrement' ? '-' : '+', added: true }];
-  return method === 'update' && second !== undefined ? [field] : [];
+  const byName = column?.kind === 'constant' ? [{ name: String(column.value), ...(second && { value: at(ref, second.value) }) }] : [];
+  if (!INCREMENT_METHOD.test(method)) return method === 'update' && second !== undefined ? byName : [];
+  const byObject = first !== undefined && second === undefined ? fieldsOf(program, at(ref, first.value)).map(asNamed) : [];
+  return [...byName, ...byObject].map((field) => ({ ...field, operator: method === 'decrement' ? '-' : '+', added: true }));
 }
 
 function writtenIn(program: Program, ref: CallRef): readonly Named[] {
   const method = methodOf(ref.unit, ref.call);
   const [first] = ref.call.arguments;
-  if (INCREMENT_METHOD.test(method ?? '')) return writtenByName(ref);
+  if (INCREMENT_METHOD.test(method ?? '')) return writtenByName(program, ref);
   return method !== undefined && VALUES_METHOD.test(method) && first !== undefined
     ? operated(program, fieldsOf(program, at(ref, first.value)))
     : [];
