@@ -100,7 +100,9 @@ function propertyBefore(unit: FileUnit, call: CallEvent): string | undefined {
 /** `db('accounts')`, `db.from('accounts')`, `db.insert(accounts)`. */
 function chainedTable(program: Program, { unit, call, frame }: CallRef): string | undefined {
   for (const one of chainOf(program, unit, call)) {
-    const method = methodOf(unit, one);
+    // `this.db('accounts')` calls the client itself, as `db('accounts')` does.
+    const called = program.evaluate({ unit, id: one.callee, frame });
+    const method = called.is === 'library' && called.library.category === 'database' ? undefined : methodOf(unit, one);
     const [first] = one.arguments;
     if (
       first === undefined ||
