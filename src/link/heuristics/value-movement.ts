@@ -36,6 +36,11 @@ export const LEDGER_TABLE = heuristic(
   ['ledger entries', 'wallet transactions'],
   ['transactions'],
 );
+export const MOVING_FUNCTION = heuristic(
+  /^(?:(?:in|de)cre(?:ment|ase)|add|adjust|credit|debit|deduct|grant|refund|restore|transfer)_/,
+  ['add_credits'],
+  ['get_balance'],
+);
 export const PAYMENT_PATH = heuristic(
   /\/(?:charge|payment|payout|refund|transfer|withdrawal|withdraw|disbursement|debit|credit)s?\/?$/i,
   ['/v1/payouts', '/transfer'],

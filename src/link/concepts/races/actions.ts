@@ -6,6 +6,7 @@ import type { ReadModifyWrite } from '../../program-facts.ts';
 import { savedEntities } from '../../summaries/side-effects/assignments.ts';
 import { pathOf } from '../../summaries/side-effects/effect-order.ts';
 import { incrementsOf, isNegative } from '../../summaries/side-effects/increments.ts';
+import { databaseFunctionOf } from '../../summaries/side-effects/postgrest.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
 import { passedValue } from '../../summaries/side-effects/column-tests.ts';
@@ -43,7 +44,11 @@ export function movementsAmong(program: Program, effects: readonly ReachedEffect
     const { effect } = reached;
     const value = valueMovedBy(program, effect);
     if (value === undefined || isFullRefund(program, effect.ref, effect.callee)) return [];
-    const setsTotal = value !== 'money' && effect.operation !== 'increment' && effect.operation !== 'insert';
+    const setsTotal =
+      value !== 'money' &&
+      effect.operation !== 'increment' &&
+      effect.operation !== 'insert' &&
+      databaseFunctionOf(program, effect) === undefined;
     return setsTotal && updatesAt(program, pathOf(reached)).length === 0 ? [] : [{ ...reached, value }];
   });
   return movements.some((one) => losesUpdate(program, pathOf(one))) ? movements.filter(({ value }) => value === 'money') : movements;
@@ -77,7 +82,14 @@ export function statusWritesAt(program: Program, check: Check, site: CallRef, ef
         isCheckedField(check, write.field ?? write.effect?.resource.key?.pattern) && failsCheck(program, check, stored),
     )
     .filter(({ write }) => isCheckedRecord(program, check, write))
-    .map(({ write }) => ({ site, write, reached: behind.find(({ effect }) => effect.ref.call === write.effect?.ref.call) }));
+    .map(({ write }) => ({
+      site,
+      write,
+      reached: behind.find(
+        ({ effect }) =>
+          effect.ref.call === write.effect?.ref.call && effect.statement.item?.position === write.effect.statement.item?.position,
+      ),
+    }));
 }
 
 function storedStatus(program: Program, { value, path }: FieldWrite): string | undefined {

@@ -12,10 +12,11 @@ import { argumentsAt } from '../../summaries/side-effects/callback-uses.ts';
 import { columnTestsOf } from '../../summaries/side-effects/column-tests.ts';
 import { connectionOf, runsOn } from '../../summaries/side-effects/connections.ts';
 import { canMiss, isInBatch } from '../../summaries/side-effects/duplicate-check.ts';
-import { pathOf, precedes } from '../../summaries/side-effects/effect-order.ts';
+import { isSameRequest, pathOf, precedes } from '../../summaries/side-effects/effect-order.ts';
 import { enclosingFunctionAsAttempt } from '../../summaries/side-effects/fresh-values.ts';
 import { assessIdempotencyKey } from '../../summaries/side-effects/idempotency.ts';
 import { missStops } from '../../summaries/side-effects/miss.ts';
+import { databaseFunctionOf } from '../../summaries/side-effects/postgrest.ts';
 import { heldProtectionOf } from '../../summaries/side-effects/protection.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { namesTableOf, tableNameOf } from '../../summaries/side-effects/selectors.ts';
@@ -56,6 +57,8 @@ export function statusProtection(program: Program, race: Race, status: StatusWri
     byCondition(program, race, status),
     byExclusion(program, race, status.site, status.write.effect?.ref ?? status.site),
     byKey(program, race.movement),
+    // The body of a database function may repeat the check.
+    databaseFunctionOf(program, race.movement.effect) === undefined ? 'none' : 'possible',
     ...others.map((other) => byOtherWrite(program, race.movement, other)),
   ]);
 }
@@ -88,7 +91,7 @@ function byCondition(program: Program, { check, movement }: Race, { site, write,
   // `SET status = 'refunded' WHERE status <> 'lost'` matches a second time.
   const matchesAgain = columnTestsOf(program, effect).some(({ relation, stores }) => relation === 'different' && stores === 'other');
   const proved = matchesAgain ? 'possible' : 'claim';
-  if (effect === movement.effect) return proved;
+  if (isSameRequest(reached, movement)) return proved;
   const stops = precedes(reached, movement) ? missStops(program, reached, pathOf(movement)) : 'no';
   if (stops !== 'no') return stops === 'yes' ? proved : 'possible';
   // A conflict that is noticed later may still roll back or reverse a stored movement.
@@ -96,7 +99,8 @@ function byCondition(program: Program, { check, movement }: Race, { site, write,
 }
 
 /** A filter with parts that the statement model does not list: `` sql`…` ``, `$expr`, a spread. */
-function hasOpaqueFilter(program: Program, { ref, statement: { chain, condition, sql } }: SideEffect): boolean {
+function hasOpaqueFilter(program: Program, { ref, statement: { chain, condition, sql, item } }: SideEffect): boolean {
+  if (item !== undefined) return item.conditionText.includes('?');
   if (sql !== undefined) return false;
   if (condition.some(({ name }) => name.startsWith('$'))) return true;
   const filters = chain.flatMap((call) => {
@@ -166,7 +170,7 @@ function byOtherWrite(program: Program, movement: Movement, other: ReachedEffect
   }
   // The key of another record need not be the same for both runs, so only a unique key is a proof.
   const proved = effect.guard === 'unique-key' ? 'unique' : 'possible';
-  if (effect === movement.effect) return proved;
+  if (isSameRequest(other, movement)) return proved;
   if (precedes(other, movement))
     return ({ yes: proved, unknown: 'possible', no: 'none' } as const)[missStops(program, other, pathOf(movement))];
   const mayRollBack = movement.value !== 'money' && !skipsDuplicates(program, effect.ref, effect.statement);

@@ -11,13 +11,15 @@ import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
-import { precedes, runsOnFailure } from '../../summaries/side-effects/effect-order.ts';
+import { isSameRequest, precedes, runsOnFailure } from '../../summaries/side-effects/effect-order.ts';
 import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { tableNameOf } from '../../summaries/side-effects/selectors.ts';
+import { partsOfEffect } from '../../summaries/side-effects/side-effect.ts';
 import { valueMovedBy } from '../../summaries/side-effects/value-movement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
+import { storeKindOf } from '../updates/index.ts';
 import {
   approachesLimit,
   isGuardedBy,
@@ -68,7 +70,9 @@ function callsOf({ unit, function: id, frame }: Scope): readonly CallRef[] {
 }
 
 function effectsOf(program: Program, calls: readonly CallRef[]): readonly ReachedEffect[] {
-  return sideEffectsOfCalls(program, calls, limits.updates.wrapperHops).effects.filter((one) => !runsOnFailure(one));
+  return sideEffectsOfCalls(program, calls, limits.updates.wrapperHops)
+    .effects.filter((one) => !runsOnFailure(one))
+    .flatMap(({ effect, hops }) => partsOfEffect(program, effect).map((part) => ({ effect: part, hops })));
 }
 
 function racesAfter(program: Program, scope: Scope, preconditions: readonly Precondition[]): readonly CheckThenAct[] {
@@ -124,7 +128,7 @@ function statusRaces(
 }
 
 function isOnOnePath({ site: { unit, call }, reached }: StatusWrite, movement: Movement): boolean {
-  if (reached !== undefined) return reached.effect === movement.effect || precedes(reached, movement) || precedes(movement, reached);
+  if (reached !== undefined) return isSameRequest(reached, movement) || precedes(reached, movement) || precedes(movement, reached);
   const other = siteOf(movement).call;
   if (call.function !== other.function) return true;
   return call.span[1] <= other.span[1] ? !cannotFollow(unit, call, other) : !cannotFollow(unit, other, call);
@@ -138,7 +142,7 @@ function describe({ check, movement }: Race, { unit, call }: CallRef): Omit<Chec
     location: locate(unit, call.span),
     callee: calleeName(unit, call),
     field,
-    store: read.callee.library.binding ?? (read.callee.library.category === 'cache' ? 'keys' : 'rows'),
+    store: storeKindOf(read),
     read: locate(read.ref.unit, read.ref.call.span),
     test: locate(subject.unit, subject.unit.facts.values[subject.id]?.span ?? [0, 0]),
     movement: { location: locate(ref.unit, ref.call.span), callee: calleeName(unit, siteOf(movement).call), value: movement.value },

@@ -5,3 +5,4 @@ export { isSameRecord } from './same-record.ts';
 export { updatesOf } from './sites.ts';
 export { isVersionedEntity } from './versioned-models.ts';
 export { writesAt, type FieldWrite } from './writes.ts';
+export { storeKindOf } from './store-kind.ts';

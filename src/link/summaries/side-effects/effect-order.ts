@@ -24,3 +24,6 @@ export function precedes(earlier: ReachedEffect, later: ReachedEffect): boolean 
   if (a.unit !== b.unit || a.call.span[1] > b.call.span[1]) return false;
   return a.call.function !== b.call.function || !cannotFollow(a.unit, a.call, b.call);
 }
+
+/** One statement, or two parts of one DynamoDB transaction: both take effect, or neither. */
+export const isSameRequest = (one: ReachedEffect, other: ReachedEffect): boolean => one.effect.ref === other.effect.ref;

@@ -19,9 +19,15 @@ export interface Increment {
 export function incrementsOf(program: Program, { ref, statement, assignments }: Access): readonly Increment[] {
   const byMethod = statement.chain.flatMap((call) => methodIncrements(program, { ...ref, call }));
   if (byMethod.length > 0) return byMethod;
+  // DynamoDB's `SET stock = stock - :n`.
+  const isSubtracted = ({ column }: Assignment): boolean =>
+    statement.written.some(({ name, operator }) => name === column && operator === '-');
   return assignments
     .filter(({ relative }) => relative)
-    .map((assignment) => ({ column: assignment.column, isDecrease: decreases(program, assignment, statement.sql) }));
+    .map((assignment) => ({
+      column: assignment.column,
+      isDecrease: decreases(program, assignment, statement.sql) !== isSubtracted(assignment),
+    }));
 }
 
 /** `decrement({ id }, 'stock', n)`, `decrement('stock', { by: n })`, `increment({ stock: -n }, { where })`. */

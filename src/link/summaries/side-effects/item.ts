@@ -17,6 +17,8 @@ import type { Named, Verb } from './statement.ts';
 export interface ItemRequest {
   /** The method, the command's class, or the action in a transaction: `put`, `UpdateCommand`, `ConditionCheck`. */
   readonly action: string;
+  /** Its index, if it is part of a transaction. */
+  readonly position?: number;
   /** Only a put that asks for an item that is not there inserts. */
   readonly verb: Verb;
   /** Its name, else what that is called in the code. */
@@ -49,7 +51,8 @@ export function transactionItems(program: Program, ref: CallRef, callee: Operati
   return possibleValuesOf(program.evaluate(list))
     .flatMap((value) => (value.is === 'array' ? value.ref : []))
     .flatMap((array) => sourcesOf(array.unit, array.id, { edges: ['array'] }).ids.flatMap((id) => fieldsOf(program, { ...array, id })))
-    .flatMap(({ key: action, ref: body }) => parseRequest({ ...request, action, fields: fieldsOf(program, body) }) ?? []);
+    .flatMap(({ key: action, ref: body }) => parseRequest({ ...request, action, fields: fieldsOf(program, body) }) ?? [])
+    .map((item, position) => ({ ...item, position }));
 }
 
 function requestOf(program: Program, ref: CallRef, callee: OperationCallee): Request | undefined {

@@ -27,3 +27,9 @@ export function alternativeFilters(program: Program, ref: CallRef): readonly { r
   const text = (filter && sqlText(filter)) ?? '';
   return [...text.matchAll(/(?:^|[,(])\s*(\w+)\.(\w+)\./g)].map(([, name = '', operator = '']) => ({ name, operator }));
 }
+
+/** `add_credits` in `rpc('add_credits', { … })`. */
+export function databaseFunctionOf(program: Program, { ref, callee }: { ref: CallRef; callee: OperationCallee }): string | undefined {
+  const name = callee.library.postgrest !== undefined && callee.name === 'rpc' ? argument(program, ref, 0) : undefined;
+  return name && sqlText(name);
+}

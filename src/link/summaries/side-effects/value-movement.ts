@@ -1,7 +1,7 @@
 /** Whether a side effect moves money, a balance or stock. */
 import { CREATES_PAYMENT_INTENT, MOVES_MONEY } from '../../heuristics/side-effects.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
-import { LEDGER_TABLE, PAYMENT_PATH, valueHeldIn } from '../../heuristics/value-movement.ts';
+import { LEDGER_TABLE, MOVING_FUNCTION, PAYMENT_PATH, valueHeldIn } from '../../heuristics/value-movement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
@@ -9,6 +9,7 @@ import type { Program } from '../../values/program.ts';
 import { incrementsOf } from './increments.ts';
 import type { Access } from './operation.ts';
 import { memberSent } from './payload.ts';
+import { databaseFunctionOf } from './postgrest.ts';
 import { addressText } from './safe-posts.ts';
 import { tableNameOf } from './selectors.ts';
 
@@ -20,6 +21,8 @@ export function valueMovedBy(program: Program, access: Access): MovedValue | und
   if (operation === 'read' || operation === 'delete') return undefined;
   if (isPayment(program, access)) return 'money';
   if (callee.library.category === 'cache') return operation === 'increment' ? valueHeldIn(resource.key?.pattern ?? '') : undefined;
+  const databaseFunction = databaseFunctionOf(program, access);
+  if (databaseFunction !== undefined) return MOVING_FUNCTION.test(databaseFunction) ? valueHeldIn(databaseFunction) : undefined;
   const table = tableNameOf(access) ?? '';
   if (operation === 'insert') return LEDGER_TABLE.test(tokenise(table).join(' ')) ? (valueHeldIn(table) ?? 'balance') : undefined;
   const computed = assignments.filter(({ constant }) => constant === undefined);
