@@ -26,6 +26,8 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-lease-shorter-than-work': 'holds a lock for {ttl} around work that can take longer',
   'no-lost-update': 'reads a key from {store} and writes it back unguarded',
   'no-lost-update/rows': 'reads {field} from {store} and writes it back unguarded',
+  'no-lost-update/supabase': 'reads {field} from {store} and writes it back unguarded',
+  'no-lost-update/dynamodb': 'reads {field} from {store} and writes it back unguarded',
   'no-nested-retry': 'nests retries, so one call to {peer} can become {product} requests',
   'no-one-shot-watch': 'does not resume its watch on {store} where it ended',
   'no-per-call-resilience': 'opens new connections to {peer} for every call',
