@@ -18,7 +18,7 @@ type Grouping = (findings: readonly Finding[]) => readonly Cause[];
  */
 export function groupByFix(findings: readonly Finding[], judgements: readonly Judgement[]): readonly Cause[] {
   // Most specific first: each grouping sees only the findings that the earlier ones left alone.
-  const groupings: readonly Grouping[] = [byRetry, bySharedFix(judgements), groupByCause, byAdviceInFile];
+  const groupings: readonly Grouping[] = [byRetry, byHelper(judgements), bySharedFix(judgements), groupByCause, byAdviceInFile];
   const groupOf = new Map<Finding, Cause>();
   for (const grouping of groupings) {
     const groups = grouping(findings.filter((finding) => !groupOf.has(finding)));
@@ -34,8 +34,23 @@ function byRetry(findings: readonly Finding[]): readonly Cause[] {
   return groups.map((group) => ({ ...group, shared: group.findings[0].location }));
 }
 
+function idOf({ rule, location }: Finding | Judgement): string {
+  return `${rule}\n${siteKey(location)}`;
+}
+
+/** The callers of one helper that takes a lock, publishes or makes a remote call. */
+function byHelper(judgements: readonly Judgement[]): Grouping {
+  const causes = new Map(judgements.flatMap((judgement) => (judgement.cause ? [[idOf(judgement), judgement.cause] as const] : [])));
+  const causeOf = (finding: Finding): Judgement['cause'] => causes.get(idOf(finding));
+  const keyOf = (finding: Finding): string | undefined => {
+    const cause = causeOf(finding);
+    return cause && siteKey(cause);
+  };
+  return (findings) =>
+    groupBy(findings, keyOf).map((group) => ({ ...group, shared: causeOf(group.findings[0]) ?? group.findings[0].location }));
+}
+
 function bySharedFix(judgements: readonly Judgement[]): Grouping {
-  const idOf = ({ rule, location }: Finding | Judgement): string => `${rule}\n${siteKey(location)}`;
   const keys = new Map<string, string>();
   for (const judgement of judgements) {
     if (judgement.sharedFix !== undefined) keys.set(idOf(judgement), `${judgement.rule}\n${judgement.sharedFix}`);

@@ -53,6 +53,7 @@ export type SiteVerdict<MessageId extends string> =
       readonly changes?: readonly OptionChange[] | undefined;
 readonly delayChanges?: readonly DelayChange[] | undefined;
       readonly sharedFix?: string | undefined;
+      readonly cause?: Location | undefined;
       /** Where one of these rules reports at one of these places, it speaks and this becomes a related note of it. */
       readonly yieldsTo?: YieldsTo;
     };
@@ -93,6 +94,7 @@ function judgement<Options extends object, MessageId extends string>(
     edits,
     ...(site.changes && { changes: site.changes }),
 ...(site.delayChanges && { delayChanges: site.delayChanges }),
+    ...(site.cause && { cause: site.cause }),
     ...(site.sharedFix !== undefined && { sharedFix: site.sharedFix }),
     ...(yieldsTo && { yieldsTo }),
   };

@@ -34,6 +34,8 @@ export interface Judgement {
 readonly delayChanges?: readonly DelayChange[];
   /** For 'breaks': a key shared by the findings of this rule that one set-once option clears together. */
   readonly sharedFix?: string;
+  /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
+  readonly cause?: Location;
   /** For 'breaks': who speaks instead of it; settled by `one-cause.ts`. */
   readonly yieldsTo?: YieldsTo;
   /** For 'unknown': why; for 'holds' and 'not-applicable': what decided, short. */

@@ -1,5 +1,5 @@
 import type { SiteVerdict } from './define-rule.ts';
-import type { Location, Unknown } from '../src/link/program-facts.ts';
+import type { Location, LockAcquisition, Unknown } from '../src/link/program-facts.ts';
 
 /** Constructors for the verdict of a rule on one site, and helpers for messages. */
 
@@ -22,9 +22,20 @@ export function breaks<MessageId extends string>(
   location: Location,
   messageId: MessageId,
   data: Break<MessageId>['data'],
-  more: Pick<Break<MessageId>, 'related' | 'severity' | 'edits' | 'changes' | 'delayChanges' | 'sharedFix' | 'yieldsTo'> = {},
+  more: Pick<Break<MessageId>, 'related' | 'severity' | 'edits' | 'changes' | 'delayChanges' | 'sharedFix' | 'cause' | 'yieldsTo'> = {},
 ): SiteVerdict<MessageId> {
   return { verdict: 'breaks', location, messageId, data, ...more };
+}
+
+/** Judges each lock. The cause of a fault is the acquiring command, which all callers of a lock helper share. */
+export function judgeLocks<MessageId extends string>(
+  locks: readonly LockAcquisition[],
+  judge: (lock: LockAcquisition) => SiteVerdict<MessageId>,
+): readonly SiteVerdict<MessageId>[] {
+  return locks.map((lock) => {
+    const judged = judge(lock);
+    return judged.verdict === 'breaks' ? { ...judged, cause: (lock.related.at(-1) ?? lock).location } : judged;
+  });
 }
 
 /** Formats a duration: `250 ms`, `1.5 s`, `2 min`. */

@@ -44,6 +44,8 @@ function judge({ location, write, publish, broker, protection, related, inD1 }: 
         { write, publish, broker },
         {
           related,
+          // The first note is the write; the others lead to the publish.
+          cause: related.slice(1).at(-1)?.location,
           yieldsTo: { rules: ['no-remote-call-in-transaction'], at: [location] },
         },
       );

@@ -1,5 +1,6 @@
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition, SectionTime, TwoStepLock } from '../../src/link/program-facts.ts';
+import { judgeLocks } from '../verdicts.ts';
 
 export type MessageId = 'longer' | 'endless';
 
@@ -24,7 +25,7 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: ({ locks, twoStepLocks }) => [...locks.map(judgeLock), ...twoStepLocks.flatMap(judgeTwoSteps)],
+  judge: ({ locks, twoStepLocks }) => [...judgeLocks(locks, judgeLock), ...twoStepLocks.flatMap(judgeTwoSteps)],
 });
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {

@@ -118,6 +118,7 @@ function breaksAt({ what, opened, unused = false }: TransactionSite, call: Leavi
   const data = { ...messageData(call), what, ...(delivers === undefined ? {} : { delivers }) };
   return breaks(location, delivers !== undefined ? 'sends' : unused ? 'unused' : 'waits', data, {
     related: [{ location: opened, message: `${what} opens the transaction` }, ...path, ...beside],
+    cause: path.at(-1)?.location,
   });
 }
 

@@ -2,6 +2,7 @@ import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteV
 import type { LockAcquisition, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
 import type { Severity } from '../finding.ts';
 import { isKv, KV_LOCK_FIX } from '../kv-locks.ts';
+import { judgeLocks } from '../verdicts.ts';
 
 export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv';
 
@@ -44,7 +45,7 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks, twoStepLocks }) => [...locks.map(judgeLock), ...twoStepLocks.map(judgeTwoSteps)],
+  judge: ({ locks, twoStepLocks }) => [...judgeLocks(locks, judgeLock), ...twoStepLocks.map(judgeTwoSteps)],
 });
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {

@@ -1,5 +1,6 @@
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
+import { judgeLocks } from '../verdicts.ts';
 
 export type MessageId = 'none' | 'later' | 'row';
 
@@ -32,7 +33,7 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks }) => locks.map(judgeLock),
+  judge: ({ locks }) => judgeLocks(locks, judgeLock),
 });
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {

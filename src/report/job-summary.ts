@@ -1,23 +1,52 @@
+import type { Finding } from '../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
+import { byRank, findingsOf, fixFirst } from './fix-first.ts';
 import { code, section, table, text } from './markdown-text.ts';
 import { summaryLine } from './summary-line.ts';
 
 /** GitHub rejects a summary above 1 MiB. */
 const MAX_ROWS = 100;
-const WORST_FIRST = ['critical', 'high', 'medium', 'low'] as const;
+const MAX_CALLERS = 10;
 
-/** The totals, open findings and warnings of a check, as Markdown for the page of a CI job. */
+/** What to fix first, the totals, the causes and the warnings of a check, as Markdown for the page of a CI job. */
 export function toJobSummary(report: CheckReport): string {
-  const findings = WORST_FIRST.flatMap((wanted) =>
-    report.findings.filter(({ severity, suppression }) => severity === wanted && !suppression),
-  ).map(({ severity, rule, location, message }) => [severity, code(`${location.path}:${location.start.line}`), text(rule), text(message)]);
   const warnings = report.warnings.map(({ path, line, message }) => [code(line === undefined ? path : `${path}:${line}`), text(message)]);
   const blocks = [
+    ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
-    ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], findings),
+    ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report)),
     ...firstRows(['Where', 'Warning'], warnings),
   ];
   return `${section('## fallacies', ...blocks)}\n`;
+}
+
+function fixFirstList(report: CheckReport): readonly string[] {
+  const items = fixFirst(report).map(
+    ({ finding, reason }, index) => `${index + 1}. ${placeOf(finding)} ${text(`${finding.rule}: ${reason}`)}`,
+  );
+  return items.length === 0 ? [] : ['**Fix first**', items.join('\n')];
+}
+
+/** One row for each cause, worst first. */
+function causeRows(report: CheckReport): readonly (readonly string[])[] {
+  return report.causes
+    .map((cause) => findingsOf(cause, report).toSorted(byRank))
+    .flatMap(([worst, ...others]) => (worst ? [{ worst, others }] : []))
+    .sort((a, b) => byRank(a.worst, b.worst))
+    .map(({ worst, others }) => [worst.severity, placeOf(worst), text(worst.rule), text(worst.message) + sameCause(others, worst)]);
+}
+
+function sameCause(others: readonly Finding[], worst: Finding): string {
+  if (others.length === 0) return '';
+  const places = others
+    .slice(0, MAX_CALLERS)
+    .map((other) => (other.rule === worst.rule ? placeOf(other) : `${placeOf(other)} (${text(other.rule)})`));
+  const more = others.length > MAX_CALLERS ? ` and ${others.length - MAX_CALLERS} more` : '';
+  return ` Fix with it: ${places.join(', ')}${more}.`;
+}
+
+function placeOf({ location }: Finding): string {
+  return code(`${location.path}:${location.start.line}`);
 }
 
 function firstRows(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {

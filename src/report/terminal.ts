@@ -2,6 +2,7 @@ import type { Finding, Severity } from '../../rules/finding.ts';
 import type { Place, ReviewedHotspot } from '../../checklist/index.ts';
 import type { CheckReport, UnknownSite } from './check-report.ts';
 import { codeFrame } from './code-frame.ts';
+import { byRank, findingsOf, fixFirst } from './fix-first.ts';
 import { count } from './markdown-text.ts';
 import { colourOf, createPalette, type Palette } from './palette.ts';
 import { summaryLine } from './summary-line.ts';
@@ -14,27 +15,39 @@ export interface TerminalOptions {
   readonly quiet: boolean;
   /** The column to wrap at. Without it, or with `quiet`, lines are not wrapped. */
   readonly width?: number | undefined;
+  /** The open hotspots, worst first. A report without findings shows the first of them. */
+  readonly openHotspots?: readonly ReviewedHotspot[];
   /** The text of a file, for the frames. */
   readonly source: (path: string) => string | undefined;
 }
 
-/** Findings for people: one block for each fix, unknown sites when asked for, a closing line. */
+const FIRST_HOTSPOTS = 3;
+
+/** Findings for people: one block for each fix, unknown sites when asked for, the totals, and what to fix first. */
 export function toTerminal(report: CheckReport, options: TerminalOptions): string {
-  const { colours, quiet, width } = options;
+  const { colours, quiet, width, openHotspots = [] } = options;
   const palette = createPalette(colours);
-  const groups = report.causes.map(({ findings }) => findings.flatMap((index) => report.findings[index] ?? []));
   const unknown = unknownLines(report.unknown);
   if (quiet) {
     const hotspots = (report.hotspots ?? []).map((hotspot) => hotspotLines(hotspot, palette).join('  '));
-    return [...groups.flat().map((finding) => line(finding, palette)), ...hotspots, ...unknown].map((text) => `${text}\n`).join('');
+    const findings = report.causes.flatMap((cause) => findingsOf(cause, report));
+    return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...unknown].map((text) => `${text}\n`).join('');
   }
-  const blocks = groups.map((findings) => block(findings, palette, options));
+  const blocks = report.causes.map((cause) => block(findingsOf(cause, report), cause.shared, palette, options));
   if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
+  else if (blocks.length === 0) blocks.push(...openHotspots.slice(0, FIRST_HOTSPOTS).map((one) => hotspotBlock(one, palette, width)));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report)
     .split('\n')
     .map((text) => wrap(text, width));
-  return `${[...blocks, summary.join('\n')].join('\n\n')}\n`;
+  return `${[...blocks, summary.join('\n'), ...fixFirstBlock(report, palette, width)].join('\n\n')}\n`;
+}
+
+function fixFirstBlock(report: CheckReport, palette: Palette, width: number | undefined): readonly string[] {
+  const lines = fixFirst(report).map(({ finding, reason }, index) =>
+    wrap(`  ${index + 1}. ${palette.underline(placeText(placeOf(finding)))}  ${finding.rule}  ${visible(reason)}`, width, '     '),
+  );
+  return lines.length === 0 ? [] : [[palette.bold('Fix first'), ...lines].join('\n')];
 }
 
 function line(finding: Finding, palette: Palette): string {
@@ -44,8 +57,8 @@ function line(finding: Finding, palette: Palette): string {
 const RANK: Readonly<Record<Severity, number>> = { critical: 0, high: 1, medium: 2, low: 3 };
 
 /** The most severe finding of a group in full, then what differs in the others. */
-function block(findings: readonly Finding[], palette: Palette, { source, width }: TerminalOptions): string {
-  const sorted = [...findings].sort((a, b) => RANK[a.severity] - RANK[b.severity]);
+function block(findings: readonly Finding[], shared: Place | undefined, palette: Palette, { source, width }: TerminalOptions): string {
+  const sorted = [...findings].sort((a, b) => RANK[a.severity] - RANK[b.severity] || byRank(a, b));
   const [first, ...rest] = sorted;
   if (!first) return '';
   const text = source(first.location.path);
@@ -56,8 +69,8 @@ function block(findings: readonly Finding[], palette: Palette, { source, width }
     wrap(`  ${visible(first.message)}`, width, '  '),
     ...(frame === undefined ? [] : ['', indent(frame), '']),
     ...relatedLines(first, palette).map((related) => listItem(related, width)),
-    ...(rest.length === 0 ? [] : [indent(palette.bold(`${rest.length} more to fix with it:`))]),
-    ...rest.map((finding) => wrap(`    ${differences(finding, first, palette)}`, width, '      ')),
+    ...(rest.length === 0 ? [] : [listItem(palette.bold(othersHeading(rest, shared)), width)]),
+    ...differences(rest, first, palette).map((other) => wrap(`    ${other}`, width, '      ')),
     ...nextSteps(sorted).map((step) => listItem(palette.dim(step), width)),
   ].join('\n');
 }
@@ -75,21 +88,23 @@ function relatedLines({ related, location: { path, start } }: Finding, palette: 
   return [...new Set(shown), ...more];
 }
 
-/** The place of a finding, with whatever the head of its block does not already say. */
-function differences(finding: Finding, head: Finding, palette: Palette): string {
+function othersHeading(others: readonly Finding[], shared: Place | undefined): string {
+  const hasCallers = shared !== undefined && others.some((finding) => placeText(placeOf(finding)) !== placeText(shared));
+  return hasCallers ? `${others.length} more through ${placeText(shared)}:` : `${others.length} more to fix with it:`;
+}
+
+/** The place of each finding, with whatever its block does not already say. */
+function differences(findings: readonly Finding[], head: Finding, palette: Palette): readonly string[] {
   const said = new Set(sentencesOf(head));
-  const isAlike = finding.rule === head.rule && finding.severity === head.severity;
-  return [
-    placeText(placeOf(finding)),
-    ...(isAlike ? [] : [colourOf(finding.severity, palette), palette.bold(finding.rule)]),
-    visible(
-      sentencesOf(finding)
-        .filter((sentence) => !said.has(sentence))
-        .join(' '),
-    ),
-  ]
-    .join('  ')
-    .trimEnd();
+  return findings.map((finding) => {
+    const isAlike = finding.rule === head.rule && finding.severity === head.severity;
+    const labels = isAlike ? [] : [colourOf(finding.severity, palette), palette.bold(finding.rule)];
+    const sentences = sentencesOf(finding);
+    const unsaid = sentences.filter((sentence) => !said.has(sentence));
+    // The first sentence names the call. The effect and the fix are printed once.
+    for (const sentence of sentences.slice(1)) said.add(sentence);
+    return [placeText(placeOf(finding)), ...labels, visible(unsaid.join(' '))].join('  ').trimEnd();
+  });
 }
 
 function sentencesOf({ message }: Finding): readonly string[] {
@@ -111,13 +126,15 @@ function listItem(text: string, width: number | undefined): string {
 
 function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): readonly string[] {
   if (hotspots.length === 0) return ['No open hotspots.'];
-  const blocks = hotspots.map((hotspot) =>
-    hotspotLines(hotspot, palette)
-      .map((text, index) => wrap(index === 0 ? text : `  ${text}`, width, '  '))
-      .join('\n'),
-  );
+  const blocks = hotspots.map((hotspot) => hotspotBlock(hotspot, palette, width));
   const advice = 'To settle one, add a fallacies-ignore comment, or answer its fingerprint under `hotspots` in design-review.yml.';
   return [...blocks, wrap(`${count(hotspots.length, 'hotspot')}. ${advice}`, width)];
+}
+
+function hotspotBlock(hotspot: ReviewedHotspot, palette: Palette, width: number | undefined): string {
+  return hotspotLines(hotspot, palette)
+    .map((text, index) => wrap(index === 0 ? text : `  ${text}`, width, '  '))
+    .join('\n');
 }
 
 function hotspotLines(hotspot: ReviewedHotspot, palette: Palette): readonly string[] {

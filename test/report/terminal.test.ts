@@ -35,7 +35,7 @@ describe('the terminal report', () => {
     const found = print({
       findings: [finding('require-timeout', at('src/a.ts', 1), { related }), finding('require-timeout', at('src/b.ts', 2), { related })],
     });
-    expect(found).toContain('  src/http.ts:1:3  the client\n  1 more to fix with it:\n    src/b.ts:2:3\n');
+    expect(found).toContain('  src/http.ts:1:3  the client\n  1 more through src/http.ts:1:3:\n    src/b.ts:2:3\n');
     expect(found.match(/breaks here/g)).toHaveLength(1);
   });
 

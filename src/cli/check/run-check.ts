@@ -1,3 +1,4 @@
+import { compareStakes } from '../../../rules/ranking.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { baselineAt } from '../../engine/baseline.ts';
 import { InputError } from '../../base/input-error.ts';
@@ -91,7 +92,11 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
   };
   const summary = { ...report.summary, ...leftOut, hotspots: hotspots.length };
-  await deliver(render({ ...report, summary }, options, input, io, index), options.output, forFormat(io, options.format));
+  await deliver(
+    render({ ...report, summary }, options, { ...input, index, openHotspots: hotspots }, io),
+    options.output,
+    forFormat(io, options.format),
+  );
   if (options.summaryFile !== undefined) await deliver(toJobSummary({ ...report, summary }), options.summaryFile, io);
   if (!options.quiet) await io.stderr.write(toWarnings(report.warnings, [...report.notes, ...eslintNote(input.root)]));
   else await io.stderr.write(toWarnings(essentialWarnings(analysis, options), []));
@@ -142,7 +147,12 @@ async function chooseInput(given: readonly string[], { stdin, stdinFilename, sta
   return { ...selection, buffers: new Map([[path, await io.readStdin()]]) };
 }
 
-function render(report: CheckReport, options: CheckOptions, { root, buffers }: Input, io: Io, index: Snapshot | undefined): string {
+interface RenderContext extends Input {
+  readonly index: Snapshot | undefined;
+  readonly openHotspots: NonNullable<CheckReport['hotspots']>;
+}
+
+function render(report: CheckReport, options: CheckOptions, { root, buffers, index, openHotspots }: RenderContext, io: Io): string {
   const { format, quiet = false, output } = options;
   if (format === 'json') return toJson(report);
   if (format === 'compact') return toCompact(report);
@@ -154,7 +164,13 @@ function render(report: CheckReport, options: CheckOptions, { root, buffers }: I
   }
   const width = output === undefined ? terminalWidth(io) : undefined;
   const source = sourceReader(root, buffers, index);
-  return toTerminal(report, { colours: output === undefined && wantsColours(io), quiet, width, source });
+  return toTerminal(report, {
+    colours: output === undefined && wantsColours(io),
+    quiet,
+    width,
+    source,
+    openHotspots: openHotspots.toSorted(compareStakes),
+  });
 }
 
 function exitCode(analysis: Analysis, { strictInput, failOn }: CheckOptions): ExitCode {

@@ -1,0 +1,99 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const LOOKUP = "export const lookUp = () => fetch('https://geo.acme.dev/v1/cities');\n";
+const CHARGE = `export async function charge(amount) {
+  for (let attempt = 0; attempt < 3; attempt++) {
+    try {
+      return await fetch('https://pay.acme.dev/charges', { method: 'POST', body: JSON.stringify({ amount }), signal: AbortSignal.timeout(900) });
+    } catch {
+      await new Promise((resolve) => setTimeout(resolve, Math.random() * 100 * 2 ** attempt));
+    }
+  }
+}
+`;
+const LOCK_HELPER = `import Redis from 'ioredis';
+import Redlock from 'redlock';
+export const redis = new Redis({ commandTimeout: 500 });
+const redlock = new Redlock([redis]);
+export async function withLock(key, work) {
+  const lock = await redlock.acquire([key], 5000);
+  try { return await work(); } finally { await lock.release(); }
+}
+`;
+const LOCK_CALLER = `import { redis, withLock } from './lock.js';
+export const append = (id, text) => withLock(id, async () => { await redis.set(id, (await redis.get(id)) + text); });
+`;
+const HOTSPOT = 'export async function free(store, id) { await store.delete(`lock/${id}`); }\n';
+
+const copies = (name: string, count: number, code: string) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [`src/${name}${index}.js`, code]));
+const project = (files: Record<string, string>) => scratch({ 'package.json': '{}', ...files });
+const output = async (root: string, ...flags: string[]) => (await fallacies(root, 'check', ...flags)).stdout;
+const firstFixes = (text: string) => text.split('\nFix first\n')[1]?.trimEnd().split('\n') ?? [];
+
+describe('Fix first', () => {
+  const files = { ...copies('a', 2, LOOKUP), 'src/lock.js': LOCK_HELPER, ...copies('note', 4, LOCK_CALLER), 'src/pay.js': CHARGE };
+
+  it('ends the output with three causes: money, then lost work, then a hung request', async () => {
+    expect(firstFixes(await output(project(files)))).toEqual([
+      expect.stringMatching(/^ {2}1\. src\/pay.js:\S+ {2}require-idempotency-key {2}\w/),
+      expect.stringMatching(/^ {2}2\. src\/note0.js:\S+ {2}require-fencing {2}.+ \(and 3 more\)$/),
+      expect.stringMatching(/^ {2}3\. src\/a0.js:\S+ {2}require-timeout {2}\w/),
+    ]);
+  });
+
+  it('opens the CI summary, which has one row for each cause', async () => {
+    const root = project(files);
+    await output(root, '--summary-file', 'summary.md');
+    const summary = readFileSync(join(root, 'summary.md'), 'utf8');
+    expect(summary).toMatch(/^## fallacies\n\n\*\*Fix first\*\*\n\n1\. `src\/pay.js:/);
+    expect(summary.match(/^\|.*require-fencing.*/gm)).toEqual([expect.stringContaining('`src/note3.js:2`')]);
+  });
+
+  it('needs more than five open findings', async () => {
+    const ignored = `// fallacies-ignore-next-line require-timeout -- The caller has a deadline.\n${LOOKUP}`;
+    expect(firstFixes(await output(project({ ...copies('a', 5, LOOKUP), 'src/b.js': ignored })))).toEqual([]);
+    expect(firstFixes(await output(project(copies('a', 6, LOOKUP))))).toHaveLength(3);
+  });
+
+  it('leaves out low findings', async () => {
+    const settings = JSON.stringify({ rules: { 'require-timeout': { maxSeverity: 'low' } } });
+    const root = project({ ...copies('a', 6, LOOKUP), 'src/pay.js': CHARGE, 'fallacies.config.json': settings });
+    expect(firstFixes(await output(root))).toEqual([expect.stringContaining('src/pay.js')]);
+  });
+
+  it('leaves out what the baseline accepts, and is absent with --quiet', async () => {
+    const root = project(files);
+    expect(await output(root, '--quiet')).not.toContain('Fix first');
+    await fallacies(root, 'baseline');
+    expect(await output(root)).not.toContain('Fix first');
+  });
+});
+
+describe('the callers of one lock helper', () => {
+  it('are one entry in the terminal, and separate findings in JSON', async () => {
+    const root = project({ 'src/lock.js': LOCK_HELPER, ...copies('note', 4, LOCK_CALLER) });
+    const text = await output(root);
+    expect(text.match(/^src\/.*require-fencing$/gm)).toHaveLength(1);
+    expect(text).toMatch(/3 more through src\/lock.js:6:\d+:\n {4}src\/note1.js:2:.*\n {4}src\/note2.js:2:.*\n {4}src\/note3.js:2:/);
+    expect(new Set((await checkJson(root)).findings.map(({ fingerprint }) => fingerprint)).size).toBe(4);
+  });
+});
+
+describe('hotspots without --show', () => {
+  it('are listed, three at most, when there is no finding', async () => {
+    const root = project(copies('free', 4, HOTSPOT));
+    const text = await output(root);
+    expect(text.match(/ {2}hotspot {2}/g)).toHaveLength(3);
+    expect(text).toContain('4 open hotspots: --show hotspots');
+    expect(await output(root, '--quiet')).toBe('');
+  });
+
+  it('are only counted beside a finding', async () => {
+    expect(await output(project({ 'src/free.js': HOTSPOT, 'src/a.js': LOOKUP }))).not.toContain('  hotspot  ');
+  });
+});
