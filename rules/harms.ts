@@ -49,8 +49,8 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-wall-clock-id': harm('write', 0.25, 'two requests can get the same identifier'),
   'no-wall-clock-ordering': harm('write', 0.25, 'clock skew can put changes in the wrong order'),
 
-  'require-fencing': harm('repeat', 0.25, '{call} can run after the lock is lost'),
-  'require-fencing/twoSteps': harm('repeat', 0.75, 'two processes can take the lock at once'),
+  'require-fencing': harm('write', 0.25, '{call} can run after the lock is lost'),
+  'require-fencing/twoSteps': harm('write', 0.75, 'two processes can take the lock at once'),
   'require-lease-renewal': brokenExclusion(0.75, 'a former leader keeps working beside the new one'),
   'no-lease-shorter-than-work': brokenExclusion(0.5, 'the lock can expire before its work ends'),
   'require-lock-owner-check': brokenExclusion(0.5, "a late holder can release another's lock"),
