@@ -4,6 +4,9 @@ import { undecidedClocks } from '../undecided-clocks.ts';
 
 export type MessageId = 'lease';
 
+/** Synchronised clocks rarely differ by a significant part of a lease this long. */
+const LONG_LEASE_MS = 60_000;
+
 export default defineRule<object, MessageId>({
   id: 'no-wall-clock-lease',
   description: 'Disallow using the local clock to decide who holds a lease.',
@@ -30,8 +33,8 @@ export default defineRule<object, MessageId>({
   ],
 });
 
-function judgeLease({ location, subject, readings }: ClockDecision): SiteVerdict<MessageId> {
-  return breaks(location, 'lease', { subject }, { related: readings });
+function judgeLease({ location, subject, readings, minLeaseMs = 0 }: ClockDecision): SiteVerdict<MessageId> {
+  return breaks(location, 'lease', { subject }, { related: readings, ...(minLeaseMs >= LONG_LEASE_MS && { severity: 'low' }) });
 }
 
 /** A lock that the store expires needs no local clock. Lock rows are judged at their timestamp comparison instead. */

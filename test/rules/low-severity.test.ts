@@ -107,3 +107,25 @@ describe('the severity of a dependency in a liveness check', () => {
     ).toEqual([expected]);
   });
 });
+
+describe('the severity of a lease that the local clock judges', () => {
+  it.each([
+    ['59_000', '', 'high'],
+    ['MINUTE', '', 'low'],
+    ['options.ttl', 'acquire({ ttl: 5 * MINUTE });', 'low'],
+    ['options.ttl ?? MINUTE', 'acquire({ ttl: 5000 });', 'high'],
+    ['options.ttl', 'acquire({ ttl: MINUTE }); acquire({ ttl: 5000 });', 'high'],
+    ['options.ttl', 'acquire(settings);', 'high'],
+  ])('for the length %s and the callers "%s" is %s', async (length, callers, severity) => {
+    const text = `import { PrismaClient } from '@prisma/client';
+      const prisma = new PrismaClient(), MINUTE = 60 * 1000;
+      export function acquire(options) {
+        return prisma.lock.updateMany({
+          where: { id: 1, lockedUntil: { lt: new Date() } },
+          data: { lockedUntil: new Date(Date.now() + (${length})) },
+        });
+      }
+      ${callers}`;
+    expect(await severities(['no-wall-clock-lease'], { 'src/app.ts': text })).toEqual([severity]);
+  });
+});

@@ -20,6 +20,8 @@ export interface ClockDecision {
   readonly ofWriter?: true;
   /** For 'id': the store rejects a duplicate, and the code tries again with a new value. */
   readonly redrawn?: true;
+  /** The lease lasts at least this long. It is 0 if its length is unresolved. */
+  readonly minLeaseMs?: number;
   /** The name to show in the message: `version`, `updatedAt`. */
   readonly subject: string;
   readonly readings: readonly Related[];

@@ -12,6 +12,8 @@ export const QUALIFIED_VERSION = heuristic(
   ['segmentVersion', 'leaderEpoch'],
   ['createdAtEpoch'],
 );
+export const PLAIN_SEQUENCE = heuristic(/^_?seq(uence)?$/i, ['seq', 'sequence'], ['sequel']);
+export const MESSAGE_SEND = heuristic(/^(send|publish|produce)(Batch|Message|Event|ToQueue)?$/, ['send', 'publishEvent'], ['sendStatus']);
 export const SEQUENCE_NUMBER = heuristic(
   /^_?((update|event|change|sync|message|msg|write|state)_?seq(uence)?(_?(id|no|num|number))?|seq(uence)?_?(id|no|num|number)|fenc(e|ing)_?token)$/i,
   ['sequenceNumber'],

@@ -1,5 +1,5 @@
 /** Statements that write a row only if one of its columns grows, and the column that a query is ordered by. */
-import { assignments, insertedValues } from './clauses.ts';
+import { assignments, insertedValues, whereClause } from './clauses.ts';
 import { placeholderIndexAt } from './placeholders.ts';
 
 export interface GrowingColumn {
@@ -12,6 +12,8 @@ const UPSERT = /\b(?:do update|on duplicate key update|when matched)\b/i;
 const PROPOSED_IS_GREATER = /\b(?:excluded\.|values ?\()(\w{1,64})\)? ?>/gi;
 const STORED_IS_LESS = /<=? ?(?:excluded\.|values ?\()(\w{1,64})/gi;
 const SAME_COLUMN = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?\1\b/g;
+const DIFFERING_COLUMN = /\b(\w{1,64})(?: is distinct from | ?<> ?| ?!= ?)(?:\w{1,64}\.)?\1\b/gi;
+const COLUMN_PAIR = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?(\w+)/g;
 const ASSIGNED = /\b(\w{1,64}) ?= ?(\?|[$:@]\w+)/g;
 const BOUNDED = /\b(\w{1,64})(?:, ?[\w'-]{1,20}\))? ?<=? ?(\?|[$:@]\w+)|(\?|[$:@]\w{1,64}) ?>=? ?(?:\w{1,64}\.)?(\w+)/g;
 const DATABASE_CLOCK = /^(?:now\(|current_timestamp|clock_timestamp|default|getdate)/i;
@@ -23,6 +25,7 @@ const normalise = (text: string): string => text.replaceAll(/["`]/g, '').replace
  * that condition alone, and `SET body = $1, at = $2 WHERE id = $3 AND at < $2`.
  */
 export function growingColumns(statement: string): readonly GrowingColumn[] {
+  if (storesEveryChange(statement)) return [];
   const text = normalise(statement);
   const written = assignments(text);
   const inserted = insertedValues(text);
@@ -34,6 +37,20 @@ export function growingColumns(statement: string): readonly GrowingColumn[] {
     const conditional = written.filter((part) => /[<>]/.test(part));
     return (conditional.length > 0 ? conditional : written).some((part) => part.split(/[ =]/)[0] !== column);
   });
+}
+
+/**
+ * Matches `SET label = excluded.label, at = excluded.at WHERE excluded.label <> t.label OR excluded.at > t.at`.
+ * A difference in any written column is enough, so the time never chooses between two values.
+ */
+export function storesEveryChange(statement: string): boolean {
+  if (!UPSERT.test(statement)) return false;
+  const text = normalise(statement);
+  const condition = whereClause(text);
+  if (/\b(?:and|not)\b/i.test(condition)) return false;
+  const differing = [...condition.matchAll(DIFFERING_COLUMN)].map(([, column]) => column);
+  const tested = [...differing, ...[...condition.matchAll(SAME_COLUMN)].map(([, column]) => column)];
+  return differing.length > 0 && assignments(text).every((part) => tested.includes(part.split(/[ =]/)[0]));
 }
 
 function boundedByNewValue(text: string): readonly GrowingColumn[] {
@@ -59,4 +76,20 @@ function boundedByNewValue(text: string): readonly GrowingColumn[] {
 /** The first column of ORDER BY. Later ones only break ties. */
 export function orderColumn(text: string): string | undefined {
   return /\border\s+by\s+(?:["`]?\w{1,64}["`]?\.)?["`]?(\w+)/i.exec(text)?.[1];
+}
+
+/** Returns `updated_at` for the column `synced_at` in `WHERE t.updated_at > t.synced_at`. */
+export function columnsComparedWith(statement: string, column: string): readonly string[] {
+  return [...whereClause(normalise(statement)).matchAll(COLUMN_PAIR)].flatMap(([, left = '', right = '']) => {
+    if (left === column) return [right];
+    return right === column ? [left] : [];
+  });
+}
+
+/** Returns `updated_at` for `SET label = $1, updated_at = now()`. */
+export function columnsSetToNow(statement: string): readonly string[] {
+  return assignments(normalise(statement)).flatMap((part) => {
+    const [column = '', value = ''] = part.split(/ ?= ?/);
+    return DATABASE_CLOCK.test(value) ? [column] : [];
+  });
 }

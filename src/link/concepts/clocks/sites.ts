@@ -19,7 +19,7 @@ import { holderEvictionsIn } from './leases/semaphores.ts';
 import { freshnessCheck } from './ordering/freshness-checks.ts';
 import { recordOrderInCode } from './ordering/in-code.ts';
 import { recordOrderInQuery } from './ordering/in-queries.ts';
-import { sortsIn } from './ordering/sorts.ts';
+import { sortsIn, storeSortedReplaysIn } from './ordering/sorts.ts';
 import { changedSinceLoad, changedSinceStart, deleteOlderThanStart } from './ordering/staleness.ts';
 import { clockVersionComparison, clockVersionsIn } from './ordering/versions.ts';
 import { fieldWatermarksIn } from './watermarks/in-fields.ts';
@@ -66,6 +66,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
   return [
     ...withoutDuplicateLeases(unit, [...inCode, ...conditions]),
     ...sortsIn(program, unit),
+    ...storeSortedReplaysIn(program, unit),
     ...leasesBehindInterfaces(program, unit),
     ...holderEvictionsIn(program, unit),
     ...clockVersionsIn(program, unit),

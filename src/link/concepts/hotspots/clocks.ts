@@ -14,20 +14,23 @@ import { calledName } from '../../values/words.ts';
 import {
   clockOrderedAppends,
   comparisonsIn,
+  isLogicalCounter,
   lastWriteWinsInCode,
   originOf,
   scriptedWritesIn,
   sortsIn,
+  toleratesCollision,
   valuesWrittenTo,
 } from '../clocks/index.ts';
 import { anyMatches, mayCallStore, mayWriteToStore, namesIn, siteAt } from './site.ts';
 
 /** Clock readings in a property that is named like a key, or in the first argument of a store write. */
 export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  const named = unit.index.objects
-    .flatMap(({ members }) => members)
-    .filter((member) => member.kind === 'property')
-    .filter(({ key }) => anyMatches(KEY_NAME, [key]) && !anyMatches(DIAGNOSTIC_NAME, [key]));
+  const named = unit.index.objects.flatMap(({ id, members }) =>
+    members
+      .filter((member) => member.kind === 'property')
+      .filter(({ key }) => anyMatches(KEY_NAME, [key]) && !anyMatches(DIAGNOSTIC_NAME, [key]) && !toleratesCollision(unit, key, id)),
+  );
   const passed = unit.facts.calls
     .filter((call) => STORE_WRITE_METHOD.test(calledName(unit, call) ?? '') && mayCallStore(program, { unit, call }))
     .filter(({ arguments: [key] }) => key !== undefined && containsReading(program, unit, key.value))
@@ -81,6 +84,7 @@ function stampPairs(program: Program, unit: FileUnit): readonly HotspotSite[] {
     const [first, second] = [left, right].map((id) => originOf(program, unit, id));
     if (first?.is !== 'stamp' || second?.is !== 'stamp' || first.record === second.record) return [];
     if (!WRITE_STAMP.test(first.name) || !WRITE_STAMP.test(second.name)) return [];
+    if ([first, second].every(({ name }) => isLogicalCounter(program, unit, name))) return [];
     const around = [...sorts, ...unit.facts.functions.filter(({ kind }) => kind !== 'module').reverse()];
     return [siteAt(unit, 'clock-order', first.name, span, around.find((outer) => contains(outer.span, span))?.span)];
   });

@@ -80,7 +80,7 @@ function isStoredId(program: Program, { unit, isHashed }: IdCandidate, key: stri
   return isHashed || sinksOf(program, unit, object).some((sink) => storesValue(sink) && !isNestedIdInHttpBody(program, key, sink));
 }
 
-function toleratesCollision(unit: FileUnit, key: string, object: ValueId): boolean {
+export function toleratesCollision(unit: FileUnit, key: string, object: ValueId): boolean {
   const has = (sibling: string): boolean => literalProperty(unit, object, sibling) !== undefined;
   // `{ jsonrpc, id, method, params }`: the id only pairs a response with its request on one connection.
   if (has('jsonrpc') || (has('method') && has('params'))) return true;

@@ -8,6 +8,7 @@ import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { exceeds } from '../../../query/truncation.ts';
+import { storesEveryChange } from '../../../sql/newer-wins.ts';
 import { placeholderIndexAt } from '../../../sql/placeholders.ts';
 import { UPDATE_IF_OLDER, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
@@ -32,7 +33,7 @@ export function lastWriteWinsInSql(program: Program, unit: FileUnit): readonly C
 
 /** The time that picks the winner in `USING TIMESTAMP ?`, in `… WHERE excluded.ts > docs.ts`, or in `UPDATE … WHERE ts < ?`. */
 function decidingColumn(sql: string): string | undefined {
-  if (exceeds(sql.length, 'clocks.statementLength')) return undefined;
+  if (exceeds(sql.length, 'clocks.statementLength') || storesEveryChange(sql)) return undefined;
   if (USING_TIMESTAMP.test(sql)) return 'timestamp';
   const upsertColumn = UPSERT_IF_NEWER.exec(sql)?.[1];
   if (upsertColumn !== undefined && TIMESTAMP.test(upsertColumn)) return upsertColumn;

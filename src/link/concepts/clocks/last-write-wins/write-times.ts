@@ -62,6 +62,12 @@ export function holdsWriteTime(program: Program, unit: FileUnit, field: string):
   return isWriteTime(field) && !written.some((id) => isLogicalClock(unit, id));
 }
 
+/** Whether the file advances the field like a counter, `this.timestamp += 1`, and never sets it from the clock. */
+export function isLogicalCounter(program: Program, unit: FileUnit, field: string): boolean {
+  const written = valuesWrittenTo(unit, field);
+  return written.some((id) => isLogicalClock(unit, id)) && !written.some((id) => originOf(program, unit, id)?.is === 'clock');
+}
+
 /** Matches `++clock`, `Math.max(a, b) + 1` and `lamport.tick()`. */
 function isLogicalClock(unit: FileUnit, start: ValueId): boolean {
   return flowsFrom(unit, start, {

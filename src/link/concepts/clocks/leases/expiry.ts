@@ -31,7 +31,9 @@ import { isFromClock, clockReadingAt } from '../times/origin.ts';
 import { timeParameterOf } from '../times/parameters.ts';
 import { ageCheckInCode, ageCheckInQuery, type AgeCheck } from './age-checks.ts';
 import { isLeaseCheck } from './classify.ts';
+import { leaseLengthMs } from './length.ts';
 import { isFromLockTable, isLibraryLockHandle } from './lock-rows.ts';
+import { selectsOwnClaims } from './own-claims.ts';
 
 /** Matches `if (lease.expiresAt > Date.now()) return;` where the function or a caller changes external state. */
 export function leaseExpiryInCode(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
@@ -58,7 +60,7 @@ function leaseCheckInCode(program: Program, unit: FileUnit, comparison: Comparis
 /** Matches `updateMany({ where: { lockedAt: { lt: cutoff } }, … })`, and a read with such a condition that leads to a write. */
 export function leaseExpiryInQuery(program: Program, unit: FileUnit, condition: QueryCondition): ClockDecision | undefined {
   const check = ageCheckInQuery(program, unit, condition);
-  if (check === undefined || !isLeaseCheck(check)) return undefined;
+  if (check === undefined || !isLeaseCheck(check) || selectsOwnClaims(unit, condition)) return undefined;
   const { column, scope, queryCalls = [] } = check;
   // Counting leases takes none of them over.
   if (queryCalls.some((call) => ROW_COUNT.test(callName(unit, call)))) return undefined;
@@ -80,11 +82,12 @@ function decisionIfActedOn(check: AgeCheck, callerDepth: number): ClockDecision 
   return confirmedBy(isActedOn, leaseDecision(check));
 }
 
-function leaseDecision({ unit, span, column, findReading }: AgeCheck): ClockDecision | undefined {
+function leaseDecision(check: AgeCheck): ClockDecision | undefined {
+  const { unit, span, column, findReading } = check;
   const reading = findReading();
   // `leasesBehindInterfaces` reports a reading that goes through an interface.
   if (reading?.clock !== 'wall' || reading.viaInterface === true) return undefined;
-  return decisionAt(unit, span, { decides: 'lease', subject: column }, reading);
+  return decisionAt(unit, span, { decides: 'lease', subject: column, minLeaseMs: leaseLengthMs(check) }, reading);
 }
 
 function isConditionOfWrite(program: Program, unit: FileUnit, condition: QueryCondition): boolean {

@@ -117,27 +117,55 @@ function sortedSetAppends(program: Program, unit: FileUnit): readonly LogAppend[
   });
 }
 
-/** The ids of the log columns that the file sorts by, in `ORDER BY at`, `.orderBy('at')` or `{ orderBy: { at: 'asc' } }`. */
+interface SortedRead {
+  readonly call: CallEvent;
+  readonly column: string;
+  readonly columnIds: readonly string[];
+}
+
+/** The queries that sort a log, with `ORDER BY at`, `.orderBy('at')` or `{ orderBy: { at: 'asc' } }`. */
+export function sortedLogReads(program: Program, unit: FileUnit): readonly SortedRead[] {
+  const inSql = sqlSortsIn(unit).flatMap(({ statement, ...sort }) => {
+    const call = receivingCall(program, unit, statement);
+    return call === undefined ? [] : [{ ...sort, call }];
+  });
+  return [...inSql, ...ormSortsIn(program, unit)];
+}
+
+function ormSortsIn(program: Program, unit: FileUnit): readonly SortedRead[] {
+  const byMethod = callsNamed(unit, ['order', 'orderBy', 'sort']).map((call) => ({ call, order: argumentId(call, 0) }));
+  const byOption = literalFieldsIn(unit)
+    .filter(({ key }) => ORDER_OPTION.test(key))
+    .map(({ value, container }) => ({ call: receivingCall(program, unit, container), order: value }));
+  return [...byMethod, ...byOption].flatMap(({ call, order }) => {
+    if (call === undefined) return [];
+    const column = firstSortColumn(unit, order);
+    const columnIds = logColumnIds(receiverNames(unit, call), column);
+    return columnIds.length === 0 ? [] : [{ call, column, columnIds }];
+  });
+}
+
+const sqlSortsIn = defineLocalQuery((unit: FileUnit) =>
+  unit.facts.values.flatMap((value, statement) => {
+    const sql = textOf(value) ?? '';
+    const column = orderColumn(sql);
+    if (column === undefined) return [];
+    const columnIds = logColumnIds([firstTable(sql) ?? ''], column);
+    return columnIds.length === 0 ? [] : [{ statement, column, columnIds }];
+  }),
+);
+
 const sortColumnsIn = defineQuery(
-  (program: Program, unit: FileUnit): readonly string[] => {
-    const byMethod = callsNamed(unit, ['order', 'orderBy', 'sort']).map((call) => ({ call, order: argumentId(call, 0) }));
-    const byOption = literalFieldsIn(unit)
-      .filter(({ key }) => ORDER_OPTION.test(key))
-      .map(({ value, container }) => ({ call: receivingCall(program, unit, container), order: value }));
-    const inOrms = [...byMethod, ...byOption].flatMap(({ call, order }) =>
-      call === undefined ? [] : logColumnIds(receiverNames(unit, call), firstSortColumn(unit, order)),
-    );
-    return [...sqlSortColumnsIn(unit), ...inOrms];
-  },
+  (program: Program, unit: FileUnit): readonly string[] =>
+    [...sqlSortsIn(unit), ...ormSortsIn(program, unit)].flatMap(({ columnIds }) => columnIds),
   { initial: [] },
 );
 
-const sqlSortColumnsIn = defineLocalQuery((unit: FileUnit): readonly string[] =>
-  unit.facts.values.flatMap((value) => {
-    const sql = textOf(value) ?? '';
-    const column = orderColumn(sql);
-    return column === undefined ? [] : logColumnIds([firstTable(sql) ?? ''], column);
-  }),
+/** The ids of the log columns that the file's inserts fill from the local clock. */
+export const clockColumnsIn = defineQuery(
+  (program: Program, unit: FileUnit): readonly string[] =>
+    [...sqlInserts(program, unit), ...ormInserts(program, unit)].flatMap(({ tables, column }) => logColumnIds(tables, column)),
+  { initial: [] },
 );
 
 const allSortColumns = defineQuery(

@@ -11,6 +11,7 @@ import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, receiverOf, wordOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
+import { someFile } from '../code/scopes.ts';
 import { accessedProperty, hasMemberAccess, hasWords, NO_VALUE, stringAt } from '../code/values.ts';
 import { comparatorOperands, type OperandPair } from '../comparisons/in-code.ts';
 import { listConsumers } from '../effects/payloads.ts';
@@ -20,12 +21,24 @@ import { comparedTimestamps, sameFieldOnBothSides } from '../storage/compared-fi
 import { looksLikeMutation } from '../storage/remote-calls.ts';
 import { isSetByDatabase, toleratesSkew } from '../storage/timestamp-fields.ts';
 import { decisionAt } from '../times/decision.ts';
+import { clockColumnsIn, sortedLogReads } from './event-logs.ts';
 import { endElementsOf, findOrderDependence } from './sorted-lists.ts';
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return callsNamed(unit, ['sort', 'toSorted', 'sortBy', 'orderBy', 'maxBy']).flatMap((sort) => {
     const field = callName(unit, sort).endsWith('By') ? fieldOfSortKey(program, unit, sort) : fieldOfComparator(program, unit, sort);
     return field === undefined ? [] : [decisionAt(unit, sort.span, { ...classifySort(program, unit, sort, field), subject: field })];
+  });
+}
+
+/** Matches `(await Event.find().sort({ ts: 1 })).reduce(apply)`, if the program inserts events with `ts: Date.now()`. */
+export function storeSortedReplaysIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
+  return sortedLogReads(program, unit).flatMap(({ call, column, columnIds }) => {
+    if (toleratesSkew(column) || !appliesChanges(unit, listConsumers(program, unit, call.result))) return [];
+    const fillsFromClock = (file: FileUnit): boolean => clockColumnsIn(program, file).some((id) => columnIds.includes(id));
+    return fillsFromClock(unit) || someFile(program, fillsFromClock)
+      ? [decisionAt(unit, call.span, { decides: 'order', subject: column })]
+      : [];
   });
 }
 
@@ -52,6 +65,10 @@ function classifySort(program: Program, unit: FileUnit, sort: CallEvent, field: 
 /** Matches `for (const event of sorted) apply(event)`, `sorted.reduce(applyEvent, initial)`, and any use in `replayEvents()`. */
 function isReplayed(unit: FileUnit, sort: CallEvent, consumers: readonly CallEvent[]): boolean {
   if (consumers.length > 0 && hasWords(REPLAY, unit.facts.functions[sort.function]?.name ?? '')) return true;
+  return appliesChanges(unit, consumers);
+}
+
+function appliesChanges(unit: FileUnit, consumers: readonly CallEvent[]): boolean {
   return consumers.some((call) => {
     const name = callName(unit, call);
     const handler = name === 'reduce' || name === 'forEach' ? wordOf(unit, argumentId(call, 0)) : name;

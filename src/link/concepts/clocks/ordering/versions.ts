@@ -1,6 +1,13 @@
 /** Finds versions, terms and sequence numbers that are taken from the clock. A later write may then get a smaller number. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
-import { isVersion, ORDERED_VERSION, QUALIFIED_VERSION, SEQUENCE_NUMBER } from '../../../heuristics/clock-ordering.ts';
+import {
+  isVersion,
+  MESSAGE_SEND,
+  ORDERED_VERSION,
+  PLAIN_SEQUENCE,
+  QUALIFIED_VERSION,
+  SEQUENCE_NUMBER,
+} from '../../../heuristics/clock-ordering.ts';
 import { DOCUMENT_UPDATE } from '../../../heuristics/clock-storage.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -17,6 +24,7 @@ import { someFile } from '../code/scopes.ts';
 import { valueNames } from '../code/values.ts';
 import { RELATIONAL_OPERATORS, testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { conditionUses } from '../effects/control-flow.ts';
+import { listConsumers } from '../effects/payloads.ts';
 import { isFallbackForId } from '../ids/candidates.ts';
 import { isAssignmentPersisted } from '../storage/entities.ts';
 import { leavesProcess } from '../storage/sinks.ts';
@@ -68,7 +76,15 @@ function isSharedVersion(program: Program, unit: FileUnit, { key, container }: F
   if (SEQUENCE_NUMBER.test(key)) return call === undefined || !isLog(program, unit, call);
   if (isCacheBuster(program, unit, key)) return false;
   if (leavesProcess(program, unit, container)) return true;
+  if (PLAIN_SEQUENCE.test(key) && isSentAsMessage(program, unit, container)) return true;
   return call?.used === 'awaited' && DOCUMENT_UPDATE.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call);
+}
+
+/** Matches `producer.send({ value: JSON.stringify(message) })` on an unresolved client. */
+function isSentAsMessage(program: Program, unit: FileUnit, message: ValueId): boolean {
+  return listConsumers(program, unit, message).some(
+    (call) => MESSAGE_SEND.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call),
+  );
 }
 
 /** Matches `avatarVersion` or `tokenVersion` if no file compares it with `<` or `>`. Such a version only has to change. */

@@ -87,6 +87,11 @@ function fieldSources(program: Program, unit: FileUnit, field: string): readonly
 /** Matches `@CreateDateColumn() createdAt`, unless this file sets the field itself. All values then come from the database's clock. */
 export function isSetByDatabase(program: Program, unit: FileUnit, field: string): boolean {
   if (!CREATION_TIME.test(field) || fileSetsFromClock(program, unit, field)) return false;
+  return isDeclaredAsDatabaseTime(program, unit, field);
+}
+
+/** Whether an entity declares that the database fills the field from its own clock. */
+export function isDeclaredAsDatabaseTime(program: Program, unit: FileUnit, field: string): boolean {
   return fileDeclaresDefault(program, unit, field) || anyFileDeclaresDefault(program, field);
 }
 

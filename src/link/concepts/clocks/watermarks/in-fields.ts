@@ -22,6 +22,7 @@ import { latestReading, latestReadingInFile } from '../times/latest-reading.ts';
 import { isFromClock, type ClockReading } from '../times/origin.ts';
 import { boundsRequest, boundsRequestOrFilter } from './flow.ts';
 import { calleeFiles, isQueriedColumn, isWatermarkName, readsOfField, relatedFiles } from './reads.ts';
+import { isComparedWithDatabaseTime } from './compared-in-sql.ts';
 
 /** A write of a clock reading to a field that may be a watermark. */
 interface Candidate {
@@ -74,6 +75,7 @@ function watermarkWritesIn(program: Program, unit: FileUnit): readonly Watermark
 function readerOf(program: Program, unit: FileUnit, { field, reading, inMemory = false }: Candidate): WatermarkWrite['reader'] | undefined {
   const scope = owningFunctionAt(unit, reading.call.span);
   if (scope === undefined) return undefined;
+  if (!inMemory && isComparedWithDatabaseTime(program, unit, field)) return unit;
   // A time in memory may filter the process's own items, so a list filter counts only for a persisted time.
   const isBound = inMemory ? boundsRequest : boundsRequestOrFilter;
   const localReads = readsOfField(unit, field).filter((id) => isValueWithin(unit, id, scope.span));
