@@ -172,10 +172,11 @@ export default {
     'before-insert': { names: ['BeforeInsert'], evidence: [{ kind: 'types', version: '1.1.1' }] },
     'binds-parameter': { names: ['setParameter'], evidence: [{ kind: 'types', version: '1.1.1' }] },
     'stamped-by-store': {
-      names: ['CreateDateColumn'],
+      names: ['CreateDateColumn', 'UpdateDateColumn'],
       evidence: [
         { kind: 'source', version: '1.1.1', file: 'metadata/ColumnMetadata.js', says: 'unless it is given one, the default of the column is the createDateDefault of the driver' },
         { kind: 'source', version: '1.1.1', file: 'driver/postgres/PostgresDriver.js', says: 'that is now()' },
+        { kind: 'source', version: '1.1.1', file: 'query-builder/UpdateQueryBuilder.js', says: 'an update sets the update date column to CURRENT_TIMESTAMP' },
       ],
     },
   },

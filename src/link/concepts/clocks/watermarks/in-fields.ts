@@ -75,7 +75,8 @@ function watermarkWritesIn(program: Program, unit: FileUnit): readonly Watermark
 function readerOf(program: Program, unit: FileUnit, { field, reading, inMemory = false }: Candidate): WatermarkWrite['reader'] | undefined {
   const scope = owningFunctionAt(unit, reading.call.span);
   if (scope === undefined) return undefined;
-  if (!inMemory && isComparedWithDatabaseTime(program, unit, field)) return unit;
+  // Every such write mixes two clocks, so each is reported, like the writes in a function that fetches.
+  if (!inMemory && isComparedWithDatabaseTime(program, unit, field)) return 'same-function';
   // A time in memory may filter the process's own items, so a list filter counts only for a persisted time.
   const isBound = inMemory ? boundsRequest : boundsRequestOrFilter;
   const localReads = readsOfField(unit, field).filter((id) => isValueWithin(unit, id, scope.span));
