@@ -116,16 +116,37 @@ describe('the severity of a lease that the local clock judges', () => {
     ['options.ttl ?? MINUTE', 'acquire({ ttl: 5000 });', 'high'],
     ['options.ttl', 'acquire({ ttl: MINUTE }); acquire({ ttl: 5000 });', 'high'],
     ['options.ttl', 'acquire(settings);', 'high'],
+    ['options.ttl ?? MINUTE', 'acquire({});', 'low'],
+    ['options.ttl ?? 5000', 'acquire({ ttl: MINUTE }); acquire({});', 'high'],
+    ['options.ttl ?? MINUTE', 'acquire(settings);', 'high'],
+    ['seconds * 1000', 'acquire({});', 'low'],
+    ['seconds * 1000', 'acquire({}, { seconds: 5 });', 'high'],
+    ['Number(process.env.TTL ?? 90) * 1000', '', 'low'],
   ])('for the length %s and the callers "%s" is %s', async (length, callers, severity) => {
+    expect(await severitiesOfLease(`new Date(Date.now() + (${length}))`, callers)).toEqual([severity]);
+  });
+
+  it.each([
+    ['addMinutes(new Date(), 1)', 'low'],
+    ['addSeconds(new Date(), 59)', 'high'],
+    ["dayjs().add(2, 'minute').toDate()", 'low'],
+    ["dayjs().add(500, 'ms').toDate()", 'high'],
+    ['DateTime.now().plus({ minutes: 1, seconds: 5 }).toJSDate()', 'low'],
+    ['Math.floor(Date.now() / 1000) + 60', 'low'],
+    ['dayjs().unix() + 30', 'high'],
+    ['Math.floor(Date.now() / 1000) * 1000 + 5000', 'high'],
+  ])('for the expiry %s is %s', async (expiry, severity) => {
+    expect(await severitiesOfLease(expiry)).toEqual([severity]);
+  });
+
+  function severitiesOfLease(expiry: string, callers = ''): Promise<readonly string[]> {
     const text = `import { PrismaClient } from '@prisma/client';
+      import { addMinutes, addSeconds } from 'date-fns'; import dayjs from 'dayjs'; import { DateTime } from 'luxon';
       const prisma = new PrismaClient(), MINUTE = 60 * 1000;
-      export function acquire(options) {
-        return prisma.lock.updateMany({
-          where: { id: 1, lockedUntil: { lt: new Date() } },
-          data: { lockedUntil: new Date(Date.now() + (${length})) },
-        });
+      export function acquire(options, { seconds = 90 } = {}) {
+        return prisma.lock.updateMany({ where: { id: 1, lockedUntil: { lt: new Date() } }, data: { lockedUntil: ${expiry} } });
       }
       ${callers}`;
-    expect(await severities(['no-wall-clock-lease'], { 'src/app.ts': text })).toEqual([severity]);
-  });
+    return severities(['no-wall-clock-lease'], { 'src/app.ts': text });
+  }
 });

@@ -67,6 +67,7 @@ export const TIME_CONVERSION_FUNCTION = heuristic(
   ['Date', 'parseISO'],
   ['max'],
 );
+export const TO_SECONDS = heuristic(/^(unix|toSeconds|toUnixInteger|getUnixTime)$/, ['unix'], ['getSeconds']);
 export const TIME_SHIFT_METHOD = heuristic(/^(add|subtract|minus|plus|startOf|endOf)$/, ['add'], ['addHours']);
 export const DATE_SETTER = heuristic(/^set[A-Z]/, ['setHours'], ['settle']);
 /** Moves a time to a point on the calendar. */

@@ -1,50 +1,78 @@
 /** How long a lease lasts. The longer it is, the more clock skew it takes to lose it early. */
-import { literalProperty } from '../../../ir/literals.ts';
-import { operands } from '../../../ir/operands.ts';
+import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
+import { framesBinding } from '../../../callgraph/caller-frames.ts';
+import { sourcesOf } from '../../../dataflow/index.ts';
+import { TO_SECONDS } from '../../../heuristics/time-names.ts';
+import { literalAt, literalProperties } from '../../../ir/literals.ts';
+import { ALIAS, OPERATOR } from '../../../ir/operands.ts';
+import type { FileUnit } from '../../../ir/unit.ts';
 import type { Ref } from '../../../values/abstract.ts';
+import { msPerUnit, shortestAmount } from '../../../values/duration-amounts.ts';
 import type { Program } from '../../../values/program.ts';
+import { callName, callOf } from '../../../values/words.ts';
+import { argumentId } from '../code/calls.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
-import { NO_VALUE } from '../code/values.ts';
-import { offsetsOf } from '../times/offsets.ts';
+import { stringAt, valueKind } from '../code/values.ts';
+import { conversionOf, derivationOf } from '../times/conversions.ts';
 import { isFromClock } from '../times/origin.ts';
-import { callerArguments } from '../times/parameters.ts';
 import type { AgeCheck } from './age-checks.ts';
-
-const MAX_DEPTH = 5;
 
 /** The shortest `ttl` in `lockedAt < now - ttl`, or else in the file's writes of `lockedUntil: now + ttl`. It is 0 if one is unresolved. */
 export function leaseLengthMs({ program, unit, sides, column }: AgeCheck): number {
-  const [, , ...limit] = sides;
-  const thresholds = [...limit, ...offsetsOf(unit, sides)];
+  const offsetsMs = (times: readonly ValueId[]): readonly number[] =>
+    derivationOf(unit, times).flatMap((id) => offsetMs(program, unit, id) ?? []);
+  const times = sides.slice(0, 2);
+  const ageLimits = sides.slice(2).map((limit) => amountInCallers(program, unit, limit) * resolutionMs(unit, times));
+  const thresholds = [...ageLimits, ...offsetsMs(sides)];
   const expiries = valuesWrittenTo(unit, column).filter((id) => isFromClock(program, unit, id));
-  const lengths = thresholds.length > 0 ? thresholds : offsetsOf(unit, expiries);
-  return smallest(lengths.map((id) => smallestValue(program, { unit, id }, 0)));
+  const lengths = thresholds.length > 0 ? thresholds : offsetsMs(expiries);
+  return lengths.length === 0 ? 0 : Math.min(...lengths);
 }
 
-function smallest(numbers: readonly number[]): number {
-  return numbers.length === 0 ? 0 : Math.min(...numbers);
-}
-
-function smallestValue(program: Program, ref: Ref, depth: number): number {
-  const value = ref.unit.facts.values[ref.id];
-  if (value === undefined || depth > MAX_DEPTH) return 0;
-  const follow = (source: Ref): number => smallestValue(program, source, depth + 1);
-  if (value.kind === 'binary' && value.operator === '*') return follow({ ...ref, id: value.left }) * follow({ ...ref, id: value.right });
-  const sources = alternativesOf(program, ref);
-  if (sources.length > 0) return smallest(sources.map(follow));
-  const amount = program.evaluate(ref);
-  return amount.is === 'constant' && typeof amount.value === 'number' ? amount.value : 0;
-}
-
-/** What the callers pass for `ttl` or `options.ttl`, and both operands of `ttl ?? DEFAULT_TTL`. */
-function alternativesOf(program: Program, { unit, id }: Ref): readonly Ref[] {
+/** How far the outermost operation shifts a time. Undefined if it is not a shift. */
+function offsetMs(program: Program, unit: FileUnit, id: ValueId): number | undefined {
   const value = unit.facts.values[id];
-  if (value === undefined) return [];
-  const choices = operands(unit.facts, value, ['choice', 'default', 'fallback']).map((option) => ({ unit, id: option }));
-  if (value.kind === 'parameter') return [...choices, ...callerArguments(program, unit, id)];
-  if (value.kind !== 'member' || unit.facts.values[value.object]?.kind !== 'parameter') return choices;
-  return callerArguments(program, unit, value.object).map((options) => ({
-    unit: options.unit,
-    id: literalProperty(options.unit, options.id, String(value.property)) ?? NO_VALUE,
-  }));
+  if (value?.kind === 'binary' && ['+', '-'].includes(value.operator)) {
+    return amountInCallers(program, unit, value.right) * resolutionMs(unit, [value.left]);
+  }
+  const call = callOf(unit, id);
+  return call !== undefined && conversionOf(unit, call)?.shifts === true ? libraryOffsetMs(program, unit, call) : undefined;
+}
+
+/** Reads `addMinutes(now, 5)`, `now.add(5, 'minutes')` and `now.plus({ minutes: 5 })`. */
+function libraryOffsetMs(program: Program, unit: FileUnit, call: CallEvent): number {
+  const toMs = (amount: ValueId, timeUnit: string): number => amountInCallers(program, unit, amount) * (msPerUnit(timeUnit) ?? 0);
+  const [, verb, unitInName = ''] = /^(add|subtract|sub|plus|minus)([A-Z]\w*)?$/.exec(callName(unit, call)) ?? [];
+  if (verb === undefined) return 0;
+  const last = argumentId(call, -1);
+  if (unitInName !== '') return toMs(last, unitInName.toLowerCase());
+  if (valueKind(unit, last) === 'object') return literalProperties(unit, last).reduce((sum, { key, value }) => sum + toMs(value, key), 0);
+  return call.arguments.length === 1 ? toMs(last, 'ms') : toMs(argumentId(call, -2), stringAt(unit, last) ?? '');
+}
+
+/** 1000 for times in seconds, such as `Date.now() / 1000` and `dayjs().unix()`. The outermost change of unit decides. */
+function resolutionMs(unit: FileUnit, times: readonly ValueId[]): number {
+  for (const id of derivationOf(unit, times)) {
+    const value = unit.facts.values[id];
+    if (TO_SECONDS.test(callName(unit, callOf(unit, id)))) return 1000;
+    if (value?.kind !== 'binary') continue;
+    if (value.operator === '*') return 1;
+    if (value.operator === '/') return literalAt(unit, value.right) === 1000 ? 1000 : 1;
+  }
+  return 1;
+}
+
+/** The smallest value of `ttl` or `options.ttl ?? DEFAULT_TTL` over all callers. */
+function amountInCallers(program: Program, unit: FileUnit, id: ValueId): number {
+  const sources = sourcesOf(unit, id, { edges: [...ALIAS, ...OPERATOR, 'member'] }).ids;
+  const parameter = sources.find((source) => valueKind(unit, source) === 'parameter');
+  const frames = parameter === undefined ? [undefined] : framesBinding(program, { unit, id: parameter });
+  return Math.min(...frames.map((frame) => smallestProduct(program, { unit, id, frame })));
+}
+
+/** Each factor may have alternatives: `(process.env.TTL ?? 90) * 1000`. */
+function smallestProduct(program: Program, ref: Ref): number {
+  const value = ref.unit.facts.values[ref.id];
+  if (value?.kind !== 'binary' || value.operator !== '*') return shortestAmount(program.evaluate(ref)) ?? 0;
+  return smallestProduct(program, { ...ref, id: value.left }) * smallestProduct(program, { ...ref, id: value.right });
 }

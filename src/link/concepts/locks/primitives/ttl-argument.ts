@@ -3,10 +3,11 @@ import { MILLISECONDS_SUFFIX, SECONDS_SUFFIX, TTL_OPTION } from '../../../heuris
 import { isDurationName } from '../../../heuristics/time-names.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
+import { isEndlessTtl } from '../../../values/duration-amounts.ts';
 import type { Program } from '../../../values/program.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
 import { nameAndAliases } from '../model/syntax.ts';
-import { isEndlessTtl, ttlFromValue } from '../stores/ttl-values.ts';
+import { ttlFromValue } from '../stores/ttl-values.ts';
 
 export interface TtlArgument {
   readonly ref: Ref;

@@ -14,7 +14,7 @@ import { truthOf } from '../../../values/operators.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, wordOf } from '../../../values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
-import { framesBinding } from '../model/caller-frames.ts';
+import { framesBinding } from '../../../callgraph/caller-frames.ts';
 import { endsBefore } from '../model/position.ts';
 import { acquiredHere, describeCall, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';

@@ -8,11 +8,11 @@ import { BOUND_VALUE, boundSql } from '../../../summaries/bound-sql.ts';
 import { possibleValuesOf, type CallRef } from '../../../values/abstract.ts';
 import { argumentRef } from '../../../values/arguments.ts';
 import { fieldsOf } from '../../../values/fields.ts';
+import { isEndlessTtl } from '../../../values/duration-amounts.ts';
 import type { Program } from '../../../values/program.ts';
 import { ENDLESS_TTL, type Ttl } from '../model/site-fields.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import { sweepsOldLocks, ttlSentBy } from '../stores/stored-expiry.ts';
-import { isEndlessTtl } from '../stores/ttl-values.ts';
 import type { RowStatement } from './statements.ts';
 import { statementsOn } from './tables.ts';
 

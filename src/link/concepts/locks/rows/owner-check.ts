@@ -17,6 +17,7 @@ import { contains } from '../../../ir/span.ts';
 import { whereClause } from '../../../sql/clauses.ts';
 import { testOfColumn } from '../../../sql/locks.ts';
 import { boundSql } from '../../../summaries/bound-sql.ts';
+import { isOneWayClaim } from '../../../summaries/side-effects/one-way-claim.ts';
 import { comparesAndSets, normaliseColumnName, type Named } from '../../../summaries/side-effects/statement.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
@@ -78,6 +79,8 @@ function checkOfUpdate(program: Program, release: RowStatement, { column, statem
   if (release.condition.some((term) => leaseColumns.includes(normaliseColumnName(term.name)) && !isPresenceTest(term)))
     return OWNER_CHECKED;
   if (release.tested.some((name) => COLUMN_LOCK_OWNER.test(name)) || requiresOtherState(program, release, acquire)) return OWNER_CHECKED;
+  // Without takeovers, the row has no other holder.
+  if (isOneWayClaim(program, acquire.ref)) return OWNER_CHECKED;
   // An update from `active` to `cancelled`, in a column that the acquisition does not set, may retire the row for good.
   const stateTests = release.condition.filter(({ name }) => STATE_SUFFIX.test(name) && !acquire.set.includes(normaliseColumnName(name)));
   if (!comparesAndSets({ ...release, condition: stateTests })) return PLAIN_DELETE;

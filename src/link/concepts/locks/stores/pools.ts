@@ -15,7 +15,7 @@ import { creationOptions, optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf } from '../../../values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { framesBinding } from '../model/caller-frames.ts';
+import { framesBinding } from '../../../callgraph/caller-frames.ts';
 import { argumentRefs } from '../model/syntax.ts';
 
 /** A pool that is created in one of these kinds of function outlives any single call. */

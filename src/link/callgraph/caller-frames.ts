@@ -1,9 +1,9 @@
 /** In which calling contexts does a parameter get its value? */
-import { callersOf } from '../../../callgraph/callers.ts';
-import { defineQuery } from '../../../query/query.ts';
-import { widest, type Frame, type Ref } from '../../../values/abstract.ts';
-import { frameOfCall } from '../../../values/frames.ts';
-import type { Program } from '../../../values/program.ts';
+import { callersOf } from './callers.ts';
+import { defineQuery } from '../query/query.ts';
+import { widest, type Frame, type Ref } from '../values/abstract.ts';
+import { frameOfCall } from '../values/frames.ts';
+import type { Program } from '../values/program.ts';
 
 /**
  * One frame for each call chain that passes the parameter down, as `start() → migrate(db) → lock(db)` does. `undefined` stands for
