@@ -76,6 +76,25 @@ describe('hotspots', () => {
     expect(await sourcesIn(code.replace(from, to))).toEqual([]);
   });
 
+  it.each([
+    ["jsonrpc: '2.0'", []],
+    ["method: 'ping', params: []", []],
+    ["name: 'ping'", ['clock-key']],
+  ])('for a clock id beside %s are %j', async (fields, sources) => {
+    expect(await sourcesIn(`export const request = () => ({ id: Date.now(), ${fields} });`)).toEqual(sources);
+  });
+
+  it.each([
+    ['+= 1', []],
+    ['= Date.now()', ['clock-order']],
+  ])('for compared timestamps that advance by %s are %j', async (advance, sources) => {
+    const code = `export class Stamp {
+      tick() { this.timestamp ${advance}; }
+      static sorted(stamps) { return stamps.sort((a, b) => a.timestamp - b.timestamp); }
+    }`;
+    expect(await sourcesIn(code)).toEqual(sources);
+  });
+
   it('asks nothing about a retry that the rules have decided', async () => {
     expect(
       await sourcesIn(`export async function load(url) {

@@ -54,6 +54,8 @@ export const LOAD_TIME = heuristic(
 );
 export const PREDICATE = heuristic(/^(is|has|can|should|was)[A-Z]/, ['isDebit'], ['issue']);
 export const DISCRIMINATOR_FIELD = heuristic(/type|status|state|kind|action|event|op$|operation/i, ['status'], ['amount']);
+/** The field in which an event names the part of the state that it changes. */
+export const CHANGED_KEY = heuristic(/^(key|field|path|prop(erty)?|attribute)(_?name)?$/i, ['key', 'fieldName'], ['id']);
 export const START_OF_WORK = heuristic(
   /^(since|((request|fetch|load|call|run|work|job|task|sync|refresh)_?)?(start(ed)?|began|begun|snapshot|fetched|read|loaded|as_?of)(_?(at|time|ms|timestamp))*)$/i,
   ['startedAt'],

@@ -64,6 +64,7 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
   const compared = comparisonsIn(unit).flatMap((comparison) => lastWriteWinsInCode(program, unit, comparison) ?? []);
   const undecided = [...compared, ...sortsIn(program, unit)]
     .filter(({ harmless, subject }) => harmless === 'other' && (!CREATION_TIME.test(subject) || isSetHere(subject)))
+    .filter(({ subject }) => !isLogicalCounter(program, unit, subject))
     .filter(
       ({ location: { start, end } }) => !pairs.some(({ extent }) => extent.start.offset <= start.offset && end.offset <= extent.end.offset),
     )

@@ -1,4 +1,4 @@
-/** Finds appends to an event log that store a clock reading by which the log is later sorted. They become hotspots, not findings. */
+/** Finds the appends that store a clock reading in an event log, and the queries that sort the log by it. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { allUnits } from '../../../callgraph/callers.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';

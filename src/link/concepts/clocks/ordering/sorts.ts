@@ -1,5 +1,6 @@
 /** Finds sorts by a timestamp, and decides whether the resulting order affects state or is only displayed. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
+import { forwardSlice } from '../../../dataflow/index.ts';
 import { APPLIES_CHANGE, PRESENTATION, REPLAY } from '../../../heuristics/clock-conflicts.ts';
 import { CREATION_TIME, LAST_USE_TIME } from '../../../heuristics/time-names.ts';
 import { callsNamed } from '../../../ir/calls.ts';
@@ -9,12 +10,12 @@ import { arrayElements } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, receiverOf, wordOf } from '../../../values/words.ts';
+import { callName, callOf, receiverOf, wordOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { someFile } from '../code/scopes.ts';
 import { accessedProperty, hasMemberAccess, hasWords, NO_VALUE, stringAt } from '../code/values.ts';
 import { comparatorOperands, type OperandPair } from '../comparisons/in-code.ts';
-import { listConsumers } from '../effects/payloads.ts';
+import { listConsumers, withAliasesInCallers } from '../effects/payloads.ts';
 import { isConflictResolver } from '../last-write-wins/conflict.ts';
 import { holdsWriteTime } from '../last-write-wins/write-times.ts';
 import { comparedTimestamps, sameFieldOnBothSides } from '../storage/compared-fields.ts';
@@ -22,6 +23,7 @@ import { looksLikeMutation } from '../storage/remote-calls.ts';
 import { isSetByDatabase, toleratesSkew } from '../storage/timestamp-fields.ts';
 import { decisionAt } from '../times/decision.ts';
 import { clockColumnsIn, sortedLogReads } from './event-logs.ts';
+import { rebuildsState } from './replays.ts';
 import { endElementsOf, findOrderDependence } from './sorted-lists.ts';
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
@@ -34,12 +36,40 @@ export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecisio
 /** Matches `(await Event.find().sort({ ts: 1 })).reduce(apply)`, if the program inserts events with `ts: Date.now()`. */
 export function storeSortedReplaysIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return sortedLogReads(program, unit).flatMap(({ call, column, columnIds }) => {
-    if (toleratesSkew(column) || !appliesChanges(unit, listConsumers(program, unit, call.result))) return [];
+    if (toleratesSkew(column) || !isAppliedInOrder(program, unit, rowsOf(program, unit, call))) return [];
     const fillsFromClock = (file: FileUnit): boolean => clockColumnsIn(program, file).some((id) => columnIds.includes(id));
     return fillsFromClock(unit) || someFile(program, fillsFromClock)
       ? [decisionAt(unit, call.span, { decides: 'order', subject: column })]
       : [];
   });
+}
+
+/** The values that may hold a query's rows: its result, `.toArray()` and `.rows`. */
+function rowsOf(program: Program, unit: FileUnit, query: CallEvent): readonly ValueId[] {
+  const { ids } = forwardSlice(program, unit, query.result, {
+    edges: ['same', 'object'],
+    follow: (use) => {
+      if (use.as === 'object' && (typeof use.property !== 'string' || ['0', 'sort', 'toSorted'].includes(use.property))) return [];
+      return use.as === 'callee' ? [use.call.result] : undefined;
+    },
+  });
+  return [query.result, ...ids];
+}
+
+/** Whether this function or a caller applies the events to a state. */
+function isAppliedInOrder(program: Program, unit: FileUnit, lists: readonly ValueId[]): boolean {
+  const refs = lists.map((id) => ({ unit, id }));
+  return withAliasesInCallers(program, refs).some(
+    (list) => appliesChanges(list.unit, listConsumers(program, list.unit, list.id)) || rebuildsState(program, list),
+  );
+}
+
+/** Matches a sort of `[...local, ...remote]`, `local.concat(remote)` or `logs.flat()`. */
+function sortsMergedLists(unit: FileUnit, sort: CallEvent): boolean {
+  const input = callName(unit, sort).endsWith('By') ? argumentId(sort, 0) : (receiverOf(unit, sort) ?? NO_VALUE);
+  const value = unit.facts.values[input];
+  if (value?.kind === 'array') return value.elements.filter(({ spread }) => spread).length > 1;
+  return ['concat', 'flat', 'flatMap'].includes(callName(unit, callOf(unit, input)));
 }
 
 type SortPurpose = Pick<ClockDecision, 'decides' | 'harmless' | 'undecided'>;
@@ -54,7 +84,8 @@ function classifySort(program: Program, unit: FileUnit, sort: CallEvent, field: 
     if (truncated) return { decides: 'none', undecided: 'order' };
   }
   const consumers = listConsumers(program, unit, list).filter(({ span }) => span[1] > sort.span[1]);
-  const ordersChanges = isReplayed(unit, sort, consumers) || picksConflictWinner(unit, sort, list);
+  const replaysMergedLogs = sortsMergedLists(unit, sort) && isAppliedInOrder(program, unit, [list]);
+  const ordersChanges = replaysMergedLogs || isReplayed(unit, sort, consumers) || picksConflictWinner(unit, sort, list);
   if (ordersChanges && holdsWriteTime(program, unit, field) && !isSetByDatabase(program, unit, field)) return { decides: 'order' };
   if (toleratesSkew(field)) return { decides: 'none', harmless: 'schedule' };
   const isDisplayed = consumers.some((call) => PRESENTATION.test(callName(unit, call)));
