@@ -1,5 +1,5 @@
 /** What the fault of each rule does. The certainties are a judgement, not a measurement. */
-import type { ExposureRequest } from '../src/link/program-facts.ts';
+import type { ExposedCall, ExposureRequest } from '../src/link/program-facts.ts';
 import type { Hotspot, HotspotSource } from './finding.ts';
 
 export interface Harm {
@@ -17,6 +17,8 @@ export interface Harm {
   readonly reason: string;
   /** What it affects, if not the calls in its evidence. */
   readonly scope?: ExposureRequest['scope'];
+  /** On this target the fault does not count as lost or duplicated work, as with a rare second copy of an e-mail. */
+  readonly tolerableFor?: ExposedCall['target'];
 }
 
 function harm(damages: Harm['damages'], certainty: number, reason: string): Harm {
@@ -35,11 +37,11 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'require-idempotency-key/constant': harm('work', 1, 'a constant key can drop {call}'),
   'require-idempotency-key/redelivered': harm('work', 1, 'a redelivery can repeat {call}'),
   'require-idempotency-key/webhook': harm('work', 1, 'a resent webhook can repeat {call}'),
-  'require-idempotency-key/unasked': harm('repeat', 0.25, "the client's own retry can repeat {call}"),
+  'require-idempotency-key/unasked': { ...harm('repeat', 0.25, "the client's own retry can repeat {call}"), tolerableFor: 'mail' },
   'no-early-ack': harm('work', 1, 'a message is lost when its work fails'),
   'no-cron-on-every-replica': harm('work', 1, 'every replica repeats {call}'),
   'no-lost-update': { ...harm('work', 0.75, '{call} can undo a concurrent update'), scope: 'write-back' },
-  'no-floating-publish': harm('work', 0.75, '{call} can be lost unnoticed'),
+  'no-floating-publish': harm('work', 0.75, '{call} can fail after its caller moves on'),
   'no-remote-call-in-transaction/sends': harm('work', 0.75, '{call} is sent before the commit'),
   'no-dual-write': harm('work', 0.5, 'a crash after the write loses the message'),
   'no-wall-clock-id/repetition': harm('work', 1, 'a key that contains the time lets duplicates through'),

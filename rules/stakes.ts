@@ -10,6 +10,7 @@ const MAX_REASON_LENGTH = 60;
 const CERTAINTY_BY_TARGET: Readonly<Record<ExposedCall['target'], number>> = {
   payments: 1,
   service: 0.9,
+  mail: 0.9,
   database: 0.75,
   'key-value': 0.6,
   cache: 0.5,
@@ -38,7 +39,7 @@ function assessCall(harm: Harm, call: ExposedCall | undefined): Assessment {
   };
 }
 
-function stakesOf({ damages }: Harm, call: ExposedCall | undefined): Stakes {
+function stakesOf({ damages, tolerableFor }: Harm, call: ExposedCall | undefined): Stakes {
   if (damages === 'value') return 'money';
   if (call === undefined) return damages === 'work' ? 'work' : 'request';
   const { target, change } = call;
@@ -47,6 +48,7 @@ function stakesOf({ damages }: Harm, call: ExposedCall | undefined): Stakes {
   if (damages === 'availability') return 'request';
   if (target === 'cache') return 'telemetry';
   if (change === 'value') return 'money';
+  if (target === tolerableFor) return 'request';
   if (damages === 'work') return 'work';
   // Repeated writes to a key-value store are mostly counters, or those of a lock itself.
   const losesWork = damages === 'write' ? change !== 'none' : change === 'cumulative' && target !== 'key-value';

@@ -62,10 +62,22 @@ const DOUBTS = {
   cache: 'the key is named as a cache, which may tolerate a lost update',
 };
 
-function judge({ location, callee, read, field = 'a field', store, protection, doubt }: ReadModifyWrite): SiteVerdict<MessageId> {
+function judge({
+  location,
+  callee,
+  read,
+  write,
+  columnKey,
+  field = 'a field',
+  store,
+  protection,
+  doubt,
+}: ReadModifyWrite): SiteVerdict<MessageId> {
   if (protection === 'possible')
     return unknown(location, { reason: 'a lock or condition was found, but may not exclude every other writer' });
   if (protection !== 'none') return holds(location, PROTECTIONS[protection]);
   if (doubt !== undefined) return unknown(location, { reason: DOUBTS[doubt] });
-  return breaks(location, store, { callee, field }, { related: [{ location: read, message: 'the value is read here' }] });
+  const related = [{ location: read, message: 'the value is read here' }];
+  if (write !== undefined) related.push({ location: write, message: 'the value is written here' });
+  return breaks(location, store, { callee, field }, { related, sharedFix: columnKey });
 }

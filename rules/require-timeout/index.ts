@@ -132,7 +132,10 @@ function judgeLimit(site: DeadlineSite, deadline: Limit, { coverage, max }: Opti
   if (deadline.coverage === 'connect') return judgeNone(site, { kind: 'none', cause: 'connect-only', says: how, ...(at && { at }) });
   const more = { severity: 'medium', related: relatedOf(site, at) } as const;
   const bounded = coverage === 'attempt' ? BOUNDED[deadline.coverage] : undefined;
-  if (bounded !== undefined) return breaks(site.location, 'partial', { ...messageData(site), how, bounded }, more);
+  if (bounded !== undefined) {
+    const advice = site.wholeAttemptFix === undefined ? undefined : { fix: site.wholeAttemptFix };
+    return breaks(site.location, 'partial', { ...messageData(site), ...advice, how, bounded }, more);
+  }
   if (max === undefined) return holds(site.location, how);
   if (deadline.ms === undefined) return unknown(site.location, { reason: `the duration could not be resolved (${how})` });
   if (deadline.ms <= max) return holds(site.location, how);

@@ -46,6 +46,20 @@ describe('Fix first', () => {
     ]);
   });
 
+  it('gives the lost updates of one table and field one entry', async () => {
+    const add = (table: string, field: string) => `import { PrismaClient } from '@prisma/client'; const db = new PrismaClient();
+      export async function add(id) {
+        const row = await db.${table}.findUnique({ where: { id } });
+        await db.${table}.update({ where: { id }, data: { ${field}: row.${field} + 1 } });
+      }`;
+    const root = project({ ...copies('a', 4, add('user', 'visits')), 'src/b.js': add('user', 'likes'), 'src/c.js': add('page', 'visits') });
+    expect(firstFixes(await output(root, '--preset', 'strict'))).toEqual([
+      expect.stringMatching(/a0.js.+\(and 3 more\)$/),
+      expect.stringMatching(/b.js.+update$/),
+      expect.stringMatching(/c.js.+update$/),
+    ]);
+  });
+
   it('opens the CI summary, which has one row for each cause', async () => {
     const root = project(files);
     await output(root, '--summary-file', 'summary.md');

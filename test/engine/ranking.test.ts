@@ -103,6 +103,46 @@ describe('the ranking of findings', () => {
   });
 });
 
+describe('stakes and reasons', () => {
+  const REDIS = "import Redis from 'ioredis'; const redis = new Redis();";
+  const SES = "import { SES } from '@aws-sdk/client-ses'; export const ses = new SES({});";
+  const check = async (rule: string, code: string) =>
+    (await analyse({ root: scratch({ 'main.ts': code }), rules: [rule], preset: 'strict' })).findings;
+
+  it('names the write of a helper that loses the value', async () => {
+    const code = `import { PrismaClient } from '@prisma/client'; const db = new PrismaClient();
+      async function record(id, visits) {
+        await db.user.updateMany({ data: { balance: { increment: 1 } } });
+        await db.user.update({ where: { id }, data: { visits } });
+      }
+      export async function visit(id) { const user = await db.user.findUnique({ where: { id } }); await record(id, user.visits + 1); }`;
+    expect(await check('no-lost-update', code)).toMatchObject([
+      { stakes: 'work', rankReason: 'db.user.update can undo a concurrent update' },
+    ]);
+  });
+
+  it.each([
+    ["'rates'", '', 'telemetry'],
+    ["'rates'", 'await', 'work'],
+    ['id', '', 'work'],
+  ])('ranks a write-back of %s with `%s` as %s', async (key, wait, stakes) => {
+    const code = `${REDIS} export async function tick(id) { const old = await redis.get(${key}); ${wait} redis.set(${key}, old + id); }`;
+    expect(await check('no-lost-update', code)).toMatchObject([{ stakes }]);
+  });
+
+  it('does not count the default retry of an e-mail as duplicated work', async () => {
+    const code = `${SES} export async function send(Data) { await ses.sendRawEmail({ RawMessage: { Data } }); }`;
+    expect(await check('require-idempotency-key', code)).toMatchObject([{ stakes: 'request' }]);
+  });
+
+  it.each([
+    ['ioredis exec', `${REDIS} export const put = (key) => redis.multi().set(key, 1).expire(key, 9).exec();`],
+    ['the AWS SES client', `import { createTransport } from 'nodemailer'; ${SES} createTransport({ SES: { ses } });`],
+  ])('names %s', async (name, code) => {
+    expect((await findingsIn(code)).map(({ rankReason }) => rankReason)).toContain(`${name} can hang with no timeout`);
+  });
+});
+
 describe('a missing timeout on telemetry', () => {
   it.each([
     ['count().catch(console.warn);', 'low'],

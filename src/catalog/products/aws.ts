@@ -26,7 +26,7 @@ export const aws: readonly Product[] = [
     ...api,
     packages: ['@aws-sdk/client-api-gateway', '@aws-sdk/client-apigatewayv2', '@aws-sdk/client-apigatewaymanagementapi'],
   },
-  { name: 'AWS SES', ...api, packages: ['@aws-sdk/client-ses', '@aws-sdk/client-sesv2'] },
+  { name: 'AWS SES', ...api, role: 'mail', packages: ['@aws-sdk/client-ses', '@aws-sdk/client-sesv2'] },
   { name: 'AWS Step Functions', ...api, packages: ['@aws-sdk/client-sfn'], words: ['stepfunctions'] },
   {
     name: 'AWS Secrets Manager',

@@ -4,7 +4,7 @@ export interface Product {
   readonly kind: 'database' | 'cache' | 'broker' | 'external';
   readonly type?: 'queue' | 'search' | 'storage';
   /** What calls to it are for, where that changes the harm of a fault. */
-  readonly role?: 'payments' | 'telemetry';
+  readonly role?: 'payments' | 'mail' | 'telemetry';
   /** Modules of its clients, including their subpaths. A final `*` matches any ending. The longest match wins. */
   readonly packages: readonly string[];
   /** Domains of its API, including their subdomains. */

@@ -17,6 +17,8 @@ export interface DeadlineSite {
   readonly uses: number;
   /** How the deadline can be written here, for the message and the suggestion. */
   readonly remedy: Remedy;
+  /** Replaces the advice of `remedy` where that would not limit a slow response. */
+  readonly wholeAttemptFix?: string;
   /** Options written at this site that have no effect. */
   readonly ineffective: readonly string[];
   /** Where those options are written: the locations of their `IneffectiveOption`. */

@@ -7,7 +7,7 @@ export interface ExposureRequest {
   readonly evidence: readonly Location[];
   /**
    * What is affected instead. `function`: all the work of the function around it, as for a lock.
-   * `write-back`: the write behind `location` to the resource that the evidence reads.
+   * `write-back`: the write behind `location` that the evidence shows, or else the one to the resource that it reads.
    */
   readonly scope: 'function' | 'write-back' | undefined;
 }
@@ -20,10 +20,10 @@ export interface Exposure {
 }
 
 export interface ExposedCall {
-  /** As written: `stripe.charges.create`. For a client with no known use: `a call with axios`. */
+  /** As written: `stripe.charges.create`. For a client with no known use: `the AWS SES client`. */
   readonly callee: string;
-  /** `cache` is data that is named as one. `key-value` is any other use of a store such as Redis. */
-  readonly target: 'payments' | 'service' | 'database' | 'key-value' | 'cache' | 'telemetry';
+  /** `cache` is data that is named as one or is refreshed. `key-value` is any other use of a store such as Redis. */
+  readonly target: 'payments' | 'mail' | 'service' | 'database' | 'key-value' | 'cache' | 'telemetry';
   /** `value` moves money, a balance or stock. `cumulative` is any other write that has a second effect if it runs twice. */
   readonly change: 'value' | 'cumulative' | 'other' | 'none';
 }

@@ -11,6 +11,10 @@ export interface ReadModifyWrite {
   readonly location: Location;
   readonly callee: string;
   readonly read: Location;
+  /** Present if the write is in a helper. */
+  readonly write?: Location;
+  /** The same for all updates of one field of one table in a package. Absent if the table is unknown. */
+  readonly columnKey?: string | undefined;
   /** Absent where the whole value of a key is written. */
   readonly field?: string;
   readonly store: StoreKind;

@@ -15,7 +15,7 @@ import { resultValues } from './model/results.ts';
 import { RELEASED_BY_CALLER } from './model/site-fields.ts';
 import { ttlOf } from './primitives/ttl.ts';
 import { clearedHashFields } from './releases/hash-fields.ts';
-import { releasesInFile, releaseSite } from './releases/release-sites.ts';
+import { isUndoByWinner, releasesInFile, releaseSite } from './releases/release-sites.ts';
 import { checkedFlagLocks } from './rows/checked-flags.ts';
 import { detachedRowReleases } from './rows/detached-releases.ts';
 import { acquisitionAt } from './wrappers/acquisitions.ts';
@@ -44,7 +44,10 @@ function findLocks(program: Program, unit: FileUnit): Locks {
     const lock = retriesEarlierCall(ref, [...locks.keys()]) ? undefined : describe(program, candidate);
     if (lock !== undefined && !locks.has(candidate.reportedAt)) locks.set(candidate.reportedAt, lock);
     if (!needsOwnerCheck(program, acquisition, lock)) continue;
-    for (const release of releasesInFile(program, ref, acquisition)) {
+    const found = releasesInFile(program, ref, acquisition);
+    const neverExpires = lock?.ttl.kind === 'none' && lock.ttl.later !== true;
+    if (neverExpires && found.every((release) => isUndoByWinner(ref, release.call))) continue;
+    for (const release of found) {
       const site = releaseSite(program, unit, release, acquisition.primitive);
       releases.set(release.call, lock?.purpose === 'leadership' ? { ...site, elects: lock.location } : site);
     }

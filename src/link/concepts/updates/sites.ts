@@ -15,6 +15,7 @@ import { callsProducing, parameterSources } from '../../summaries/side-effects/e
 import { keyText } from '../../summaries/side-effects/key-text.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
+import { builderTable } from '../../summaries/side-effects/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
@@ -114,15 +115,25 @@ function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWr
   if (isSame === false) return undefined;
   const hasFields = read.callee.library.category !== 'cache';
   const doubt = isSame ? doubtAbout(origin) : 'record';
+  const writer = write.effect?.ref ?? ref;
+  const isInHelper = writer.unit !== ref.unit || writer.call.function !== ref.call.function;
   return {
     location: locate(ref.unit, ref.call.span),
     callee: calleeName(ref.unit, ref.call),
     read: locate(read.ref.unit, read.ref.call.span),
+    ...(isInHelper && { write: locate(writer.unit, writer.call.span) }),
+    columnKey: columnKeyOf(program, read, write),
     store: storeKindOf(read),
     protection: protectionOf(program, ref, read, write),
     ...(hasFields && write.field !== undefined && { field: write.field }),
     ...(doubt && { doubt }),
   };
+}
+
+function columnKeyOf(program: Program, read: Access, { effect, field }: FieldWrite): string | undefined {
+  const table = effect?.resource.table ?? read.resource.table ?? builderTable(read);
+  if (table === undefined || field === undefined) return undefined;
+  return [program.binder.packageOf(read.ref.unit.path), table, normaliseColumnName(field)].join('\n');
 }
 
 function doubtAbout({ read, change }: Origin): ReadModifyWrite['doubt'] {

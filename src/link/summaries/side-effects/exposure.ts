@@ -7,11 +7,12 @@ import type { FileUnit } from '../../ir/unit.ts';
 import type { ExposedCall, Exposure, ExposureRequest, Location } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { argument } from '../../values/arguments.ts';
 import { callees } from '../../values/callee.ts';
-import { calleeName } from '../../values/name.ts';
+import { calleeName, lastSegment } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { callsRunNow } from '../run-now.ts';
-import { purposeOf } from './purpose.ts';
+import { productOf, purposeOf } from './purpose.ts';
 import { sideEffectsOfCalls } from './reached.ts';
 import { tableNameOf } from './selectors.ts';
 import { isReadModifyWrite, isWrite, type SideEffect } from './side-effect.ts';
@@ -33,7 +34,11 @@ export function exposureOf(program: Program, { location, evidence, scope }: Expo
     if (own === undefined) return { calls: [], callers: 0 };
     const related = evidence.flatMap((at) => codeAt(program, at) ?? []);
     const effects = EFFECTS_BY_SCOPE[scope ?? 'evidence'](program, own, related);
-    const calls = effects.length > 0 ? effects.map((effect) => describe(program, effect)) : clientsCreated(program, own);
+    const described = effects.map((effect): ExposedCall => {
+      const call = describe(program, effect);
+      return scope === 'write-back' && isRefresh(program, own, effect, call) ? { ...call, target: 'cache' } : call;
+    });
+    const calls = described.length > 0 ? described : clientsCreated(program, own);
     const callers = [own, ...related].flatMap(({ unit, fn }) => callersOf(program, { unit, function: fn.id }));
     return { calls, callers: new Set(callers.map(({ call }) => call)).size };
   });
@@ -75,14 +80,30 @@ function effectsShown(program: Program, own: Code, related: readonly Code[]): re
 /** A helper that saves a counter may also move money elsewhere, which the lost update does not touch. */
 function effectsWritingBack(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
   const writes = effectsOf(program, callsIn(own), limits.summaries.exposureDepth).filter(isWrite);
-  const tables = effectsOf(program, related.flatMap(callsIn), 0).flatMap((read) => tableNameOf(read) ?? []);
+  const evidence = related.flatMap(callsIn);
+  const shown = writes.filter(({ ref }) => evidence.some(({ call }) => call === ref.call));
+  if (shown.length > 0) return shown;
+  const tables = effectsOf(program, evidence, 0).flatMap((read) => tableNameOf(read) ?? []);
   const toSameTable = writes.filter((write) => tables.includes(tableNameOf(write) ?? ''));
   return toSameTable.length > 0 ? toSameTable : writes.slice(0, 1);
 }
 
+/** `redis.set('rates', rates);`: code that does not wait for its write of one fixed key relies on the next write to repair it. */
+function isRefresh(program: Program, own: Code, { ref }: SideEffect, { target, change }: ExposedCall): boolean {
+  if (target !== 'key-value' || change === 'value') return false;
+  return callsIn(own).some(({ call }) => call.used === 'dropped') && argument(program, ref, 0)?.is === 'constant';
+}
+
+/** A chain such as `redis.multi().set(…).exec` is named by its library and its last method: `ioredis exec`. */
+function shortName({ ref, callee }: SideEffect): string {
+  const name = calleeName(ref.unit, ref.call);
+  const isLongChain = name.startsWith('…') || name.split('()').length > 2;
+  return isLongChain ? `${callee.library.title} ${lastSegment(name)}` : name;
+}
+
 function describe(program: Program, effect: SideEffect): ExposedCall {
   const { ref, callee, resource } = effect;
-  return { callee: calleeName(ref.unit, ref.call), target: purposeOf(program, ref, callee, resource), change: changeOf(program, effect) };
+  return { callee: shortName(effect), target: purposeOf(program, ref, callee, resource), change: changeOf(program, effect) };
 }
 
 function changeOf(program: Program, effect: SideEffect): ExposedCall['change'] {
@@ -96,7 +117,13 @@ function clientsCreated(program: Program, code: Code): readonly ExposedCall[] {
   return callsIn(code).flatMap((ref) =>
     callees(program, ref).flatMap((callee): ExposedCall[] =>
       callee.is === 'operation' && callee.operation.is === 'client'
-        ? [{ callee: `a call with ${callee.library.title}`, target: purposeOf(program, ref, callee), change: 'none' }]
+        ? [
+            {
+              callee: `the ${productOf(program, ref, callee, '')?.name ?? callee.library.title} client`,
+              target: purposeOf(program, ref, callee),
+              change: 'none',
+            },
+          ]
         : [],
     ),
   );

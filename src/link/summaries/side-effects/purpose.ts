@@ -1,4 +1,4 @@
-/** What a remote call is for: payments, telemetry, a cache or ordinary work. */
+/** What a remote call is for: payments, mail, telemetry, a cache or ordinary work. */
 import type { Product } from '../../../catalog/index.ts';
 import { TELEMETRY_WORD } from '../../heuristics/retry-safe-operations.ts';
 import { COSTLY_WORD } from '../../heuristics/retry-writes.ts';
@@ -22,6 +22,7 @@ export function purposeOf(program: Program, ref: CallRef, callee: OperationCalle
   const address = category === 'http' ? addressText(program, ref) : '';
   const role = productOf(program, ref, callee, address)?.role;
   if (role !== undefined) return role;
+  if (category === 'mail') return 'mail';
   const words = [
     calleeName(ref.unit, ref.call),
     nearestFunctionName(ref.unit, ref.call.function) ?? '',
@@ -39,7 +40,7 @@ function namesTelemetry(words: readonly string[]): boolean {
   return words.some((word) => TELEMETRY_WORD.test(word)) && !words.some((word) => COSTLY_WORD.test(word));
 }
 
-function productOf(program: Program, ref: CallRef, { library, on }: OperationCallee, address: string): Product | undefined {
+export function productOf(program: Program, ref: CallRef, { library, on }: OperationCallee, address: string): Product | undefined {
   const host = /^https?:\/\/([\w.-]+)/.exec(address)?.[1];
   if (host !== undefined) return productAtHost(host);
   const { unit, call } = on?.creation ?? ref;

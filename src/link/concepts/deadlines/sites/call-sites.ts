@@ -6,6 +6,7 @@ import { effectOf } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';
 import { withWarning } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
+import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { callOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
 import { callExemption } from '../exemptions/calls.ts';
 import { readsBundledFile } from '../exemptions/local-targets.ts';
@@ -36,6 +37,7 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee): 
     subject: 'call',
     deadline,
     remedy: withWarning(program, facts, ref, remedyFor(program, facts, ref, operation.options), deadline),
+    ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
     // One process-wide setting fixes all such calls in the package.
     ...(facts.setOnce && client === undefined && { sharedFix: `${library.id} ${program.binder.packageOf(ref.unit.path)}` }),

@@ -5,22 +5,26 @@ import { methodCalls } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Deadline, DeadlineSite } from '../../../program-facts.ts';
 import type { CallRef } from '../../../values/abstract.ts';
-import type { OperationCallee } from '../../../values/callee.ts';
+import { callees, type OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { adjustForBlockingCommands } from '../advice/blocking-commands.ts';
 import { withWarning } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
+import { isPartial, PARTIAL, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { adoptsClient } from '../clients/adoption.ts';
+import { perCallOutcome } from '../clients/call-outcome.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { clientExemption } from '../exemptions/clients.ts';
 import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
+import { isRemote } from '../model/callees.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
+import { boundAround } from '../timers/bounds.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
 
@@ -46,6 +50,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     deadline,
     ...adjustForBlockingCommands(program, client, uses, withWarning(program, facts, ref, remedy, deadline)),
     ...urlEvidenceOf(program, client, deadline),
+    ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
     ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, requests) && { unawaitedTelemetry: true }),
     kind: opensStream(client) ? 'stream' : 'sync',
@@ -84,7 +89,19 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
   if (deadline.kind === 'unknown' && dependsOnUrl(client, outcome)) {
     return clientExemption(program, client, facts, uses) ?? { ...deadline, open: 'url' };
   }
+  if (isPartial(deadline) && uses.length > 0 && uses.every((use) => limitsWholeAttempt(program, client, use))) {
+    return { kind: 'set', coverage: 'attempt', how: 'every known call has its own timeout' };
+  }
   return deadline.kind === 'none' ? (clientExemption(program, client, facts, uses) ?? deadline) : deadline;
+}
+
+/** The call is raced with a timer, or has an option that covers all of its response. */
+function limitsWholeAttempt(program: Program, client: Client, { ref, bounded }: ClientUse): boolean {
+  if (!bounded) return false;
+  if (boundAround(program, ref.unit, ref.call) !== undefined) return true;
+  const callee = callees(program, ref).find(isRemote);
+  const outcome = callee && perCallOutcome(program, ref, callee, client);
+  return outcome?.kind === 'set' && !PARTIAL.has(outcome.coverage);
 }
 
 /** Some timeouts cover only the methods in `bounds`. Any call with such a name counts, since its receiver may be unresolved. */

@@ -6,6 +6,7 @@ import { effectOf } from '../../../values/effect.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { adviceAt, withoutEdit } from '../advice/advice.ts';
+import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { withWarning } from '../advice/preconditions.ts';
 import { remedyForCaller } from '../advice/wrapper-advice.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
@@ -72,6 +73,7 @@ function siteOfFirstWrapped(program: Program, caller: CallRef, [wrapped]: readon
         isUnawaitedTelemetry(program, inner, callee, [caller]) && { unawaitedTelemetry: true }),
       uses: 1,
       remedy: withWarning(program, facts, inner, remedy, deadline, caller.unit),
+      ...wholeAttemptAdvice(program, facts, inner, deadline),
       ...(hasWorkerOptions(program, { creation: inner, operation: callee.operation }) && { blocking: 'perhaps' }),
       ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
       effect: effectOf(program, inner, callee),

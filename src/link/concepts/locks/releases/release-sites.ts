@@ -4,6 +4,7 @@ import { madeOf } from '../../../dataflow/made-of.ts';
 import { ADMINISTRATIVE_RELEASE, OWNER_VALUE } from '../../../heuristics/lock-releases.ts';
 import { DEL_METHOD } from '../../../heuristics/lock-stores.ts';
 import { callsWithin } from '../../../ir/calls.ts';
+import { isInCatch } from '../../../ir/enclosing.ts';
 import { conditionsUpTo, guardsUpTo } from '../../../ir/guards.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LockRelease } from '../../../program-facts.ts';
@@ -16,6 +17,7 @@ import { callName, wordOf } from '../../../values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { framesBinding } from '../../../callgraph/caller-frames.ts';
 import { endsBefore } from '../model/position.ts';
+import { resultValues } from '../model/results.ts';
 import { acquiredHere, describeCall, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 import { staleKeyTakeovers } from '../stores/stored-expiry.ts';
@@ -50,6 +52,16 @@ export function releaseSite(program: Program, unit: FileUnit, { call, owner }: R
     owner,
     related: acquiredHere(primitive.ref),
   };
+}
+
+/** The `del` in `if (claimed) try { … } catch { await redis.del(key); }`, which only the winner of the claim reaches. */
+export function isUndoByWinner({ unit, call: acquire }: CallRef, release: CallEvent): boolean {
+  if (release.function !== acquire.function || !isInCatch(unit, release)) return false;
+  const results = resultValues(unit, acquire);
+  return guardsUpTo(unit, release, release.function).some(({ test, wanted }) => {
+    const value = unit.facts.values[test];
+    return value?.kind === 'unary' && value.operator === '!' ? !wanted && results.has(value.operand) : wanted && results.has(test);
+  });
 }
 
 function directReleases(program: Program, primitive: Primitive): readonly Release[] {
