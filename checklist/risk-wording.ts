@@ -17,6 +17,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-floating-publish': 'leaves a call to {peer} running when it returns on {platform}',
   'no-floating-publish/floating': 'publishes to {broker} without waiting for the result',
   'no-check-then-act': 'moves {value} after a check of {field} that two requests can both pass',
+  'no-check-then-act/limit': 'tests {field} against a limit that two requests can exceed together',
   'no-hardcoded-address': 'has the hard-coded address {text}',
   'no-homegrown-leader-election': 'elects a leader with its own code on {store}',
   'no-ineffective-timeout': 'calls {peer} with a timeout option that does not work as intended',
