@@ -10,6 +10,7 @@ import type { BlindSpot, Chain, Question, Service, ServiceDependency, SystemRisk
 
 export type * from './review-answers.ts';
 export type * from './review-changes.ts';
+export type * from './review-citations.ts';
 export type * from './review-system.ts';
 
 /** Unless noted, the optional lists are absent only from stored reports of earlier releases. */

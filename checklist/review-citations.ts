@@ -1,0 +1,34 @@
+/** The code that an entry of `design-review.yml` cites, as `src/citations` found it. */
+
+/**
+ * - 'current': the code matches its digest, possibly at another place.
+ * - 'stale': it was edited or deleted.
+ * - 'unverifiable': this release cannot read the digest. It counts as stale.
+ * - 'untracked': the place has no digest, so it never goes stale.
+ * - 'missing': it has no digest and does not exist. The entry still counts, and the review warns.
+ */
+export type CitationStatus = 'current' | 'stale' | 'unverifiable' | 'untracked' | 'missing';
+
+/** A line or a range of lines. The path is relative to the root of the repository. */
+export interface CitedLines {
+  readonly path: string;
+  readonly line: number;
+  readonly endLine?: number;
+}
+
+/** A few lines of code, with possible secrets redacted. */
+export interface CodeExcerpt {
+  readonly firstLine: number;
+  readonly lines: readonly string[];
+}
+
+/** A cited place. Its path and lines say where the code is today. */
+export interface ResolvedCitation extends CitedLines {
+  readonly status: CitationStatus;
+  /** The place as recorded, if the code has moved. */
+  readonly movedFrom?: CitedLines;
+  /** Why it is stale, unverifiable or missing, as a clause: `the code at src/db.ts:40 has changed`. */
+  readonly problem?: string;
+  /** Absent if the code is gone, or if its kind of file cannot be redacted. */
+  readonly excerpt?: CodeExcerpt;
+}
