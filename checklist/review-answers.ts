@@ -1,17 +1,42 @@
 /** The parts of a review that come from `design-review.yml`. */
+import type { Severity, Stakes } from '../rules/finding.ts';
 import type { ItemVerdict, Place } from './review.ts';
 
-/** What a person wrote, whatever it answers. Dates are YYYY-MM-DD. */
-export interface Answer {
-  readonly answer: 'yes' | 'no' | 'n/a' | 'accepted';
-  readonly why?: string;
+/** Code that an entry cites, as the file has it: `src/db.ts:40` or `src/db.ts:40-52`. */
+export interface Citation {
+  /** From the root of the repository, with forward slashes. */
+  readonly path: string;
+  readonly line: number;
+  readonly endLine?: number;
+  /** Of the code when it was cited. Without one, the citation never goes stale. */
+  readonly digest?: string;
+}
+
+/** What every entry of the file can have. Dates are YYYY-MM-DD; `by` and `on` include the file's defaults. */
+export interface FileEntry {
   readonly by?: string;
   readonly on?: string;
+  readonly places?: readonly Citation[];
+  /** A draft, which counts only once it is confirmed. */
+  readonly proposed?: boolean;
+  /** Where the entry is in the file. */
+  readonly at: Place;
+}
+
+/** Who acts on an entry, and by which day. */
+export interface Assignment {
+  readonly owner?: string;
+  readonly due?: string;
+}
+
+/** What a person wrote, whatever it answers. */
+export interface Answer extends FileEntry, Assignment {
+  readonly answer: 'yes' | 'no' | 'n/a' | 'accepted';
+  readonly why?: string;
   /** The last day on which it counts. A review fills in the default. */
   readonly expires?: string;
   /** Links or paths, as typed. */
   readonly evidence: readonly string[];
-  readonly at: Place;
 }
 
 /** An answer to a checklist item. */
@@ -22,12 +47,35 @@ export interface ItemAnswer extends Answer {
 /** An answer to the question of a hotspot. */
 export interface HotspotAnswer extends Answer {
   readonly fingerprint: string;
+  /** Further hotspots that this answer settles. No fingerprint has two answers. */
+  readonly also?: readonly string[];
+}
+
+/** A risk that a reviewer found. */
+export interface RiskEntry extends FileEntry, Assignment {
+  /** As typed, or a slug of the title. Unique in the file. */
+  readonly id: string;
+  readonly title: string;
+  readonly item: string;
+  readonly severity: Severity;
+  readonly stakes?: Stakes;
+  readonly reason?: string;
+  readonly fix?: string;
+}
+
+/** A decision on a risk or finding of the analysis, by the id that the report prints. */
+export interface TriageEntry extends FileEntry, Assignment {
+  readonly id: string;
+  /** The reason for dismissing it. */
+  readonly dismissed?: string;
 }
 
 /** The content of `design-review.yml`, without its blank entries. */
 export interface AnswersFile {
   readonly items: readonly ItemAnswer[];
   readonly hotspots?: readonly HotspotAnswer[];
+  readonly risks?: readonly RiskEntry[];
+  readonly triage?: readonly TriageEntry[];
 }
 
 /** Only an 'applied' answer decides a verdict. 'unneeded': the evidence settles the item. 'orphaned': no such item. */

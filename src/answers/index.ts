@@ -1,2 +1,3 @@
 export { parseAnswers } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
+export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
