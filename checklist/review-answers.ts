@@ -83,7 +83,10 @@ export type AnswerStatus = 'applied' | 'expired' | 'incomplete' | 'contradicted'
 
 /** An answer and what the review did with it. */
 export interface ReviewedAnswer extends ItemAnswer {
+  /** A draft is 'incomplete'. A stale answer is 'expired', unless it is a no. */
   readonly status: AnswerStatus;
+  /** The code that it cites has changed. */
+  readonly stale?: boolean;
   /** One sentence for an answer that needs attention. */
   readonly problem?: string;
   /** The item's verdict from the evidence alone. */
@@ -91,4 +94,4 @@ export interface ReviewedAnswer extends ItemAnswer {
 }
 
 /** An answer to a hotspot and what the review did with it. */
-export interface ReviewedHotspotAnswer extends HotspotAnswer, Pick<ReviewedAnswer, 'status' | 'problem'> {}
+export interface ReviewedHotspotAnswer extends HotspotAnswer, Pick<ReviewedAnswer, 'status' | 'stale' | 'problem'> {}

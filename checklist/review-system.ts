@@ -141,6 +141,13 @@ export interface SystemRisk {
   readonly entryPointCount?: number;
   readonly stakes?: Stakes;
   readonly score?: RiskScore;
+  /** Its position among `systemRisks` and `reviewerRisks` together, from 1. */
+  readonly rank?: number;
+  /** Of the finding at `at`, if there is one. */
+  readonly fingerprint?: string;
+  readonly owner?: string;
+  /** YYYY-MM-DD. */
+  readonly due?: string;
 }
 
 /** What a risk is ranked by, after its stakes. The weights may change between releases. */
@@ -173,4 +180,6 @@ export interface Question {
   readonly question: string;
   readonly at: Place;
   readonly service?: string;
+  /** Fingerprints of the open hotspots that ask it, that of `at` first. */
+  readonly hotspots?: readonly string[];
 }

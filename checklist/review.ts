@@ -6,11 +6,13 @@ import type { Coverage, RetryConstruct } from '../src/link/program-facts.ts';
 import type { Fallacy, FileContext, Finding, Hotspot, Severity } from '../rules/finding.ts';
 import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts';
 import type { ReviewChanges, ReviewScope } from './review-changes.ts';
+import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
 import type { BlindSpot, Chain, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
 
 export type * from './review-answers.ts';
 export type * from './review-changes.ts';
 export type * from './review-citations.ts';
+export type * from './review-decisions.ts';
 export type * from './review-system.ts';
 
 /** Unless noted, the optional lists are absent only from stored reports of earlier releases. */
@@ -53,6 +55,12 @@ export interface Review {
   readonly answers?: readonly ReviewedAnswer[];
   /** Absent if `design-review.yml` answers no hotspot. */
   readonly hotspotAnswers?: readonly ReviewedHotspotAnswer[];
+  /** By `rank`; absent if there are none. */
+  readonly reviewerRisks?: readonly ReviewerRisk[];
+  /** Dismissals, owners and due dates of the analysis's risks and findings, in the order of the file; absent if there are none. */
+  readonly triage?: readonly ReviewedTriage[];
+  /** The earliest due date first, then by rank; absent if there are none. */
+  readonly actions?: readonly Action[];
   /** Present when an earlier review was given. */
   readonly changes?: ReviewChanges;
 }
@@ -146,6 +154,10 @@ export interface Evidence extends Place {
   readonly services?: readonly string[];
   /** For what breaks: the id of its entry in `Review.systemRisks`. */
   readonly risk?: string;
+  /** For what a person says breaks: the id of its entry in `Review.reviewerRisks`. */
+  readonly reviewerRisk?: string;
+  /** For what is accepted because it was dismissed: the id of its entry in `Review.triage`. */
+  readonly dismissedBy?: string;
 }
 
 /** 1-based; columns count UTF-16 units. */

@@ -1,0 +1,11 @@
+/** The ids that reports print for findings and hotspots. */
+const SHORT_ID_LENGTH = 8;
+
+export function shortId(fingerprint: string): string {
+  return fingerprint.slice(0, SHORT_ID_LENGTH);
+}
+
+/** Whether `id` is the fingerprint, its short id, or anything in between. */
+export function namesFingerprint(id: string, fingerprint: string): boolean {
+  return id === fingerprint || (id.length >= SHORT_ID_LENGTH && fingerprint.startsWith(id));
+}

@@ -1,0 +1,12 @@
+import { placeOf } from './place.ts';
+import type { Place, Review } from './review.ts';
+import { namesFingerprint } from './short-id.ts';
+
+/** What a dismissal of a risk or finding has to cite: every line of it, dismissed or not. Empty for an unknown id. */
+export function placesToDismiss({ guidelines, findings }: Pick<Review, 'guidelines' | 'findings'>, id: string): readonly Place[] {
+  const ofRisk = guidelines
+    .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
+    .filter(({ risk, verdict, dismissedBy }) => risk === id && (verdict === 'breaks' || dismissedBy === id));
+  const ofFinding = findings.filter(({ fingerprint }) => namesFingerprint(id, fingerprint)).map(({ location }) => location);
+  return [...new Map([...ofRisk, ...ofFinding].map(placeOf).map((place) => [`${place.path}:${place.line}`, place])).values()];
+}
