@@ -72,6 +72,9 @@ export interface TriageEntry extends FileEntry, Assignment {
 
 /** The content of `design-review.yml`, without its blank entries. */
 export interface AnswersFile {
+  /** The defaults at the top of the file, which the entries already include. */
+  readonly by?: string;
+  readonly on?: string;
   readonly items: readonly ItemAnswer[];
   readonly hotspots?: readonly HotspotAnswer[];
   readonly risks?: readonly RiskEntry[];

@@ -1,3 +1,5 @@
 export { parseAnswers } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
 export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
+export { riskIdOf } from './ids.ts';
+export { formatPlace, parsePlace } from './places.ts';

@@ -1,157 +1,245 @@
-import type { Answer, AnswersFile, HotspotAnswer, ItemAnswer } from '../../checklist/index.ts';
-import { didYouMean } from '../base/nearest.ts';
+import type {
+  Answer,
+  AnswersFile,
+  Assignment,
+  Citation,
+  FileEntry,
+  HotspotAnswer,
+  ItemAnswer,
+  RiskEntry,
+  TriageEntry,
+} from '../../checklist/index.ts';
+import { FieldReader, type Fields, type Spellings } from './field-reader.ts';
+import { isFingerprint, isItemId, riskIdOf } from './ids.ts';
+import { ENTRY_KEYS, FILE_KEYS } from './keys.ts';
+import { parsePlace } from './places.ts';
 import { parseTextTree, type Field, type Problem, type TextTree } from './text-tree.ts';
 
-const FILE_KEYS = ['version', 'answers', 'hotspots', '$schema'];
-const ANSWER_KEYS = ['answer', 'why', 'by', 'on', 'expires', 'evidence'];
-const SPELLINGS: readonly (readonly [Answer['answer'], RegExp])[] = [
-  ['yes', /^(?:yes|y|true)\.?$/i],
-  ['no', /^(?:no|n|false)\.?$/i],
+const YES = /^(?:yes|y|true)\.?$/i;
+const NO = /^(?:no|n|false)\.?$/i;
+const ANSWERS: Spellings<Answer['answer']> = [
+  ['yes', YES],
+  ['no', NO],
   ['n/a', /^(?:n[/.]?a|not[ -]applicable)\.?$/i],
   ['accepted', /^accept(?:ed)?\.?$/i],
 ];
+const BOOLEANS: Spellings<'true' | 'false'> = [
+  ['true', YES],
+  ['false', NO],
+];
+const SEVERITIES: Spellings<RiskEntry['severity']> = [
+  ['critical', /^critical\.?$/i],
+  ['high', /^high\.?$/i],
+  ['medium', /^med(?:ium)?\.?$/i],
+  ['low', /^low\.?$/i],
+];
+const STAKES: Spellings<NonNullable<RiskEntry['stakes']>> = [
+  ['money', /^money\.?$/i],
+  ['work', /^work\.?$/i],
+  ['request', /^requests?\.?$/i],
+  ['telemetry', /^telemetry\.?$/i],
+];
+
+type Signature = Pick<FileEntry, 'by' | 'on'>;
 
 /** Reads the text of an answers file. It is usable only if there are no problems. */
 export function parseAnswers(path: string, text: string): { file: AnswersFile; problems: readonly Problem[] } {
   const tree = parseTextTree(text);
   if ('message' in tree) return { file: { items: [] }, problems: [tree] };
-  const reader = new AnswersReader(path, tree);
-  const file = reader.file();
+  const reader = new FieldReader(tree);
+  const file = new AnswersReader(path, tree, reader).file();
   return { file, problems: reader.problems.sort((a, b) => a.line - b.line) };
 }
 
 class AnswersReader {
-  readonly problems: Problem[] = [];
   readonly #path: string;
   readonly #tree: TextTree;
+  readonly #read: FieldReader;
+  readonly #hotspotLines = new Map<string, number>();
+  readonly #riskLines = new Map<string, number>();
+  #defaults: Signature = {};
 
-  constructor(path: string, tree: TextTree) {
+  constructor(path: string, tree: TextTree, read: FieldReader) {
     this.#path = path;
     this.#tree = tree;
+    this.#read = read;
   }
 
   file(): AnswersFile {
     const { root } = this.#tree;
-    const fields = this.#mapping(root, 'the file must have the keys `version` and `answers`');
+    const fields = this.#read.mapping(root, 'the file must have the keys `version` and `answers`');
     if (fields.size === 0) return { items: [] };
-    const version = this.#text(fields.get('version'));
+    const version = this.#read.text(fields.get('version'));
     if (version === undefined) {
-      this.#report(root, 'add `version: 1` at the top');
+      this.#read.report(root, 'add `version: 1` at the top');
     } else if (Number(version) !== 1) {
-      this.#report(fields.get('version'), `this release reads version 1, not ${version}; upgrade fallacies`);
+      this.#read.report(fields.get('version'), `this release reads version 1, not ${version}; upgrade fallacies`);
       return { items: [] };
     }
-    this.#rejectUnknown(fields, FILE_KEYS);
-    const entries = this.#mapping(fields.get('answers'), '`answers` must have item ids as keys, such as `4.6:`');
-    const hotspots = this.#mapping(fields.get('hotspots'), '`hotspots` must have fingerprints as keys');
+    this.#read.rejectUnknown(fields, FILE_KEYS);
+    this.#defaults = this.#signature(fields);
+    const entries = this.#read.mapping(fields.get('answers'), '`answers` must have item ids as keys, such as `4.6:`');
+    const hotspots = this.#read.mapping(fields.get('hotspots'), '`hotspots` must have fingerprints as keys');
+    const triage = this.#read.mapping(fields.get('triage'), '`triage` must have the ids of risks or findings as keys', { keepCase: true });
     return {
+      ...this.#defaults,
       items: [...entries].flatMap(([item, entry]) => this.#itemAnswer(item, entry) ?? []),
       hotspots: [...hotspots].flatMap(([fingerprint, entry]) => this.#hotspotAnswer(fingerprint, entry) ?? []),
+      risks: this.#risks(fields.get('risks')),
+      triage: [...triage].flatMap(([id, entry]) => this.#triage(id, entry) ?? []),
     };
-  }
-
-  #hotspotAnswer(fingerprint: string, entry: Field): HotspotAnswer | undefined {
-    if (!isFingerprint(fingerprint)) {
-      this.#report(entry, `'${fingerprint}' is not a fingerprint; copy one from \`fallacies check --show hotspots\``);
-      return undefined;
-    }
-    const answer = this.#answer(entry);
-    return answer && { fingerprint, ...answer };
   }
 
   #itemAnswer(item: string, entry: Field): ItemAnswer | undefined {
     if (!isItemId(item)) {
-      this.#report(entry, `'${item}' is not an item id such as 4.6${isFingerprint(item) ? '; fingerprints go under `hotspots`' : ''}`);
+      this.#read.report(entry, `'${item}' is not an item id such as 4.6${isFingerprint(item) ? '; fingerprints go under `hotspots`' : ''}`);
       return undefined;
     }
-    const answer = this.#answer(entry);
+    const answer = this.#answer(entry, this.#answerFields(entry, ENTRY_KEYS.answers));
     return answer && { item, ...answer };
   }
 
-  /** Undefined while `answer` is blank. `4.6: no` is short for an entry with only an answer. */
-  #answer(entry: Field): Answer | undefined {
-    const fields =
-      typeof entry.value === 'string'
-        ? new Map([['answer', entry]])
-        : this.#mapping(entry, `an entry must have the keys ${ANSWER_KEYS.join(', ')}`);
-    this.#rejectUnknown(fields, ANSWER_KEYS);
-    const answer = this.#choice(fields.get('answer'));
-    const why = this.#text(fields.get('why'));
-    const by = this.#list(fields.get('by')).join(', ');
-    const on = this.#date(fields.get('on'));
-    const expires = this.#date(fields.get('expires'));
-    const evidence = this.#list(fields.get('evidence'));
-    if (on && expires && expires < on) this.#report(fields.get('expires'), `\`expires\` is before \`on\` (${on})`);
-    const at = { path: this.#path, line: this.#tree.lineOf(entry), column: 1 };
-    return answer && { answer, ...(why && { why }), ...(by && { by }), ...(on && { on }), ...(expires && { expires }), evidence, at };
-  }
-
-  #choice(field: Field | undefined): Answer['answer'] | undefined {
-    const text = this.#text(field);
-    if (text === undefined) return undefined;
-    const [answer] = SPELLINGS.find(([, pattern]) => pattern.test(text)) ?? [];
-    if (answer === undefined) this.#report(field, `the answer must be yes, no, n/a or accepted, not '${text}'`);
-    return answer;
-  }
-
-  /** The year must come first: 01/02/2027 is two different days. */
-  #date(field: Field | undefined): string | undefined {
-    const text = this.#text(field);
-    if (text === undefined) return undefined;
-    const [, year = '', month = '', day = ''] = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?:[T ]\d\d?:\d\d.*)?$/.exec(text) ?? [];
-    const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
-    const parsed = new Date(`${date}T00:00:00Z`);
-    if (!Number.isNaN(parsed.getTime()) && parsed.toISOString().startsWith(date)) return date;
-    this.#report(field, `'${text}' is not a date of the form YYYY-MM-DD`);
-    return undefined;
-  }
-
-  #text(field: Field | undefined): string | undefined {
-    if (field === undefined) return undefined;
-    if (typeof field.value === 'string') return field.value.trim() || undefined;
-    this.#report(field, `\`${field.keys.at(-1) ?? ''}\` must be text; put quotes around it`);
-    return undefined;
-  }
-
-  #list(field: Field | undefined): string[] {
-    if (field === undefined) return [];
-    return [field.value].flat().flatMap((value) => this.#text({ ...field, value: value ?? '' }) ?? []);
-  }
-
-  /** The members of a mapping, by their keys in lower case. */
-  #mapping(field: Field | undefined, expected: string): ReadonlyMap<string, Field> {
-    const members = new Map<string, Field>();
-    if (field === undefined || field.value === '') return members;
-    if (!(field.value instanceof Map)) {
-      this.#report(field, expected);
-      return members;
+  #hotspotAnswer(fingerprint: string, entry: Field): HotspotAnswer | undefined {
+    if (!this.#checkFingerprint(fingerprint, entry)) return undefined;
+    const fields = this.#answerFields(entry, ENTRY_KEYS.hotspots);
+    const also = [...new Set(this.#fingerprints(fields.get('also')))].filter((other) => other !== fingerprint);
+    const answer = this.#answer(entry, fields);
+    if (answer === undefined) return undefined;
+    for (const member of [fingerprint, ...also]) {
+      const earlier = this.#hotspotLines.get(member);
+      if (earlier !== undefined) this.#read.report(entry, `hotspot ${member} is also answered at line ${earlier}; keep one answer`);
+      this.#hotspotLines.set(member, answer.at.line);
     }
-    for (const [key, value] of field.value as Map<unknown, unknown>) {
-      const member = { keys: [...field.keys, String(key)], value: value ?? '' };
-      const name = String(key).trim().toLowerCase();
-      if (members.has(name)) this.#report(member, 'this key appears twice; keep one');
-      members.set(name, member);
-    }
-    return members;
+    return { fingerprint, ...answer, ...(also.length > 0 && { also }) };
   }
 
-  #rejectUnknown(fields: ReadonlyMap<string, Field>, known: readonly string[]): void {
-    for (const [name, field] of fields) {
-      if (known.includes(name)) continue;
-      const hint = isItemId(name) ? '; items go directly under `answers`' : didYouMean(name, known);
-      this.#report(field, `unknown key '${name}'${hint || `; the keys are ${known.join(', ')}`}`);
-    }
+  #fingerprints(field: Field | undefined): readonly string[] {
+    return this.#read.elements(field).flatMap((element) => {
+      const words =
+        this.#read
+          .text(element)
+          ?.toLowerCase()
+          .match(/[^\s,]+/g) ?? [];
+      return words.filter((word) => this.#checkFingerprint(word, element));
+    });
   }
 
-  #report(field: Field | undefined, message: string): void {
-    this.problems.push({ line: this.#tree.lineOf(field ?? this.#tree.root), message });
+  #checkFingerprint(text: string, field: Field): boolean {
+    if (isFingerprint(text)) return true;
+    this.#read.report(field, `'${text}' is not a fingerprint; copy one from \`fallacies check --show hotspots\``);
+    return false;
+  }
+
+  /** `4.6: no` is short for an entry with only an answer. */
+  #answerFields(entry: Field, keys: readonly string[]): Fields {
+    return typeof entry.value === 'string' ? new Map([['answer', entry]]) : this.#fields(entry, keys);
+  }
+
+  /** Undefined while `answer` is blank. */
+  #answer(entry: Field, fields: Fields): Answer | undefined {
+    const answer = this.#read.choice(fields.get('answer'), 'the answer', ANSWERS);
+    const why = this.#read.text(fields.get('why'));
+    const expires = this.#read.date(fields.get('expires'));
+    const evidence = this.#read.list(fields.get('evidence'));
+    const { on, ...common } = this.#common(entry, fields);
+    // The file's date can move past an old entry's expiry. That entry has expired; it is not a mistake.
+    const expiresBeforeDate = on !== undefined && expires !== undefined && expires < on;
+    if (expiresBeforeDate && !isBlank(fields.get('on'))) this.#read.report(fields.get('expires'), `\`expires\` is before \`on\` (${on})`);
+    return (
+      answer && { answer, ...(why && { why }), ...(on && !expiresBeforeDate && { on }), ...(expires && { expires }), evidence, ...common }
+    );
+  }
+
+  #risks(field: Field | undefined): readonly RiskEntry[] {
+    if (Array.isArray(field?.value)) return this.#read.elements(field).flatMap((entry) => this.#risk(entry) ?? []);
+    if (!isBlank(field)) this.#read.report(field, '`risks` must be a list; start each risk with `- title:`');
+    return [];
+  }
+
+  #risk(entry: Field): RiskEntry | undefined {
+    const fields = this.#fields(entry, ENTRY_KEYS.risks);
+    if ([...fields.values()].every(isBlank)) return undefined;
+    const missing = ['title', 'item', 'severity'].filter((key) => isBlank(fields.get(key)));
+    if (missing.length > 0) this.#read.report(entry, `this risk needs ${missing.map((key) => `\`${key}\``).join(', ')}`);
+    const title = this.#read.text(fields.get('title'));
+    const item = this.#read.text(fields.get('item'));
+    if (item !== undefined && !isItemId(item)) this.#read.report(fields.get('item'), `'${item}' is not an item id such as 4.6`);
+    const severity = this.#read.choice(fields.get('severity'), 'the severity', SEVERITIES);
+    const stakes = this.#read.choice(fields.get('stakes'), 'the stakes', STAKES);
+    const reason = this.#read.text(fields.get('reason'));
+    const fix = this.#read.text(fields.get('fix'));
+    const common = this.#common(entry, fields);
+    if (title === undefined || item === undefined || severity === undefined) return undefined;
+    const id = this.#read.text(fields.get('id')) ?? riskIdOf(title);
+    this.#checkRiskId(id, fields.get('id') ?? entry);
+    return { id, title, item, severity, ...(stakes && { stakes }), ...(reason && { reason }), ...(fix && { fix }), ...common };
+  }
+
+  #checkRiskId(id: string, field: Field): void {
+    if (isItemId(id) || isFingerprint(id))
+      this.#read.report(field, `'${id}' looks like an item or a fingerprint; give this risk another \`id\``);
+    const earlier = this.#riskLines.get(id);
+    if (earlier !== undefined)
+      this.#read.report(field, `the risk at line ${earlier} also has the id '${id}'; give this one another \`id\``);
+    this.#riskLines.set(id, this.#tree.lineOf(field));
+  }
+
+  /** Undefined while it neither dismisses nor assigns. */
+  #triage(id: string, entry: Field): TriageEntry | undefined {
+    const fields = this.#fields(entry, ENTRY_KEYS.triage);
+    const dismissed = this.#read.text(fields.get('dismissed'));
+    if (dismissed !== undefined && (YES.test(dismissed) || NO.test(dismissed))) {
+      this.#read.report(fields.get('dismissed'), `\`dismissed\` takes the reason, not '${dismissed}'; leave it out to keep the risk`);
+    }
+    const common = this.#common(entry, fields);
+    if ((dismissed ?? common.owner ?? common.due) === undefined) return undefined;
+    return { id, ...(dismissed && { dismissed }), ...common };
+  }
+
+  #common(entry: Field, fields: Fields): FileEntry & Assignment {
+    const owner = this.#read.list(fields.get('owner')).join(', ');
+    const due = this.#read.date(fields.get('due'));
+    const places = this.#read.elements(fields.get('places')).flatMap((place) => this.#citation(place) ?? []);
+    const proposed = this.#read.choice(fields.get('proposed'), '`proposed`', BOOLEANS) === 'true';
+    return {
+      ...this.#defaults,
+      ...this.#signature(fields),
+      ...(owner && { owner }),
+      ...(due && { due }),
+      ...(places.length > 0 && { places }),
+      ...(proposed && { proposed }),
+      at: { path: this.#path, line: this.#tree.lineOf(entry), column: 1 },
+    };
+  }
+
+  #signature(fields: Fields): Signature {
+    const by = this.#read.list(fields.get('by')).join(', ');
+    const on = this.#read.date(fields.get('on'));
+    return { ...(by && { by }), ...(on && { on }) };
+  }
+
+  /** `src/db.ts:40`, or `{ at: src/db.ts:40, digest: … }`. */
+  #citation(place: Field): Citation | undefined {
+    const expected = 'write a place as src/db.ts:40, with no space after the colon, or with the keys `at` and `digest`';
+    const fields = place.value instanceof Map ? this.#read.mapping(place, expected) : new Map([['at', place]]);
+    const text = this.#read.text(fields.get('at'));
+    const citation = text === undefined ? expected : parsePlace(text);
+    if (typeof citation === 'string') {
+      this.#read.report(place, citation);
+      return undefined;
+    }
+    this.#read.rejectUnknown(fields, ['at', 'digest']);
+    const digest = this.#read.text(fields.get('digest'));
+    return { ...citation, ...(digest && { digest }) };
+  }
+
+  #fields(entry: Field, keys: readonly string[]): Fields {
+    const fields = this.#read.mapping(entry, `an entry must have the keys ${keys.join(', ')}`);
+    this.#read.rejectUnknown(fields, keys);
+    return fields;
   }
 }
 
-function isItemId(key: string): boolean {
-  return /^\d+\.\d+$/.test(key);
-}
-
-function isFingerprint(key: string): boolean {
-  return /^[\da-f]{32}$/.test(key);
+function isBlank(field: Field | undefined): boolean {
+  return field === undefined || (typeof field.value === 'string' && field.value.trim() === '');
 }

@@ -2,9 +2,9 @@
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
 
-/** A value with the keys that lead to it. Blank values are ''. */
+/** A value with the keys and list indexes that lead to it. Blank values are ''. */
 export interface Field {
-  readonly keys: readonly string[];
+  readonly keys: readonly (string | number)[];
   readonly value: unknown;
 }
 
@@ -56,6 +56,11 @@ export function parseTextTree(text: string): TextTree | Problem {
     let node: unknown = document.contents;
     let offset = 0;
     for (const name of keys) {
+      if (typeof name === 'number') {
+        node = yaml.isSeq(node) ? node.items[name] : undefined;
+        if (yaml.isNode(node)) offset = node.range?.[0] ?? offset;
+        continue;
+      }
       const pair = yaml.isMap(node) ? node.items.find(({ key }) => String(key) === name) : undefined;
       if (!yaml.isScalar(pair?.key)) break;
       offset = pair.key.range?.[0] ?? offset;
