@@ -1,8 +1,9 @@
-import type { Review, SystemRisk } from '../../checklist/index.ts';
+import type { RankedRisk, Review } from '../../checklist/index.ts';
 import { escapeHtml } from './html/element.ts';
 import { markdownMarkup } from './markdown-markup.ts';
 import { code, section, table, text } from './markdown-text.ts';
 import { toMermaid } from './mermaid.ts';
+import { actionBlocks } from './review/actions.ts';
 import { changeCounts } from './review/changes.ts';
 import { detailSections, questionList } from './review/details.ts';
 import { evidenceTable } from './review/evidence.ts';
@@ -10,13 +11,15 @@ import { groupBy } from './review/group-by.ts';
 import type { ListItem, Markup, Section } from './review/markup.ts';
 import { andMore, openingPage } from './review/opening-page.ts';
 import { VERDICT_LEGEND } from './review/phrases.ts';
+import { headlineOf, peopleOf, reasonOf, REVIEWER_RISKS, reviewerRiskList } from './review/risks.ts';
 import { serviceMap } from './review/service-map.ts';
 
-/** The design review as GitHub-flavoured Markdown: the opening page, questions, and collapsed details. */
+/** The design review as GitHub-flavoured Markdown: the opening page, actions, reviewers' risks, questions, and collapsed details. */
 export function toMarkdown(review: Review): string {
   const markup = markdownMarkup(review);
   const page = openingPage(review);
   const questions = questionList(review, markup);
+  const reviewerRisks = reviewerRiskList(review, markup);
   const blindSpots = page.blindSpots.map(({ kind, path, count }) => ({ content: `${text(kind)}: ${code(path)}${andMore(count)}` }));
   const report = section(
     `# Design review: ${text(page.subject)}`,
@@ -29,10 +32,13 @@ export function toMarkdown(review: Review): string {
         page.risks.map((risk) => riskItem(risk, markup)),
         true,
       ) || page.noRisks,
+      page.moreRisks,
     ),
     section('## Evidence', evidenceBlock(review, markup), text(page.verdictNotes.join(' '))),
     section('## Blind spots', markup.list(blindSpots), text(page.coverage)),
     '---',
+    review.actions === undefined ? '' : section('## Actions', ...actionBlocks(review, markup)),
+    reviewerRisks === '' ? '' : section(`## ${REVIEWER_RISKS}`, reviewerRisks),
     questions === '' ? '' : section('## Questions', questions),
     section('## Details', VERDICT_LEGEND, ...detailSections(review, markup).map((part) => collapsed(part, markup))),
   );
@@ -49,8 +55,15 @@ function mapBlocks(review: Review, markup: Markup): readonly string[] {
   return [map.edges.length > 0 ? chart : '', markup.table(['Dependency', 'Used by (bold: missing timeout)'], rows)];
 }
 
-function riskItem({ what, consequence, fix, at, count }: SystemRisk, { strong, place }: Markup): ListItem {
-  return { content: `${strong(what)} ${text(consequence)}<br>${place(at)}${andMore(count)}<br>Fix: ${text(fix)}` };
+function riskItem(risk: RankedRisk, { strong, place }: Markup): ListItem {
+  const { id, fix, at, count } = risk;
+  const lines = [
+    `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`,
+    `${place(at)}${andMore(count)}, id ${code(id)}`,
+    fix && `Fix: ${text(fix)}`,
+    text(peopleOf(risk)),
+  ];
+  return { content: lines.filter(Boolean).join('<br>') };
 }
 
 function evidenceBlock(review: Review, { verdict }: Markup): string {

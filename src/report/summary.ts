@@ -1,10 +1,11 @@
-import type { Change, ItemVerdict, Review, SystemRisk } from '../../checklist/index.ts';
+import type { Change, ItemVerdict, RankedRisk, Review } from '../../checklist/index.ts';
 import { createPalette, type Palette } from './palette.ts';
 import { changeCounts, changeNotes } from './review/changes.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
-import { andMore, openingPage } from './review/opening-page.ts';
-import { placeLabel } from './review/phrases.ts';
+import { andMore, openingPage, topRisks, type OpeningPage } from './review/opening-page.ts';
+import { oneLine, placeLabel } from './review/phrases.ts';
+import { citedLine, headlineOf, isFromReviewer, peopleOf, placesOf, reasonOf, type RiskPlace } from './review/risks.ts';
 import { peersOfEdge, serviceMap } from './review/service-map.ts';
 import { visible } from './visible.ts';
 import { wrap } from './wrap.ts';
@@ -38,15 +39,14 @@ export function toSummary(review: Review, { colours, width }: SummaryOptions): s
   const page = openingPage(review);
   const heading = (text: string): Line => indented(palette.bold(visible(text)), 0);
   const plain = (text: string): Line => indented(visible(text), 2);
-  const [firstRisk = [plain(page.noRisks)], ...otherRisks] = page.risks.map((risk, index) => riskLines(risk, index + 1, palette));
   const blindSpots = page.blindSpots.map(({ kind, path, count }) => `${kind}: ${path}${andMore(count)}`);
   const paragraphs = [
     [heading(`Design review: ${page.subject}`), indented(palette.dim(visible(page.byline)), 0)],
     changeLines(review, palette),
     [heading('Services'), ...page.services.map(plain)],
     mapLines(review, palette),
-    [heading(page.riskHeading), ...firstRisk],
-    ...otherRisks,
+    ...riskParagraphs(review, page, palette),
+    actionLines(review, palette),
     [heading('Evidence'), ...evidenceLines(review, palette), ...page.verdictNotes.map(plain)],
     [heading('Blind spots'), ...blindSpots.map(plain), plain(page.coverage)],
     [
@@ -93,13 +93,49 @@ function mapLines(review: Review, palette: Palette): readonly Line[] {
   );
 }
 
-function riskLines({ what, consequence, fix, at, count }: SystemRisk, rank: number, palette: Palette): readonly Line[] {
+/** The top risks, then every other reviewer's risk: a paragraph for each. */
+function riskParagraphs(review: Review, page: OpeningPage, palette: Palette): readonly (readonly Line[])[] {
+  const heading = (text: string): Line => indented(palette.bold(text), 0);
+  const top = topRisks(review);
+  // No details follow in a terminal, so a reviewer's texts are not abridged.
+  const shown = top.map((risk, index) => (isFromReviewer(risk) ? risk : (page.risks[index] ?? risk)));
+  const [first = [indented(page.noRisks, 2)], ...rest] = shown.map((risk, index) => riskLines(risk, `${index + 1}.`, palette));
+  const [firstOther, ...others] = (review.reviewerRisks ?? [])
+    .filter((risk) => !top.includes(risk))
+    .map((risk) => riskLines(risk, ' -', palette));
   return [
-    { text: `  ${rank}. ${palette.bold(visible(what))}`, indent: 5 },
-    indented(visible(consequence), 5),
-    indented(palette.cyan(visible(placeLabel(at))) + andMore(count), 5),
-    indented(`${palette.green('Fix:')} ${visible(fix)}`, 5),
+    [heading(page.riskHeading), ...first],
+    ...rest,
+    firstOther ? [heading('More risks from reviewers'), ...firstOther] : [],
+    ...others,
   ];
+}
+
+function riskLines(risk: RankedRisk, marker: string, palette: Palette): readonly Line[] {
+  const { fix, at, count } = risk;
+  const id = palette.dim(`id ${visible(risk.id)}`);
+  const place = (where: RiskPlace): string => palette.cyan(visible(placeLabel(where)));
+  const places = isFromReviewer(risk)
+    ? [...placesOf(risk).map((cited) => `${place(cited)}  ${visible(citedLine(cited) ?? '')}`.trimEnd()), id]
+    : [`${place(at)}${andMore(count)}, ${id}`];
+  const body = [
+    visible(reasonOf(risk)),
+    ...places,
+    fix === undefined ? '' : `${palette.green('Fix:')} ${visible(oneLine(fix))}`,
+    visible(peopleOf(risk)),
+  ];
+  return [
+    { text: `  ${marker} ${palette.bold(visible(headlineOf(risk)))}`, indent: 5 },
+    ...body.filter((text) => text !== '').map((text) => indented(text, 5)),
+  ];
+}
+
+function actionLines({ actions = [] }: Review, palette: Palette): readonly Line[] {
+  const lines = actions.map(({ id, owner = 'no owner', due = 'no date', overdue, stale }) => {
+    const warnings = (overdue ? palette.red(' (overdue)') : '') + (stale ? ' (recheck)' : '');
+    return { text: `  ${visible(`${id}: ${oneLine(owner)}, ${due}`)}${warnings}`, indent: 4 };
+  });
+  return lines.length === 0 ? [] : [indented(palette.bold('Actions'), 0), ...lines];
 }
 
 function evidenceLines(review: Review, palette: Palette): readonly Line[] {

@@ -126,7 +126,7 @@ describe('the HTML report', () => {
     await page.getByLabel('Theme').selectOption('dark');
     await page.emulateMedia({ media: 'print' });
     expect(await isDark()).toBe(false);
-    expect((await page.locator('#questions').boundingBox())?.y).toBeLessThan(sheet.height);
+    expect((await page.locator('#checklist').boundingBox())?.y).toBeLessThan(sheet.height);
   });
 
   it('is readable on a phone, without JavaScript', async () => {

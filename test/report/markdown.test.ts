@@ -41,7 +41,7 @@ describe('the review as Markdown', () => {
       'Details',
     ]);
     expect(plain).toContain('| G1 Assume communication will fail | 0 | 1 | 0 | 5 | ❌ fail |');
-    expect(plain).toMatch(/^1\. \*\*require-timeout breaks here\.\*\* .+<br>`src\/a\.ts:12`<br>Fix: /m);
+    expect(plain).toMatch(/^1\. \*\*require-timeout breaks here\.\*\* .+<br>`src\/a\.ts:12`, id `no-timeout`<br>Fix: /m);
     expect(plain).toContain(
       [
         '<details>',

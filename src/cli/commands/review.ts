@@ -25,7 +25,7 @@ export function addReview(program: Command, session: Session): void {
     .command('review')
     .description('write the design review: ten guidelines, each item with its evidence')
     .argument('[path]', 'the repository, or a directory in it', '.')
-    .addOption(pageFormatOption(['md', 'html', 'summary', 'json']))
+    .addOption(pageFormatOption(['md', 'html', 'summary', 'checklist', 'json']))
     .addOption(new Option('--service <name>', 'review one service and the code that it reaches'))
     .addOption(new Option('--since <report>', 'show what is new and fixed since a report of --format json'))
     .addOption(new Option('--manifests <file>', MANIFESTS).argParser((file, earlier?: readonly string[]) => [...(earlier ?? []), file]))

@@ -1,12 +1,12 @@
 import type { Review } from '../../../checklist/index.ts';
-import { toHtml, toJson, toMarkdown, toSummary } from '../../report/index.ts';
+import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
 import { wantsColours } from '../colours.ts';
 import { explain } from '../explain/explain.ts';
 import type { Io } from '../io.ts';
 import { terminalWidth } from '../terminal-width.ts';
 
-export type ReviewFormat = 'md' | 'html' | 'summary' | 'json';
+export type ReviewFormat = 'md' | 'html' | 'summary' | 'checklist' | 'json';
 
 interface RenderOptions {
   readonly format: ReviewFormat;
@@ -23,6 +23,8 @@ export async function renderReview(review: Review, { format, root, output, withh
       return toJson(review);
     case 'md':
       return toMarkdown(review);
+    case 'checklist':
+      return toMarkdownChecklist(review);
     case 'html': {
       const read = sourceReader(root);
       return toHtml(review, { source: (path) => (withheld.includes(path) ? undefined : read(path)), rulePage: explain });

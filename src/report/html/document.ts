@@ -1,19 +1,26 @@
 import type { Review } from '../../../checklist/index.ts';
 import type { HtmlSources } from '../html.ts';
+import { actionBlocks } from '../review/actions.ts';
 import { detailSections, questionList } from '../review/details.ts';
 import type { Markup, Section } from '../review/markup.ts';
 import { openingPage } from '../review/opening-page.ts';
 import { VERDICT_LEGEND, VERDICTS } from '../review/phrases.ts';
+import { REVIEWER_RISKS } from '../review/risks.ts';
+import { checklistCard } from './checklist.ts';
 import { dropDown, element, escapeHtml } from './element.ts';
 import { excerptRenderer } from './excerpts.ts';
 import { htmlMarkup } from './markup.ts';
 import { overview, titled } from './overview.ts';
 import { htmlPage } from './page.ts';
+import { reviewerRiskCards } from './risks.ts';
 import { ruleExplanations } from './rule-pages.ts';
 import { SCRIPT } from './script.ts';
 import { STYLE } from './style.ts';
 
 const REDACTION_NOTE = 'Code excerpts show … in place of comments and of values that could be credentials.';
+
+/** The style sheet reads this box, so the choice works without the script. */
+const PRINT_CHOICE = '<label><input type="checkbox" id="print-details" autocomplete="off"> Print details</label>';
 
 /** Assembles the HTML report. All of its content is readable without the script. */
 export function htmlDocument(review: Review, { source, rulePage }: HtmlSources): string {
@@ -26,6 +33,9 @@ export function htmlDocument(review: Review, { source, rulePage }: HtmlSources):
     collapsed(detailSections(review, markup), markup);
   const rules = [...explanations].map(([rule, html]) => ({ id: `rule-${rule}`, title: rule, blocks: [html] }));
   const parts = [
+    { id: 'checklist', heading: 'Checklist', content: checklistCard(review, markup) },
+    { id: 'actions', heading: 'Actions', content: actionBlocks(review, markup).join('') },
+    { id: 'reviewer-risks', heading: REVIEWER_RISKS, content: reviewerRiskCards(review, markup) },
     { id: 'questions', heading: 'Questions', content: questionList(review, markup) },
     { id: 'details', heading: 'Details', content: details },
     { id: 'rules', heading: 'Rules', content: collapsed(rules, markup) },
@@ -36,6 +46,7 @@ export function htmlDocument(review: Review, { source, rulePage }: HtmlSources):
     byline: page.byline,
     navigation:
       links.join('') +
+      PRINT_CHOICE +
       dropDown('theme', 'Theme', 'System', [
         ['light', 'Light'],
         ['dark', 'Dark'],

@@ -1,4 +1,4 @@
-import type { Place } from '../../../checklist/index.ts';
+import type { CodeExcerpt, Place } from '../../../checklist/index.ts';
 import type { HtmlSources } from '../html.ts';
 import { shorten } from '../review/phrases.ts';
 import { element, escapeHtml } from './element.ts';
@@ -19,12 +19,21 @@ export function excerptRenderer(source: HtmlSources['source']): (place: Place) =
     const lines = files.get(path);
     if (lines === undefined || line > lines.length) return '';
     const first = Math.max(1, line - LINES_BEFORE);
-    const shown = lines.slice(first - 1, line + LINES_AFTER).map((text) => text.replaceAll('\t', '  '));
-    const margin = Math.min(...shown.map((text) => text.search(/\S/)).filter((column) => column >= 0));
-    const rows = shown.map((text, index) => {
-      const content = escapeHtml(shorten(text.slice(margin), MAX_COLUMNS));
-      return element(first + index === line ? 'mark' : 'span', { 'data-line': first + index }, content);
-    });
-    return element('details', { class: 'excerpt' }, element('summary', {}, 'Code'), element('pre', {}, ...rows));
+    return collapsedCode({ firstLine: first, lines: lines.slice(first - 1, line + LINES_AFTER) }, line);
   };
+}
+
+export function collapsedCode(excerpt: CodeExcerpt, markedLine: number): string {
+  return element('details', { class: 'excerpt' }, element('summary', {}, 'Code'), codeBlock(excerpt, markedLine));
+}
+
+/** Numbered lines, without their common indentation. They must be redacted already. */
+export function codeBlock({ firstLine, lines }: CodeExcerpt, markedLine: number): string {
+  const shown = lines.map((text) => text.replaceAll('\t', '  '));
+  const margin = Math.min(...shown.map((text) => text.search(/\S/)).filter((column) => column >= 0));
+  const rows = shown.map((text, index) => {
+    const content = escapeHtml(shorten(text.slice(margin), MAX_COLUMNS));
+    return element(firstLine + index === markedLine ? 'mark' : 'span', { 'data-line': firstLine + index }, content);
+  });
+  return element('pre', {}, ...rows);
 }

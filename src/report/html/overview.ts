@@ -1,12 +1,13 @@
 /** The opening page in HTML. */
-import type { Review, SystemRisk } from '../../../checklist/index.ts';
+import type { Review } from '../../../checklist/index.ts';
 import { changeCounts } from '../review/changes.ts';
 import type { Markup } from '../review/markup.ts';
 import { andMore, type OpeningPage } from '../review/opening-page.ts';
-import { EVIDENCE_LEGEND, IMPACTS } from '../review/phrases.ts';
+import { EVIDENCE_LEGEND } from '../review/phrases.ts';
 import { element } from './element.ts';
 import { evidenceCard } from './evidence.ts';
 import { mapFigure } from './map.ts';
+import { riskCard } from './risks.ts';
 
 /** Services and their map, then the risks beside the evidence and blind spots. */
 export function overview(review: Review, page: OpeningPage, markup: Markup): string {
@@ -15,6 +16,7 @@ export function overview(review: Review, page: OpeningPage, markup: Markup): str
     page.risks.length === 0
       ? paragraph(page.noRisks)
       : element('ol', { class: 'risks card' }, ...page.risks.map((risk) => riskCard(risk, markup)));
+  const moreRisks = page.moreRisks === '' ? '' : paragraph(element('a', { href: '#reviewer-risks' }, page.moreRisks));
   const [services = '', ...scope] = page.services;
   const notes = element('p', { class: 'muted' }, text([EVIDENCE_LEGEND, ...page.verdictNotes].join(' ')));
   const blindSpots = page.blindSpots.map(({ kind, path, count }) => ({ content: `${strong(kind)}: ${code(path)}${andMore(count)}` }));
@@ -29,7 +31,7 @@ export function overview(review: Review, page: OpeningPage, markup: Markup): str
     element(
       'div',
       { class: 'columns' },
-      element('div', {}, titled('risks', page.riskHeading, risks), hasFewRisks ? unseen : ''),
+      element('div', {}, titled('risks', page.riskHeading, risks, moreRisks), hasFewRisks ? unseen : ''),
       element('div', {}, titled('verdicts', 'Evidence', evidenceCard(review), notes), hasFewRisks ? '' : unseen),
     ),
     element('p', { class: 'muted' }, text(review.statement)),
@@ -39,21 +41,4 @@ export function overview(review: Review, page: OpeningPage, markup: Markup): str
 /** A section of the page with its heading. */
 export function titled(id: string, heading: string, ...content: readonly string[]): string {
   return element('section', { id }, element('h2', {}, heading), ...content);
-}
-
-function riskCard(risk: SystemRisk, { text, place, rule, excerpt, paragraph }: Markup): string {
-  const { impact, severity, what, consequence, fix, at, count, items } = risk;
-  const tone = severity === 'critical' || severity === 'high' ? 'fail' : 'partial';
-  const links = [
-    ...items.slice(0, 1).map((item) => element('a', { href: `#item-${item}` }, `item ${text(item)}`)),
-    ...(risk.rule === undefined ? [] : [rule(risk.rule)]),
-  ];
-  return element(
-    'li',
-    {},
-    element('h3', {}, text(what)),
-    paragraph(`${element('span', { class: 'badge', 'data-tone': tone }, `${IMPACTS[impact]}, ${severity}`)} ${text(consequence)}`),
-    paragraph(`<strong>Fix:</strong> ${text(fix)}`),
-    element('div', { class: 'where muted' }, element('span', {}, place(at), andMore(count)), ...links, excerpt(at)),
-  );
 }

@@ -99,6 +99,7 @@ for (const link of all('a[href^="#"]')) link.addEventListener('click', () => rev
 if (location.hash) reveal(location.hash);
 
 addEventListener('beforeprint', () => {
+  if (!byId('print-details').checked) return;
   const closed = all('#details .section:not([open])');
   for (const section of closed) section.open = true;
   addEventListener('afterprint', () => {

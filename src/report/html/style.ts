@@ -102,6 +102,7 @@ summary, [data-outage] { cursor: pointer; }
 .risks > li { position: relative; padding: .7rem 1rem .7rem 2.8rem; counter-increment: risk; }
 .risks > li::before { content: counter(risk); position: absolute; top: .5rem; left: 1.1rem; color: var(--muted); font-size: 1.25rem; }
 .risks p { margin: .2rem 0; }
+.reviewer-risks > li { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 1.5rem; padding: .7rem 1rem; }
 .where { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 1rem; }
 .where > span { max-width: 100%; }
 .evidence :is(th, td) { min-width: 0; padding: .35rem .4rem; background: none; text-align: right; vertical-align: middle; }
@@ -124,6 +125,20 @@ summary, [data-outage] { cursor: pointer; }
 #blind-spots { font-size: .9rem; }
 #blind-spots ul { margin: 0; padding-left: 1.1rem; }
 #questions li { margin: .5rem 0; }
+
+/* Checklist and actions */
+.checklist { overflow: hidden; }
+.checklist ul { margin: 0; padding: 0; list-style: none; }
+.checklist :is(h3, li) { display: grid; grid-template-columns: 5rem minmax(0, 1fr); align-items: baseline; gap: 0 .8rem; padding: .3rem 1rem; }
+.checklist h3 { padding-block: .45rem; background: var(--inset); }
+.checklist li { grid-template-columns: 5rem minmax(0, 1fr) minmax(0, 2fr); font-size: .9rem; }
+.checklist li + li { border-top: 1px solid var(--inset); }
+.checklist li > a { color: inherit; }
+.checklist li > a:not(:hover) { text-decoration: none; }
+.checklist code { font-size: .75rem; }
+.grounds { color: var(--muted); }
+#actions .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
+#actions tr:last-child td { border-bottom: 0; }
 
 /* Details */
 #filters { position: sticky; top: 0; z-index: 1; padding: .6rem 0; background: var(--page); }
@@ -150,7 +165,9 @@ td code { font-size: .75rem; }
 td:has(code) { min-width: 12rem; }
 
 @media screen and (max-width: 60rem) {
-  .map, .columns { display: block; }
+  .map, .columns, .reviewer-risks > li { display: block; }
+  .checklist li { grid-template-columns: 5rem minmax(0, 1fr); }
+  .grounds { grid-column: 2; }
   .canvas svg { min-width: 36rem; }
   .panel { border-top: 1px solid var(--line); border-left: 0; }
 }
@@ -161,16 +178,21 @@ td:has(code) { min-width: 12rem; }
   body { padding: 0; }
   nav, .panel, .where > a, .excerpt:not([open]), #filters:has(#filter-status:empty) { display: none; }
   #rules:not(:has([open])), #rules .section:not([open]) { display: none; }
+  body:not(:has(#print-details:checked)) :is(#details, #rules, .reviewer-risks pre > span) { display: none; }
   #overview { break-after: page; }
+  #details { break-before: page; }
+  .checklist :is(h3, li) { padding-block: .15rem; }
   #filters { position: static; }
   #details .card, .section { padding: 0; border: 0; }
   .map { display: block; }
   .canvas svg { max-height: 56mm; }
-  .risks > li { padding-block: .4rem; }
+  .risks > li, .reviewer-risks > li { padding-block: .4rem; }
+  .reviewer-risks > li { grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); }
+  .reviewer-risks pre { padding: 0; }
   .evidence :is(th, td) { padding: .1rem .3rem; }
   .scroll { overflow: visible; }
   td, td:has(code) { min-width: 6.4rem; }
-  tr, pre, .risks > li, li li { break-inside: avoid; }
-  h2, summary { break-after: avoid; }
+  tr, pre, .card > li, li li, .checklist li, #questions li { break-inside: avoid; }
+  h2, summary, .checklist h3 { break-after: avoid; }
 }
 `;

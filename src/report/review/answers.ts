@@ -1,29 +1,45 @@
 /** The answers from `design-review.yml`. */
-import type { Review } from '../../../checklist/index.ts';
+import type { Review, ReviewedAnswer } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
-import type { Markup, Section } from './markup.ts';
+import type { Markup, Row, Section } from './markup.ts';
+import { oneLine, printedId } from './phrases.ts';
+import { assignmentOf, marksOf } from './risks.ts';
 
 /** Tells a reader of the opening page that not every verdict comes from evidence. */
-export function answerNotes({ answers = [], hotspotAnswers = [] }: Review): readonly string[] {
+export function answerNotes({ answers = [], hotspotAnswers = [], triage = [] }: Review): readonly string[] {
   const applied = answers.filter(({ status }) => status === 'applied').length;
-  const problems = [...answers, ...hotspotAnswers].filter(({ problem }) => problem !== undefined).length;
+  const entries = [...answers, ...hotspotAnswers, ...triage.map((entry) => ({ ...entry, stale: entry.status === 'stale' }))];
+  const drafts = entries.filter(({ proposed }) => proposed).length;
+  const outdated = entries.filter(({ stale }) => stale).length;
+  const otherProblems = entries.filter(({ problem, proposed, stale }) => problem !== undefined && !proposed && !stale).length;
   return [
-    ...(applied > 0 ? [`${count(applied, 'item rests', 'items rest')} on answers in design-review.yml.`] : []),
-    ...(problems > 0 ? [`${count(problems, 'answer needs', 'answers need')} attention.`] : []),
-  ];
+    applied > 0 && `${count(applied, 'item rests', 'items rest')} on answers in design-review.yml.`,
+    drafts > 0 && `${count(drafts, 'proposed answer awaits', 'proposed answers await')} confirmation.`,
+    outdated > 0 && `Recheck ${count(outdated, 'answer')} whose code has changed.`,
+    otherProblems > 0 && `${count(otherProblems, 'answer needs', 'answers need')} attention.`,
+  ].filter((sentence) => sentence !== false);
 }
 
 /** Every answer, applied or not. */
-export function answerSection({ answers = [], hotspotAnswers = [] }: Review, { text, code, strong, place, table }: Markup): Section {
-  const all = [...answers, ...hotspotAnswers.map((given) => ({ ...given, item: `Hotspot ${given.fingerprint.slice(0, 8)}` }))];
-  const rows = all.map(({ item, answer, why = '–', by = '–', on = '–', expires = '–', evidence, status, problem, at }) => ({
+export function answerSection({ answers = [], hotspotAnswers = [] }: Review, markup: Markup): Section {
+  const ofHotspots = hotspotAnswers.map((given) => {
+    const ids = [given.fingerprint, ...(given.also ?? [])].map(printedId);
+    return { ...given, item: `${ids.length > 1 ? 'Hotspots' : 'Hotspot'} ${ids.join(', ')}` };
+  });
+  const rows = [...answers, ...ofHotspots].map((given) => answerRow(given, markup));
+  const blocks = [markup.table(['Answer', 'Why', 'By', 'On', 'Expires', 'Status'], rows)];
+  return { id: 'answers', title: `Answers (${rows.length})`, blocks };
+}
+
+function answerRow(given: ReviewedAnswer, { text, code, strong, place }: Markup): Row {
+  const { item, answer, why = '–', by = '–', on = '–', expires = '–', evidence, places = [], problem, at } = given;
+  const status = marksOf(given).join(', ') || given.status;
+  return {
     cells: [
       `${strong(`${item}: ${answer}`)}<br>${place(at)}`,
-      [text(why.replace(/\s+/g, ' ')), ...evidence.map(code)].join('<br>'),
+      [text(oneLine(why)), text(assignmentOf(given)), ...places.map(place), ...evidence.map(code)].filter(Boolean).join('<br>'),
       ...[by, on, expires].map(text),
       problem === undefined ? status : `${strong(status)}<br>${text(problem)}`,
     ],
-  }));
-  const blocks = [table(['Answer', 'Why', 'By', 'On', 'Expires', 'Status'], rows)];
-  return { id: 'answers', title: `Answers (${rows.length})`, blocks };
+  };
 }

@@ -2,6 +2,7 @@
 import type { Evidence, ItemReview, Review } from '../../../checklist/index.ts';
 import { groupBy } from './group-by.ts';
 import { listHotspots } from './hotspots.ts';
+import { idOf } from './item-evidence.ts';
 import type { ListItem, Markup, Section } from './markup.ts';
 import { firstOf } from './phrases.ts';
 
@@ -37,16 +38,23 @@ function servicesOf(evidence: readonly Pick<Evidence, 'services'>[]): readonly s
   return [...new Set(evidence.flatMap(({ services = [] }) => services))];
 }
 
+function labelOf({ verdict, severity, dismissedBy }: Evidence): string {
+  if (verdict === 'accepted') return dismissedBy === undefined ? 'Accepted' : 'Dismissed';
+  return severity === undefined ? 'Fails' : `Fails (${severity})`;
+}
+
 function listEvidence(evidence: readonly Evidence[], markup: Markup): readonly ListItem[] {
   const { text, strong, place, rule, excerpt, limits } = markup;
   const withVerdict = (wanted: Evidence['verdict']): readonly Evidence[] => evidence.filter(({ verdict }) => verdict === wanted);
   const examples = (sites: readonly Evidence[]): string => firstOf([...new Set(sites.map(place))], PASSING_EXAMPLES);
 
   const failing = [...withVerdict('breaks'), ...withVerdict('accepted')].map((site, index) => {
-    const label = site.verdict === 'accepted' ? 'Accepted' : `Fails${site.severity === undefined ? '' : ` (${site.severity})`}`;
     const source = site.rule === undefined ? '' : ` ${rule(site.rule)}`;
-    const code = index < EXCERPTS_PER_ITEM ? excerpt(site) : '';
-    return { services: site.services, content: `${strong(label)} ${place(site)}: ${text(site.note)}${source}${code}` };
+    // The code of a reviewer's risk is shown with that risk.
+    const code = index < EXCERPTS_PER_ITEM && site.reviewerRisk === undefined ? excerpt(site) : '';
+    const id = idOf(site);
+    const named = id === undefined ? '' : ` (id ${markup.code(id)})`;
+    return { services: site.services, content: `${strong(labelOf(site))} ${place(site)}: ${text(site.note)}${source}${named}${code}` };
   });
   const unknown = [...groupBy(withVerdict('unknown'), ({ note }) => note)].map(([note, sites]) => ({
     services: servicesOf(sites),

@@ -1,18 +1,23 @@
 /** What follows the opening page, in order. */
-import type { Review } from '../../../checklist/index.ts';
+import type { RankedRisk, Review } from '../../../checklist/index.ts';
 import { answerSection } from './answers.ts';
 import { changeSections } from './changes.ts';
 import { guidelineSections } from './checklist.ts';
 import { blindSpotSection, coverageSection } from './coverage.ts';
 import { lockSection } from './locks.ts';
-import type { Markup, Section } from './markup.ts';
+import type { Markup, Row, Section } from './markup.ts';
 import { andMore } from './opening-page.ts';
-import { firstOf, IMPACTS } from './phrases.ts';
+import { firstOf, IMPACTS, oneLine, printedId } from './phrases.ts';
+import { headlineOf, isFromReviewer, peopleOf, reasonOf, risksByRank } from './risks.ts';
 import { dependencySection, entrySection, flowSection, serviceSection } from './tables.ts';
+import { triageSection } from './triage.ts';
 
 /** The questions for the meeting; empty if there are none. */
-export function questionList({ questions = [] }: Review, { text, place, list }: Markup): string {
-  const items = questions.map(({ item, question, at }) => ({ content: `${text(question)}<br>${place(at)} (item ${text(item)})` }));
+export function questionList({ questions = [] }: Review, { text, code, place, list }: Markup): string {
+  const items = questions.map(({ item, question, at, hotspots = [] }) => {
+    const ids = hotspots.length === 0 ? '' : `, id ${firstOf(hotspots.map(printedId).map(code), 5)}`;
+    return { content: `${text(question)}<br>${place(at)} (item ${text(item)})${ids}` };
+  });
   return list(items, true);
 }
 
@@ -21,6 +26,7 @@ export function detailSections(review: Review, markup: Markup): readonly Section
   const builders = [
     changeSections,
     riskSection,
+    triageSection,
     guidelineSections,
     serviceSection,
     dependencySection,
@@ -35,20 +41,33 @@ export function detailSections(review: Review, markup: Markup): readonly Section
   return builders.flatMap((build) => build(review, markup)).filter(({ blocks }) => blocks.some((block) => block !== ''));
 }
 
-function riskSection({ systemRisks = [] }: Review, { text, strong, place, table }: Markup): Section {
-  const rows = systemRisks.map(({ impact, severity, what, consequence, fix, at, count, services, items, score }) => ({
+function riskSection(review: Review, markup: Markup): Section {
+  const rows = risksByRank(review).map((risk) => riskRow(risk, markup));
+  const blocks = [markup.table(['Risk', 'Impact', 'Fix', 'Services', 'Items'], rows)];
+  return { id: 'all-risks', title: `All risks (${rows.length})`, blocks };
+}
+
+function riskRow(risk: RankedRisk, { text, code, strong, place }: Markup): Row {
+  const { id, severity, fix = '–', at, count, services, items } = risk;
+  const impact = isFromReviewer(risk)
+    ? [`Reviewer, ${severity}`]
+    : [`${IMPACTS[risk.impact]}, ${severity}`, ...(risk.score?.reasons ?? [])];
+  const description = [
+    `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`,
+    `${place(at)}${andMore(count)}, id ${code(id)}`,
+    text(peopleOf(risk)),
+  ];
+  return {
     services,
-    verdict: 'fail' as const,
+    verdict: isFromReviewer(risk) && risk.proposed ? 'review' : 'fail',
     cells: [
-      `${strong(what)} ${text(consequence)}<br>${place(at)}${andMore(count)}`,
-      [`${IMPACTS[impact]}, ${severity}`, ...(score?.reasons ?? []).map(text)].join('<br>'),
-      text(fix),
+      description.filter(Boolean).join('<br>'),
+      impact.map(text).join('<br>'),
+      text(oneLine(fix)),
       text(firstOf(services, 5)),
       text(items.join(', ')),
     ],
-  }));
-  const blocks = [table(['Risk', 'Impact', 'Fix', 'Services', 'Items'], rows)];
-  return { id: 'all-risks', title: `All risks (${rows.length})`, blocks };
+  };
 }
 
 function fallacySection({ fallacies }: Review, { text, table }: Markup): Section {

@@ -1,15 +1,18 @@
 /** Selects what the opening page says. Every list is bounded, so the page does not grow with the repository. */
-import type { Review, Service, SystemRisk } from '../../../checklist/index.ts';
+import type { RankedRisk, Review, Service } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
 import { answerNotes } from './answers.ts';
 import { groupBy } from './group-by.ts';
 import { hotspotNotes } from './hotspots.ts';
-import { firstOf, shorten } from './phrases.ts';
+import { firstOf, oneLine, shorten } from './phrases.ts';
+import { isFromReviewer, risksByRank } from './risks.ts';
+import { dismissalNotes } from './triage.ts';
 
 const MAX_SERVICES = 14;
 const MAX_EXAMPLES = 3;
 const MAX_RISKS = 5;
 const MAX_HEADLINE = 200;
+const MAX_REVIEWER_TEXT = 130;
 const MAX_BLIND_SPOTS = 4;
 
 export const NO_RISKS = 'No open risk was found. That is no proof that there is none: see the blind spots.';
@@ -21,7 +24,9 @@ export interface OpeningPage {
   /** Sentences on which services were analysed, and from what. */
   readonly services: readonly string[];
   readonly riskHeading: string;
-  readonly risks: readonly SystemRisk[];
+  readonly risks: readonly RankedRisk[];
+  /** Says how many reviewers' risks are not among `risks`; empty if all are. */
+  readonly moreRisks: string;
   /** Shown instead of an empty list of risks. */
   readonly noRisks: string;
   readonly verdictNotes: readonly string[];
@@ -32,7 +37,7 @@ export interface OpeningPage {
 
 /** The content of the opening page, apart from the map and the verdicts. */
 export function openingPage(review: Review): OpeningPage {
-  const { repository, tool, date, service, services = [], systemRisks = [], blindSpots = [] } = review;
+  const { repository, tool, date, service, services = [], systemRisks = [], reviewerRisks = [], blindSpots = [] } = review;
   const commit = repository.commit === undefined ? '' : `, commit ${repository.commit.slice(0, 12)}`;
   const blockingFirst = blindSpots.toSorted((a, b) => b.blocks.length - a.blocks.length);
   const kinds = [...groupBy(blockingFirst, ({ kind }) => kind)].map(([kind, spots]) => ({
@@ -40,18 +45,36 @@ export function openingPage(review: Review): OpeningPage {
     path: spots[0].path || '.',
     count: spots.length,
   }));
-  const risks = systemRisks.filter(({ firstPage }) => firstPage !== false).slice(0, MAX_RISKS);
+  const risks = topRisks(review);
+  const total = systemRisks.length + reviewerRisks.length;
+  const unlisted = reviewerRisks.filter((risk) => !risks.includes(risk)).length;
   return {
     subject: service === undefined ? repository.name : `${repository.name}, service ${service}`,
     byline: `${date}${commit}, by ${tool.name} ${tool.version}.`,
     services: describeServices(services.filter(({ kind }) => kind !== 'unassigned')),
-    riskHeading: systemRisks.length > risks.length ? `Top risks (${risks.length} of ${systemRisks.length})` : 'Top risks',
-    risks: risks.map((risk) => ({ ...risk, what: shorten(risk.what, MAX_HEADLINE) })),
-    noRisks: systemRisks.length === 0 ? NO_RISKS : 'No risk ranks high enough for this page. The details list all that were found.',
-    verdictNotes: [...hotspotNotes(review), ...answerNotes(review)],
+    riskHeading: total > risks.length ? `Top risks (${risks.length} of ${total})` : 'Top risks',
+    risks: risks.map(abridged),
+    moreRisks: unlisted > 0 ? `${count(unlisted, 'more risk')} from reviewers below.` : '',
+    noRisks: total === 0 ? NO_RISKS : 'No risk ranks high enough for this page. The details list all that were found.',
+    verdictNotes: [...hotspotNotes(review), ...answerNotes(review), ...dismissalNotes(review)],
     blindSpots: kinds.slice(0, MAX_BLIND_SPOTS),
     coverage: describeCoverage(review, kinds.length),
   };
+}
+
+/** The risks of the opening page, with their whole texts. */
+export function topRisks(review: Review): readonly RankedRisk[] {
+  return risksByRank(review)
+    .filter(({ firstPage }) => firstPage !== false)
+    .slice(0, MAX_RISKS);
+}
+
+/** A reviewer's texts can be of any length. */
+function abridged(risk: RankedRisk): RankedRisk {
+  if (!isFromReviewer(risk)) return { ...risk, what: shorten(risk.what, MAX_HEADLINE) };
+  const cut = (text: string): string => shorten(oneLine(text), MAX_REVIEWER_TEXT);
+  const { what, reason, fix } = risk;
+  return { ...risk, what: cut(what), ...(reason !== undefined && { reason: cut(reason) }), ...(fix !== undefined && { fix: cut(fix) }) };
 }
 
 /** Follows the first of `total` places. */

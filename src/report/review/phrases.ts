@@ -6,7 +6,7 @@ export const VERDICTS: readonly ItemVerdict[] = ['fail', 'partial', 'review', 'a
 
 export const VERDICT_LEGEND =
   'Fail: at least one place fails. Partial: none fails, but some are unknown. Review: this tool cannot decide. ' +
-  'Accepted: the failure has an owner, a reason and an expiry date. Pass: every place passes. N/a: nothing to check.';
+  'Accepted: the failure has an owner, a reason and an expiry date, or was dismissed. Pass: every place passes. N/a: nothing to check.';
 
 export const EVIDENCE_LEGEND = 'Counts are of checked sites; one failing site fails its guideline. Questions need a person.';
 
@@ -47,4 +47,25 @@ export function firstOf(names: readonly string[], limit: number, separator = ', 
 export function shorten(text: string, length: number): string {
   const characters = Array.from(text);
   return characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : text;
+}
+
+/** A text up to the end of its first sentence. */
+export function firstSentence(text: string): string {
+  return text.split(/(?<=\.) /, 1)[0] ?? text;
+}
+
+/** Joins the lines of a text that a person wrote. */
+export function oneLine(text: string): string {
+  return text.trim().replace(/\s+/g, ' ');
+}
+
+/** A person's text on one line, ending so that another sentence can follow. */
+export function asSentence(text: string): string {
+  const line = oneLine(text);
+  return /[.?!…]$/.test(line) ? line : `${line}.`;
+}
+
+/** The start of a fingerprint, which `fallacies answer` accepts for the whole. */
+export function printedId(fingerprint: string): string {
+  return fingerprint.slice(0, 8);
 }

@@ -1,0 +1,7 @@
+import type { Review } from '../../checklist/index.ts';
+import { toMarkdownChecklist } from '../report/index.ts';
+
+/** The Markdown that `review --format checklist` prints. The review may be a stored one, of any release. */
+export function toChecklist(review: Review): string {
+  return toMarkdownChecklist(review);
+}

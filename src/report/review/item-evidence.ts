@@ -1,0 +1,83 @@
+/** The one piece of evidence that the short checklist shows for an item. */
+import type { Evidence, ItemReview, ItemVerdict, Place, Review } from '../../../checklist/index.ts';
+import type { Markup } from './markup.ts';
+import { asSentence, firstSentence, printedId, shorten } from './phrases.ts';
+import { marksOf } from './risks.ts';
+
+const MAX_NOTE = 170;
+
+/** The kind of site that explains each verdict. A passing site is no evidence for a partial verdict. */
+const DECIDING_SITE: Readonly<Partial<Record<ItemVerdict, Evidence['verdict']>>> = {
+  fail: 'breaks',
+  partial: 'unknown',
+  accepted: 'accepted',
+  pass: 'holds',
+};
+
+interface Grounds {
+  readonly note: string;
+  readonly at?: Pick<Place, 'path' | 'line'>;
+  readonly id?: string | undefined;
+}
+
+/** What the item's verdict rests on, as one line of markup. */
+export function itemEvidence(item: ItemReview, review: Review, { text, code, strong, place }: Markup): string {
+  const { note, at, id } = appliedAnswer(item, review) ?? decidingSite(item, review) ?? openHotspot(item) ?? withoutSite(item);
+  return [
+    text(shorten(asSentence(note), MAX_NOTE)),
+    ...(at === undefined || at.path === '.' ? [] : [place(at)]),
+    ...(id === undefined ? [] : [`(id ${code(id)})`]),
+    ...pendingEntries(item, review).map((entry) => strong(`[${entry}]`)),
+  ].join(' ');
+}
+
+/** The id by which `fallacies answer` knows a failing site. */
+export function idOf({ reviewerRisk, fingerprint, risk }: Evidence): string | undefined {
+  return reviewerRisk ?? (fingerprint === undefined ? risk : printedId(fingerprint));
+}
+
+/** The item's drafts and stale entries: `proposed answer`, `recheck risk`. */
+function pendingEntries(
+  { id, hotspots = [] }: ItemReview,
+  { answers = [], hotspotAnswers = [], reviewerRisks = [] }: Review,
+): readonly string[] {
+  const isOfItem = (answered: string): boolean => hotspots.some(({ fingerprint }) => fingerprint.startsWith(answered));
+  const given = [
+    ...answers.filter(({ item }) => item === id),
+    ...hotspotAnswers.filter(({ fingerprint, also = [] }) => [fingerprint, ...also].some(isOfItem)),
+  ];
+  const risks = reviewerRisks.filter(({ origin, items }) => origin === 'risk' && items.includes(id));
+  return [...new Set([...given.flatMap(marksOf).map((mark) => `${mark} answer`), ...risks.flatMap(marksOf).map((mark) => `${mark} risk`)])];
+}
+
+function appliedAnswer({ id, verdict }: ItemReview, { answers = [] }: Review): Grounds | undefined {
+  const given = answers.find(({ item, status }) => item === id && status === 'applied');
+  if (given === undefined || (verdict === 'fail' && given.answer !== 'no')) return undefined;
+  const { answer, by, why, at } = given;
+  const who = (answer === 'accepted' ? 'Accepted' : `Answered ${answer}`) + (by === undefined ? '' : ` by ${by}`);
+  return { note: why === undefined ? `${who}.` : `${who}: ${why}`, at };
+}
+
+function decidingSite({ verdict, evidence }: ItemReview, { triage = [] }: Review): Grounds | undefined {
+  const site = evidence.find((one) => one.verdict === DECIDING_SITE[verdict]);
+  if (site === undefined) return undefined;
+  const dismissal = triage.find(({ id }) => id === site.dismissedBy);
+  if (dismissal?.dismissed !== undefined) return { note: `Dismissed: ${dismissal.dismissed}`, at: site, id: dismissal.id };
+  if (site.verdict === 'breaks')
+    return { note: site.reviewerRisk === undefined ? firstSentence(site.note) : site.note, at: site, id: idOf(site) };
+  // A rule gives its reason as a clause: `the owner is checked atomically`.
+  const needsLabel = site.verdict !== 'accepted' && !site.note.endsWith('.');
+  return { note: needsLabel ? `${site.verdict === 'holds' ? 'Holds' : 'Unknown'}: ${site.note}` : site.note, at: site };
+}
+
+function openHotspot({ hotspots = [] }: ItemReview): Grounds | undefined {
+  const hotspot = hotspots.find(({ status }) => status === 'open');
+  if (hotspot === undefined) return undefined;
+  const { question, location, fingerprint } = hotspot;
+  return { note: question, at: { path: location.path, line: location.start.line }, id: printedId(fingerprint) };
+}
+
+/** An undecided item may still have a hint from the repository. */
+function withoutSite({ because, lean }: ItemReview): Grounds {
+  return { note: `${because} ${lean?.because[0] ?? ''}` };
+}
