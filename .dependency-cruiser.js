@@ -128,6 +128,12 @@ const stageBorders = [
     allBut('^src/answers/', '^checklist/index\\.ts$', BASE),
   ),
   forbid(
+    'citations-compare-text',
+    'Users store digests, so a digest follows from the text of files alone, and no change to the analysis can make it stale.',
+    { path: '^src/citations/' },
+    allBut('^src/citations/', '^src/(discover|extract)/index\\.ts$', '^checklist/index\\.ts$', '^rules/finding\\.ts$', BASE),
+  ),
+  forbid(
     'deployment-reads-manifests',
     'Deployment evidence comes from files, never from findings. It shares with link how build output maps to source.',
     { path: '^src/deployment/' },
@@ -156,7 +162,7 @@ const stageBorders = [
     'A stage shows its index.ts and the module of its facts. What lies behind may change without asking anybody.',
     { path: '^(src/([^/]+)|rules|checklist)/' },
     {
-      path: '^src/(cache|extract|catalog|link|discover|deployment|system|report|contexts|conventions|reachability|settings|baseline|answers|suppress)/',
+      path: '^src/(cache|extract|catalog|link|discover|deployment|system|report|contexts|conventions|reachability|settings|baseline|answers|citations|suppress)/',
       pathNot: ['^src/$2/', '^src/[^/]+/index\\.ts$', '^src/(extract/file-facts|catalog/schema|link/program-facts)\\.ts$'],
     },
   ),

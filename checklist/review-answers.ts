@@ -1,5 +1,6 @@
 /** The parts of a review that come from `design-review.yml`. */
 import type { Severity, Stakes } from '../rules/finding.ts';
+import type { ResolvedCitation } from './review-citations.ts';
 import type { ItemVerdict, Place } from './review.ts';
 
 /** Code that an entry cites, as the file has it: `src/db.ts:40` or `src/db.ts:40-52`. */
@@ -17,6 +18,10 @@ export interface FileEntry {
   readonly by?: string;
   readonly on?: string;
   readonly places?: readonly Citation[];
+  /** One for each of `places`, filled in by `src/citations` before the checklist reads the entry. */
+  readonly citations?: readonly ResolvedCitation[];
+  /** The fingerprints that the file has, by today's, where a hotspot or finding was followed through a rename or reformatting. */
+  readonly recordedIds?: Readonly<Record<string, string>>;
   /** A draft, which counts only once it is confirmed. */
   readonly proposed?: boolean;
   /** Where the entry is in the file. */

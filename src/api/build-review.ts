@@ -1,4 +1,5 @@
 import { buildReview as answerChecklist, scopeOf, type Review, type ReviewMeta } from '../../checklist/index.ts';
+import { resolveAnswers } from '../citations/index.ts';
 import type { RenderedManifests } from '../deployment/index.ts';
 import type { Analysis } from '../engine/result.ts';
 import { analyseSync } from '../engine/analyse.ts';
@@ -7,6 +8,7 @@ import { homepage, name, version } from '../base/tool.ts';
 import { misplacedAnswers, readAnswers } from './answers-file.ts';
 import { findArtefacts } from './artefacts.ts';
 import { changesSince } from './changes-since.ts';
+import { openCitations } from './citations.ts';
 import { undeployedServices } from './deployment-options.ts';
 import { readRepository } from './repository.ts';
 import { systemOf } from './system-of.ts';
@@ -23,7 +25,7 @@ interface ReviewOptions extends Partial<ReviewMeta> {
  * the repository; the date defaults to today.
  */
 export function buildReview(given: Analysis, { since, manifests = [], ...meta }: ReviewOptions = {}): Review {
-  const answers = readAnswers(given.root);
+  const written = readAnswers(given.root);
   const analysis = meta.contexts === undefined ? withAllRules(given) : given;
   const complete: ReviewMeta = {
     ...meta,
@@ -40,6 +42,7 @@ export function buildReview(given: Analysis, { since, manifests = [], ...meta }:
   // One service cannot be selected without the model.
   const system = meta.service === undefined ? contain('building the system model', model) : model();
   const hotspots = analysis.hotspots ?? provenanceOf(analysis)?.hotspots();
+  const answers = written && resolveAnswers(written, openCitations(analysis.root), { hotspots, findings: analysis.findings });
   const judged = withLateFaults(analysis, (current) => answerChecklist(current, complete, system, answers, hotspots, { paths, contain }));
   const notes = [...judged.looked.notes, ...misplacedAnswers(analysis.root, judged, paths), ...undeployedServices(system, manifests)];
   const review: Review = {

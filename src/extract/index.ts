@@ -1,3 +1,4 @@
 export { extract } from './extract.ts';
 export type * from './file-facts.ts';
+export { parse, ts } from './parse.ts';
 export { spansAround } from './spans-around.ts';

@@ -4,6 +4,7 @@ export { toFileVerdicts } from './file-verdicts.ts';
 export { toGithub } from './github.ts';
 export { toGitlab } from './gitlab.ts';
 export { toHtml } from './html.ts';
+export { redactedLines } from './html/redact.ts';
 export { toJobSummary } from './job-summary.ts';
 export { toJson } from './json.ts';
 export { toMarkdown } from './markdown.ts';

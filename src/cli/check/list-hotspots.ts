@@ -13,7 +13,16 @@ type HotspotLister = (analysis: Analysis, filters: Filters) => readonly Reviewed
 export async function hotspotLister(root: string, io: Io, fileSystem?: FileSystem): Promise<HotspotLister> {
   const { readAnswers } = await import('../../api/answers-file.ts');
   const answers = readAnswers(root, fileSystem)?.hotspots ?? [];
-  return listerFor(answers, reviewDate(undefined, io));
+  const date = reviewDate(undefined, io);
+  const hasDigests = answers.some(({ places = [] }) => places.some(({ digest }) => digest !== undefined));
+  if (!hasDigests) return listerFor(answers, date);
+  // Digests need the compiler, which a cached run otherwise never loads.
+  const { openCitations } = await import('../../api/citations.ts');
+  const { resolveAnswers } = await import('../../citations/index.ts');
+  return (analysis, filters) => {
+    const { hotspots = [] } = resolveAnswers({ items: [], hotspots: answers }, openCitations(root, fileSystem), analysis);
+    return listerFor(hotspots, date)(analysis, filters);
+  };
 }
 
 function listerFor(answers: NonNullable<AnswersFile['hotspots']>, date: string): HotspotLister {

@@ -1,0 +1,157 @@
+import type { Citation, CitedLines, ResolvedCitation } from '../../checklist/index.ts';
+import { InputError } from '../base/input-error.ts';
+import { remembering } from '../base/remembering.ts';
+import type { DiskHost } from '../discover/index.ts';
+import { citedFiles, leavesRoot, type CitedFiles } from './cited-files.ts';
+import { formatDigest, parseDigest, whyUnreadable, type Digest } from './digest.ts';
+import { excerptOf } from './excerpt.ts';
+import { digestCode, findCode, findEdited } from './match-code.ts';
+import { digestFile, findRenamed } from './match-file.ts';
+import { hull, type TokenRange } from './outline/outline.ts';
+import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, tokensOnLine } from './select-code.ts';
+import { subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
+
+/** The lines of a file without possible secrets, or undefined if it cannot be shown. */
+type Redactor = (path: string, text: string) => readonly string[] | undefined;
+
+interface FoundCode {
+  readonly path: string;
+  readonly code: TokenRange;
+}
+
+/** Cites places and resolves citations in one state of a repository. */
+export class Citations {
+  readonly #host: DiskHost;
+  readonly #files: CitedFiles;
+  readonly #redacted: (path: string) => readonly string[];
+
+  constructor(host: DiskHost, redact: Redactor) {
+    this.#host = host;
+    this.#files = citedFiles(host);
+    this.#redacted = remembering((path) => {
+      const text = this.#files.text(path);
+      return text === undefined ? [] : (redact(path, text.trimEnd()) ?? []);
+    });
+  }
+
+  /**
+   * The place with its digest. Pass the hotspot or finding at this place as `subject`, so that an entry under its fingerprint can
+   * follow it. Throws an `InputError` if the place does not exist.
+   */
+  cite(place: CitedLines, subject?: Subject): Citation {
+    const problem = this.#whyMissing(place);
+    if (problem !== undefined) throw new InputError(problem);
+    const { line, endLine = line } = place;
+    const path = this.#host.realPath(place.path);
+    const outline = this.#files.outline(path);
+    const first = tokensOnLine(outline, line);
+    const last = tokensOnLine(outline, endLine);
+    if (!first || !last) throw new InputError(`${label(place)} cannot be cited: the file has no code`);
+    const own = (subject && tokensOfSubject(outline, subject)) ?? first;
+    const code = hull([first, last, own].map((tokens) => codeAround(outline, tokens)));
+    const ofCode = digestCode(outline, code);
+    const digest = formatDigest({
+      ...ofCode,
+      ...digestFile(this.#files, path, code, ofCode),
+      first: anchorAt(outline, code, own.start, line),
+      last: anchorAt(outline, code, last.end - 1, endLine),
+      hint: hintAt(outline, own.start),
+      subjectId: subject ? subjectIdOf(subject.fingerprint) : '',
+      subjectKey: subject ? subjectKeyOf(outline, code, subject) : '',
+    });
+    return { ...linesOf(place), path, digest };
+  }
+
+  /** Whether the cited code is unchanged, and where it is today. */
+  resolve(citation: Citation): ResolvedCitation {
+    const place = linesOf(citation);
+    if (citation.digest === undefined) {
+      const problem = this.#whyMissing(place);
+      return problem === undefined ? { ...this.#withExcerpt(place), status: 'untracked' } : { ...place, status: 'missing', problem };
+    }
+    const digest = parseDigest(citation.digest);
+    if (!digest) {
+      const problem = `the digest of ${label(place)} ${whyUnreadable(citation.digest)}`;
+      return { ...this.#withExcerpt(place), status: 'unverifiable', problem };
+    }
+    const found = this.#find(place.path, digest);
+    return found ? { ...this.#moved(place, this.#linesToday(place, found, digest)), status: 'current' } : this.#stale(place, digest);
+  }
+
+  /** The hotspot or finding that was cited under this fingerprint, if its code is unchanged. */
+  findSubject(citation: Citation, fingerprint: string, subjects: readonly Subject[]): Subject | undefined {
+    const digest = parseDigest(citation.digest ?? '');
+    if (digest?.subjectId !== subjectIdOf(fingerprint)) return undefined;
+    const found = this.#find(citation.path, digest);
+    if (!found) return undefined;
+    const outline = this.#files.outline(found.path);
+    const matches = subjects.filter(
+      (one) => one.location.path === found.path && subjectKeyOf(outline, found.code, one) === digest.subjectKey,
+    );
+    return matches.length === 1 ? matches[0] : undefined;
+  }
+
+  /** Other files are searched only if this one is gone, so an edit costs no search and no copy can hide it. */
+  #find(recorded: string, digest: Digest): FoundCode | undefined {
+    if (leavesRoot(recorded)) return undefined;
+    const path = this.#host.isFile(recorded) ? this.#host.realPath(recorded) : findRenamed(this.#files, recorded, digest);
+    if (path === undefined) return undefined;
+    const code = findCode(this.#files.outline(path), digest);
+    return code && { path, code };
+  }
+
+  #linesToday(recorded: CitedLines, { path, code }: FoundCode, { first, last }: Digest): CitedLines {
+    const outline = this.#files.outline(path);
+    const lineCount = this.#countLines(path);
+    const line = Math.min(lineOf(outline, code, first), lineCount);
+    const endLine = Math.min(lineOf(outline, code, last), lineCount);
+    return recorded.endLine === undefined ? { path, line } : { path, line, endLine: Math.max(line, endLine) };
+  }
+
+  /** Points into the edited function where its name still finds it, since the recorded line may show other code. */
+  #stale(place: CitedLines, digest: Digest): ResolvedCitation {
+    const { path } = place;
+    if (this.#files.text(path) === undefined) return { ...place, status: 'stale', problem: this.#whyUnread(place) };
+    const outline = this.#files.outline(path);
+    const edited = findEdited(outline, digest);
+    if (!edited) return { ...place, status: 'stale', problem: `the code at ${label(place)} has changed or was deleted` };
+    const line = lineInEdited(outline, edited, digest);
+    const today = line === place.line && this.#whyMissing(place) === undefined ? place : { path, line };
+    return { ...this.#moved(place, today), status: 'stale', problem: `the code at ${label(today)} has changed` };
+  }
+
+  #moved(recorded: CitedLines, today: CitedLines): Omit<ResolvedCitation, 'status'> {
+    return { ...this.#withExcerpt(today), ...(label(recorded) !== label(today) && { movedFrom: recorded }) };
+  }
+
+  #withExcerpt(place: CitedLines): Omit<ResolvedCitation, 'status'> {
+    const excerpt = excerptOf(this.#redacted(place.path), place);
+    return { ...place, ...(excerpt && { excerpt }) };
+  }
+
+  #whyMissing(place: CitedLines): string | undefined {
+    const { path, line, endLine = line } = place;
+    if (this.#files.text(path) === undefined) return this.#whyUnread(place);
+    if (line < 1 || endLine < line) return `${label(place)} is not a line or a range of lines`;
+    const lineCount = this.#countLines(path);
+    return endLine > lineCount ? `${label(place)} does not exist: the file ends at line ${lineCount}` : undefined;
+  }
+
+  #whyUnread(place: CitedLines): string {
+    if (leavesRoot(place.path)) return `${label(place)} is outside the repository`;
+    if (this.#host.isFile(place.path)) return `${label(place)} cannot be read as text`;
+    return `${label(place)} does not exist in the repository${this.#host.isIgnored(place.path) ? ': git ignores that path' : ''}`;
+  }
+
+  #countLines(path: string): number {
+    return (this.#files.text(path) ?? '').replace(/\n$/, '').split(/[\n\u2028\u2029]/).length;
+  }
+}
+
+function linesOf({ path, line, endLine }: CitedLines): CitedLines {
+  return { path, line, ...(endLine !== undefined && { endLine }) };
+}
+
+function label({ path, line, endLine }: CitedLines): string {
+  return endLine === undefined ? `${path}:${line}` : `${path}:${line}-${endLine}`;
+}

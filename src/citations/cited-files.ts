@@ -1,0 +1,33 @@
+import { remembering } from '../base/remembering.ts';
+import { walk, type DiskHost } from '../discover/index.ts';
+import { kindOf, outlineFile } from './outline/outline-file.ts';
+import type { Outline } from './outline/outline.ts';
+import { wordCounter } from './words.ts';
+
+/** The files of a repository, each parsed at most once. */
+export interface CitedFiles {
+  /** With `\n` as the line ending. Undefined for a file that is absent, ignored, unreadable or outside the repository. */
+  readonly text: (path: string) => string | undefined;
+  readonly outline: (path: string) => Outline;
+  readonly countWords: (path: string, sample: readonly string[]) => number;
+  /** The other files of the same kind. */
+  readonly othersLike: (path: string) => readonly string[];
+}
+
+export function citedFiles(host: DiskHost): CitedFiles {
+  const read = (path: string): string | undefined => (leavesRoot(path) ? undefined : host.readSource(path).text);
+  const source = remembering((path) => ({ text: read(path)?.replace(/\r\n?/g, '\n') }));
+  const counter = remembering((path) => wordCounter(read(path) ?? ''));
+  const ofKind = remembering((kind) => [...walk({ open: (name) => host.directory(name) })].filter((path) => kindOf(path) === kind).sort());
+  return {
+    text: (path) => source(path).text,
+    outline: remembering((path) => outlineFile(path, source(path).text ?? '')),
+    countWords: (path, sample) => counter(path)(sample),
+    othersLike: (path) => ofKind(kindOf(path)).filter((other) => other !== path),
+  };
+}
+
+/** By its spelling. The host refuses links that lead outside. */
+export function leavesRoot(path: string): boolean {
+  return /^(?:[a-z]:)?[/\\]/i.test(path) || path.split(/[/\\]/).includes('..');
+}

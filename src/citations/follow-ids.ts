@@ -1,0 +1,27 @@
+/** A fingerprint contains a path and code text, so a rename or a formatter changes it. An entry with a current digest follows. */
+import type { Citation } from '../../checklist/index.ts';
+import type { Citations } from './citations.ts';
+import type { Subject } from './subject.ts';
+
+interface RecordedId {
+  readonly id: string;
+  readonly places?: readonly Citation[] | undefined;
+}
+
+/** Today's fingerprint for each recorded one that has changed. No two entries end up with the same. */
+export function followIds(
+  recorded: readonly RecordedId[],
+  subjects: readonly Subject[],
+  citations: Citations,
+): ReadonlyMap<string, string> {
+  const moves = new Map<string, string>();
+  for (const { id, places = [] } of recorded) {
+    const [today] = places.flatMap((place) => citations.findSubject(place, id, subjects)?.fingerprint ?? []);
+    if (today !== undefined && today !== id) moves.set(id, today);
+  }
+  const isTaken = ([id, today]: readonly [string, string]): boolean =>
+    recorded.some((other) => other.id !== id && (moves.get(other.id) ?? other.id) === today);
+  // An entry that has to stay can block another in turn.
+  for (let blocked = [...moves].find(isTaken); blocked; blocked = [...moves].find(isTaken)) moves.delete(blocked[0]);
+  return moves;
+}

@@ -1,0 +1,2 @@
+export { Citations } from './citations.ts';
+export { resolveAnswers } from './resolve-answers.ts';

@@ -1,0 +1,45 @@
+import type { AnswersFile, FileEntry, HotspotAnswer, TriageEntry } from '../../checklist/index.ts';
+import type { Citations } from './citations.ts';
+import { followIds } from './follow-ids.ts';
+import type { Subject } from './subject.ts';
+
+interface Subjects {
+  readonly hotspots?: readonly Subject[] | undefined;
+  readonly findings?: readonly Subject[] | undefined;
+}
+
+/** The answers with `citations` on each entry that has places, and with today's fingerprints. */
+export function resolveAnswers(file: AnswersFile, citations: Citations, { hotspots = [], findings = [] }: Subjects): AnswersFile {
+  const resolved = <Entry extends FileEntry>(entry: Entry): Entry =>
+    entry.places ? { ...entry, citations: entry.places.map((place) => citations.resolve(place)) } : entry;
+  return {
+    ...file,
+    items: file.items.map(resolved),
+    ...(file.hotspots && { hotspots: followHotspots(file.hotspots, hotspots, citations).map(resolved) }),
+    ...(file.risks && { risks: file.risks.map(resolved) }),
+    ...(file.triage && { triage: followFindings(file.triage, findings, citations).map(resolved) }),
+  };
+}
+
+function followHotspots(answers: readonly HotspotAnswer[], hotspots: readonly Subject[], citations: Citations): readonly HotspotAnswer[] {
+  const idsOf = ({ fingerprint, also = [] }: HotspotAnswer): readonly string[] => [fingerprint, ...also];
+  const recorded = answers.flatMap((answer) => idsOf(answer).map((id) => ({ id, places: answer.places })));
+  const moves = followIds(recorded, hotspots, citations);
+  const today = (id: string): string => moves.get(id) ?? id;
+  return answers.map((answer) => ({
+    ...answer,
+    fingerprint: today(answer.fingerprint),
+    ...(answer.also && { also: answer.also.map(today) }),
+    ...recordedIdsOf(idsOf(answer), moves),
+  }));
+}
+
+function followFindings(entries: readonly TriageEntry[], findings: readonly Subject[], citations: Citations): readonly TriageEntry[] {
+  const moves = followIds(entries, findings, citations);
+  return entries.map((entry) => ({ ...entry, id: moves.get(entry.id) ?? entry.id, ...recordedIdsOf([entry.id], moves) }));
+}
+
+function recordedIdsOf(ids: readonly string[], moves: ReadonlyMap<string, string>): Pick<FileEntry, 'recordedIds'> {
+  const own = [...moves].filter(([id]) => ids.includes(id));
+  return own.length === 0 ? {} : { recordedIds: Object.fromEntries(own.map(([id, today]) => [today, id])) };
+}

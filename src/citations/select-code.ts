@@ -1,0 +1,46 @@
+/** From cited lines to the code that their digest covers, and back. */
+import { hash, type Anchor, type Digest } from './digest.ts';
+import { hull, type Outline, type TokenRange } from './outline/outline.ts';
+
+const HINT_TOKENS = 12;
+
+/** The tokens that start on a line. Where none does: the token that spans the line, else the next, else the last. */
+export function tokensOnLine({ tokens }: Outline, line: number): TokenRange | undefined {
+  const start = tokens.findIndex((token) => token.line === line);
+  if (start !== -1) return { start, end: tokens.findLastIndex((token) => token.line === line) + 1 };
+  const next = tokens.findIndex(({ endLine }) => endLine >= line);
+  const nearest = next === -1 ? tokens.findLastIndex((token) => token.line > 0) : next;
+  return nearest === -1 ? undefined : { start: nearest, end: nearest + 1 };
+}
+
+/** The smallest unit that holds all these tokens, or else all the units that hold some. */
+export function codeAround({ units }: Outline, cited: TokenRange): TokenRange {
+  const touched = units.filter(({ start, end, isInline = false }) => !isInline && start < cited.end && cited.start < end);
+  const [smallest] = touched
+    .filter(({ start, end }) => start <= cited.start && cited.end <= end)
+    .sort((a, b) => a.end - a.start - (b.end - b.start));
+  return smallest ?? hull([cited, ...touched]);
+}
+
+export function anchorAt({ tokens }: Outline, code: TokenRange, token: number, line: number): Anchor {
+  return { token: token - code.start, lines: line - (tokens[token]?.line ?? line) };
+}
+
+/** The line that an anchor stands for today. */
+export function lineOf({ tokens }: Outline, code: TokenRange, anchor: Anchor): number {
+  return Math.max(1, (tokens[code.start + anchor.token]?.line ?? 1) + anchor.lines);
+}
+
+export function hintAt({ tokens }: Outline, token: number): string {
+  return hash(tokens.slice(token, token + HINT_TOKENS).map(({ text }) => text));
+}
+
+/** The best guess at the cited line within code that was edited: the nearest that starts alike, or else the nearest. */
+export function lineInEdited(outline: Outline, { start, end }: TokenRange, { first, hint }: Digest): number {
+  const byDistance = outline.tokens
+    .slice(start, end)
+    .map(({ line }, offset) => ({ line, offset }))
+    .filter(({ line }) => line > 0)
+    .sort((a, b) => Math.abs(a.offset - first.token) - Math.abs(b.offset - first.token));
+  return (byDistance.find(({ offset }) => hintAt(outline, start + offset) === hint) ?? byDistance[0])?.line ?? 1;
+}

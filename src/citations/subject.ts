@@ -1,0 +1,24 @@
+/** Identifies a hotspot or finding within cited code, without the path and text that its fingerprint contains. */
+import type { Hotspot } from '../../rules/finding.ts';
+import { hash } from './digest.ts';
+import type { Outline, TokenRange } from './outline/outline.ts';
+
+/** A hotspot or a finding. */
+export type Subject = Pick<Hotspot, 'rule' | 'location' | 'fingerprint'> & Partial<Pick<Hotspot, 'source'>>;
+
+const SUBJECT_HASH = 6;
+
+export function tokensOfSubject({ tokens }: Outline, { location: { start, end } }: Subject): TokenRange | undefined {
+  const first = tokens.findIndex(({ line, column }) => (line - start.line || column - start.column) >= 0);
+  const last = tokens.findLastIndex(({ line, column }) => line > 0 && (line - end.line || column - end.column) < 0);
+  return first === -1 ? undefined : { start: first, end: Math.max(first, last) + 1 };
+}
+
+export function subjectKeyOf(outline: Outline, code: TokenRange, subject: Subject): string {
+  const own = tokensOfSubject(outline, subject);
+  return hash([subject.rule, subject.source ?? '', own && [own.start - code.start, own.end - code.start]], SUBJECT_HASH);
+}
+
+export function subjectIdOf(fingerprint: string): string {
+  return hash(fingerprint, SUBJECT_HASH);
+}
