@@ -1,7 +1,4 @@
-/**
- * The changes that can be made to an answers file. `editAnswers(name, text, edits)` applies them to text, and
- * `await writeAnswers(root, edits | (current: AnswersFile) => edits)` in `src/api/write-answers.ts` to the file.
- */
+/** The changes that can be made to an answers file. */
 import type { HotspotAnswer, RiskEntry, TriageEntry } from '../../checklist/index.ts';
 
 export type Section = 'answers' | 'hotspots' | 'risks' | 'triage';
@@ -11,10 +8,11 @@ export type EntryValues = Partial<Omit<HotspotAnswer & RiskEntry & TriageEntry, 
 
 export interface EntryEdit {
   /**
-   * - `set` adds the entry or replaces all of its keys. It does not inherit the file's `by` or `on`.
+   * - `set` adds the entry or replaces all of its keys. It must give `by` and `on` if the file has defaults for them.
+   *   Its hotspots leave the groups that they were in.
    * - `merge` adds the entry or replaces the given keys.
    * - `confirm` replaces the given keys of an existing entry, and drops `proposed`.
-   * - `remove` deletes an existing entry.
+   * - `remove` deletes an existing entry, or takes a hotspot out of the `also` of one.
    */
   readonly action: 'set' | 'merge' | 'confirm' | 'remove';
   readonly section: Section;

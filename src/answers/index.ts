@@ -1,4 +1,5 @@
-export { parseAnswers } from './parse-answers.ts';
+export { editAnswers } from './edit-answers.ts';
+export { parseAnswers, parseValidAnswers } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
 export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
 export { riskIdOf } from './ids.ts';

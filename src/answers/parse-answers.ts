@@ -9,6 +9,7 @@ import type {
   RiskEntry,
   TriageEntry,
 } from '../../checklist/index.ts';
+import { InputError } from '../base/input-error.ts';
 import { FieldReader, type Fields, type Spellings } from './field-reader.ts';
 import { isFingerprint, isItemId, riskIdOf } from './ids.ts';
 import { ENTRY_KEYS, FILE_KEYS } from './keys.ts';
@@ -51,12 +52,28 @@ export function parseAnswers(path: string, text: string): { file: AnswersFile; p
   return { file, problems: reader.problems.sort((a, b) => a.line - b.line) };
 }
 
+/** Throws an `InputError` that lists every mistake with its line. */
+export function parseValidAnswers(path: string, text: string): AnswersFile {
+  const { file, problems } = parseAnswers(path, text);
+  if (problems.length === 0) return file;
+  throw new InputError(problems.map(({ line, message }) => `${path}:${line}: ${message}`).join('\n'));
+}
+
+/** The position of a risk in the file's list, in which blank elements count too. -1 if it is not there. */
+export function riskIndexOf(text: string, id: string): number {
+  const tree = parseTextTree(text);
+  if ('message' in tree) return -1;
+  const reader = new AnswersReader('', tree, new FieldReader(tree));
+  reader.file();
+  return Number(reader.risksById.get(id)?.keys.at(-1) ?? -1);
+}
+
 class AnswersReader {
+  readonly risksById = new Map<string, Field>();
   readonly #path: string;
   readonly #tree: TextTree;
   readonly #read: FieldReader;
   readonly #hotspotLines = new Map<string, number>();
-  readonly #riskLines = new Map<string, number>();
   #defaults: Signature = {};
 
   constructor(path: string, tree: TextTree, read: FieldReader) {
@@ -171,17 +188,17 @@ class AnswersReader {
     const common = this.#common(entry, fields);
     if (title === undefined || item === undefined || severity === undefined) return undefined;
     const id = this.#read.text(fields.get('id')) ?? riskIdOf(title);
-    this.#checkRiskId(id, fields.get('id') ?? entry);
+    this.#checkRiskId(id, entry);
     return { id, title, item, severity, ...(stakes && { stakes }), ...(reason && { reason }), ...(fix && { fix }), ...common };
   }
 
   #checkRiskId(id: string, field: Field): void {
     if (isItemId(id) || isFingerprint(id))
       this.#read.report(field, `'${id}' looks like an item or a fingerprint; give this risk another \`id\``);
-    const earlier = this.#riskLines.get(id);
+    const earlier = this.risksById.get(id);
     if (earlier !== undefined)
-      this.#read.report(field, `the risk at line ${earlier} also has the id '${id}'; give this one another \`id\``);
-    this.#riskLines.set(id, this.#tree.lineOf(field));
+      this.#read.report(field, `the risk at line ${this.#tree.lineOf(earlier)} also has the id '${id}'; give this one another \`id\``);
+    this.risksById.set(id, field);
   }
 
   /** Undefined while it neither dismisses nor assigns. */

@@ -1,5 +1,9 @@
 import type { ItemReview, Question, Review } from '../../checklist/index.ts';
 
+/** The start of every new file. */
+export const FILE_START = `# yaml-language-server: $schema=./node_modules/fallacies/schema/design-review.schema.json
+version: 1`;
+
 const HEADER = `# yaml-language-server: $schema=./node_modules/fallacies/schema/design-review.schema.json
 #
 # Your answers to the design review. \`fallacies review\` reads this file and never changes it.

@@ -29,13 +29,33 @@ const EXPLANATIONS: Partial<Record<Yaml.ErrorCode, string>> = {
   TAB_AS_INDENT: 'indent with spaces, not tabs',
 };
 
+let library: typeof Yaml | undefined;
+
+export function loadYaml(): typeof Yaml {
+  return (library ??= load('yaml') as typeof Yaml);
+}
+
+/** The text with LF line endings, and with spaces for the no-break spaces that pasted text brings. */
+export function normalise(text: string): string {
+  return text.replace(/\r\n?/g, '\n').replaceAll('\u00A0', ' ');
+}
+
+export function parseDocument(normalised: string, lineCounter?: Yaml.LineCounter): Yaml.Document.Parsed {
+  return loadYaml().parseDocument(normalised, {
+    schema: 'failsafe',
+    customTags: ['null'],
+    merge: true,
+    prettyErrors: false,
+    keepSourceTokens: true,
+    ...(lineCounter && { lineCounter }),
+  });
+}
+
 /** Parses a document, or returns its first syntax error. */
 export function parseTextTree(text: string): TextTree | Problem {
-  const yaml = load('yaml') as typeof Yaml;
+  const yaml = loadYaml();
   const lineCounter = new yaml.LineCounter();
-  const options = { schema: 'failsafe', customTags: ['null'], merge: true, prettyErrors: false } satisfies Yaml.SchemaOptions &
-    Yaml.ParseOptions;
-  const document = yaml.parseDocument(text.replace(/\r\n?/g, '\n').replaceAll('\u00A0', ' '), { ...options, lineCounter });
+  const document = parseDocument(normalise(text), lineCounter);
   const lineAt = (offset = 0): number => lineCounter.linePos(offset).line;
   const [error] = document.errors;
   if (error) return { line: lineAt(error.pos[0]), message: EXPLANATIONS[error.code] ?? `${error.message}; ${QUOTE_HINT}` };

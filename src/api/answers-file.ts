@@ -20,7 +20,7 @@ export function findAnswersFile(root: string, fileSystem = DISK): string | undef
 export function readAnswers(root: string, fileSystem = DISK): AnswersFile | undefined {
   const name = findAnswersFile(root, fileSystem);
   if (name === undefined) return undefined;
-  const { file, problems } = parseAnswers(name, readText(root, name, fileSystem));
+  const { file, problems } = parseAnswers(name, readAnswersText(root, name, fileSystem));
   if (problems.length === 0) return file;
   throw new InputError(problems.map(({ line, message }) => `${name}:${line}: ${message}`).join('\n'));
 }
@@ -33,7 +33,8 @@ export function misplacedAnswers(root: string, { services = [] }: Review, paths:
     .map((file) => `${file} is not read: answers belong at the root of the repository`);
 }
 
-function readText(root: string, name: string, fileSystem: FileSystem): string {
+/** The decoded text of the answers file, within the limits for YAML. */
+export function readAnswersText(root: string, name: string, fileSystem: FileSystem): string {
   const file = path.join(root, name);
   if (!fileSystem.stat(file)?.isFile()) throw new InputError(`${name} must be a regular file, not a link or a directory`);
   let text: string;

@@ -3,16 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { chmodSync, chownSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createFileHost, type DiskHost } from '../../discover/index.ts';
+import { encoderOf, type Encoder } from '../../base/encoders.ts';
 import { InputError } from '../../base/input-error.ts';
-
-type Encoder = (text: string) => Buffer;
-
-const ENCODERS: readonly Encoder[] = [
-  (text) => Buffer.from(text),
-  (text) => Buffer.from(`\uFEFF${text}`),
-  (text) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
-  (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
-];
 
 const OWNER_WRITE = 0o200;
 
@@ -78,7 +70,7 @@ export class SourceFiles {
     if (text === undefined) throw new InputError(`${path} can no longer be read. No file was changed.`);
     const location = join(this.#host.root, this.#host.realPath(path));
     const bytes = readFileSync(location);
-    const original = { location, text, encode: ENCODERS.find((encode) => encode(text).equals(bytes)) };
+    const original = { location, text, encode: encoderOf(text, bytes) };
     this.#originals.set(path, original);
     return original;
   }

@@ -1,0 +1,63 @@
+/** Keeps each hotspot in one entry when a part of a group is answered or removed. Blank groups from `init` count too. */
+import { loadYaml } from './text-tree.ts';
+import type { YamlEditor } from './yaml-editor.ts';
+import type { Path, YamlSource } from './yaml-source.ts';
+
+interface Group {
+  readonly key: string;
+  readonly path: Path;
+  readonly members: readonly string[];
+}
+
+/** Takes hotspots out of their entries. One entry that this empties stays, under the key `reuseAs`, to be filled in place. */
+export function releaseHotspots(editor: YamlEditor, released: readonly string[], reuseAs?: string): void {
+  const section = editor.source.pathOf([], 'hotspots');
+  const affected = groupsIn(editor.source, section).filter(({ members }) => members.some((member) => released.includes(member)));
+  const emptied = affected.filter(({ members }) => members.every((member) => released.includes(member)));
+  for (const group of affected.filter((group) => !emptied.includes(group))) {
+    shrink(
+      editor,
+      group,
+      group.members.filter((member) => !released.includes(member)),
+    );
+  }
+  const reused = emptied.find(({ key }) => key === reuseAs) ?? emptied[0];
+  for (const group of emptied) {
+    if (group !== reused || reuseAs === undefined) editor.delete(group.path);
+    else if (group.key !== reuseAs) editor.rename(group.path, reuseAs);
+  }
+}
+
+function shrink(editor: YamlEditor, { key, path }: Group, remaining: readonly string[]): void {
+  const { source } = editor;
+  if (source.member(path) === undefined) return;
+  const entryOf = (member: string): Path => source.pathOf(path.slice(0, -1), member);
+  const isBlank = source.isBlank(source.pathOf(path, 'answer')) && source.member([...path, '<<']) === undefined;
+  const [first, ...also] = remaining.filter((member) => !isBlank || member === key || source.member(entryOf(member)) === undefined);
+  if (first === undefined) {
+    editor.delete(path);
+    return;
+  }
+  if (also.length > 0) editor.set(source.pathOf(path, 'also'), also);
+  else editor.delete(source.pathOf(path, 'also'), { keepComments: true });
+  if (first === key) return;
+  // A member of an answered group can still have a blank entry of its own.
+  editor.delete(entryOf(first));
+  editor.rename(path, first);
+}
+
+function groupsIn(source: YamlSource, section: Path): readonly Group[] {
+  const yaml = loadYaml();
+  return source.members(section).map((member) => {
+    const path = [...section, member.key];
+    const key = String(member.key).trim().toLowerCase();
+    const also = source.node(source.pathOf(path, 'also'));
+    const texts = (yaml.isSeq(also) ? also.items : [also]).map((node) => (yaml.isScalar(node) ? node.source : ''));
+    const others =
+      texts
+        .join(' ')
+        .toLowerCase()
+        .match(/[\da-f]{32}/g) ?? [];
+    return { key, path, members: [...new Set([key, ...others])] };
+  });
+}

@@ -1,0 +1,53 @@
+/** The entries of all sections in one form, for comparing and writing them. */
+import type { AnswersFile, Citation } from '../../checklist/index.ts';
+import type { EntryValues, Section } from './entry-edit.ts';
+import { ENTRY_KEYS } from './keys.ts';
+import { formatPlace } from './places.ts';
+import type { Value } from './yaml-format.ts';
+
+/** The keys of an entry that have a value, in the standard order and spelling. */
+export type Content = Record<string, Value>;
+
+export interface StoredEntry {
+  readonly section: Section;
+  readonly id: string;
+  /** Its id, and the hotspots in its `also`. */
+  readonly covers: readonly string[];
+  readonly line: number;
+  readonly values: EntryValues;
+}
+
+export function storedEntries({ items, hotspots = [], risks = [], triage = [] }: AnswersFile): readonly StoredEntry[] {
+  return [
+    ...items.map(({ item, at, ...values }) => stored('answers', item, at.line, values)),
+    ...hotspots.map(({ fingerprint, at, ...values }) => stored('hotspots', fingerprint, at.line, values)),
+    ...risks.map(({ id, at, ...values }) => stored('risks', id, at.line, values)),
+    ...triage.map(({ id, at, ...values }) => stored('triage', id, at.line, values)),
+  ];
+}
+
+function stored(section: Section, id: string, line: number, values: EntryValues): StoredEntry {
+  return { section, id, covers: [id, ...(values.also ?? [])], line, values };
+}
+
+export function contentOf(section: Section, id: string, values: EntryValues): Content {
+  const all = {
+    ...values,
+    id,
+    places: values.places?.map(placeValue),
+    evidence: values.evidence?.map((text) => text.trim()).filter((text) => text !== ''),
+    also: [...new Set(values.also)].filter((other) => other !== id),
+  };
+  const content: Content = {};
+  for (const key of ENTRY_KEYS[section]) {
+    const given = all[key];
+    const value = typeof given === 'string' ? given.trim() : given;
+    if (value === true || (value && value.length > 0)) content[key] = value;
+  }
+  return content;
+}
+
+function placeValue(citation: Citation): Value {
+  const at = formatPlace(citation);
+  return citation.digest === undefined ? at : { at, digest: citation.digest };
+}
