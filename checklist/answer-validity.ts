@@ -1,4 +1,5 @@
 /** Whether an answer is complete and current, whatever it answers. */
+import { whyStale } from './cited-code.ts';
 import type { Answer } from './review.ts';
 
 /** Why an answer does not count. `reason` continues a sentence about the answer. */
@@ -17,14 +18,22 @@ export function withExpiry<T extends Answer>(given: T): T {
 }
 
 /** Undefined if the answer counts on `date`. A no cannot improve a verdict, so it needs no owner or expiry. */
-export function whyInvalid({ answer, why, by, expires }: Answer, date: string): Invalid | undefined {
-  if (expires !== undefined && expires < date) return { status: 'expired', reason: `expired on ${expires}` };
+export function whyInvalid(given: Answer, date: string): Invalid | undefined {
+  const { answer, why, by, expires, proposed } = given;
+  if (proposed) return { status: 'incomplete', reason: 'is proposed, and does not count until it is confirmed' };
+  if (isExpired(given, date)) return { status: 'expired', reason: `expired on ${expires ?? ''}` };
+  const change = whyStale(given);
+  if (change !== undefined) return { status: 'expired', reason: `${answer === 'no' ? 'needs a recheck' : 'is stale'}: ${change}` };
   const required = { why, by, [answer === 'accepted' ? 'expires' : 'on']: expires };
   const missing = Object.entries(required)
     .filter(([, value]) => value === undefined)
     .map(([key]) => `'${key}'`);
   if (answer === 'no' || missing.length === 0) return undefined;
   return { status: 'incomplete', reason: `does not count without ${missing.join(' and ')}` };
+}
+
+export function isExpired({ expires }: Answer, date: string): boolean {
+  return expires !== undefined && expires < date;
 }
 
 /** Who answered what, until when and why, in one line. */

@@ -1,22 +1,29 @@
 import type { Hotspot } from '../rules/finding.ts';
 import type { Analysis } from '../src/engine/result.ts';
 import type { SystemModel } from '../src/system/index.ts';
+import { listActions } from './actions.ts';
 import { judgeWithAnswers } from './apply-answers.ts';
 import { blindSpots } from './blind-spots.ts';
 import { dependencyTable } from './dependency-table.ts';
+import { isDismissal } from './dismissals.ts';
 import { entryTable } from './entry-table.ts';
 import { countEvidence } from './evidence-counts.ts';
 import { guidelines } from './guidelines.ts';
+import { openHotspotsOf } from './hotspot-groups.ts';
 import { reviewHotspotAnswers, settleHotspots } from './hotspots.ts';
 import type { Guideline } from './item.ts';
 import { lockInventory } from './lock-inventory.ts';
 import { lookedAt } from './looked-at.ts';
 import { questions } from './questions.ts';
-import type { AnswersFile, GuidelineReview, ItemReview, ItemVerdict, Review } from './review.ts';
+import { rankRisks } from './rank-risks.ts';
+import type { AnswersFile, GuidelineReview, ItemReview, ItemVerdict, Review, SystemRisk } from './review.ts';
 import { selectReviewed, type ReviewMeta, type ReviewRun } from './reviewed.ts';
+import { reviewerRisks } from './reviewer-risks.ts';
+import { isReviewerRisk } from './risk-order.ts';
 import { countFallacies, principalRisks } from './risks.ts';
 import { edgeRows, serviceRows } from './service-tables.ts';
 import { systemRisks } from './system-risks.ts';
+import { reviewTriage, withOwner } from './triage.ts';
 
 const STATEMENT = 'This review is evidence for the people who decide. It does not say that the system is correct.';
 
@@ -29,9 +36,18 @@ export function buildReview(
   hotspots: readonly Hotspot[] = analysis.hotspots ?? [],
   run?: ReviewRun,
 ): Review {
-  const ofHotspots = written?.hotspots ?? [];
-  const reviewed = selectReviewed(analysis, meta, system, settleHotspots(hotspots, ofHotspots, meta.date), run);
-  const { items, answers } = judgeWithAnswers(reviewed, written?.items ?? [], ofHotspots);
+  const file = written ?? { items: [] };
+  const { hotspots: ofHotspots = [], triage: decisions = [] } = file;
+  const settled = settleHotspots(hotspots, ofHotspots, meta.date);
+  const reviewed = selectReviewed(analysis, meta, system, settled, run, decisions.filter(isDismissal));
+  const recorded = reviewerRisks(file, reviewed);
+  const { items, answers } = judgeWithAnswers(reviewed, file.items, ofHotspots, recorded);
+  const judged = guidelines.map((guideline) => judgeGuideline(guideline, items));
+  const hotspotAnswers = reviewHotspotAnswers(ofHotspots, reviewed);
+  const triage = reviewTriage(decisions, items, reviewed);
+  const found = systemRisks(items, reviewed).map((risk) => withOwner(risk, decisions));
+  const ranked = rankRisks(found, recorded);
+  const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
   return {
     $schema: `${meta.tool.homepage}/schema/review.schema.json`,
@@ -40,7 +56,7 @@ export function buildReview(
     repository: meta.repository,
     date: meta.date,
     statement: STATEMENT,
-    guidelines: guidelines.map((guideline) => judgeGuideline(guideline, items)),
+    guidelines: judged,
     risks: principalRisks(reviewed),
     fallacies: countFallacies(reviewed),
     dependencies: dependencyTable(reviewed),
@@ -53,11 +69,14 @@ export function buildReview(
     serviceDependencies: edgeRows(reviewed),
     topics: reviewed.system.topics,
     chains: reviewed.system.chains.map(({ services, cycle }) => ({ services, cycle })),
-    systemRisks: systemRisks(items, reviewed),
+    systemRisks: ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk)),
     blindSpots: blindSpots(reviewed.gaps, items),
-    questions: questions(unanswered, reviewed),
+    questions: questions(openHotspotsOf({ guidelines: judged }), unanswered, reviewed),
     ...(written && { answers }),
-    ...(ofHotspots.length > 0 && { hotspotAnswers: reviewHotspotAnswers(ofHotspots, reviewed) }),
+    ...(ofHotspots.length > 0 && { hotspotAnswers }),
+    ...(recorded.length > 0 && { reviewerRisks: ranked.filter(isReviewerRisk) }),
+    ...(triage.length > 0 && { triage }),
+    ...(actions.length > 0 && { actions }),
   };
 }
 

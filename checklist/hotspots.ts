@@ -2,6 +2,7 @@
 import type { Hotspot } from '../rules/finding.ts';
 import { rankOf } from '../rules/hotspot-sources.ts';
 import { attribution, whyInvalid, withExpiry } from './answer-validity.ts';
+import { isStale, missingPlace } from './cited-code.ts';
 import { placeOf } from './place.ts';
 import type { Evidence, HotspotAnswer, ReviewedHotspot, ReviewedHotspotAnswer } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
@@ -10,18 +11,29 @@ const STATUS_BY_ANSWER = { yes: 'settled', 'n/a': 'settled', accepted: 'accepted
 
 /** The hotspots with their status on `date`, ranked. An answer takes precedence over a suppression. */
 export function settleHotspots(hotspots: readonly Hotspot[], answers: readonly HotspotAnswer[], date: string): readonly ReviewedHotspot[] {
-  const valid = answers.map(withExpiry).filter((answer) => whyInvalid(answer, date) === undefined);
+  const answerTo = new Map(answers.map(withExpiry).flatMap((given) => fingerprintsOf(given).map((id) => [id, given] as const)));
   return hotspots
     .toSorted((a, b) => rankOf(a.source) - rankOf(b.source))
     .map((hotspot): ReviewedHotspot => {
-      const given = valid.find(({ fingerprint }) => fingerprint === hotspot.fingerprint);
-      if (given) return { ...hotspot, status: STATUS_BY_ANSWER[given.answer], note: attribution(given) };
-      if (hotspot.suppression === undefined) return { ...hotspot, status: 'open' };
+      const given = answerTo.get(hotspot.fingerprint);
+      if (given && whyInvalid(given, date) === undefined)
+        return { ...hotspot, status: STATUS_BY_ANSWER[given.answer], note: attribution(given) };
+      if (hotspot.suppression === undefined) return { ...hotspot, status: 'open', ...(given && pendingNote(given)) };
       const { reason, until = date } = hotspot.suppression;
       if (reason === undefined) return { ...hotspot, status: 'open', note: 'Its suppression gives no reason.' };
       if (until < date) return { ...hotspot, status: 'open', note: `Its suppression expired on ${until}.` };
       return { ...hotspot, status: 'settled', note: `Suppressed: ${reason}` };
     });
+}
+
+function pendingNote(given: HotspotAnswer): Pick<ReviewedHotspot, 'note'> | undefined {
+  if (given.proposed) return { note: `The answer '${given.answer}' is proposed.` };
+  return isStale(given) ? { note: `The answer '${given.answer}' is stale.` } : undefined;
+}
+
+/** The hotspots that an answer lists. */
+export function fingerprintsOf({ fingerprint, also = [] }: HotspotAnswer): readonly string[] {
+  return [fingerprint, ...also];
 }
 
 const VERDICT_BY_STATUS = { settled: 'holds', accepted: 'accepted', confirmed: 'breaks' } as const;
@@ -36,15 +48,24 @@ export function hotspotEvidence(hotspots: readonly ReviewedHotspot[]): readonly 
 
 /** Every answer to a hotspot with its status. */
 export function reviewHotspotAnswers(answers: readonly HotspotAnswer[], reviewed: Reviewed): readonly ReviewedHotspotAnswer[] {
-  const { hotspots, date, system, allServices } = reviewed;
-  return answers.map(withExpiry).map((given): ReviewedHotspotAnswer => {
-    const subject = `The answer '${given.answer}' to hotspot ${given.fingerprint}`;
-    if (!hotspots.some(({ fingerprint }) => fingerprint === given.fingerprint)) {
-      // A review of one part does not see the hotspots of the others.
-      if (system.services !== allServices) return { ...given, status: 'unneeded' };
-      return { ...given, status: 'orphaned', problem: `${subject} matches no hotspot; the code may have changed.` };
-    }
-    const invalid = whyInvalid(given, date);
-    return invalid ? { ...given, status: invalid.status, problem: `${subject} ${invalid.reason}.` } : { ...given, status: 'applied' };
-  });
+  return answers.map(withExpiry).map((given) => ({ ...given, ...statusOf(given, reviewed), ...(isStale(given) && { stale: true }) }));
+}
+
+function statusOf(
+  given: HotspotAnswer,
+  { hotspots, date, system, allServices }: Reviewed,
+): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
+  const subject = `The answer '${given.answer}' to hotspot ${given.fingerprint}`;
+  const listed = fingerprintsOf(given);
+  const unmatched = listed.filter((id) => !hotspots.some(({ fingerprint }) => fingerprint === id));
+  // A review of one part does not see the hotspots of the others.
+  const seesAll = system.services === allServices;
+  if (unmatched.length === listed.length) {
+    return seesAll ? { status: 'orphaned', problem: `${subject} matches no hotspot; the code may have changed.` } : { status: 'unneeded' };
+  }
+  const invalid = whyInvalid(given, date);
+  if (invalid) return { status: invalid.status, problem: `${subject} ${invalid.reason}.` };
+  if (seesAll && unmatched.length > 0)
+    return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.join(', ')}.` };
+  return { status: 'applied', ...missingPlace(given, subject) };
 }

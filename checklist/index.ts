@@ -1,5 +1,6 @@
 export { buildReview } from './build-review.ts';
 export { compareReviews, scopeOf } from './changes/compare-reviews.ts';
+export { entryWarnings } from './entry-warnings.ts';
 export { groupByFix } from './group-by-fix.ts';
 export { guidelines } from './guidelines.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './hotspot-groups.ts';

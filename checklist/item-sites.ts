@@ -3,6 +3,7 @@ import { unlessHidden } from './absence.ts';
 import { missingFrom } from './accepted.ts';
 import { unplacedCalls } from './calls-of-site.ts';
 import { checks, type CheckName } from './checks/index.ts';
+import { withDismissal } from './dismissals.ts';
 import { hotspotEvidence } from './hotspots.ts';
 import type { Item, RuleAnswer } from './item.ts';
 import { isSiteOf } from './own-sites.ts';
@@ -19,7 +20,7 @@ export function sitesOf(item: Item, reviewed: Reviewed): readonly Evidence[] {
         ruleSites(answer, reviewed).filter(({ verdict }) => !answer.againstOnly || verdict !== 'holds'),
       );
   const { check } = item;
-  const checked = check && reviewed.hasSystem ? runCheck(check, reviewed) : [];
+  const checked = check && reviewed.hasSystem ? runCheck(check, reviewed).map((site) => withDismissal(site, reviewed.dismissals)) : [];
   const answered = hotspotEvidence(reviewed.hotspots.filter(({ items }) => items.includes(item.id)));
   // The answer to a hotspot also decides what a rule left unknown at that place.
   const unanswered = sites.filter((site) => site.verdict !== 'unknown' || !answered.some((other) => comparePlaces(site, other) === 0));
@@ -27,7 +28,7 @@ export function sitesOf(item: Item, reviewed: Reviewed): readonly Evidence[] {
   const unjudged = item.everyCall ? [...unseenClients(reviewed), ...bindingCalls(reviewed)] : [];
   for (const site of [...unanswered, ...answered, ...unjudged, ...checked]) {
     // One line of a manifest can say several things, each about several services.
-    const key = [site.path, site.line, site.column, site.services ? site.note : ''].join('\n');
+    const key = [site.path, site.line, site.column, site.services ? site.note : '', site.dismissedBy].join('\n');
     const other = worst.get(key);
     const services = [...new Set([...(other?.services ?? []), ...(site.services ?? reviewed.servicesOf(site))])];
     worst.set(key, { ...(other && RANK[other.verdict] <= RANK[site.verdict] ? other : site), ...(services.length > 0 && { services }) });
@@ -82,8 +83,9 @@ function evidenceOf(judgement: Judgement, reviewed: Reviewed): readonly Evidence
   if (verdict === 'not-applicable') return [];
   const place = placeOf(location);
   const risk = riskOfRule.get(rule);
-  if (verdict === 'breaks') return [{ ...place, rule, ...(risk !== undefined && { risk }), ...broken(judgement, reviewed) }];
-  return [{ ...place, verdict, rule, note: reason }];
+  if (verdict !== 'breaks') return [{ ...place, verdict, rule, note: reason }];
+  const site = { ...place, rule, ...(risk !== undefined && { risk }), ...broken(judgement, reviewed) };
+  return [withDismissal(site, reviewed.dismissals, findingFor(judgement, reviewed))];
 }
 
 function broken(judgement: Judgement, reviewed: Reviewed): Omit<Evidence, keyof Place | 'rule'> {

@@ -14,9 +14,15 @@ export function judgeItem(item: Item, reviewed: Reviewed, further: readonly Evid
   const sites = countSites(evidence);
   const hotspots = reviewed.hotspots.filter(({ items }) => items.includes(id));
   const found = withHotspots(item, answer(item, sites, reviewed), hotspots);
-  const judged = { id, title, question, sites, evidence, ...found, ...(hotspots.length > 0 && { hotspots }) };
+  const because = found.because + dismissalNote(evidence);
+  const judged = { id, title, question, sites, evidence, ...found, because, ...(hotspots.length > 0 && { hotspots }) };
   const lean = judged.verdict === 'n/a' || judged.verdict === 'pass' ? undefined : leanOf(item, reviewed);
   return lean ? { ...judged, lean } : judged;
+}
+
+function dismissalNote(evidence: readonly Evidence[]): string {
+  const dismissed = evidence.filter(({ dismissedBy }) => dismissedBy !== undefined).length;
+  return dismissed === 0 ? '' : ` A reviewer dismissed ${dismissed}.`;
 }
 
 type Answer = Pick<ItemReview, 'verdict' | 'because' | 'open' | 'undecided'>;

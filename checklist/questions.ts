@@ -3,15 +3,45 @@ import type { Location } from '../src/link/program-facts.ts';
 import type { Line, ServiceModel } from '../src/system/index.ts';
 import { homeOf, judgedServices } from './checks/evidence.ts';
 import { entriesLabel, entryLabel, peerLabel } from './entry-label.ts';
+import { groupHotspots } from './hotspot-groups.ts';
 import { placeOf } from './place.ts';
-import type { ItemReview, Question } from './review.ts';
+import type { ItemReview, Question, ReviewedHotspot } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
 
 const MAX_QUESTIONS = 10;
 const MAX_OF_A_KIND = 2;
 
+/** The most harmful open hotspots, then general questions on the items that nobody has answered. */
+export function questions(
+  openHotspots: readonly ReviewedHotspot[],
+  unanswered: readonly ItemReview[],
+  reviewed: Reviewed,
+): readonly Question[] {
+  const specific = hotspotQuestions(openHotspots);
+  const isAsked = ({ item, at }: Question): boolean =>
+    reviewed.hotspots.some(({ items, location }) => items.includes(item) && location.path === at.path && location.start.line === at.line);
+  return [...specific, ...generalQuestions(unanswered, reviewed).filter((question) => !isAsked(question))].slice(0, MAX_QUESTIONS);
+}
+
+/** One for each group of like hotspots. */
+function hotspotQuestions(open: readonly ReviewedHotspot[]): readonly Question[] {
+  return groupHotspots(open).flatMap(({ hotspots }) => {
+    const [{ items, question, location, services = [] }] = hotspots;
+    const [item] = items;
+    const [service] = services;
+    if (item === undefined) return [];
+    return {
+      item,
+      question,
+      at: placeOf(location),
+      ...(service !== undefined && { service }),
+      hotspots: hotspots.map(({ fingerprint }) => fingerprint),
+    };
+  });
+}
+
 /** The first of every kind comes before the second of any. Settled items raise none. */
-export function questions(items: readonly ItemReview[], reviewed: Reviewed): readonly Question[] {
+function generalQuestions(items: readonly ItemReview[], reviewed: Reviewed): readonly Question[] {
   const open = new Set(
     items.filter(({ verdict }) => verdict === 'fail' || verdict === 'partial' || verdict === 'review').map(({ id }) => id),
   );
@@ -21,7 +51,7 @@ export function questions(items: readonly ItemReview[], reviewed: Reviewed): rea
       return asked.filter((one, index) => asked.findIndex((other) => other.question === one.question) === index).slice(0, MAX_OF_A_KIND);
     },
   );
-  return [...kinds.flatMap((asked) => asked.slice(0, 1)), ...kinds.flatMap((asked) => asked.slice(1))].slice(0, MAX_QUESTIONS);
+  return [...kinds.flatMap((asked) => asked.slice(0, 1)), ...kinds.flatMap((asked) => asked.slice(1))];
 }
 
 function ask(item: string, at: Location | Line, service: ServiceModel | undefined, question: string): Question {

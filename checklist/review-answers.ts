@@ -91,7 +91,7 @@ export type AnswerStatus = 'applied' | 'expired' | 'incomplete' | 'contradicted'
 
 /** An answer and what the review did with it. */
 export interface ReviewedAnswer extends ItemAnswer {
-  /** A draft is 'incomplete'. A stale answer is 'expired', unless it is a no. */
+  /** A draft is 'incomplete', and a stale answer 'expired'. A stale no remains a risk, which fails its item. */
   readonly status: AnswerStatus;
   /** The code that it cites has changed. */
   readonly stale?: boolean;

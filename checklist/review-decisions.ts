@@ -15,6 +15,7 @@ export interface ReviewerRisk extends Assignment {
   readonly fix?: string;
   readonly severity: Severity;
   readonly stakes: Stakes;
+  /** Empty if its item is unknown, or its hotspot is gone. */
   readonly items: readonly string[];
   /** Its first place in the code, or else its entry. */
   readonly at: Place;

@@ -154,7 +154,7 @@ export interface Evidence extends Place {
   readonly services?: readonly string[];
   /** For what breaks: the id of its entry in `Review.systemRisks`. */
   readonly risk?: string;
-  /** For what a person says breaks: the id of its entry in `Review.reviewerRisks`. */
+  /** For a place of a reviewer's risk, other than a confirmed hotspot: the id of its entry in `Review.reviewerRisks`. */
   readonly reviewerRisk?: string;
   /** For what is accepted because it was dismissed: the id of its entry in `Review.triage`. */
   readonly dismissedBy?: string;

@@ -7,8 +7,8 @@ import { asJudged } from './as-judged.ts';
 import { findGaps, nothingJudged, type Gap } from './blind-spots.ts';
 import { whyNothingJudged } from './nothing-judged.ts';
 import { placeOf, siteKey } from './place.ts';
-import type { Place, Repository, ReviewedHotspot, ServiceDependency, Tool } from './review.ts';
-import { narrow, NO_SYSTEM, serviceNamed } from './scope.ts';
+import type { Place, Repository, ReviewedHotspot, ServiceDependency, Tool, TriageEntry } from './review.ts';
+import { concernsServices, narrow, NO_SYSTEM, serviceNamed } from './scope.ts';
 import { dependencyRows } from './service-tables.ts';
 
 /** What the host knows beside the analysis. */
@@ -47,6 +47,12 @@ export interface Reviewed extends Pick<ReviewRun, 'contain'> {
   readonly findings: readonly Finding[];
   /** Ranked. */
   readonly hotspots: readonly ReviewedHotspot[];
+  /** Those that count. */
+  readonly dismissals: readonly TriageEntry[];
+  /** Paths or a service were chosen, which leave part of the repository out. */
+  readonly isPartial: boolean;
+  /** Whether a file of any kind concerns the part under review. */
+  readonly includesPath: (path: string) => boolean;
   /** By `findingKey`. */
   readonly findingAt: ReadonlyMap<string, Finding>;
   readonly sites: readonly FileSites[];
@@ -74,6 +80,7 @@ export function selectReviewed(
   whole: SystemModel = NO_SYSTEM,
   hotspots: readonly ReviewedHotspot[] = [],
   { paths, contain }: ReviewRun = { contain: (_task, work) => work() },
+  dismissals: readonly TriageEntry[] = [],
 ): Reviewed {
   const service = meta.service === undefined ? undefined : serviceNamed(meta.service, whole);
   const inContext = analysis.files.filter(({ context }) => meta.contexts.includes(context));
@@ -93,8 +100,13 @@ export function selectReviewed(
   );
   const servicesOf = (place: Place): string[] => whole.servicesAt(place).filter((name) => system.services.some((one) => one.name === name));
   const whyEmpty = whyNothingJudged(analysis, meta.contexts, paths);
+  const isPartial = !isWhole && (service !== undefined || (paths ?? []).length > 0);
+  const unjudged = new Set(inContext.filter(({ judged }) => !judged).map(({ path }) => path));
   return {
     contain,
+    dismissals,
+    isPartial,
+    includesPath: (path) => !isPartial || (!unjudged.has(path) && concernsServices(path, system.services, whole.services)),
     judgements: analysis.judgements.filter(isReviewed),
     findings,
     hotspots: hotspots.filter(isReviewed).map((hotspot) => ({ ...hotspot, services: servicesOf(placeOf(hotspot.location)) })),

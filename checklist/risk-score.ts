@@ -16,7 +16,7 @@ const STAKES_OF_IMPACT: Readonly<Record<SystemRisk['impact'], Stakes>> = {
 };
 /** For the evidence of a check, which has no rule to give its certainty. */
 const CHECK_CERTAINTY = { money: 1, messages: 1, data: 0.5, outage: 1, security: 0.75, degradation: 0.5 } as const;
-const MAX_REACH = 3;
+export const MAX_REACH = 3;
 
 /** A medium outage with nothing in doubt just qualifies. */
 export const FIRST_PAGE_SCORE = IMPACT.outage * SEVERITY_WEIGHT.medium;
@@ -126,7 +126,7 @@ export function compareRisks(a: Rankable, b: Rankable): number {
   return compareHarm(priorityOf(a), priorityOf(b));
 }
 
-function priorityOf({ severity, stakes = 'request', score }: Rankable): Priority {
+export function priorityOf({ severity, stakes = 'request', score }: Rankable): Priority {
   return { stakes, severity, weight: score?.weight ?? 0, reach: score?.reach ?? 1 };
 }
 

@@ -40,3 +40,13 @@ export function narrow(system: SystemModel, services: readonly ServiceModel[]): 
     chains: system.chains.filter((chain) => includesOne(chain.services)),
   };
 }
+
+/**
+ * Whether a file belongs to the reviewed services, as far as imports or else directories show.
+ * A file of no service, such as a shared manifest, concerns them all.
+ */
+export function concernsServices(path: string, reviewed: readonly ServiceModel[], all: readonly ServiceModel[]): boolean {
+  const importers = all.filter(({ files }) => files.has(path));
+  const owners = importers.length > 0 ? importers : all.filter(({ directory }) => path.startsWith(`${directory}/`));
+  return owners.length === 0 || owners.some((owner) => reviewed.includes(owner));
+}

@@ -1,45 +1,29 @@
-/** Groups the failing evidence of all items into distinct risks, and ranks them. */
+/** Groups the failing evidence of all items into distinct risks, and scores them. */
 import { entryLabel, peerLabel } from './entry-label.ts';
 import { comparePlaces, placeOf } from './place.ts';
-import type { ItemReview, RiskScore, SystemRisk } from './review.ts';
+import type { ItemReview, SystemRisk } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
 import { riskKinds, type RiskKind } from './risk-kinds.ts';
-import { compareRisks, FIRST_PAGE_SCORE, scoreOf, stakesAt } from './risk-score.ts';
+import { compareRisks, scoreOf, stakesAt } from './risk-score.ts';
 import { placeKey, riskSites, type RiskSite } from './risk-sites.ts';
 import { consequenceAt, headline } from './risk-wording.ts';
 
-const MAX_FIRST_PAGE = 5;
 const MAX_PLACES = 20;
 
-type ScoredRisk = SystemRisk & { readonly score: RiskScore };
-
-/** Those of the first page, then the others; each part by harm. */
+/** In the order of `riskKinds`. */
 export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed): readonly SystemRisk[] {
   const failing = items
     .filter(({ verdict }) => verdict === 'fail')
     .flatMap(({ id, evidence }) => evidence.filter(({ verdict }) => verdict === 'breaks').map((one) => ({ ...one, item: id })));
   const siteOf = riskSites(reviewed);
-  const ranked = Object.entries<RiskKind>(riskKinds)
-    .flatMap(([id, kind]) => {
-      const own = failing.filter(({ risk }) => risk === id);
-      const risk = riskOf(id, kind, own.map(siteOf), [...new Set(own.map(({ item }) => item))]);
-      return risk === undefined ? [] : [{ risk, family: kind.family }];
-    })
-    .sort((a, b) => compareRisks(a.risk, b.risk));
-
-  const first: typeof ranked = [];
-  for (const one of ranked.filter(({ risk }) => deservesFirstPage(risk))) {
-    if (first.length < MAX_FIRST_PAGE && first.every(({ family }) => family !== one.family)) first.push(one);
-  }
-  return [...new Set([...first, ...ranked])].map((one) => ({ ...one.risk, firstPage: first.includes(one) }));
-}
-
-function deservesFirstPage({ severity, stakes, score }: ScoredRisk): boolean {
-  return severity !== 'low' && stakes !== 'telemetry' && score.total >= FIRST_PAGE_SCORE;
+  return Object.entries<RiskKind>(riskKinds).flatMap(([id, kind]) => {
+    const own = failing.filter(({ risk }) => risk === id);
+    return riskOf(id, kind, own.map(siteOf), [...new Set(own.map(({ item }) => item))]) ?? [];
+  });
 }
 
 /** The most harmful site represents the risk. */
-function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: readonly string[]): ScoredRisk | undefined {
+function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: readonly string[]): SystemRisk | undefined {
   const scored = sites
     .map((site) => {
       const repeatsPayment = id === 'duplicate-write' && site.calls.some(({ payment }) => payment);
@@ -89,6 +73,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     services: [...new Set([...(service ? [service.name] : []), ...scored.flatMap((site) => site.evidence.services ?? [])])],
     items,
     ...(evidence.rule !== undefined && { rule: evidence.rule }),
+    ...(evidence.fingerprint !== undefined && { fingerprint: evidence.fingerprint }),
     ...(service && { service: service.name }),
     ...(peer !== undefined && { peer }),
     entryPoints: entries

@@ -98,7 +98,7 @@ describe('the wording of risks', () => {
     const code = `import { Worker } from 'bullmq'; import Redis from 'ioredis'; const redis = new Redis();
       new Worker('mail', async (job) => { await fetch(job.data.url, job.data.options); await redis.${method}('sent'); });`;
     const { questions = [] } = await reviewOf(service('mailer', code));
-    expect(questions.filter(({ item }) => item === '3.8')).toHaveLength(times);
+    expect(questions.filter(({ question }) => question.includes('twice'))).toHaveLength(times);
   });
 });
 

@@ -1,3 +1,4 @@
+import { entryWarnings } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
 import { buildReview } from '../../api/build-review.ts';
 import { readStoredReview } from '../../api/stored-review.ts';
@@ -49,10 +50,7 @@ export async function runReview(given: string, options: ReviewOptions, { io, eng
   await progress.clear();
   const review = buildReview(analysis, { date: day, contexts: context, service, since: earlier, manifests });
   await deliver(await renderReview(review, { format, root, output, withheld: manifests.map(({ name }) => name) }, io), output, io);
-  const ofAnswers = [...(review.answers ?? []), ...(review.hotspotAnswers ?? [])].flatMap(({ at, problem }) =>
-    problem ? [{ path: at.path, line: at.line, message: problem }] : [],
-  );
-  await io.stderr.write(toWarnings([...review.looked.warnings, ...ofAnswers], [...review.looked.notes, ...eslintNote(root)]));
+  await io.stderr.write(toWarnings([...review.looked.warnings, ...entryWarnings(review)], [...review.looked.notes, ...eslintNote(root)]));
   const isEmpty = await warnIfEmpty(analysis, context, selection.paths, io);
   if (isEmpty && options.failOnEmpty) return 2;
   if (failsStrictInput(analysis, strictInput)) return 2;

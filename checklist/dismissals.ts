@@ -1,0 +1,35 @@
+/** Which failing evidence a reviewer has dismissed. */
+import type { Finding } from '../rules/finding.ts';
+import { citationsOf, isStale } from './cited-code.ts';
+import { placeOf } from './place.ts';
+import type { Evidence, Place, TriageEntry } from './review.ts';
+import { riskOfRule } from './risk-kinds.ts';
+import { namesFingerprint } from './short-id.ts';
+
+/** A draft or a stale entry dismisses nothing. */
+export function isDismissal(entry: TriageEntry): boolean {
+  return entry.dismissed !== undefined && entry.proposed !== true && !isStale(entry);
+}
+
+/** A dismissal of a risk that cites places covers only those, so a place that is added later is still reported. */
+export function coversPlace(entry: TriageEntry, place: Place): boolean {
+  const cited = citationsOf(entry);
+  return (
+    cited.length === 0 || cited.some(({ path, line, endLine = line }) => path === place.path && line <= place.line && place.line <= endLine)
+  );
+}
+
+/** Accepts failing evidence if its risk is dismissed there, or the `finding` that reports it is. */
+export function withDismissal(site: Evidence, dismissals: readonly TriageEntry[], finding?: Finding): Evidence {
+  if (site.verdict !== 'breaks') return site;
+  const dismissal = dismissals.find((entry) => dismissesRisk(entry, site.risk, site) || (finding && dismissesFinding(entry, finding)));
+  return dismissal ? { ...site, verdict: 'accepted', dismissedBy: dismissal.id } : site;
+}
+
+function dismissesRisk(entry: TriageEntry, risk: string | undefined, place: Place): boolean {
+  return entry.id === risk && coversPlace(entry, place);
+}
+
+function dismissesFinding(entry: TriageEntry, { fingerprint, rule, location }: Finding): boolean {
+  return namesFingerprint(entry.id, fingerprint) || dismissesRisk(entry, riskOfRule.get(rule), placeOf(location));
+}
