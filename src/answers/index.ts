@@ -1,5 +1,5 @@
 export { editAnswers } from './edit-answers.ts';
-export { parseAnswers, parseValidAnswers } from './parse-answers.ts';
+export { parseValidAnswers } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
 export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
 export { riskIdOf } from './ids.ts';

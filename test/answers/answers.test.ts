@@ -26,7 +26,7 @@ describe('fallacies init', () => {
     expect(Object.keys(written.answers).sort()).toEqual(open.sort());
     expect(violations('answers', written)).toEqual([]);
     expect(verdicts(await reviewOf(root))).toEqual(before);
-    write(root, FILE, read(root).replace('"3.10":\n    answer:', '$& No'));
+    write(root, FILE, read(root).replace('"3.10":', '$& No'));
     expect(verdicts(await reviewOf(root))).toEqual({ ...before, '3.10': 'fail' });
   });
 

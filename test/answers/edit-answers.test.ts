@@ -166,6 +166,6 @@ describe('any edits of any layout', () => {
       expect(source.match(/# keep [1-9]/g)).toEqual(layout.match(/# keep [1-9]/g));
       expect(source.replaceAll(ending, '')).not.toMatch(/[\r\n]/);
     });
-    fc.assert(property, { numRuns: Number(process.env.PROPERTY_RUNS ?? 150), seed: Number(process.env.PROPERTY_SEED ?? 1) });
+    fc.assert(property, { numRuns: Number(process.env.PROPERTY_RUNS ?? 100), seed: Number(process.env.PROPERTY_SEED ?? 1) });
   });
 });

@@ -39,5 +39,7 @@ export async function runInit(given: string, options: InitOptions, session: Sess
     throw new InputError(`${shown} cannot be written: ${(error as Error).message}`);
   }
   const open = unansweredItems(review).length;
-  await io.stdout.write(`Wrote ${visible(shown)} with ${open} open items. Answer those you can, then run \`fallacies review\`.\n`);
+  await io.stdout.write(
+    `Wrote ${visible(shown)} with ${open} open items. Answer them with \`fallacies answer\`, then run \`fallacies review\`.\n`,
+  );
 }
