@@ -8,6 +8,7 @@ import { excerptOf } from './excerpt.ts';
 import { digestCode, findCode, findEdited } from './match-code.ts';
 import { digestFile, findRenamed } from './match-file.ts';
 import { hull, type TokenRange } from './outline/outline.ts';
+import { redactOther } from './redact-other.ts';
 import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, tokensOnLine } from './select-code.ts';
 import { subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
 
@@ -29,8 +30,8 @@ export class Citations {
     this.#host = host;
     this.#files = citedFiles(host);
     this.#redacted = remembering((path) => {
-      const text = this.#files.text(path);
-      return text === undefined ? [] : (redact(path, text.trimEnd()) ?? []);
+      const text = this.#files.text(path)?.trimEnd();
+      return text === undefined ? [] : (redact(path, text) ?? redactOther(path, text) ?? []);
     });
   }
 
@@ -75,7 +76,7 @@ export class Citations {
       return { ...this.#withExcerpt(place), status: 'unverifiable', problem };
     }
     const found = this.#find(place.path, digest);
-    return found ? { ...this.#moved(place, this.#linesToday(place, found, digest)), status: 'current' } : this.#stale(place, digest);
+    return found ? { ...this.#moved(place, this.#linesToday(found, digest)), status: 'current' } : this.#stale(place, digest);
   }
 
   /** The hotspot or finding that was cited under this fingerprint, if its code is unchanged. */
@@ -100,12 +101,13 @@ export class Citations {
     return code && { path, code };
   }
 
-  #linesToday(recorded: CitedLines, { path, code }: FoundCode, { first, last }: Digest): CitedLines {
+  /** A line that a formatter wrapped becomes a range, so that a dismissal still covers all that was on it. */
+  #linesToday({ path, code }: FoundCode, { first, last, subjectId }: Digest): CitedLines {
     const outline = this.#files.outline(path);
     const lineCount = this.#countLines(path);
     const line = Math.min(lineOf(outline, code, first), lineCount);
     const endLine = Math.min(lineOf(outline, code, last), lineCount);
-    return recorded.endLine === undefined ? { path, line } : { path, line, endLine: Math.max(line, endLine) };
+    return endLine > line && subjectId === '' ? { path, line, endLine } : { path, line };
   }
 
   /** Points into the edited function where its name still finds it, since the recorded line may show other code. */
