@@ -76,7 +76,7 @@ describe('explain', () => {
 
   it('says which names have a meaning, and by what a client without a type is told', async () => {
     const { stdout } = await runCli(['explain', 'typeorm']);
-    expect(stdout).toMatch(/Known by name: CreateDateColumn\n {2}decorator of a column: .*\n {4}source: /);
+    expect(stdout).toMatch(/Known by name: CreateDateColumn, UpdateDateColumn\n {2}decorator of a column: .*\n {4}source: /);
     expect(stdout).toContain('  recognised without a type: the result of .getRepository(…)\n');
     expect((await runCli(['explain', 'nestjs-bull'])).stdout).toContain('  its queues are those of: bull\n');
   });

@@ -10,7 +10,7 @@ export { layerChainsByCall, requestsOfLayer } from './nested/call-paths.ts';
 export { codeLayersIn, inProcessLayersIn, mayHoldLayer } from './nested/code-layers.ts';
 export type { CodeLayer } from './nested/layer.ts';
 export { libraryLayer, libraryRetry } from './nested/library-layer.ts';
-export { memberRef, memberSent } from '../../summaries/side-effects/payload.ts';
+export { memberRef } from '../../summaries/side-effects/payload.ts';
 export type { RetryConfig } from './options/config.ts';
 export { configuredAttempts } from './options/attempt-limit.ts';
 export { configuredDelayTimes } from './options/effective-delay.ts';
