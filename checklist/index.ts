@@ -6,7 +6,7 @@ export { guidelines } from './guidelines.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './hotspot-groups.ts';
 export { settleHotspots } from './hotspots.ts';
 export { mergeReviews } from './merge/merge-reviews.ts';
-export type { Acceptance, MergedReview } from './merge/merged-review.ts';
+export type { Acceptance, MergedReview, MergedRisk } from './merge/merged-review.ts';
 export { isReviewerRisk, rankedRisks } from './risk-order.ts';
 export { groupByCause, type Cause } from './root-cause.ts';
 export { countSeverities, reaches, severities } from './severity.ts';

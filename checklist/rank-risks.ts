@@ -52,7 +52,7 @@ function familyOf(risk: Candidate): string {
 }
 
 /** What a person has seen is certain, and wins a tie. */
-function harmOf(risk: Candidate): Priority {
+export function harmOf(risk: Candidate): Priority {
   if (!('origin' in risk)) return priorityOf(risk);
   return { stakes: risk.stakes, severity: risk.severity, weight: SEVERITY_WEIGHT[risk.severity], reach: MAX_REACH };
 }

@@ -23,6 +23,8 @@ export interface ReviewChanges {
   readonly verdicts: readonly { readonly item: string; readonly from: ItemVerdict; readonly to: ItemVerdict }[];
   /** The counts of each guideline in both reviews. `notes` says when their method or scope differs. */
   readonly evidence?: readonly { readonly guideline: number; readonly from: EvidenceCounts; readonly to: EvidenceCounts }[];
+  /** What reviewers recorded, which `new`, `fixed` and `unchanged` leave out. Absent if there is nothing to compare. */
+  readonly reviewers?: ReviewerChanges;
   /** Sentences that qualify the comparison. */
   readonly notes: readonly string[];
 }
@@ -37,6 +39,33 @@ export interface Change {
   readonly fingerprint?: string;
   readonly risk?: string;
   readonly service?: string;
+}
+
+/** The difference in reviewers' risks, answers and dismissals. */
+export interface ReviewerChanges {
+  /** Risks that were recorded or confirmed, by rank. */
+  readonly new: readonly EntryChange[];
+  /** Risks that are gone, whether fixed or not. Their places are those of the earlier review. */
+  readonly closed: readonly EntryChange[];
+  /** Every risk, answer and dismissal whose code has changed since it was recorded. */
+  readonly recheck: readonly EntryChange[];
+  /** New dismissals. What they dismiss is not fixed. */
+  readonly dismissed: readonly EntryChange[];
+  /** Risks that both reviews have, and that are in none of the lists. */
+  readonly unchanged: number;
+}
+
+/** An entry of `design-review.yml` in a comparison. Its texts are untrusted. */
+export interface EntryChange {
+  /** What `fallacies answer` takes. */
+  readonly id: string;
+  readonly what: string;
+  readonly at: Place;
+  readonly severity?: Severity;
+  readonly by?: string;
+  readonly proposed?: boolean;
+  /** Why it is listed. */
+  readonly note?: string;
 }
 
 /** Failures that are neither new nor fixed, for one reason. */

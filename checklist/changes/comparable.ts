@@ -80,11 +80,13 @@ function hasAllPaths({ scope, looked }: Review): boolean {
   return looked.files.every(({ context, files, judged }) => !looked.contexts.includes(context) || judged === files);
 }
 
-function coversService(review: Review, service: string | undefined): boolean {
+/** Whether a review is of this service alone, and of all of it. */
+export function coversService(review: Review, service: string | undefined): boolean {
   return service !== undefined && review.service === service && hasAllPaths(review);
 }
 
-function coversFile(review: Review, path: string): boolean {
+/** Whether the paths or the evidence of a review show that it includes a file. */
+export function coversFile(review: Review, path: string): boolean {
   const paths = review.service === undefined ? (review.scope?.paths ?? []) : [];
   const hasExclusions = paths.some((given) => given.startsWith('!'));
   if (!hasExclusions && paths.some((given) => `${path}/`.startsWith(`${given}/`))) return true;

@@ -6,6 +6,7 @@ import { severities } from '../severity.ts';
 import { covers, rulesOf, whyNotFixed, whyNotNew, withOtherVariant, type CurrentFiles } from './comparable.ts';
 import { compareFailures } from './failures.ts';
 import { withCurrentNames } from './renamed-services.ts';
+import { compareReviewers } from './reviewer-changes.ts';
 
 /** The scope to record in a review of these paths. */
 export function scopeOf(paths: readonly string[]): ReviewScope {
@@ -18,6 +19,7 @@ export function compareReviews(stored: Review, current: Review, files: CurrentFi
   const { gone, added, unchanged } = compareFailures(earlier, current, files.exists);
   const appeared = partition(added, 'current', (change) => whyNotNew(change, earlier, current));
   const disappeared = partition(gone, 'earlier', (change) => whyNotFixed(change, earlier, current, files));
+  const { reviewers, notCompared } = compareReviewers(earlier, current);
   const differences = differencesInMethod(earlier, current);
   const { commit, name } = earlier.repository;
   const notes = [...differences];
@@ -29,7 +31,8 @@ export function compareReviews(stored: Review, current: Review, files: CurrentFi
     new: appeared.changes,
     fixed: disappeared.changes,
     unchanged,
-    notCompared: [...appeared.notCompared, ...disappeared.notCompared],
+    notCompared: [...appeared.notCompared, ...disappeared.notCompared, ...notCompared],
+    ...(reviewers && { reviewers }),
     verdicts: differences.length === 0 ? changedVerdicts(earlier, current) : [],
     evidence: current.guidelines.map(({ number, items }, index) => ({
       guideline: number,

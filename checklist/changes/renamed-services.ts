@@ -1,13 +1,16 @@
 /** An earlier review may know a service by what is now an alias. */
 import type { Review } from '../review.ts';
 
-/** The earlier review, with the current names in its scope and its evidence. */
+/** The earlier review, with the current names in its scope, its evidence and its reviewers' risks. */
 export function withCurrentNames(earlier: Review, { services = [] }: Review): Review {
   const names = new Map(services.flatMap(({ name, aliases = [] }) => aliases.map((alias) => [alias, name] as const)));
   const rename = (name: string): string => names.get(name) ?? name;
   return {
     ...earlier,
     ...(earlier.service !== undefined && { service: rename(earlier.service) }),
+    ...(earlier.reviewerRisks && {
+      reviewerRisks: earlier.reviewerRisks.map((risk) => ({ ...risk, services: risk.services.map(rename) })),
+    }),
     guidelines: earlier.guidelines.map((guideline) => ({
       ...guideline,
       items: guideline.items.map((item) => ({

@@ -1,21 +1,21 @@
-/** Joins stored reviews. It judges nothing again, except whether an acceptance has expired. */
+/** Joins stored reviews. It judges nothing again, except whether an acceptance has expired or an action is overdue. */
 import { countEvidence } from '../evidence-counts.ts';
 import { placeOf } from '../place.ts';
 import type { GuidelineReview } from '../review.ts';
-import { severities } from '../severity.ts';
-import { compareRisks } from '../risk-score.ts';
-import { tierOf } from '../system-risks.ts';
+import { rankedRisks } from '../risk-order.ts';
 import type {
   Acceptance,
   Attributed,
+  Dismissal,
+  MergedAction,
   MergedReport,
   MergedReview,
-  MergedRisk,
   MergeOptions,
   SharedDependency,
   StoredReport,
   VerdictRow,
 } from './merged-review.ts';
+import { mergedRisks, subjectsOf } from './merged-risks.ts';
 import { rejectOverlap, reviewedPaths } from './overlap.ts';
 import { commonPeerName } from './peer-names.ts';
 
@@ -29,11 +29,14 @@ export function mergeReviews(stored: readonly StoredReport[], options: MergeOpti
     .flatMap((report) => acceptances(report, options.date))
     .filter(({ daysLeft }) => daysLeft <= options.expiringWithin)
     .sort((a, b) => a.daysLeft - b.daysLeft);
+  const actions = reports.flatMap((report) => actionsOf(report, options.date)).sort(compareDueDates);
   return {
     ...options,
     reports,
     verdicts: reports.flatMap(verdictRows),
-    risks: joinRepeated(rankedRisks(reports), ({ id, count }) => `${id} ${count}`),
+    risks: joinRepeated(mergedRisks(reports), ({ id, count }) => `${id} ${count}`),
+    actions: joinRepeated(actions, ({ id }) => id),
+    dismissed: joinRepeated(reports.flatMap(dismissals), ({ id }) => id),
     shared: sharedDependencies(reports),
     expiring: joinRepeated(expiring, ({ what, expires }) => `${what} ${expires}`),
   };
@@ -71,36 +74,25 @@ function failingServices({ items }: GuidelineReview): ReadonlySet<string> {
   return new Set(evidence.flatMap(({ verdict, services = [] }) => (verdict === 'breaks' ? services : [])));
 }
 
-/** Among equally bad risks, every report's first comes before any report's second. */
-function rankedRisks(reports: readonly MergedReport[]): readonly MergedRisk[] {
-  const severityOf = ({ severity }: MergedRisk): number => severities.indexOf(severity);
-  const all = reports.flatMap((report) => risksOf(report).map((risk, position) => ({ risk, position })));
-  // Reports of earlier releases have no stakes, or no scores either.
-  const hasStakes = all.every(({ risk }) => risk.stakes !== undefined);
-  const isScored = all.every(({ risk }) => risk.score !== undefined);
-  const rankOf = (risk: MergedRisk): number => (isScored ? -(risk.score?.total ?? 0) : tierOf(risk));
-  const compare = (a: MergedRisk, b: MergedRisk): number => (hasStakes ? compareRisks(a, b) : rankOf(a) - rankOf(b));
-  return all
-    .sort((a, b) => compare(a.risk, b.risk) || severityOf(a.risk) - severityOf(b.risk) || a.position - b.position)
-    .map(({ risk }) => risk);
+function actionsOf(report: MergedReport, date: string): readonly MergedAction[] {
+  const { repository, actions = [] } = report.review;
+  const services = new Map(rankedRisks(report.review).map((risk) => [risk.id, risk.services]));
+  return actions.map((action) => ({
+    ...action,
+    overdue: action.due !== undefined && action.due < date,
+    repository,
+    subjects: subjectsOf(report, services.get(action.id)),
+  }));
 }
 
-function risksOf({ label, prefix, review }: MergedReport): readonly MergedRisk[] {
-  const { repository, systemRisks, risks, service } = review;
-  if (systemRisks === undefined) {
-    return risks.map(({ rule, severity, message, at, also }) => ({
-      id: rule,
-      severity,
-      what: message,
-      at,
-      count: also.length + 1,
-      repository,
-      subjects: [label],
-    }));
-  }
-  return systemRisks.map((risk) => {
-    const subjects = service === undefined && risk.services.length > 0 ? risk.services.map((name) => prefix + name) : [label];
-    return { ...risk, repository, subjects };
+function compareDueDates({ due: a }: MergedAction, { due: b }: MergedAction): number {
+  return a === undefined || b === undefined ? Number(a === undefined) - Number(b === undefined) : a.localeCompare(b);
+}
+
+function dismissals({ label, review: { repository, triage = [] } }: MergedReport): readonly Dismissal[] {
+  return triage.flatMap(({ id, status, dismissed, target, by }) => {
+    if (status !== 'applied' || dismissed === undefined || target === undefined) return [];
+    return { id, what: target.what, at: target.at, by, reason: dismissed, repository, subjects: [label] };
   });
 }
 
@@ -132,7 +124,7 @@ function acceptances({ label, review }: MergedReport, date: string): readonly Ac
     ...answers.map((given) => ({ ...given, what: `${given.item} ${titles.get(given.item) ?? ''}` })),
     ...hotspotAnswers.map((given) => ({ ...given, what: `Hotspot ${given.fingerprint.slice(0, 8)}` })),
   ]
-    .filter(({ answer, status }) => answer === 'accepted' && (status === 'applied' || status === 'expired'))
+    .filter(({ answer, status, stale }) => answer === 'accepted' && stale !== true && (status === 'applied' || status === 'expired'))
     .map(({ what, at, by, why, expires }) => ({ what, at, owner: by, reason: why, expires }));
   const suppressed = findings.map(({ rule, location, suppression }) => ({
     what: rule,

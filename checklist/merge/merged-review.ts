@@ -1,5 +1,15 @@
 /** Several reviews, joined for one page. */
-import type { EvidenceCounts, ItemVerdict, Place, Repository, Review, ServiceDependency, SystemRisk } from '../review.ts';
+import type {
+  Action,
+  EvidenceCounts,
+  ItemVerdict,
+  Place,
+  Repository,
+  Review,
+  ReviewerRisk,
+  ServiceDependency,
+  SystemRisk,
+} from '../review.ts';
 
 /** A review and the name of the file that held it. */
 export interface StoredReport {
@@ -35,7 +45,21 @@ export interface MergedRisk
   extends
     Attributed,
     Pick<SystemRisk, 'id' | 'severity' | 'what' | 'count'>,
-    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score'>> {}
+    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score'>> {
+  /** Undefined for a risk of the analysis. */
+  readonly reviewer: ReviewerRisk | undefined;
+}
+
+/** `overdue` holds for the date of the merged page. */
+export interface MergedAction extends Attributed, Action {}
+
+/** A risk or finding of the analysis that a reviewer dismissed. */
+export interface Dismissal extends Attributed {
+  readonly id: string;
+  readonly what: string;
+  readonly by: string | undefined;
+  readonly reason: string;
+}
 
 /** A peer that at least two services name. */
 export interface SharedDependency {
@@ -65,6 +89,9 @@ export interface MergedReview extends MergeOptions {
   readonly verdicts: readonly VerdictRow[];
   /** The worst first. */
   readonly risks: readonly MergedRisk[];
+  /** The earliest first, then those without a date. */
+  readonly actions: readonly MergedAction[];
+  readonly dismissed: readonly Dismissal[];
   readonly shared: readonly SharedDependency[];
   /** The earliest first. */
   readonly expiring: readonly Acceptance[];

@@ -2,12 +2,11 @@
 import { guidelines, type Review } from '../../checklist/index.ts';
 import { InputError } from '../base/input-error.ts';
 import { violations, type Schema } from '../settings/index.ts';
-import { integer, list, object, severity, text, verdict } from './report-shapes.ts';
+import { flag, integer, list, object, place, severity, text, verdict } from './report-shapes.ts';
 import { readStoredReview } from './stored-review.ts';
 
 const number: Schema = { type: 'number' };
 const choice = (...values: readonly string[]): Schema => ({ enum: values });
-const place = object({ path: text, line: integer, column: integer });
 
 const retry = object(
   {
@@ -51,8 +50,7 @@ const systemRisk = object(
   { score: object({ total: number }) },
 );
 
-const answersBy = (key: string): Schema =>
-  list(object({ [key]: text, answer: text, status: text, at: place }, { by: text, why: text, expires: text }));
+const action = object({ id: text, what: text, at: place }, { fix: text, owner: text, due: text, stale: flag });
 
 /** In addition to what every stored review is checked for. */
 const MERGEABLE = object(
@@ -64,11 +62,10 @@ const MERGEABLE = object(
     looked: object({ unknown: object({ total: integer }) }),
   },
   {
-    services: list(object({ name: text, analysed: { type: 'boolean' } }, { directory: text })),
+    services: list(object({ name: text, analysed: flag }, { directory: text })),
     serviceDependencies: list(dependency),
     systemRisks: list(systemRisk),
-    answers: answersBy('item'),
-    hotspotAnswers: answersBy('fingerprint'),
+    actions: list(action),
   },
 );
 
@@ -81,17 +78,23 @@ export function readMergeableReview(name: string, cwd: string): Review {
 }
 
 function contentProblem(review: Review): string | undefined {
-  const { repository, findings, answers = [], hotspotAnswers = [] } = review;
+  const { repository, findings, answers = [], hotspotAnswers = [], actions = [] } = review;
   if (review.guidelines.length !== guidelines.length || review.guidelines.some((one, index) => one.number !== index + 1)) {
     return `report.guidelines must hold guidelines 1 to ${guidelines.length}, in order`;
   }
   if (repository.files !== undefined && !/^https?:\/\/[\w.~%:+/-]+$/.test(repository.files)) {
     return 'report.repository.files must be a plain HTTP or HTTPS address';
   }
+  const due = actions.flatMap((one) => one.due ?? []).find(isBadDate);
+  if (due !== undefined) return `the due date ${JSON.stringify(due)} is not YYYY-MM-DD`;
   const dates = [
     ...findings.flatMap(({ suppression }) => suppression?.until ?? []),
     ...[...answers, ...hotspotAnswers].flatMap(({ expires }) => expires ?? []),
   ];
-  const wrong = dates.find((date) => !/^\d{4}-\d\d-\d\d$/.test(date) || Number.isNaN(Date.parse(date)));
+  const wrong = dates.find(isBadDate);
   return wrong === undefined ? undefined : `the expiry date ${JSON.stringify(wrong)} is not YYYY-MM-DD`;
+}
+
+function isBadDate(date: string): boolean {
+  return !/^\d{4}-\d\d-\d\d$/.test(date) || Number.isNaN(Date.parse(date));
 }

@@ -6,6 +6,7 @@ type Fields = Readonly<Record<string, Schema>>;
 
 export const text: Schema = { type: 'string' };
 export const integer: Schema = { type: 'integer' };
+export const flag: Schema = { type: 'boolean' };
 export const severity: Schema = { enum: severities };
 export const verdict: Schema = { enum: ['fail', 'partial', 'review', 'accepted', 'pass', 'n/a'] };
 export const list = (items: Schema): Schema => ({ type: 'array', items });
@@ -16,3 +17,5 @@ export const object = (required: Fields, optional: Fields = {}): Schema => ({
   required: Object.keys(required),
   properties: { ...required, ...optional },
 });
+
+export const place: Schema = object({ path: text, line: integer, column: integer });

@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { Review } from '../../checklist/index.ts';
 import { decodeText, LIMITS, parseData, readLimited } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';
-import { violations } from '../settings/index.ts';
-import { integer, list, object, severity, text, verdict } from './report-shapes.ts';
+import { violations, type Schema } from '../settings/index.ts';
+import { flag, integer, list, object, place, severity, text, verdict } from './report-shapes.ts';
 
 const location = object({ path: text, start: object({ line: integer, column: integer }) });
 const evidence = object(
@@ -16,7 +16,28 @@ const dependency = object(
   { peerProduct: text, peerAliases: list(text) },
 );
 const traits = object({ scope: text, code: text, target: text }, { reaches: text });
-const hotspot = object({ fingerprint: text, status: text }, { services: list(text) });
+const hotspot = object({ fingerprint: text, status: text, question: text, items: list(text), location }, { services: list(text) });
+const citation = object({ path: text, line: integer }, { excerpt: object({ firstLine: integer, lines: list(text) }) });
+const reviewerRisk = object(
+  {
+    id: text,
+    origin: text,
+    what: text,
+    severity,
+    stakes: { enum: ['money', 'work', 'request', 'telemetry'] },
+    items: list(text),
+    at: place,
+    also: list(place),
+    count: integer,
+    citations: list(citation),
+    services: list(text),
+    entry: place,
+  },
+  { reason: text, fix: text, by: text, on: text, owner: text, due: text, proposed: flag, stale: flag },
+);
+const triage = object({ id: text, status: text }, { dismissed: text, by: text, target: object({ what: text, at: place }) });
+const answersBy = (key: string): Schema =>
+  list(object({ [key]: text, answer: text, status: text, at: place }, { by: text, why: text, expires: text }));
 
 /** The fields that a comparison reads. */
 const STORED_REVIEW = object(
@@ -39,6 +60,11 @@ const STORED_REVIEW = object(
     blindSpots: list(object({ path: text })),
     services: list(object({ name: text }, { variant: object({ judged: text }) })),
     serviceDependencies: list(dependency),
+    systemRisks: list(object({}, { rank: integer })),
+    reviewerRisks: list(reviewerRisk),
+    triage: list(triage),
+    answers: answersBy('item'),
+    hotspotAnswers: answersBy('fingerprint'),
   },
 );
 

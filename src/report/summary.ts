@@ -1,10 +1,10 @@
-import type { Change, ItemVerdict, RankedRisk, Review } from '../../checklist/index.ts';
+import type { Change, EntryChange, ItemVerdict, RankedRisk, Review } from '../../checklist/index.ts';
 import { createPalette, type Palette } from './palette.ts';
-import { changeCounts, changeNotes } from './review/changes.ts';
+import { changeCounts, changeNotes, entryHeadline } from './review/changes.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
 import { andMore, openingPage, topRisks, type OpeningPage } from './review/opening-page.ts';
-import { oneLine, placeLabel } from './review/phrases.ts';
+import { firstSentence, oneLine, placeLabel } from './review/phrases.ts';
 import { citedLine, headlineOf, isFromReviewer, peopleOf, placesOf, reasonOf, type RiskPlace } from './review/risks.ts';
 import { peersOfEdge, serviceMap } from './review/service-map.ts';
 import { visible } from './visible.ts';
@@ -66,15 +66,22 @@ function indented(text: string, indent: number): Line {
 
 function changeLines({ changes }: Review, palette: Palette): readonly Line[] {
   if (changes === undefined) return [];
-  const listed = (label: string, all: readonly Change[]): readonly Line[] =>
-    all.slice(0, MAX_CHANGES).map(({ at, message }) => {
-      const [sentence = message] = message.split(/(?<=\.) /, 1);
-      return { text: `  ${label} ${palette.cyan(visible(placeLabel(at)))} ${visible(sentence)}`, indent: 8 };
+  const { reviewers } = changes;
+  const labelWidth = reviewers === undefined ? 'fixed'.length : 'dismissed'.length;
+  const listed = (label: string, colour: (text: string) => string, all: readonly (Change | EntryChange)[] = []): readonly Line[] =>
+    all.slice(0, MAX_CHANGES).map((change) => {
+      const sentence = firstSentence('what' in change ? entryHeadline(change) : change.message);
+      const where = palette.cyan(visible(placeLabel(change.at)));
+      return { text: `  ${colour(label.padEnd(labelWidth))} ${where} ${visible(sentence)}`, indent: labelWidth + 3 };
     });
   return [
     indented(palette.bold(visible(changeCounts(changes))), 0),
-    ...listed(palette.red('new  '), changes.new),
-    ...listed(palette.green('fixed'), changes.fixed),
+    ...listed('new', palette.red, reviewers?.new),
+    ...listed('new', palette.red, changes.new),
+    ...listed('recheck', palette.yellow, reviewers?.recheck),
+    ...listed('fixed', palette.green, changes.fixed),
+    ...listed('closed', palette.green, reviewers?.closed),
+    ...listed('dismissed', palette.magenta, reviewers?.dismissed),
     ...changeNotes(changes).map((note) => indented(visible(note), 2)),
   ];
 }

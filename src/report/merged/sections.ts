@@ -1,17 +1,12 @@
 /** The content of the merged page, written once for Markdown and HTML. */
-import type { Acceptance, MergedReview, Repository, Review } from '../../../checklist/index.ts';
+import type { Acceptance, MergedReview, Review } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
 import { describeCounts } from '../review/evidence.ts';
 import type { Markup, Section } from '../review/markup.ts';
-import { andMore, NO_RISKS } from '../review/opening-page.ts';
-import { EVIDENCE_LEGEND, firstOf, IMPACTS, VERDICT_LEGEND } from '../review/phrases.ts';
+import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../review/phrases.ts';
 import { policyCells } from '../review/tables.ts';
-
-const MAX_RISKS = 15;
-const MAX_SUBJECTS = 6;
-
-/** Gives the markup whose places link to a repository. */
-type MarkupFor = (repository: Repository) => Markup;
+import { actionSections, dismissalSections, riskSection } from './risks.ts';
+import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
 
 /** The title of the page. */
 export const MERGED_TITLE = 'Merged design review';
@@ -28,8 +23,10 @@ export function mergedSections(merged: MergedReview, markupFor: MarkupFor): read
   return [
     verdictSection(merged, markup),
     riskSection(merged, markup, markupFor),
+    ...actionSections(merged, markup, markupFor),
     sharedSection(merged, markup, markupFor),
     expirySection(merged, markup, markupFor),
+    ...dismissalSections(merged, markup, markupFor),
     reportSection(merged, markup),
   ];
 }
@@ -50,19 +47,6 @@ function verdictSection({ reports, verdicts }: MergedReview, { text, strong, ver
     blocks.push(paragraph('A dot is not a pass: the review of the whole repository ties no failure to that service.'));
   }
   return { id: 'by-service', title: 'Guidelines by service', blocks };
-}
-
-function riskSection({ risks }: MergedReview, { text, strong, table, paragraph }: Markup, markupFor: MarkupFor): Section {
-  const rows = risks.slice(0, MAX_RISKS).map((risk) => ({
-    cells: [
-      risk.impact === undefined ? risk.severity : `${IMPACTS[risk.impact]},<br>${risk.severity}`,
-      firstOf(risk.subjects.map(text), MAX_SUBJECTS, '<br>'),
-      risk.fix === undefined ? text(risk.what) : `${strong(risk.what)} ${text(risk.consequence ?? '')}<br>Fix: ${text(risk.fix)}`,
-      markupFor(risk.repository).place(risk.at) + andMore(risk.count),
-    ],
-  }));
-  const title = risks.length > MAX_RISKS ? `Worst risks (${MAX_RISKS} of ${risks.length})` : 'Worst risks';
-  return { id: 'worst-risks', title, blocks: [table(['Impact', 'Service', 'Risk', 'Where'], rows) || paragraph(NO_RISKS)] };
 }
 
 function sharedSection({ shared, reports }: MergedReview, markup: Markup, markupFor: MarkupFor): Section {
@@ -91,7 +75,7 @@ function expirySection({ expiring, expiringWithin }: MergedReview, markup: Marku
   const rows = expiring.map((accepted) => ({
     cells: [
       `${text(accepted.expires)}<br>${timeLeft(accepted, markup)}`,
-      firstOf(accepted.subjects.map(text), MAX_SUBJECTS, '<br>'),
+      subjectsCell(accepted, markup),
       `${text(accepted.what)}<br>${markupFor(accepted.repository).place(accepted.at)}`,
       text(accepted.owner ?? '–'),
       text(accepted.reason?.replace(/\s+/g, ' ') ?? '–'),

@@ -17,7 +17,7 @@ export function actionBlocks(review: Review, markup: Markup): readonly string[] 
   return [recorded, paragraph(`Top risks without an action: ${ids}. To add one: ${code('fallacies answer ID --owner NAME --due DATE')}`)];
 }
 
-function actionRow({ id, what, fix, at, owner, due, overdue, stale }: Action, { text, code, strong, place }: Markup): Row {
+export function actionRow({ id, what, fix, at, owner, due, overdue, stale }: Action, { text, code, strong, place }: Markup): Row {
   const headline = strong(`${stale ? '[recheck] ' : ''}${asSentence(what)}`);
   return {
     cells: [

@@ -1,13 +1,30 @@
 /** The comparison with an earlier review. */
-import type { Change, Review, ReviewChanges } from '../../../checklist/index.ts';
+import type { Change, EntryChange, Review, ReviewChanges } from '../../../checklist/index.ts';
 import { limitedTable, type Markup, type Row, type Section } from './markup.ts';
-import { placeLabel } from './phrases.ts';
+import { oneLine, placeLabel } from './phrases.ts';
 
-/** `Since 2026-01-31: 2 new, 1 fixed, 7 unchanged.` */
-export function changeCounts({ since, new: added, fixed, unchanged, notCompared }: ReviewChanges): string {
+/** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged. 1 dismissed.` */
+export function changeCounts({ since, new: added, fixed, unchanged, notCompared, reviewers }: ReviewChanges): string {
+  const ifAny = (total: number | undefined, label: string): readonly string[] => (total ? [`${total} ${label}`] : []);
   const skipped = notCompared.reduce((sum, { count }) => sum + count, 0);
-  const rest = skipped > 0 ? `, ${skipped} not compared` : '';
-  return `Since ${since.date}: ${added.length} new, ${fixed.length} fixed, ${unchanged} unchanged${rest}.`;
+  const recorded = reviewers?.new ?? [];
+  const drafts = recorded.filter(({ proposed }) => proposed === true).length;
+  const origins = [...ifAny(recorded.length - drafts, 'from reviewers'), ...ifAny(drafts, 'proposed')].join(', ');
+  const totals = [
+    `${added.length + recorded.length} new${origins && ` (${origins})`}`,
+    `${fixed.length} fixed`,
+    ...ifAny(reviewers?.closed.length, 'closed'),
+    `${unchanged + (reviewers?.unchanged ?? 0)} unchanged`,
+    ...ifAny(skipped, 'not compared'),
+  ];
+  // These can overlap with the totals: a dismissed failure is also unchanged.
+  const decisions = [...ifAny(reviewers?.dismissed.length, 'dismissed'), ...ifAny(reviewers?.recheck.length, 'to recheck')].join(', ');
+  return `Since ${since.date}: ${totals.join(', ')}.${decisions && ` ${decisions}.`}`;
+}
+
+/** `[proposed] The cursor skips rows` */
+export function entryHeadline({ what, proposed }: EntryChange): string {
+  return (proposed ? '[proposed] ' : '') + oneLine(what);
 }
 
 /** Sentences about the limits of the comparison. */
@@ -29,9 +46,29 @@ export function changeSections({ changes }: Review, markup: Markup): readonly Se
   const verdicts = changes.verdicts.map(({ item, from, to }) => ({ cells: [text(item), text(from), verdict(to)] }));
   const blocks = [
     ...changeNotes(changes).map((note) => markup.paragraph(text(note))),
+    ...reviewerTables(changes, markup),
     ...limitedTable(markup, ['New', 'Where', 'Severity', 'Item'], added),
     ...limitedTable(markup, ['Fixed', 'Where it was', 'Severity', 'Item'], fixed),
     markup.table(['Item', 'Earlier verdict', 'Verdict now'], verdicts),
   ];
   return [{ id: 'changes', title: `Changes since ${changes.since.date}`, blocks }];
+}
+
+function reviewerTables({ reviewers }: ReviewChanges, markup: Markup): readonly string[] {
+  if (reviewers === undefined) return [];
+  const { text, code, place } = markup;
+  const rows = (entries: readonly EntryChange[], where: Markup['place']): readonly Row[] =>
+    entries.map((entry) => {
+      const { id, at, note, severity = '–', by = '–' } = entry;
+      const lines = note === undefined ? [entryHeadline(entry)] : [entryHeadline(entry), oneLine(note)];
+      return { cells: [lines.map(text).join('<br>'), where(at), severity, text(oneLine(by)), text(id)] };
+    });
+  const columns = ['Severity', 'By', 'Id'];
+  const closed = rows(reviewers.closed, (at) => code(placeLabel(at)));
+  return [
+    ...limitedTable(markup, ['New from reviewers', 'Where', ...columns], rows(reviewers.new, place)),
+    ...limitedTable(markup, ['To recheck', 'Where', ...columns], rows(reviewers.recheck, place)),
+    ...limitedTable(markup, ['Closed', 'Where it was', ...columns], closed),
+    ...limitedTable(markup, ['Dismissed, not fixed', 'Where', ...columns], rows(reviewers.dismissed, place)),
+  ];
 }

@@ -1,0 +1,71 @@
+/** Ranks the risks of several reports together, those of reviewers included. */
+import { compareHarm, type Priority } from '../../rules/ranking.ts';
+import { harmOf } from '../rank-risks.ts';
+import { priorityOf } from '../risk-score.ts';
+import { severities } from '../severity.ts';
+import { storedReviewerRisks } from '../stored-reviewer-risks.ts';
+import { tierOf } from '../system-risks.ts';
+import type { MergedReport, MergedRisk } from './merged-review.ts';
+
+/** Drafts come last. Among equally bad risks, every report's first comes before any report's second. */
+export function mergedRisks(reports: readonly MergedReport[]): readonly MergedRisk[] {
+  const severityOf = ({ severity }: MergedRisk): number => severities.indexOf(severity);
+  const all = reports.flatMap((report) => [...ofReviewers(report), ...ofAnalysis(report)].map((risk, position) => ({ risk, position })));
+  const compare = comparisonFor(all.map(({ risk }) => risk));
+  return all
+    .sort((a, b) => compare(a.risk, b.risk) || severityOf(a.risk) - severityOf(b.risk) || a.position - b.position)
+    .map(({ risk }) => risk)
+    .sort((a, b) => Number(a.reviewer?.proposed === true) - Number(b.reviewer?.proposed === true));
+}
+
+/** The services of a risk, or else its report. */
+export function subjectsOf({ label, prefix, review }: MergedReport, services: readonly string[] = []): readonly string[] {
+  return review.service === undefined && services.length > 0 ? services.map((name) => prefix + name) : [label];
+}
+
+/** The best order that all the risks allow: reports of earlier releases have no stakes, or no scores either. */
+function comparisonFor(risks: readonly MergedRisk[]): (a: MergedRisk, b: MergedRisk) => number {
+  if (risks.every(({ stakes }) => stakes !== undefined)) return (a, b) => compareHarm(mergedPriority(a), mergedPriority(b));
+  if (risks.every(({ score }) => score !== undefined)) return (a, b) => (b.score?.total ?? 0) - (a.score?.total ?? 0);
+  const tier = (risk: MergedRisk): number => tierOf(risk.stakes === 'money' ? { ...risk, impact: 'money' } : risk);
+  return (a, b) => tier(a) - tier(b);
+}
+
+function mergedPriority(risk: MergedRisk): Priority {
+  return risk.reviewer === undefined ? priorityOf(risk) : harmOf(risk.reviewer);
+}
+
+function ofReviewers(report: MergedReport): readonly MergedRisk[] {
+  return storedReviewerRisks(report.review).map((reviewer) => {
+    const { id, severity, stakes, what, at, count, services } = reviewer;
+    return {
+      id,
+      severity,
+      stakes,
+      what,
+      at,
+      count,
+      reviewer,
+      repository: report.review.repository,
+      subjects: subjectsOf(report, services),
+    };
+  });
+}
+
+/** `systemRisks` already leaves out what was dismissed. */
+function ofAnalysis(report: MergedReport): readonly MergedRisk[] {
+  const { repository, systemRisks, risks } = report.review;
+  if (systemRisks !== undefined) {
+    return systemRisks.map((risk) => ({ ...risk, reviewer: undefined, repository, subjects: subjectsOf(report, risk.services) }));
+  }
+  return risks.map(({ rule, severity, message, at, also }) => ({
+    id: rule,
+    severity,
+    what: message,
+    at,
+    count: also.length + 1,
+    reviewer: undefined,
+    repository,
+    subjects: subjectsOf(report),
+  }));
+}
