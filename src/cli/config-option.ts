@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { Engine } from './load-engine.ts';
 import type { Session } from './session.ts';
 
-const READS_SETTINGS = new Set(['check', 'fix', 'baseline', 'review', 'init', 'explain']);
+const READS_SETTINGS = new Set(['check', 'fix', 'baseline', 'review', 'answer', 'init', 'explain']);
 
 /** Adds `--config` to the commands that read settings, and stores its value in the session. */
 export function addConfigOption(program: Command, session: Session): void {

@@ -1,3 +1,5 @@
+import type { Readable, Writable } from 'node:stream';
+
 /** What a run touches of its process. */
 export interface Io {
   readonly cwd: string;
@@ -10,6 +12,8 @@ export interface Io {
   readonly annotations?: Output;
   /** All of standard input. */
   readonly readStdin: () => Promise<string>;
+  /** The streams for prompts, if standard input and output are both a terminal. */
+  readonly terminal?: () => Terminal | undefined;
   /** Today, YYYY-MM-DD, UTC. */
   readonly today: () => string;
 }
@@ -20,6 +24,11 @@ export interface Output {
   readonly columns?: number;
   /** Resolves when the text has left the process, or nobody reads it any more. */
   readonly write: (text: string) => Promise<void>;
+}
+
+export interface Terminal {
+  readonly input: Readable;
+  readonly output: Writable;
 }
 
 export type ExitCode = 0 | 1 | 2;

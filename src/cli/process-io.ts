@@ -11,6 +11,7 @@ export function processIo(): Io {
     stdout: output(process.stdout),
     stderr: output(process.stderr),
     readStdin,
+    terminal: () => (process.stdin.isTTY && process.stdout.isTTY ? { input: process.stdin, output: process.stdout } : undefined),
     today: () => new Date().toISOString().slice(0, 10),
   };
 }

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { version } from '../base/tool.ts';
+import { addAnswer } from './commands/answer.ts';
 import { addBaseline } from './commands/baseline.ts';
 import { addCheck } from './commands/check.ts';
 import { addExplain } from './commands/explain.ts';
@@ -30,7 +31,7 @@ export function createProgram(session: Session): Command {
       getErrHasColors: () => false,
     })
     .showSuggestionAfterError();
-  for (const add of [addCheck, addFix, addBaseline, addReview, addMerge, addInit, addExplain, addRules]) add(program, session);
+  for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules]) add(program, session);
   addConfigOption(program, session);
   return program;
 }

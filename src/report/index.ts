@@ -15,4 +15,5 @@ export { toSummary } from './summary.ts';
 export { toTerminal, type TerminalOptions } from './terminal.ts';
 export { visible } from './visible.ts';
 export { toWarnings } from './warnings.ts';
+export { wrap } from './wrap.ts';
 export type * from './check-report.ts';

@@ -7,8 +7,9 @@ import type { Io } from '../io.ts';
 /**
  * These read references and objects only. `diff` and `status` also read the work tree, and for that they run the filters,
  * textconv and diff programs that a repository configures. `diff-index` needs `--cached` for the same reason.
+ * `config` needs `--get`.
  */
-type ReadOnlyCommand = 'rev-parse' | 'merge-base' | 'ls-tree' | 'cat-file' | 'diff-index';
+type ReadOnlyCommand = 'rev-parse' | 'merge-base' | 'ls-tree' | 'cat-file' | 'diff-index' | 'config';
 
 export interface GitResult<Output = string> {
   readonly ok: boolean;

@@ -1,0 +1,124 @@
+/** What one request does to the entries of the file. Nothing is written here. */
+import { namesFingerprint, type Citation } from '../../../checklist/index.ts';
+import { formatPlace, isFingerprint } from '../../answers/index.ts';
+import { InputError } from '../../base/input-error.ts';
+import { checkComplete, checkRequest } from './check-entry.ts';
+import { addPlaces, citeAgain, citeSubject, citeTyped, type ReviewedCode } from './cited-places.ts';
+import type { Request } from './request.ts';
+import { currentId, recordedIds, entryOf, type Entry } from './entries.ts';
+import { isSystemRisk, ownPlaces, printedId, subjectsOf, type Subject } from './subjects.ts';
+
+export interface Context extends ReviewedCode {
+  readonly author: string | undefined;
+  readonly date: string;
+}
+
+export interface Change {
+  readonly action: 'recorded' | 'updated' | 'confirmed' | 'removed';
+  readonly entry: Entry;
+}
+
+export function applyRequest(
+  before: readonly Entry[],
+  request: Request,
+  context: Context,
+): { entries: readonly Entry[]; changes: readonly Change[] } {
+  let entries = before;
+  const changes: Change[] = [];
+  for (const subject of subjectsOf(request, before, context.review)) {
+    // Several ids can name one group.
+    if (changes.some(({ entry }) => isAbout(entry, subject, context))) continue;
+    checkRequest(request, subject);
+    const existing = entries.filter((entry) => isAbout(entry, subject, context));
+    checkOverwrite(request, existing);
+    const change = changeOf(request, subject, existing[0], context);
+    const remainders = change.action === 'recorded' ? existing.flatMap((entry) => restOfGroup(entry, subject, context) ?? []) : [];
+    entries = [...entries.filter((entry) => !existing.includes(entry)), ...remainders];
+    if (change.action !== 'removed') {
+      checkComplete(change.entry, existing.length === 0, context.date);
+      entries = [...entries, change.entry];
+    }
+    changes.push(change);
+  }
+  return { entries, changes };
+}
+
+function isAbout(entry: Entry, subject: Subject, context: Context): boolean {
+  return entry.section === subject.section && recordedIds(entry).some((id) => includesId(subject, id, context));
+}
+
+function includesId({ ids }: Subject, recorded: string, { review }: Context): boolean {
+  const current = currentId(recorded, review);
+  return ids.some((id) => id === current || (isFingerprint(id) && namesFingerprint(current, id)));
+}
+
+function checkOverwrite(request: Request, existing: readonly Entry[]): void {
+  for (const { id, values } of existing) {
+    if (request.proposed && !values.proposed) throw new InputError(`${printedId(id)} has a confirmed entry, which a draft cannot change`);
+    if (request.ids.length === 0) throw new InputError(`the risk ${id} exists; name that id to change it, or choose another title`);
+  }
+}
+
+function changeOf(request: Request, subject: Subject, existing: Entry | undefined, context: Context): Change {
+  if (existing === undefined) {
+    if (request.confirm || request.remove)
+      throw new InputError(`${printedId(subject.ids[0])} has no entry to ${request.remove ? 'remove' : 'confirm'}`);
+    return { action: 'recorded', entry: newEntry(request, subject, context) };
+  }
+  if (request.remove) return { action: 'removed', entry: existing };
+  if (request.confirm) return { action: 'confirmed', entry: confirmed(existing, request, context) };
+  if ((request.answer ?? request.dismissed) === undefined) return { action: 'updated', entry: updated(existing, request, context) };
+  // The action stays while there is work to do.
+  const keepsAction = !existing.values.proposed && (request.answer === 'no' || request.answer === 'accepted');
+  const { owner, due } = keepsAction ? existing.values : request;
+  return { action: 'recorded', entry: newEntry({ ...(owner && { owner }), ...(due && { due }), ...request }, subject, context) };
+}
+
+function newEntry(request: Request, subject: Subject, context: Context): Entry {
+  const [id, ...also] = subject.ids;
+  const places = freshPlaces(request, subject, context);
+  return entryOf(subject.section, id, { by: context.author, on: context.date, ...request, also, places });
+}
+
+/** Keeps the author, the date and the digests: a new owner does not vouch for changed code. */
+function updated(entry: Entry, request: Request, context: Context): Entry {
+  const isDraftDismissal = entry.values.proposed === true && entry.values.dismissed !== undefined;
+  if (isDraftDismissal && !request.proposed && (request.owner ?? request.due) !== undefined) {
+    throw new InputError(`${printedId(entry.id)} has a proposed dismissal; --confirm or --remove it before you assign it`);
+  }
+  const added = (request.places ?? []).map((place) => citeTyped(place, context));
+  const places = addPlaces(entry.values.places ?? [], added);
+  return entryOf(entry.section, entry.id, { ...entry.values, ...request, places, proposed: entry.values.proposed });
+}
+
+/** A risk keeps its author. Whoever confirms an answer or a dismissal signs it. */
+function confirmed(entry: Entry, request: Request, context: Context): Entry {
+  const { section, values } = entry;
+  const ids = recordedIds(entry).map((one) => currentId(one, context.review));
+  const [id = entry.id, ...also] = ids.filter((one) => ownPlaces(section, one, context.review).length > 0);
+  const subject: Subject = { section, ids: [id, ...also] };
+  const places =
+    request.places || !values.places
+      ? freshPlaces({ ...values, places: [], ...request }, subject, context)
+      : citeAgain(subject, values.places, context);
+  const by = section === 'risks' ? (values.by ?? context.author) : (context.author ?? values.by);
+  return entryOf(section, id, { ...values, by, on: context.date, ...request, also, places, proposed: false });
+}
+
+/** An owner takes a whole risk wherever it occurs, so an assignment does not cite the risk's code. */
+function freshPlaces({ places = [], dismissed }: Request, subject: Subject, context: Context): readonly Citation[] {
+  const assignsRisk = isSystemRisk(subject) && dismissed === undefined;
+  return assignsRisk ? places.map((place) => citeTyped(place, context)) : citeSubject(subject, places, context);
+}
+
+/** The earlier answer to a group, for the hotspots that the new answer leaves out. */
+function restOfGroup(entry: Entry, subject: Subject, context: Context): Entry | undefined {
+  const [id, ...also] = recordedIds(entry).filter((one) => !includesId(subject, one, context));
+  if (id === undefined) return undefined;
+  const linesOf = (ids: readonly string[]): readonly string[] =>
+    ids.flatMap((one) => ownPlaces(entry.section, currentId(one, context.review), context.review)).map(formatPlace);
+  const staying = linesOf([id, ...also]);
+  const leaving = linesOf(subject.ids).filter((line) => !staying.includes(line));
+  const places = entry.values.places?.filter((place) => !leaving.includes(formatPlace(context.citations.resolve(place))));
+  return entryOf(entry.section, id, { ...entry.values, also, places });
+}

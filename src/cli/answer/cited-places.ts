@@ -1,0 +1,93 @@
+/** Turns places into citations with a digest of today's code. */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import type { Citation, ResolvedCitation, Review } from '../../../checklist/index.ts';
+import { formatPlace, parsePlace } from '../../answers/index.ts';
+import { InputError } from '../../base/input-error.ts';
+import type { Citations } from '../../citations/index.ts';
+import { findHotspot, isSystemRisk, ownPlaces, printedId, type Subject } from './subjects.ts';
+
+/** How far the estimated line of edited code may be off: what the prompts show around it. */
+const NEARBY_LINES = 3;
+
+export interface CodeBase {
+  readonly root: string;
+  readonly cwd: string;
+  readonly citations: Citations;
+}
+
+export interface ReviewedCode extends CodeBase {
+  /** Absent if no request needs an analysis. */
+  readonly review: Review | undefined;
+}
+
+/** A relative path starts at the working directory if it names a file from there, and otherwise at the root. */
+export function citeTyped(text: string, { root, cwd, citations }: CodeBase): Citation {
+  const fromCwd = parsePlace(path.relative(root, path.resolve(cwd, text)));
+  const place = typeof fromCwd !== 'string' && existsSync(path.join(root, fromCwd.path)) ? fromCwd : parsePlace(text);
+  if (typeof place === 'string') throw new InputError(place);
+  return citations.cite(place);
+}
+
+/** The subject's own code and the typed places. Naming some of a risk's own lines narrows a dismissal to those. */
+export function citeSubject(subject: Subject, typed: readonly string[], code: ReviewedCode): readonly Citation[] {
+  const own = citeOwnCode(subject, code);
+  const given = typed.map((place) => citeTyped(place, code));
+  const named = subject.section === 'triage' ? own.filter((place) => given.some((range) => contains(range, place))) : [];
+  return addPlaces(named.length > 0 ? named : own, given);
+}
+
+/** Cites the same code again, wherever it is today. A dismissal does not grow to cover places that it never cited. */
+export function citeAgain(subject: Subject, places: readonly Citation[], code: ReviewedCode): readonly Citation[] {
+  const resolved = places.map((place) => code.citations.resolve(place));
+  const allOwn = citeOwnCode(subject, code);
+  const own = isSystemRisk(subject) ? distinctPlaces(resolved.flatMap((place) => successorsOf(place, allOwn))) : allOwn;
+  const lost = resolved.find(isLost);
+  if (lost && own.length === 0)
+    throw new InputError(`${lost.problem ?? formatPlace(lost)}; confirm it with other places (--place), or remove it`);
+  return addPlaces(
+    own,
+    resolved.filter((place) => !isLost(place)).map((place) => code.citations.cite(place)),
+  );
+}
+
+/** The code was not found again, so its recorded line may hold something else. */
+export function isLost({ status, excerpt }: Partial<ResolvedCitation>): boolean {
+  return status === 'missing' || (status === 'stale' && excerpt === undefined);
+}
+
+/** The line of edited code is an estimate, so it stands for the nearest place in its file. */
+function successorsOf(cited: ResolvedCitation, own: readonly Citation[]): readonly Citation[] {
+  if (cited.status === 'stale' && isLost(cited)) return [];
+  const within = own.filter((place) => contains(cited, place));
+  if (within.length > 0 || cited.status !== 'stale') return within;
+  const distance = ({ line }: Citation): number => Math.abs(line - cited.line);
+  const near = own.filter((place) => place.path === cited.path && distance(place) <= NEARBY_LINES);
+  return near.sort((a, b) => distance(a) - distance(b)).slice(0, 1);
+}
+
+function citeOwnCode({ section, ids }: Subject, { review, citations }: ReviewedCode): readonly Citation[] {
+  if (section === 'answers' || section === 'risks' || review === undefined) return [];
+  return ids.flatMap((id) => {
+    const places = ownPlaces(section, id, review);
+    if (places.length === 0) throw new InputError(`the analysis no longer reports ${printedId(id)}; its entry can only be removed`);
+    const reported = section === 'hotspots' ? findHotspot(id, review) : review.findings.find(({ fingerprint }) => fingerprint === id);
+    // A risk about something absent, such as decision records, points at a directory, which has no digest.
+    const hasCode = (place: Citation): boolean => citations.resolve(place).status !== 'missing';
+    return places.some(hasCode) ? places.map((place) => (hasCode(place) ? citations.cite(place, reported) : place)) : [];
+  });
+}
+
+function contains(range: Citation, place: Citation): boolean {
+  return range.path === place.path && range.line <= place.line && place.line <= (range.endLine ?? range.line);
+}
+
+/** Keeps all of `places`: two hotspots on one line each have their own digest. */
+export function addPlaces(places: readonly Citation[], added: readonly Citation[]): readonly Citation[] {
+  const present = new Set(places.map(formatPlace));
+  return [...places, ...distinctPlaces(added).filter((place) => !present.has(formatPlace(place)))];
+}
+
+export function distinctPlaces(places: readonly Citation[]): readonly Citation[] {
+  return [...new Map(places.map((place) => [formatPlace(place), place])).values()];
+}

@@ -1,0 +1,44 @@
+/** The entries of the answers file in one shape, and the edits that turn one list of them into another. */
+import type { Review } from '../../../checklist/index.ts';
+import { ENTRY_KEYS, type EntryEdit, type EntryValues, type Section } from '../../answers/index.ts';
+
+export interface Entry {
+  readonly section: Section;
+  /** As the file has it. */
+  readonly id: string;
+  readonly values: EntryValues;
+}
+
+/** Keeps the fields that the section has and that say something. */
+export function entryOf(section: Section, id: string, fields: object): Entry {
+  const keys: readonly string[] = ENTRY_KEYS[section];
+  const isEmpty = (value: unknown): boolean => !value || (Array.isArray(value) && value.length === 0);
+  const kept = Object.entries(fields).filter(([key, value]) => key !== 'id' && keys.includes(key) && !isEmpty(value));
+  return { section, id, values: Object.fromEntries(kept) };
+}
+
+/** Its own id, and those of the other hotspots in its group. */
+export function recordedIds({ id, values }: Entry): readonly string[] {
+  return [id, ...(values.also ?? [])];
+}
+
+/** A renamed file changes fingerprints, which the review follows through the cited code. */
+export function currentId(recorded: string, review: Review | undefined): string {
+  const entries = [...(review?.hotspotAnswers ?? []), ...(review?.triage ?? [])];
+  const moves = entries.flatMap((entry) => Object.entries(entry.recordedIds ?? {}));
+  return moves.find(([, before]) => before === recorded)?.[0] ?? recorded;
+}
+
+export function editsBetween(before: readonly Entry[], after: readonly Entry[]): readonly EntryEdit[] {
+  const changed = after.filter((entry) => !before.includes(entry));
+  return [
+    ...before.flatMap((old) => idsToRemove(old, after).map((id): EntryEdit => ({ action: 'remove', section: old.section, id }))),
+    ...changed.map((entry): EntryEdit => ({ action: 'set', ...entry })),
+  ];
+}
+
+/** The whole entry, or the hotspots that its group has lost. `set` alone would leave those with their old answer. */
+function idsToRemove(old: Entry, after: readonly Entry[]): readonly string[] {
+  const kept = after.find(({ section, id }) => section === old.section && id === old.id);
+  return kept ? recordedIds(old).filter((id) => !recordedIds(kept).includes(id)) : [old.id];
+}

@@ -1,0 +1,92 @@
+/** The questions that follow a decision. Each value is checked as it is typed, so that a mistake costs no other value. */
+import { severities, type Answer, type Assignment } from '../../../../checklist/index.ts';
+import { riskIdOf } from '../../../answers/index.ts';
+import { InputError } from '../../../base/input-error.ts';
+import { citeTyped } from '../cited-places.ts';
+import type { Recorder } from '../recorder.ts';
+import { isDate, STAKES, type Request } from '../request.ts';
+import { ITEMS } from '../subjects.ts';
+import type { Choice, Dialog } from './dialog.ts';
+
+export type Fields = Omit<Request, 'ids'>;
+
+export class Forms {
+  readonly #dialog: Dialog;
+  readonly #recorder: Recorder;
+
+  constructor(dialog: Dialog, recorder: Recorder) {
+    this.#dialog = dialog;
+    this.#recorder = recorder;
+  }
+
+  async answer(answer: Answer['answer']): Promise<Fields> {
+    const why = await this.#dialog.text(answer === 'no' ? 'What goes wrong?' : 'Why?');
+    if (answer !== 'accepted') return { answer, why };
+    return { answer, why, expires: await this.#dialog.text('Accepted until, YYYY-MM-DD', { check: (text) => this.#dateProblem(text) }) };
+  }
+
+  async dismissal(): Promise<Fields> {
+    return { dismissed: await this.#dialog.text('Why is it harmless?') };
+  }
+
+  async assignment({ optional }: { optional: boolean }): Promise<Assignment> {
+    const owner = await this.#dialog.text('Owner', { optional });
+    if (owner === '') return {};
+    const due = await this.#dialog.text('Due date, YYYY-MM-DD', { optional: true, check: (text) => this.#dateProblem(text) });
+    return { owner, ...(due && { due }) };
+  }
+
+  /** What a risk needs in order to be saved. */
+  async risk(): Promise<Fields & { readonly title: string }> {
+    const title = await this.#dialog.text('Title of the risk', { check: (text) => this.#titleProblem(text) });
+    const places = await this.places({ optional: false });
+    const item = await this.#dialog.search(
+      'Checklist item',
+      ITEMS.map((one) => ({ value: one.id, label: `${one.id} ${one.title}` })),
+    );
+    const severity = await this.#dialog.choose('Severity', choicesOf(severities));
+    const stakes = await this.#dialog.choose('What is at stake?', choicesOf(STAKES));
+    return { title, ...places, item, severity, stakes, reason: await this.#dialog.text('How does it cause harm?') };
+  }
+
+  async fix(): Promise<Fields> {
+    const fix = await this.#dialog.text('Fix', { optional: true });
+    return fix === '' ? {} : { fix };
+  }
+
+  async places({ optional }: { optional: boolean }): Promise<Fields> {
+    const typed = await this.#dialog.text('Code that shows it, as path:line, path:line', {
+      optional,
+      check: (text) => this.#placesProblem(text),
+    });
+    return typed === '' ? {} : { places: splitPlaces(typed) };
+  }
+
+  #titleProblem(title: string): string | undefined {
+    return this.#recorder.file().risks?.some(({ id }) => id === riskIdOf(title)) ? 'A risk with this title exists.' : undefined;
+  }
+
+  #dateProblem(text: string): string | undefined {
+    if (!isDate(text)) return 'Expected a date, YYYY-MM-DD.';
+    return text < this.#recorder.date ? 'That day has passed.' : undefined;
+  }
+
+  #placesProblem(text: string): string | undefined {
+    try {
+      for (const place of splitPlaces(text)) citeTyped(place, this.#recorder.code);
+      return undefined;
+    } catch (error) {
+      if (error instanceof InputError) return error.message;
+      throw error;
+    }
+  }
+}
+
+/** Splits only after a line number, since a path can contain commas and spaces. */
+function splitPlaces(text: string): readonly string[] {
+  return text.split(/(?<=[:-]\d{1,9})[, ]+/).filter(Boolean);
+}
+
+function choicesOf<Value extends string>(values: readonly Value[]): readonly Choice<Value>[] {
+  return values.map((value) => ({ value, label: value }));
+}

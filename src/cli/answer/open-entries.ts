@@ -1,0 +1,160 @@
+/** What a reviewer still has to decide. `--list` prints these entries, and the prompts walk through them. */
+import {
+  groupHotspots,
+  openHotspotsOf,
+  type Citation,
+  type ItemReview,
+  type ResolvedCitation,
+  type Review,
+} from '../../../checklist/index.ts';
+import type { EntryValues, Section } from '../../answers/index.ts';
+import { distinctPlaces } from './cited-places.ts';
+import { findHotspot, ITEMS, ownPlaces, printedId } from './subjects.ts';
+
+export interface OpenEntry {
+  /** 'invalid': expired, incomplete, contradicted, or about something that is gone. */
+  readonly kind: 'draft' | 'stale' | 'invalid' | 'hotspot' | 'item' | 'risk';
+  readonly section: Section;
+  readonly ids: readonly string[];
+  readonly title: string;
+  readonly details: readonly string[];
+  readonly places: readonly Citation[];
+  /** The hotspots of a group, or the findings of a risk. Each can be decided alone. */
+  readonly members?: readonly Member[];
+}
+
+interface Member {
+  readonly id: string;
+  readonly title: string;
+  readonly place: Citation;
+}
+
+/** Entries of the file first, then hotspots, risks and items, each with the most harmful first. */
+export function openEntries(review: Review): readonly OpenEntry[] {
+  const recorded = recordedEntries(review);
+  const listed = new Set(recorded.flatMap(({ ids }) => ids));
+  return [
+    ...['draft', 'stale', 'invalid'].flatMap((kind) => recorded.filter((entry) => entry.kind === kind)),
+    ...hotspotEntries(review, listed),
+    ...[...riskEntries(review), ...itemEntries(review)].filter(({ ids }) => !ids.some((id) => listed.has(id))),
+  ];
+}
+
+interface Recorded extends Omit<EntryValues, 'also' | 'citations'> {
+  readonly stale?: boolean;
+  readonly problem?: string;
+  readonly citations?: readonly ResolvedCitation[];
+}
+
+function recordedEntries(review: Review): readonly OpenEntry[] {
+  const { reviewerRisks = [], triage = [], hotspotAnswers = [], answers = [] } = review;
+  const pending = (section: Section, ids: readonly string[], title: string | undefined, entry: Recorded): readonly OpenEntry[] => {
+    const kind = kindOf(entry);
+    if (kind === undefined) return [];
+    const cited = (entry.citations ?? []).toSorted((a, b) => Number(b.status === 'stale') - Number(a.status === 'stale'));
+    const places = cited.length > 0 ? cited : ids.flatMap((id) => ownPlaces(section, id, review));
+    return [{ kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details: detailsOf(entry), places }];
+  };
+  return [
+    ...reviewerRisks
+      .filter(({ origin }) => origin === 'risk')
+      .flatMap((risk) => pending('risks', [risk.id], risk.what, { ...risk, item: risk.items.join(', ') })),
+    ...triage.flatMap((entry) => pending('triage', [entry.id], entry.target?.what, { ...entry, stale: entry.status === 'stale' })),
+    ...hotspotAnswers.flatMap((entry) => {
+      const ids = [entry.fingerprint, ...(entry.also ?? [])];
+      return pending('hotspots', ids, ids.flatMap((id) => findHotspot(id, review) ?? [])[0]?.question, entry);
+    }),
+    ...answers.flatMap((entry) => pending('answers', [entry.item], ITEMS.find(({ id }) => id === entry.item)?.question, entry)),
+  ];
+}
+
+function kindOf({ proposed, stale, problem }: Recorded): OpenEntry['kind'] | undefined {
+  if (proposed) return 'draft';
+  if (stale) return 'stale';
+  return problem === undefined ? undefined : 'invalid';
+}
+
+const SHOWN_KEYS = ['answer', 'why', 'dismissed', 'item', 'severity', 'reason', 'fix', 'owner', 'due', 'expires', 'by'] as const;
+
+function detailsOf(entry: Recorded): readonly string[] {
+  const fields = SHOWN_KEYS.flatMap((key) => (entry[key] === undefined ? [] : [`${key}: ${entry[key]}`]));
+  const isPlainDraft = entry.proposed === true && !entry.stale;
+  return entry.problem === undefined || isPlainDraft ? fields : [...fields, entry.problem];
+}
+
+function hotspotEntries(review: Review, listed: ReadonlySet<string>): readonly OpenEntry[] {
+  const open = openHotspotsOf(review).filter(({ fingerprint }) => !listed.has(printedId(fingerprint)));
+  return groupHotspots(open).map(({ hotspots, stakes }) => {
+    const members = hotspots.map(({ fingerprint, question, location }) => ({
+      id: printedId(fingerprint),
+      title: question,
+      place: { path: location.path, line: location.start.line },
+    }));
+    return {
+      kind: 'hotspot',
+      section: 'hotspots',
+      ids: members.map(({ id }) => id),
+      title: hotspots[0].question,
+      details: [`stakes: ${stakes}; item ${hotspots[0].items.join(', ')}`],
+      places: members.map(({ place }) => place),
+      members,
+    };
+  });
+}
+
+/** Items have no severity. Those that the review asks about come first, in its order, then those that lean towards no. */
+function itemEntries({ guidelines, questions = [] }: Review): readonly OpenEntry[] {
+  const rankOf = ({ id, lean }: ItemReview): number => {
+    const asked = questions.findIndex(({ item }) => item === id);
+    return asked === -1 ? questions.length + Number(lean?.towards !== 'no') : asked;
+  };
+  const open = guidelines.flatMap(({ items }) => items).filter(({ verdict }) => verdict === 'review' || verdict === 'partial');
+  return open
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .map((item) => {
+      const asked = questions.filter((question) => question.item === item.id && question.hotspots === undefined);
+      return {
+        kind: 'item',
+        section: 'answers',
+        ids: [item.id],
+        title: item.question,
+        details: [...itemDetails(item), ...asked.map(({ question }) => question)],
+        places: [...asked.map(({ at }) => at), ...item.evidence.filter(({ verdict }) => verdict === 'unknown')],
+      };
+    });
+}
+
+function itemDetails({ verdict, because, open, hotspots = [] }: ItemReview): readonly string[] {
+  const openHotspots = hotspots.filter(({ status }) => status === 'open').length;
+  return [
+    ...(verdict === 'partial' ? [because] : []),
+    ...(open ? [`look at: ${open.lookAt}`] : []),
+    ...(openHotspots > 0 ? [`Any answer but no also settles its open hotspots (${openHotspots}).`] : []),
+  ];
+}
+
+/** A failing item appears as its risks. */
+function riskEntries(review: Review): readonly OpenEntry[] {
+  return (review.systemRisks ?? [])
+    .filter(({ owner, due }) => (owner ?? due) === undefined)
+    .map(({ id, what, severity, consequence, fix, at }) => ({
+      kind: 'risk',
+      section: 'triage',
+      ids: [id],
+      title: what,
+      details: [`${severity}: ${consequence}`, `fix: ${fix}`],
+      places: distinctPlaces([at, ...ownPlaces('triage', id, review)]).filter(({ path }) => path !== '.'),
+      members: unassignedFindings(id, review),
+    }));
+}
+
+function unassignedFindings(riskId: string, { guidelines, triage = [] }: Review): readonly Member[] {
+  const assigned = new Set(triage.filter(({ status }) => status === 'applied').map(({ target }) => target?.fingerprint));
+  const sites = guidelines.flatMap(({ items }) => items.flatMap(({ evidence }) => evidence));
+  const findings = new Map<string, Member>();
+  for (const { risk, verdict, fingerprint, note, path, line } of sites) {
+    if (risk !== riskId || verdict !== 'breaks' || fingerprint === undefined || assigned.has(fingerprint)) continue;
+    findings.set(fingerprint, { id: printedId(fingerprint), title: note, place: { path, line } });
+  }
+  return [...findings.values()];
+}

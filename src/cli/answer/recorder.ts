@@ -1,0 +1,124 @@
+/** Records requests in the answers file of one repository. It analyses the code at most once, and only if that is needed. */
+import type { AnswersFile, Review } from '../../../checklist/index.ts';
+import type { FileContext } from '../../../rules/finding.ts';
+import { formatPlace, storedEntries } from '../../answers/index.ts';
+import { readAnswers } from '../../api/answers-file.ts';
+import { openCitations } from '../../api/citations.ts';
+import { writeAnswers } from '../../api/write-answers.ts';
+import { InputError } from '../../base/input-error.ts';
+import type { Analysis } from '../../engine/result.ts';
+import { toWarnings } from '../../report/index.ts';
+import { analyseSelection } from '../check/analyse-selection.ts';
+import { git } from '../check/git.ts';
+import type { Io } from '../io.ts';
+import { reviewDate } from '../review/review-date.ts';
+import type { Selection } from '../select-paths.ts';
+import type { Session } from '../session.ts';
+import { applyRequest, type Change } from './apply-request.ts';
+import type { CodeBase } from './cited-places.ts';
+import { mapEntries, type Request } from './request.ts';
+import { editsBetween, recordedIds, type Entry } from './entries.ts';
+import { needsAnalysis, printedId } from './subjects.ts';
+
+/** What happened to one entry, as `--format json` prints it. */
+export interface Outcome {
+  readonly action: Change['action'];
+  readonly ids: readonly string[];
+  readonly proposed: boolean;
+  readonly places: readonly string[];
+  /** Why the answer does not count. */
+  readonly problem?: string;
+}
+
+export class Recorder {
+  readonly code: CodeBase;
+  readonly date: string;
+  readonly #session: Session;
+  readonly #selection: Selection;
+  readonly #contexts: readonly FileContext[];
+  #analysis: Analysis | undefined;
+  #review: Review | undefined;
+  #isReviewOutdated = false;
+  #author: string | undefined;
+
+  constructor(selection: Selection, contexts: readonly FileContext[], session: Session) {
+    this.code = { root: selection.root, cwd: session.io.cwd, citations: openCitations(selection.root) };
+    this.date = reviewDate(undefined, session.io);
+    this.#session = session;
+    this.#selection = selection;
+    this.#contexts = contexts;
+  }
+
+  file(): AnswersFile {
+    return readAnswers(this.code.root) ?? { items: [] };
+  }
+
+  /** Who signs an entry that names nobody. */
+  author(): string | undefined {
+    return (this.#author ??= this.file().by ?? gitUserName(this.code.root, this.#session.io));
+  }
+
+  signAs(author: string): void {
+    this.#author = author;
+  }
+
+  /** The review of the whole repository, with everything recorded so far. */
+  async review(): Promise<Review> {
+    if (this.#review && !this.#isReviewOutdated) return this.#review;
+    const { root, examples } = this.#selection;
+    this.#analysis ??= await analyseSelection(
+      { root, ...(examples && { examples }) },
+      { context: this.#contexts, preset: 'all' },
+      this.#session,
+    );
+    const { buildReview } = await import('../../api/build-review.ts');
+    const review = buildReview(this.#analysis, { date: this.date, contexts: this.#contexts });
+    if (this.#review === undefined) await this.#session.io.stderr.write(toWarnings(review.looked.warnings, []));
+    this.#isReviewOutdated = false;
+    this.#review = review;
+    return review;
+  }
+
+  /** Writes all of the requests, or throws and writes none. */
+  async record(requests: readonly Request[]): Promise<readonly Outcome[]> {
+    const known = storedEntries(this.file());
+    const review = this.#review ?? (requests.some((request) => needsAnalysis(request, known)) ? await this.review() : undefined);
+    const context = { ...this.code, review, author: this.author(), date: this.date };
+    let changes: readonly Change[] = [];
+    // The edits are planned under the lock, since another run may have changed the file during the analysis.
+    await writeAnswers(this.code.root, (current) => {
+      const before = storedEntries(current);
+      let entries: readonly Entry[] = before;
+      changes = mapEntries(requests, (request) => {
+        const applied = applyRequest(entries, request, context);
+        entries = applied.entries;
+        return applied.changes;
+      }).flat();
+      return editsBetween(before, entries);
+    });
+    this.#isReviewOutdated = true;
+    const reviewed = changes.some(canBeContradicted) ? await this.review() : undefined;
+    return changes.map((change) => outcomeOf(change, reviewed));
+  }
+}
+
+function canBeContradicted({ action, entry: { section, values } }: Change): boolean {
+  return action !== 'removed' && section === 'answers' && values.answer !== 'no' && !values.proposed;
+}
+
+function outcomeOf(change: Change, review: Review | undefined): Outcome {
+  const { action, entry } = change;
+  const { proposed = false, places = [] } = entry.values;
+  const problem = canBeContradicted(change) ? review?.answers?.find(({ item }) => item === entry.id)?.problem : undefined;
+  return { action, ids: recordedIds(entry).map(printedId), proposed, places: places.map(formatPlace), ...(problem && { problem }) };
+}
+
+function gitUserName(root: string, { env }: Io): string | undefined {
+  try {
+    return git(root, ['config', '--get', 'user.name'], env).stdout.trim() || undefined;
+  } catch (error) {
+    // Without git, an entry that needs an author asks for --by.
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,80 @@
+import type { FileContext } from '../../../rules/finding.ts';
+import { InputError } from '../../base/input-error.ts';
+import { visible } from '../../report/index.ts';
+import type { Io } from '../io.ts';
+import { selectPaths } from '../select-paths.ts';
+import type { Session } from '../session.ts';
+import { terminalWidth } from '../terminal-width.ts';
+import { openEntries } from './open-entries.ts';
+import { asJson, describeOutcome, listAsJson, listAsText } from './output.ts';
+import { Recorder, type Outcome } from './recorder.ts';
+import { requestsFromJson, toRequest } from './request.ts';
+
+/** The flags that have the name of their key in an entry. */
+const ENTRY_FLAGS = [
+  'answer',
+  'why',
+  'expires',
+  'evidence',
+  'item',
+  'severity',
+  'stakes',
+  'reason',
+  'fix',
+  'owner',
+  'due',
+  'confirm',
+  'remove',
+] as const;
+
+export interface AnswerOptions extends Readonly<Partial<Record<(typeof ENTRY_FLAGS)[number] | 'risk' | 'dismiss' | 'place', unknown>>> {
+  readonly root: string;
+  readonly context: readonly FileContext[];
+  readonly format: 'text' | 'json';
+  readonly list?: boolean;
+  readonly stdin?: boolean;
+  readonly by?: string;
+  readonly proposed?: boolean;
+}
+
+const NO_TERMINAL = `the prompts need a terminal. Without one:
+  fallacies answer --list                        prints what is open, with ids
+  fallacies answer ID --answer yes --why TEXT    records an answer; --help has the other flags
+  fallacies answer --stdin                       records entries given as JSON`;
+
+/** `fallacies answer`: lists what is open, records what the flags or standard input say, or asks. */
+export async function runAnswer(ids: readonly string[], options: AnswerOptions, session: Session): Promise<void> {
+  const { io } = session;
+  const { list, stdin, format, by, proposed } = options;
+  const fields = entryFields(options);
+  const hasEntry = ids.length > 0 || Object.values(fields).some((value) => value !== undefined);
+  if ([list, stdin, hasEntry].filter(Boolean).length > 1)
+    throw new InputError('use only one of --list, --stdin, and the ids and flags of an entry');
+  const recorder = new Recorder(selectPaths([options.root], io.cwd, { ownRoot: true }), options.context, session);
+  // A mistake in the file fails before the analysis.
+  recorder.file();
+  if (list) {
+    const entries = openEntries(await recorder.review());
+    return io.stdout.write(format === 'json' ? listAsJson(entries) : listAsText(entries, terminalWidth(io)));
+  }
+  if (stdin || hasEntry) {
+    const requests = stdin ? requestsFromJson(await io.readStdin(), { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
+    return printOutcomes(await recorder.record(requests), format, io);
+  }
+  const terminal = io.terminal?.();
+  if (terminal === undefined) throw new InputError(NO_TERMINAL);
+  if (format === 'json') throw new InputError('--format json needs --list, --stdin or an entry');
+  const { runPrompts } = await import('./interactive/run-prompts.ts');
+  return runPrompts(recorder, toRequest({ by, proposed }), terminal, terminalWidth(io));
+}
+
+function entryFields(options: AnswerOptions): Readonly<Record<string, unknown>> {
+  const sameName = Object.fromEntries(ENTRY_FLAGS.map((flag) => [flag, options[flag]]));
+  return { ...sameName, title: options.risk, dismissed: options.dismiss, places: options.place };
+}
+
+async function printOutcomes(outcomes: readonly Outcome[], format: AnswerOptions['format'], io: Io): Promise<void> {
+  const text = outcomes.map((outcome) => `${visible(describeOutcome(outcome))}\n`).join('');
+  await io.stdout.write(format === 'json' ? asJson({ entries: outcomes }) : text);
+  await io.stderr.write(outcomes.map(({ problem }) => (problem ? `warning: ${visible(problem)} It does not count.\n` : '')).join(''));
+}

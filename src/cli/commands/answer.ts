@@ -1,0 +1,56 @@
+import { Option, type Command } from 'commander';
+import type { AnswerOptions } from '../answer/run-answer.ts';
+import { contextOption } from '../options.ts';
+import { parseDate } from '../review/review-date.ts';
+import type { Session } from '../session.ts';
+
+const HELP = `
+Without ids or flags, it asks about everything that is open, the most harmful first.
+
+Examples:
+  fallacies answer --list
+  fallacies answer 4.6 --answer yes --why "Offsets order the events" --place src/ship.ts:40
+  fallacies answer ID --dismiss "The proxy sets a timeout"
+  fallacies answer ID --owner payments --due 2027-01-31
+  fallacies answer --risk "The cursor skips rows" --item 4.6 --severity high \\
+    --place src/sync.ts:88 --reason "Rows share a timestamp" --fix "Add the id to the cursor"
+
+If any entry is refused, nothing is written and the exit code is 2.`;
+
+const collect = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
+
+/** Adds `fallacies answer`. */
+export function addAnswer(program: Command, session: Session): void {
+  program
+    .command('answer')
+    .description('record answers, your own risks, dismissals and owners in design-review.yml')
+    .argument('[id...]', 'items, hotspots, risks or findings, as the review and --list print them')
+    .option('--list', 'print what is open, with ids, and write nothing')
+    .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text'))
+    .option('--answer <answer>', 'yes, no, n/a or accepted, for an item or hotspot')
+    .option('--why <text>', 'the reason for the answer')
+    .option('--expires <date>', 'the last day on which the answer counts, YYYY-MM-DD', parseDate)
+    .option('--evidence <link>', 'a link or path that supports the answer; repeatable', collect)
+    .option('--risk <title>', 'record a risk that you found')
+    .option('--item <id>', 'the checklist item of that risk, such as 4.6')
+    .option('--severity <severity>', 'critical, high, medium or low')
+    .option('--stakes <stakes>', 'money, work (the default), request or telemetry')
+    .option('--reason <text>', 'how that risk causes harm')
+    .option('--fix <text>', 'what to change')
+    .option('--dismiss <reason>', 'dismiss a risk or finding of the analysis')
+    .option('--owner <name>', 'who acts on it')
+    .option('--due <date>', 'by when, YYYY-MM-DD', parseDate)
+    .option('--place <path:line>', 'cite a line, or a range as path:10-20; repeatable', collect)
+    .option('--by <name>', "the author; by default the file's `by`, then git's user.name")
+    .option('--proposed', 'record a draft, which counts only once it is confirmed')
+    .option('--confirm', 'confirm a draft or a stale entry against the current code')
+    .option('--remove', 'remove the entry')
+    .option('--stdin', 'read one entry or an array of entries as JSON from standard input')
+    .option('--root <path>', 'the repository', '.')
+    .addOption(contextOption())
+    .addHelpText('after', HELP)
+    .action(async (ids: readonly string[], options: AnswerOptions) => {
+      const { runAnswer } = await import('../answer/run-answer.ts');
+      await runAnswer(ids, options, session);
+    });
+}

@@ -1,0 +1,112 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { readAnswers } from '../../src/api/answers-file.ts';
+import { answerProject, answersText, RELEASE, riskFlags, SIGNED } from '../support/answer-project.ts';
+import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
+import { hasScript, inTerminal } from '../support/pseudo-terminal.ts';
+
+beforeAll(installCli);
+
+it('refuses to prompt without a terminal, and takes JSON', () => {
+  const root = answerProject();
+  expect(runInstalled(root, ['answer']).stderr).toContain('fallacies answer --list');
+  expect(runInstalled(root, ['answer', '--stdin'], '{ "id": "4.66", "answer": "no" }').code).toBe(2);
+  expect(runInstalled(root, ['answer', '--stdin'], '{ "id": "4.6", "answer": "no" }').stdout).toBe('Recorded 4.6.\n');
+});
+
+it('loses no entry when several run at once, and keeps comments and line endings', async () => {
+  const original = SIGNED.replaceAll('\n', '\r\n');
+  const root = answerProject({ 'design-review.yml': original });
+  const titles = ['a', 'b', 'c', 'd', 'e'];
+  await Promise.all(
+    titles.map((title) => promisify(execFile)(process.execPath, [installedCli, 'answer', ...riskFlags(title)], { cwd: root })),
+  );
+  expect(
+    readAnswers(root)
+      ?.risks?.map(({ title }) => title)
+      .sort(),
+  ).toEqual(titles);
+  expect(answersText(root)).toContain(original);
+  expect(answersText(root)).not.toMatch(/[^\r]\n/);
+});
+
+describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script', () => {
+  const start = (root: string) => inTerminal(root, [process.execPath, installedCli, 'answer']);
+
+  it('show escaped code, keep an answer through Ctrl-C, and resume with what was skipped', async () => {
+    const root = answerProject({ 'src/a.js': `// \u001b]0;title\u0007\n${RELEASE}` });
+    const session = start(root);
+    await session.choose('Hotspots');
+    expect(await session.until('for all 3 places')).toMatch(/\\x1b\]0;title[^]*> 3 +await store\.delete/);
+    await session.choose('Go through them');
+    await session.choose('Skip');
+    await session.choose('No,');
+    await session.type('What goes wrong?', 'Anyone can release it.');
+    await session.until('Owner');
+    session.press('\u0003');
+    expect(await session.exited).toBe(0);
+    expect(session.output()).not.toContain('\u001b]0;');
+
+    const resumed = start(root);
+    await resumed.choose('Hotspots');
+    await resumed.until('for all 2 places');
+    await resumed.choose('Yes');
+    await resumed.type('Why?', 'One worker.');
+    await resumed.choose('Quit');
+    expect(await resumed.exited).toBe(0);
+    expect(readAnswers(root)?.hotspots).toMatchObject([
+      { answer: 'no', why: 'Anyone can release it.', places: [{ path: 'src/b.js' }] },
+      { answer: 'yes', by: 'checkout team', places: [{ path: 'src/a.js' }, { path: 'src/c.js' }] },
+    ]);
+  });
+
+  it('confirm a draft, dismiss, assign, answer an item and add a risk, beside another run', async () => {
+    const root = answerProject({ 'design-review.yml': 'version: 1\nanswers:\n  "2.5": { answer: yes, why: Cached., proposed: true }\n' });
+    const session = start(root);
+    await session.type('Your name', 'Ada');
+    await session.choose('Everything');
+    await session.until('why: Cached.');
+    expect(runInstalled(root, ['answer', ...riskFlags('From elsewhere')]).code).toBe(0);
+    await session.choose('Confirm');
+    await session.choose('Back');
+
+    await session.choose('Risks');
+    await session.choose('Go through them');
+    await session.choose('Dismiss');
+    await session.type('harmless?', 'A proxy.');
+    await session.choose('Assign');
+    await session.type('Owner', 'Bo');
+    await session.type('Due date', '2999-01-31');
+    await session.choose('Back');
+
+    await session.choose('Checklist items');
+    await session.choose('Accept');
+    await session.type('Why?', 'Rare.');
+    await session.type('Accepted until', '2999-01-01');
+    await session.choose('Back');
+
+    await session.choose('Add a risk');
+    await session.type('Title', 'Cursor skips rows');
+    await session.until('path:line');
+    session.press('src/sync.js:29\r');
+    await session.type('ends at line 3', '\u007f');
+    await session.type('Checklist item', '4.6');
+    await session.choose('high');
+    await session.choose('work');
+    await session.type('harm?', 'Rows share a timestamp.');
+    await session.type('Fix', 'Add the id.');
+    await session.type('Owner', '');
+    await session.choose('Quit');
+    expect(await session.exited).toBe(0);
+    expect(answersText(root)).not.toContain('proposed');
+    expect(readAnswers(root)).toMatchObject({
+      items: [
+        { item: '2.5', by: 'Ada' },
+        { answer: 'accepted', expires: '2999-01-01' },
+      ],
+      triage: [{ dismissed: 'A proxy.' }, { owner: 'Bo', due: '2999-01-31' }],
+      risks: [{ title: 'From elsewhere' }, { item: '4.6', severity: 'high', fix: 'Add the id.', places: [{ line: 2 }] }],
+    });
+  });
+});
