@@ -8,8 +8,9 @@ import {
   type ItemReview,
   type Review,
 } from '../../checklist/index.ts';
+import { openCitations } from '../../src/api/citations.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { reviewOf, shop, write } from './shop.ts';
+import { reviewOf, server, shop, write } from './shop.ts';
 
 const RISK = { id: 'cursor', title: 'The cursor skips rows', item: '4.6', severity: 'high', places: ['cart/main.js:4'] };
 
@@ -162,5 +163,46 @@ describe('like hotspots', () => {
   it('become one risk with a no', async () => {
     const { review } = await answerGroup({ answer: 'no' });
     expect(review.reviewerRisks).toMatchObject([{ origin: 'hotspot', what: 'I looked.', count: 2, firstPage: true }]);
+  });
+});
+
+describe('after an edit of the cited code', () => {
+  function cite(root: string, line: number): readonly object[] {
+    return [{ at: `cart/main.js:${line}`, digest: openCitations(root).cite({ path: 'cart/main.js', line }).digest }];
+  }
+
+  it('a yes and a dismissal stop counting, and risks stay', async () => {
+    const root = shop();
+    const places = cite(root, 4);
+    write(root, 'cart/main.js', server(", { method: 'GET' }"));
+    const review = await reviewWith(root, {
+      risks: [{ ...RISK, places }],
+      answers: { '2.5': { answer: 'no', places }, '10.5': { answer: 'yes', why: 'Seen.', places } },
+      triage: { 'no-timeout': { dismissed: 'Proxy.', places } },
+    });
+    expect(review.answers).toMatchObject([
+      { status: 'expired', stale: true },
+      { status: 'expired', stale: true },
+    ]);
+    expect(review.reviewerRisks).toMatchObject([
+      { id: 'cursor', stale: true },
+      { id: '2.5', stale: true },
+    ]);
+    expect(['4.6', '2.5', '10.5'].map((id) => itemOf(review, id)?.verdict)).toEqual(['fail', 'fail', 'review']);
+    expect(review.triage).toMatchObject([{ status: 'stale' }]);
+    expect(timeouts(review)?.count).toBe(2);
+  });
+
+  it.each([
+    ['res.json', 'res.send'],
+    ['req.body.a', 'req.query.a'],
+  ])('a no reopens its hotspot and stays a risk: %s becomes %s', async (old, edited) => {
+    const root = shop({ 'cart/main.js': CLAIMS });
+    const [fingerprint = ''] = (await reviewOf(root)).questions?.[0]?.hotspots ?? [];
+    const places = cite(root, 6);
+    write(root, 'cart/main.js', CLAIMS.replace(old, edited));
+    const review = await reviewWith(root, { hotspots: { [fingerprint]: { answer: 'no', why: 'Stuck.', places } } });
+    expect(review.reviewerRisks).toMatchObject([{ what: 'Stuck.', stale: true }]);
+    expect(review.questions?.[0]?.hotspots).toHaveLength(2);
   });
 });
