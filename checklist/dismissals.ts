@@ -14,9 +14,9 @@ export function isDismissal(entry: TriageEntry): boolean {
 /** A dismissal of a risk that cites places covers only those, so a place that is added later is still reported. */
 export function coversPlace(entry: TriageEntry, place: Place): boolean {
   const cited = citationsOf(entry);
-  return (
-    cited.length === 0 || cited.some(({ path, line, endLine = line }) => path === place.path && line <= place.line && place.line <= endLine)
-  );
+  // A fault of the repository as a whole has no line to cite.
+  if (cited.length === 0 || place.path === '.') return true;
+  return cited.some(({ path, line, endLine = line }) => path === place.path && line <= place.line && place.line <= endLine);
 }
 
 /** Accepts failing evidence if its risk is dismissed there, or the `finding` that reports it is. */

@@ -104,6 +104,12 @@ describe('triage', () => {
     expect(timeouts(review)).toMatchObject({ at: { path: 'stock/main.js' }, count: 1 });
   });
 
+  it('dismisses a risk of the whole repository, which has no line to cite', async () => {
+    const review = await reviewWith(shop(), { triage: { 'no-decision-record': { dismissed: 'In the wiki.', places: RISK.places } } });
+    expect(review.triage).toMatchObject([{ status: 'applied' }]);
+    expect(placesToDismiss(review, 'no-decision-record')).toEqual([]);
+  });
+
   it('warns of entries that match nothing', async () => {
     const triage = { deadbeef: { owner: 'bo' }, 'no-timeout': { dismissed: 'Proxy.', places: ['cart/main.js:1'] } };
     expect(warnings(await reviewWith(shop(), { risks: [{ ...RISK, item: '4.99' }], triage }))).toEqual([
