@@ -7,14 +7,17 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { toHtml, toMarkdown } from '../../src/report/index.ts';
+import { answeredDemo, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo.ts';
 import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const MERMAID = createRequire(import.meta.url).resolve('@mermaid-js/tiny');
-const report = (format: string): string => runDist(['review', DEMO, '--date', DEMO_DATE, '--format', format]).stdout;
+const report = (format: string, root = DEMO): string => runDist(['review', root, '--date', DEMO_DATE, '--format', format]).stdout;
 const html = report('html');
+let answered: string | undefined;
+const answeredHtml = (): string => (answered ??= report('html', answeredDemo()));
 const review = JSON.parse(report('json')) as Review;
 
 let browser: Browser;
@@ -109,7 +112,7 @@ describe('the HTML report', () => {
   });
 
   it.each(['light', 'dark'] as const)('has no serious accessibility violation in the %s theme', async (colorScheme) => {
-    const page = await open(html, { colorScheme });
+    const page = await open(answeredHtml(), { colorScheme });
     await page.getByRole('button', { name: 'Stripe' }).click();
     await page.evaluate('for (const details of document.querySelectorAll("details")) details.open = true');
     expect(await seriousViolations(page)).toEqual([]);
@@ -129,8 +132,40 @@ describe('the HTML report', () => {
     expect((await page.locator('#checklist').boundingBox())?.y).toBeLessThan(sheet.height);
   });
 
+  it.each(['A4', 'Letter'])('prints at most five %s sheets, and the details only on request', async (format) => {
+    const page = await open(answeredHtml());
+    const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
+    expect(await sheets()).toBeLessThanOrEqual(5);
+    await page.getByLabel('Print details').check();
+    expect(await sheets()).toBeGreaterThan(7);
+    await page.getByLabel('Print details').uncheck();
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('main > section > h2:visible').allInnerTexts()).toEqual([
+      'Checklist',
+      'Actions',
+      'Risks from reviewers',
+      'Questions',
+    ]);
+    expect(await page.locator('#checklist li:visible').count()).toBe(61);
+    expect(await page.locator('#reviewer-risks mark:visible').count()).toBe(RISK_TITLES.length);
+  });
+
+  it('opens the evidence of an item from the checklist', async () => {
+    const page = await open(html);
+    await page.getByRole('link', { name: '3.3 Jitter' }).click();
+    expect(await page.locator('[id="item-3.3"]').isVisible()).toBe(true);
+  });
+
+  it.each(['html', 'md', 'checklist'])("keeps reviewers' text as text in %s", async (format) => {
+    const text = report(format, answeredDemo(HOSTILE_TEXT));
+    const content = format === 'html' ? text : `<!doctype html><meta charset="utf-8">${marked.parse(text, { async: false })}`;
+    const page = await open(content, { bypassCSP: true });
+    expect(await page.locator('td:visible', { hasText: 'payments team' }).innerText()).toContain(HOSTILE_NAMES.join(' '));
+    expect(await page.locator('img, [onerror], :not(#rules *):is(em, a:not([href^="#"], [href*="/rules/"]))').count()).toBe(0);
+  });
+
   it('is readable on a phone, without JavaScript', async () => {
-    const page = await open(html, { javaScriptEnabled: false, viewport: { width: 375, height: 700 } });
+    const page = await open(answeredHtml(), { javaScriptEnabled: false, viewport: { width: 375, height: 700 } });
     expect(await page.locator('.risks h3:visible').count()).toBe(5);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
   });

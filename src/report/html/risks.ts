@@ -13,7 +13,8 @@ export function riskCard(risk: RankedRisk, markup: Markup): string {
   const { id, at, count, items } = risk;
   const where = [
     element('span', {}, place(at), andMore(count)),
-    element('span', {}, `id ${code(id)}`),
+    // A reviewer's id can be as long as the title, and the full card has it.
+    isFromReviewer(risk) ? '' : element('span', {}, `id ${code(id)}`),
     ...items.slice(0, 1).map((item) => element('a', { href: `#item-${item}` }, `item ${text(item)}`)),
     isFromReviewer(risk) || risk.rule === undefined ? '' : rule(risk.rule),
     firstExcerpt(risk, markup),

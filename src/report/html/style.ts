@@ -174,12 +174,17 @@ td:has(code) { min-width: 12rem; }
 
 @page { margin: 12mm; }
 @media print {
-  :root { --page: #fff; font-size: 10px; print-color-adjust: exact; }
+  :root { --page: #fff; font-size: 10px; line-height: 1.3; print-color-adjust: exact; }
   body { padding: 0; }
   nav, .panel, .where > a, .excerpt:not([open]), #filters:has(#filter-status:empty) { display: none; }
   #rules:not(:has([open])), #rules .section:not([open]) { display: none; }
   body:not(:has(#print-details:checked)) :is(#details, #rules, .reviewer-risks pre > span) { display: none; }
-  #overview { break-after: page; }
+  /* Fills the first sheet. A forced break would waste the second when long risks run over. */
+  #overview { min-height: calc(100vh - 7rem); }
+  #questions ol { columns: 2; column-gap: 3rem; font-size: .9rem; }
+  #questions li { margin-top: 0; }
+  .risks p, .reviewer-risks p { margin: .1rem 0; font-size: .9rem; }
+  .card p.muted { font-size: .8rem; }
   #details { break-before: page; }
   .checklist :is(h3, li) { padding-block: .15rem; }
   #filters { position: static; }

@@ -32,12 +32,12 @@ export function answerSection({ answers = [], hotspotAnswers = [] }: Review, mar
 }
 
 function answerRow(given: ReviewedAnswer, { text, code, strong, place }: Markup): Row {
-  const { item, answer, why = '–', by = '–', on = '–', expires = '–', evidence, places = [], problem, at } = given;
+  const { item, answer, why = '–', by = '–', on = '–', expires = '–', evidence, citations = [], problem, at } = given;
   const status = marksOf(given).join(', ') || given.status;
   return {
     cells: [
       `${strong(`${item}: ${answer}`)}<br>${place(at)}`,
-      [text(oneLine(why)), text(assignmentOf(given)), ...places.map(place), ...evidence.map(code)].filter(Boolean).join('<br>'),
+      [text(oneLine(why)), text(assignmentOf(given)), ...citations.map(place), ...evidence.map(code)].filter(Boolean).join('<br>'),
       ...[by, on, expires].map(text),
       problem === undefined ? status : `${strong(status)}<br>${text(problem)}`,
     ],

@@ -2,7 +2,7 @@
 import type { Evidence, ItemReview, ItemVerdict, Place, Review } from '../../../checklist/index.ts';
 import type { Markup } from './markup.ts';
 import { asSentence, firstSentence, printedId, shorten } from './phrases.ts';
-import { marksOf } from './risks.ts';
+import { marksOf, risksByRank } from './risks.ts';
 
 const MAX_NOTE = 170;
 
@@ -22,7 +22,7 @@ interface Grounds {
 
 /** What the item's verdict rests on, as one line of markup. */
 export function itemEvidence(item: ItemReview, review: Review, { text, code, strong, place }: Markup): string {
-  const { note, at, id } = appliedAnswer(item, review) ?? decidingSite(item, review) ?? openHotspot(item) ?? withoutSite(item);
+  const { note, at, id } = appliedAnswer(item, review) ?? openHotspot(item) ?? decidingSite(item, review) ?? withoutSite(item);
   return [
     text(shorten(asSentence(note), MAX_NOTE)),
     ...(at === undefined || at.path === '.' ? [] : [place(at)]),
@@ -58,10 +58,11 @@ function appliedAnswer({ id, verdict }: ItemReview, { answers = [] }: Review): G
   return { note: why === undefined ? `${who}.` : `${who}: ${why}`, at };
 }
 
-function decidingSite({ verdict, evidence }: ItemReview, { triage = [] }: Review): Grounds | undefined {
-  const site = evidence.find((one) => one.verdict === DECIDING_SITE[verdict]);
+function decidingSite({ verdict, evidence }: ItemReview, review: Review): Grounds | undefined {
+  const sites = evidence.filter((one) => one.verdict === DECIDING_SITE[verdict]);
+  const site = siteOfWorstRisk(sites, review) ?? sites[0];
   if (site === undefined) return undefined;
-  const dismissal = triage.find(({ id }) => id === site.dismissedBy);
+  const dismissal = review.triage?.find(({ id }) => id === site.dismissedBy);
   if (dismissal?.dismissed !== undefined) return { note: `Dismissed: ${dismissal.dismissed}`, at: site, id: dismissal.id };
   if (site.verdict === 'breaks')
     return { note: site.reviewerRisk === undefined ? firstSentence(site.note) : site.note, at: site, id: idOf(site) };
@@ -70,9 +71,19 @@ function decidingSite({ verdict, evidence }: ItemReview, { triage = [] }: Review
   return { note: needsLabel ? `${site.verdict === 'holds' ? 'Holds' : 'Unknown'}: ${site.note}` : site.note, at: site };
 }
 
-function openHotspot({ hotspots = [] }: ItemReview): Grounds | undefined {
+/** The site that stands for the highest-ranked risk, so that the checklist names the same place as the opening page. */
+function siteOfWorstRisk(sites: readonly Evidence[], review: Review): Evidence | undefined {
+  for (const { id, at } of risksByRank(review)) {
+    const ofRisk = sites.filter((site) => (site.reviewerRisk ?? site.risk) === id);
+    if (ofRisk.length > 0) return ofRisk.find(({ path, line }) => path === at.path && line === at.line) ?? ofRisk[0];
+  }
+  return undefined;
+}
+
+/** An open hotspot explains an undecided item better than an unknown site does, and can be answered. */
+function openHotspot({ verdict, hotspots = [] }: ItemReview): Grounds | undefined {
   const hotspot = hotspots.find(({ status }) => status === 'open');
-  if (hotspot === undefined) return undefined;
+  if (hotspot === undefined || verdict === 'fail') return undefined;
   const { question, location, fingerprint } = hotspot;
   return { note: question, at: { path: location.path, line: location.start.line }, id: printedId(fingerprint) };
 }

@@ -36,7 +36,8 @@ export function peopleOf(risk: RankedRisk): string {
   if (!isFromReviewer(risk)) return assignmentOf(risk);
   const { by = 'an unnamed reviewer', on, severity, items } = risk;
   const date = on === undefined ? '' : ` on ${on}`;
-  return oneLine(`By ${by}${date}: ${severity}, item ${items.join(', ')}. ${assignmentOf(risk)}`);
+  const item = items.length === 0 ? '' : `, item ${items.join(', ')}`;
+  return oneLine(`By ${by}${date}: ${severity}${item}. ${assignmentOf(risk)}`);
 }
 
 /** `Owner: Ada. Due: 2027-01-31.` */
