@@ -3,7 +3,7 @@ import * as clack from '@clack/prompts';
 import { visible, wrap } from '../../../report/index.ts';
 import type { Terminal } from '../../io.ts';
 
-/** Ends the session: Quit, Escape or Ctrl-C. */
+/** Ends the session: Quit, Escape, Ctrl-C or Ctrl-D. */
 export class Quit extends Error {}
 
 export interface Choice<Value extends string> {
@@ -27,6 +27,8 @@ export class Dialog {
   constructor(terminal: Terminal, columns = 80) {
     this.#terminal = terminal;
     this.#width = columns - MARGIN;
+    // Ctrl-D would otherwise end the process in mid-prompt, with the cursor hidden.
+    clack.updateSettings({ aliases: { '\u0004': 'cancel' } });
   }
 
   async choose<Value extends string>(message: string, choices: readonly Choice<Value>[]): Promise<Value> {
