@@ -107,7 +107,7 @@ describe('the HTML report', () => {
       'orders → shipping',
     ]);
     expect(await page.locator('[id="item-3.9"]').isVisible()).toBe(false);
-    await page.getByRole('link', { name: 'item 3.9' }).click();
+    await page.getByRole('link', { name: 'item 3.9' }).first().click();
     expect(await page.locator('[id="item-3.9"]').isVisible()).toBe(true);
   });
 

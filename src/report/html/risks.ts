@@ -3,7 +3,7 @@ import type { RankedRisk, Review, ReviewerRisk } from '../../../checklist/index.
 import type { Markup } from '../review/markup.ts';
 import { andMore } from '../review/opening-page.ts';
 import { asSentence, IMPACTS, oneLine } from '../review/phrases.ts';
-import { isFromReviewer, marksOf, peopleOf, placesOf, reasonOf, type RiskPlace } from '../review/risks.ts';
+import { assignmentOf, authorOf, isFromReviewer, marksOf, peopleOf, placesOf, reasonOf, type RiskPlace } from '../review/risks.ts';
 import { element, escapeHtml } from './element.ts';
 import { codeBlock, collapsedCode } from './excerpts.ts';
 
@@ -19,7 +19,8 @@ export function riskCard(risk: RankedRisk, markup: Markup): string {
     isFromReviewer(risk) || risk.rule === undefined ? '' : rule(risk.rule),
     firstExcerpt(risk, markup),
   ];
-  return element('li', {}, describeRisk(risk, markup), element('div', { class: 'where muted' }, ...where));
+  const people = isFromReviewer(risk) ? `By ${asSentence(authorOf(risk))} ${assignmentOf(risk)}` : assignmentOf(risk);
+  return element('li', {}, describeRisk(risk, people, markup), element('div', { class: 'where muted' }, ...where));
 }
 
 /** Every reviewer's risk in full, beside the code of all its places; empty if there are none. */
@@ -34,16 +35,15 @@ function fullCard(risk: ReviewerRisk, markup: Markup): string {
     cited.excerpt ? codeBlock(cited.excerpt, cited.line) : hotspotExcerpt(risk, cited, markup);
   const places = placesOf(risk).map((cited) => element('div', {}, place(cited), showCode(cited)));
   const footer = element('p', { class: 'muted' }, `${text(risk.problem ?? '')} Id: ${code(risk.id)}`);
-  return element('li', {}, element('div', {}, describeRisk(risk, markup), footer), element('div', {}, ...places));
+  return element('li', {}, element('div', {}, describeRisk(risk, peopleOf(risk), markup), footer), element('div', {}, ...places));
 }
 
-function describeRisk(risk: RankedRisk, { text, paragraph }: Markup): string {
+function describeRisk(risk: RankedRisk, people: string, { text, paragraph }: Markup): string {
   const { what, severity, fix } = risk;
   const tone = severity === 'critical' || severity === 'high' ? 'fail' : 'partial';
   const badges = isFromReviewer(risk)
     ? [badge(`Reviewer, ${severity}`, tone), ...marksOf(risk).map((mark) => badge(mark, 'review'))]
     : [badge(`${IMPACTS[risk.impact]}, ${severity}`, tone)];
-  const people = peopleOf(risk);
   return [
     element('h3', {}, text(asSentence(what))),
     paragraph([...badges, text(reasonOf(risk))].join(' ')),

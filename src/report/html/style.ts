@@ -191,8 +191,10 @@ td:has(code) { min-width: 12rem; }
   #details .card, .section { padding: 0; border: 0; }
   .map { display: block; }
   .canvas svg { max-height: 56mm; }
-  .risks > li, .reviewer-risks > li { padding-block: .4rem; }
-  .reviewer-risks > li { grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); }
+  .risks > li, .reviewer-risks > li { padding-block: .25rem; }
+  .card h3 { font-size: .95rem; }
+  #overview h2 { margin-top: .8rem; }
+  .reviewer-risks > li { grid-template-columns: minmax(0, 2fr) minmax(0, 1fr); }
   .reviewer-risks pre { padding: 0; }
   .evidence :is(th, td) { padding: .1rem .3rem; }
   .scroll { overflow: visible; }

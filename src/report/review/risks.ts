@@ -34,10 +34,14 @@ export function headlineOf(risk: RankedRisk): string {
 /** Who reported a risk and who acts on it; empty for an unassigned risk of the analysis. */
 export function peopleOf(risk: RankedRisk): string {
   if (!isFromReviewer(risk)) return assignmentOf(risk);
-  const { by = 'an unnamed reviewer', on, severity, items } = risk;
+  const { on, severity, items } = risk;
   const date = on === undefined ? '' : ` on ${on}`;
   const item = items.length === 0 ? '' : `, item ${items.join(', ')}`;
-  return oneLine(`By ${by}${date}: ${severity}${item}. ${assignmentOf(risk)}`);
+  return oneLine(`By ${authorOf(risk)}${date}: ${severity}${item}. ${assignmentOf(risk)}`);
+}
+
+export function authorOf({ by }: ReviewerRisk): string {
+  return by ?? 'an unnamed reviewer';
 }
 
 /** `Owner: Ada. Due: 2027-01-31.` */
