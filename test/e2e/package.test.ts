@@ -119,6 +119,10 @@ describe('the package, installed alone from a git URL', () => {
         encoding: 'utf8',
         env: { ...process.env, npm_config_yes: 'false' },
       });
+      if (/^npx fallacies answer *(?:#|$)/.test(command)) {
+        expect(stderr).toContain('the prompts need a terminal');
+        continue;
+      }
       const hasFindings = command.includes(' check') && stdout.includes('fetch has no timeout');
       expect(status, `${command}\n${stderr}`).toBe(hasFindings ? 1 : 0);
       expect(stdout + stderr, command).not.toBe('');

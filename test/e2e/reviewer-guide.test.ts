@@ -1,0 +1,53 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { guidelines, openHotspotsOf, shortId, type Review } from '../../checklist/index.ts';
+import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
+import { relativeLinks, tokensOf } from '../support/markdown.ts';
+import { scratch } from '../support/scratch.ts';
+
+const installed = path.resolve(installedCli, '../..');
+const guide = path.join(installed, 'docs/design-review/SKILL.md');
+
+beforeAll(installCli);
+
+// https://github.com/agentskills/agentskills/blob/main/docs/specification.mdx
+it('ships the guide as a valid agent skill that needs no other file', () => {
+  const [before, frontMatter = '', body = ''] = readFileSync(guide, 'utf8').split(/^---\n/m);
+  const { name, description, compatibility, ...rest } = parse(frontMatter) as Record<string, string>;
+  expect([before, name, rest]).toEqual(['', path.basename(path.dirname(guide)), { license: 'MIT' }]);
+  expect(description).toMatch(/^.{1,1024}$/);
+  expect(compatibility).toMatch(/^.{1,500}$/);
+  expect(relativeLinks(guide)).toEqual([]);
+  const ids = guidelines.flatMap(({ items }) => items.map(({ id }) => id));
+  expect(ids).toEqual(expect.arrayContaining([...(body.match(/\b\d{1,2}\.\d{1,2}\b/g) ?? [])]));
+});
+
+it('completes a review with the commands of the guide, then compares and merges it', () => {
+  const cwd = scratch();
+  const read = (name: string): string => readFileSync(path.join(cwd, name), 'utf8');
+  cpSync(path.join(installed, 'fixtures/demo'), cwd, { recursive: true });
+  rmSync(path.join(cwd, 'design-review.yml'));
+  symlinkSync(path.dirname(installed), path.join(cwd, 'node_modules'));
+  const run = (script: string): string => {
+    const { status, stdout, stderr } = spawnSync('sh', ['-ec', script], { cwd, encoding: 'utf8' });
+    expect(status, `${script}\n${stderr}`).toBe(0);
+    return stdout;
+  };
+
+  const [first = '', ...others] = tokensOf(guide).flatMap((token) => (token.type === 'code' ? token.text : []));
+  const listed = run(first);
+  const [hotspot = 'no hotspot'] = openHotspotsOf(JSON.parse(read('before.json')) as Review).map(({ fingerprint }) => shortId(fingerprint));
+  expect(listed).toContain(hotspot);
+  const checklist = others.map((script) => run(script.replace('HOTSPOT_ID', hotspot))).at(-1);
+  expect(checklist).toMatch(/Charge without an order.*checkout team.*2027-03-31/);
+  expect(read('review.html')).toMatch(/4 new \(2 from reviewers, 2 proposed\), 0 fixed, \d+ unchanged\. 1 dismissed\./);
+
+  writeFileSync(path.join(cwd, 'orders/src/main.ts'), read('orders/src/main.ts').replace('status(201)', 'status(202)'));
+  runInstalled(cwd, ['review', '--since', 'before.json', '--format', 'json', '--output', 'after.json']);
+  const { changes } = JSON.parse(read('after.json')) as Review;
+  expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual(['charge-without-an-order', '10.5']);
+  expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/recheck.*Charge without an order.*<code>await payments\.post/);
+}, 240_000);
