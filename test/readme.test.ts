@@ -16,9 +16,10 @@ it('the README opens with code and its real finding', async () => {
   expect(unwrapped(stdout)).toContain(unwrapped(finding));
 });
 
-it('its first command shows the lock bug and the clock bug of the demo', async () => {
+it('its first command shows the lock bug, the clock bug and an action of the demo', async () => {
   const { stdout, stderr } = await fallacies(DEMO, 'review', '--format', 'summary', '--date', DEMO_DATE);
   expect(stdout).toContain('payments/src/credit.ts:8');
   expect(stdout).toContain('decides what is newer by changed_at');
+  expect(stdout).toContain('charge-without-order: checkout team, 2036-11-02\n');
   expect(stderr).toBe('');
 });

@@ -137,10 +137,13 @@ function riskLines(risk: RankedRisk, marker: string, palette: Palette): readonly
   ];
 }
 
-function actionLines({ actions = [] }: Review, palette: Palette): readonly Line[] {
-  const lines = actions.map(({ id, owner = 'no owner', due = 'no date', overdue, stale }) => {
+function actionLines(review: Review, palette: Palette): readonly Line[] {
+  const { actions = [], reviewerRisks = [] } = review;
+  const described = new Set([...topRisks(review), ...reviewerRisks].map(({ id }) => id));
+  const lines = actions.flatMap(({ id, what, owner = 'no owner', due = 'no date', overdue, stale }) => {
     const warnings = (overdue ? palette.red(' (overdue)') : '') + (stale ? ' (recheck)' : '');
-    return { text: `  ${visible(`${id}: ${oneLine(owner)}, ${due}`)}${warnings}`, indent: 4 };
+    const line = { text: `  ${visible(`${id}: ${oneLine(owner)}, ${due}`)}${warnings}`, indent: 4 };
+    return described.has(id) ? [line] : [line, indented(visible(oneLine(what)), 4)];
   });
   return lines.length === 0 ? [] : [indented(palette.bold('Actions'), 0), ...lines];
 }

@@ -81,7 +81,7 @@ describe('the HTML report', () => {
 
     await tabTo(page, '.risks summary');
     await page.keyboard.press('Space');
-    expect(await page.locator('mark:visible').innerText()).toContain('stripe.paymentIntents.create');
+    expect(await page.locator('#risks mark:visible').innerText()).toContain('stripe.paymentIntents.create');
     await tabTo(page, '[href="#rule-no-early-ack"]');
     await page.keyboard.press('Enter');
     expect(await page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);

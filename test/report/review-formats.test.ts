@@ -108,7 +108,7 @@ describe('the opening page', () => {
 
   it('does not deny the risks that rank too low for it', () => {
     const systemRisks = (demo.systemRisks ?? []).map((risk) => ({ ...risk, firstPage: false }));
-    expect(toMarkdown({ ...demo, systemRisks })).toMatch(/Top risks \(0 of \d+\)\s+No risk ranks high enough/);
+    expect(toMarkdown({ ...demo, systemRisks, reviewerRisks: [] })).toMatch(/Top risks \(0 of \d+\)\s+No risk ranks high enough/);
   });
 
   it('gives a service only its own members of a group', () => {
@@ -145,7 +145,10 @@ describe('the opening page', () => {
 describe('code excerpts', () => {
   async function excerptOf(file: string, source: string): Promise<string | undefined> {
     const systemRisks = (demo.systemRisks ?? []).map((risk) => ({ ...risk, at: { path: file, line: 1, column: 1 } }));
-    const html = await toHtml({ ...demo, systemRisks }, { ...NO_SOURCES, source: (asked) => (asked === file ? source : undefined) });
+    const html = await toHtml(
+      { ...demo, systemRisks, reviewerRisks: [] },
+      { ...NO_SOURCES, source: (asked) => (asked === file ? source : undefined) },
+    );
     return /<pre>(.*?)<\/pre>/
       .exec(html)?.[1]
       ?.replace(/<\/\w+>/g, '\n')
