@@ -169,5 +169,8 @@ export interface LeaderLease {
   readonly noun: string;
   /** 'kept' also covers a lease that needs no renewal. `member` is the method that would renew it. */
   readonly renewal: { readonly kind: 'kept' } | { readonly kind: 'none'; readonly member: string } | Unknown;
-  readonly loss: { readonly kind: 'handled' } | { readonly kind: 'ignored'; readonly advice: string } | Unknown;
+  /** `running` is work that the election starts and a loss handler leaves running, such as `isLeader stays set`. */
+  readonly loss: { readonly kind: 'handled' } | { readonly kind: 'ignored'; readonly advice: string; readonly running?: string } | Unknown;
+  /** Whether the leader stops by a monotonic deadline of its own, without which it cannot pass. Absent if it compares no times. */
+  readonly deadline?: { readonly kind: 'checked' } | Unknown | undefined;
 }
