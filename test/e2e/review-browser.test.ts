@@ -191,7 +191,7 @@ describe('the merged page', () => {
 
   it('is accessible, and fits a phone', async () => {
     const page = await open(mergedWith({ ...review, repository: { name: 'other' } }), { viewport: { width: 375, height: 700 } });
-    expect(await page.locator('section table').count()).toBe(5);
+    expect(await page.locator('section table').count()).toBe(6);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
     expect(await seriousViolations(page)).toEqual([]);
   });
