@@ -14,13 +14,13 @@ export interface HotspotGroup<T extends Hotspot = ReviewedHotspot> {
 }
 
 /**
- * The most harmful group first. Like hotspots have the same stakes, and ask the same about the same callee:
- * an answer about `queue.add` says nothing about `mailer.send`.
+ * The most harmful group first. Like hotspots have the same source, question and stakes. Their callees can differ,
+ * so whatever offers one answer for a group must show every member.
  */
 export function groupHotspots<T extends Hotspot>(hotspots: readonly T[]): readonly HotspotGroup<T>[] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const hotspot of hotspots.toSorted((a, b) => comparePlaces(placeOf(a.location), placeOf(b.location)))) {
-    const key = [hotspot.source, hotspot.stakes, hotspot.question].join('\n');
+    const key = [hotspot.source, hotspot.stakes, bareQuestion(hotspot)].join('\n');
     const group = groups.get(key);
     if (group) group.push(hotspot);
     else groups.set(key, [hotspot]);

@@ -11,7 +11,9 @@ const STATUS_BY_ANSWER = { yes: 'settled', 'n/a': 'settled', accepted: 'accepted
 
 /** The hotspots with their status on `date`, ranked. An answer takes precedence over a suppression. */
 export function settleHotspots(hotspots: readonly Hotspot[], answers: readonly HotspotAnswer[], date: string): readonly ReviewedHotspot[] {
-  const answerTo = new Map(answers.map(withExpiry).flatMap((given) => fingerprintsOf(given).map((id) => [id, given] as const)));
+  const answerTo = new Map(
+    answers.map(withExpiry).flatMap((given) => fingerprintsOf(given).map((id) => [id, forMember(given, id)] as const)),
+  );
   return hotspots
     .toSorted((a, b) => rankOf(a.source) - rankOf(b.source))
     .map((hotspot): ReviewedHotspot => {
@@ -24,6 +26,13 @@ export function settleHotspots(hotspots: readonly Hotspot[], answers: readonly H
       if (until < date) return { ...hotspot, status: 'open', note: `Its suppression expired on ${until}.` };
       return { ...hotspot, status: 'settled', note: `Suppressed: ${reason}` };
     });
+}
+
+/** The answer without the code of the group's other members. A member whose own code is not cited depends on every place. */
+function forMember(given: HotspotAnswer, member: string): HotspotAnswer {
+  const { citations = [] } = given;
+  if (!citations.some(({ hotspot }) => hotspot === member)) return given;
+  return { ...given, citations: citations.filter(({ hotspot }) => hotspot === undefined || hotspot === member) };
 }
 
 function pendingNote(given: HotspotAnswer): Pick<ReviewedHotspot, 'note'> | undefined {
@@ -64,7 +73,12 @@ function statusOf(
     return seesAll ? { status: 'orphaned', problem: `${subject} matches no hotspot; the code may have changed.` } : { status: 'unneeded' };
   }
   const invalid = whyInvalid(given, date);
-  if (invalid) return { status: invalid.status, problem: `${subject} ${invalid.reason}.` };
+  if (invalid) {
+    const problem = `${subject} ${invalid.reason}.`;
+    const current = listed.filter((id) => !unmatched.includes(id) && whyInvalid(forMember(given, id), date) === undefined);
+    if (current.length === 0) return { status: invalid.status, problem };
+    return { status: 'applied', problem: `${problem} It still counts for ${current.length} of its ${listed.length} hotspots.` };
+  }
   if (seesAll && unmatched.length > 0)
     return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.join(', ')}.` };
   return { status: 'applied', ...missingPlace(given, subject) };

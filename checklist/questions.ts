@@ -10,6 +10,7 @@ import type { Reviewed } from './reviewed.ts';
 
 const MAX_QUESTIONS = 10;
 const MAX_OF_A_KIND = 2;
+const MAX_NAMED_PLACES = 4;
 
 /** The most harmful open hotspots, then general questions on the items that nobody has answered. */
 export function questions(
@@ -18,9 +19,7 @@ export function questions(
   reviewed: Reviewed,
 ): readonly Question[] {
   const specific = hotspotQuestions(openHotspots);
-  const isAsked = ({ item, at }: Question): boolean =>
-    reviewed.hotspots.some(({ items, location }) => items.includes(item) && location.path === at.path && location.start.line === at.line);
-  return [...specific, ...generalQuestions(unanswered, reviewed).filter((question) => !isAsked(question))].slice(0, MAX_QUESTIONS);
+  return [...specific, ...generalQuestions(unanswered, reviewed)].slice(0, MAX_QUESTIONS);
 }
 
 /** One for each group of like hotspots. */
@@ -32,12 +31,23 @@ function hotspotQuestions(open: readonly ReviewedHotspot[]): readonly Question[]
     if (item === undefined) return [];
     return {
       item,
-      question,
+      question: hotspots.every((one) => one.question === question) ? question : `${question} ${alsoAskedAt(hotspots.slice(1))}`,
       at: placeOf(location),
       ...(service !== undefined && { service }),
       hotspots: hotspots.map(({ fingerprint }) => fingerprint),
     };
   });
+}
+
+function alsoAskedAt(others: readonly ReviewedHotspot[]): string {
+  const named = others.slice(0, MAX_NAMED_PLACES).map(({ location }) => `${location.path}:${location.start.line}`);
+  const more = others.length - named.length;
+  return `And at ${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}?`;
+}
+
+/** A hotspot there asks about the item already, or did until it was answered. */
+function hasHotspot({ hotspots }: Reviewed, item: string, at: Line): boolean {
+  return hotspots.some(({ items, location }) => items.includes(item) && location.path === at.path && location.start.line === at.line);
 }
 
 /** The first of every kind comes before the second of any. Settled items raise none. */
@@ -47,7 +57,7 @@ function generalQuestions(items: readonly ItemReview[], reviewed: Reviewed): rea
   );
   const kinds = [afterPayment, duplicates, fallbacks, locks, schedules, oneSidedTopics, unknownPeers, busiestRoutes, undeployed].map(
     (find) => {
-      const asked = find(reviewed).filter(({ item }) => open.has(item));
+      const asked = find(reviewed).filter(({ item, at }) => open.has(item) && !hasHotspot(reviewed, item, at));
       return asked.filter((one, index) => asked.findIndex((other) => other.question === one.question) === index).slice(0, MAX_OF_A_KIND);
     },
   );
@@ -82,6 +92,8 @@ function duplicates(reviewed: Reviewed): readonly Question[] {
       const writes = [...(entry?.reaches ?? [])].filter(({ role, effect }) => role === 'call' && effect === 'write');
       const write = writes.find(({ payment }) => payment) ?? writes[0];
       if (write === undefined || redelivery === 'none') return [];
+      // The hotspot is at the consumer, and this question is at its write.
+      if (entry && hasHotspot(reviewed, '3.8', placeOf(entry.location))) return [];
       const peer = peerLabel(reviewed.system.dependencies.find((one) => one.service === service && one.calls.includes(write))?.peer);
       const repeated = `its ${write.kind === 'async' ? 'message' : 'write'} to ${peer ?? 'another system'}`;
       const received = `a message${topic ? ` from ${topic}` : ''}`;

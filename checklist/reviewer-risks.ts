@@ -31,9 +31,16 @@ export function reviewerRisks({ risks = [], items, hotspots = [] }: AnswersFile,
 }
 
 /** A risk fails its item at each of its places in the reviewed code, or else at its entry. */
-export function riskEvidence({ id, what, by, severity, stale, at, also, entry }: UnrankedRisk, reviewed: Reviewed): readonly Evidence[] {
+export function riskEvidence(
+  { id, origin, what, by, severity, stale, at, also, entry }: UnrankedRisk,
+  reviewed: Reviewed,
+): readonly Evidence[] {
   const note = `${stale ? 'Recheck. ' : ''}Recorded by ${by ?? 'a reviewer'}: ${what}`;
-  const places = [at, ...also].filter(({ path }) => reviewed.includesPath(path));
+  // The unchanged members of a stale group are evidence already.
+  const confirmed = origin === 'hotspot' ? reviewed.hotspots.filter(({ status }) => status === 'confirmed') : [];
+  const isCounted = ({ path, line }: Place): boolean =>
+    confirmed.some(({ location }) => location.path === path && location.start.line === line);
+  const places = [at, ...also].filter((place) => reviewed.includesPath(place.path) && !isCounted(place));
   return (places.length > 0 ? places : [entry]).map((place) => {
     const services = reviewed.servicesOf(place);
     return { ...place, verdict: 'breaks', severity, note, reviewerRisk: id, ...(services.length > 0 && { services }) };

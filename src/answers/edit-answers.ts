@@ -30,8 +30,8 @@ export function editAnswers(name: string, text: string, edits: readonly EntryEdi
       const place = change.previous ? `${name}:${change.previous.line}` : name;
       throw new InputError(`${place}: cannot ${edit.action === 'remove' ? 'remove' : 'record'} '${edit.id}': ${reason}`);
     };
-    refuse(whyRefused(file, edit, change));
-    apply(editor, edit, change);
+    refuse(whyRefused(file, change));
+    apply(editor, change);
     const result = parseAnswers(name, editor.text);
     refuse(result.problems[0]?.message ?? unintendedEffect(file, result.file, change));
     file = result.file;
@@ -47,35 +47,26 @@ function openEditor(text: string): YamlEditor {
   return new YamlEditor([...comments, FILE_START, ''].join('\n').replaceAll('\n', lineEndingOf(text)));
 }
 
-function resolve(file: AnswersFile, { action, section, id: givenId, values: given = {} }: EntryEdit): Change {
-  const previous = storedEntries(file).find((entry) => entry.section === section && entry.covers.includes(givenId));
+function resolve(file: AnswersFile, { action, section, id, values = {} }: EntryEdit): Change {
+  const previous = storedEntries(file).find((entry) => entry.section === section && entry.covers.includes(id));
   if (action === 'remove') {
-    return { section, id: givenId, covers: previous?.id === givenId ? previous.covers : [givenId], previous, values: undefined };
+    return { section, id, covers: previous?.id === id ? previous.covers : [id], previous, values: undefined };
   }
-  const base = action === 'set' ? undefined : previous;
-  const id = base?.id ?? givenId;
-  const values = { ...base?.values, ...given, ...(action === 'confirm' && { proposed: false }) };
   return { section, id, covers: [...new Set([id, ...(values.also ?? [])])], previous, values };
 }
 
-function whyRefused(
-  file: AnswersFile,
-  { action, values: given = {} }: EntryEdit,
-  { section, covers, previous, values }: Change,
-): string | undefined {
-  if (previous === undefined && (action === 'remove' || action === 'confirm')) return `\`${section}\` has no such entry`;
-  if (values === undefined) return undefined;
+function whyRefused(file: AnswersFile, { section, covers, previous, values }: Change): string | undefined {
+  if (values === undefined) return previous ? undefined : `\`${section}\` has no such entry`;
   const keys: readonly string[] = ENTRY_KEYS[section];
-  const unknown = Object.keys(given).find((key) => !keys.includes(key));
+  const unknown = Object.keys(values).find((key) => !keys.includes(key));
   if (unknown !== undefined) return `an entry of \`${section}\` has no key \`${unknown}\``;
   const replaced = storedEntries(file).filter((entry) => entry.section === section && entry.covers.some((id) => covers.includes(id)));
   if (values.proposed && replaced.some((entry) => !entry.values.proposed)) return 'a draft cannot replace a confirmed entry';
-  const isNew = action === 'set' || previous === undefined;
-  const inherited = (['by', 'on'] as const).find((key) => isNew && file[key] !== undefined && !values[key]?.trim());
+  const inherited = (['by', 'on'] as const).find((key) => file[key] !== undefined && !values[key]?.trim());
   return inherited && `it needs its own \`${inherited}\`, or it would take that of the file`;
 }
 
-function apply(editor: YamlEditor, edit: EntryEdit, change: Change): void {
+function apply(editor: YamlEditor, change: Change): void {
   const { section, id, covers, values } = change;
   if (section === 'hotspots') releaseHotspots(editor, covers, values && id);
   const path = entryPath(editor.source, change);
@@ -85,7 +76,7 @@ function apply(editor: YamlEditor, edit: EntryEdit, change: Change): void {
   }
   const content = contentOf(section, id, values);
   if (editor.source.members(path).length === 0) editor.set(path, content);
-  else updateKeys(editor, path, content, keysToWrite(editor.source, path, edit, change));
+  else updateKeys(editor, path, content, keysToWrite(editor.source, path, change));
 }
 
 /** Where the entry is, or where it will be added. */
@@ -97,7 +88,7 @@ function entryPath(source: YamlSource, { section, id, previous }: Change): Path 
 }
 
 /** Keys that keep their value keep their spelling too. */
-function keysToWrite(source: YamlSource, path: Path, edit: EntryEdit, { section, id, previous, values = {} }: Change): readonly string[] {
+function keysToWrite(source: YamlSource, path: Path, { section, id, previous, values = {} }: Change): readonly string[] {
   const inheritsKeys = source.member([...path, '<<']) !== undefined;
   if (inheritsKeys || previous?.id !== id) return [...ENTRY_KEYS[section], '<<'];
   const before = contentOf(section, id, previous.values);
@@ -106,7 +97,7 @@ function keysToWrite(source: YamlSource, path: Path, edit: EntryEdit, { section,
     const isBlank = source.isBlank(source.pathOf(path, key));
     if (key === 'id') return isBlank && riskIdOf(values.title ?? '') !== id;
     // A given `by` or `on` is written even if it equals the file's default, which can change later.
-    return !isDeepStrictEqual(before[key], after[key]) || (isBlank && edit.values?.[key] !== undefined);
+    return !isDeepStrictEqual(before[key], after[key]) || (isBlank && values[key] !== undefined);
   });
 }
 

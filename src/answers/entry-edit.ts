@@ -10,11 +10,9 @@ export interface EntryEdit {
   /**
    * - `set` adds the entry or replaces all of its keys. It must give `by` and `on` if the file has defaults for them.
    *   Its hotspots leave the groups that they were in.
-   * - `merge` adds the entry or replaces the given keys.
-   * - `confirm` replaces the given keys of an existing entry, and drops `proposed`.
    * - `remove` deletes an existing entry, or takes a hotspot out of the `also` of one.
    */
-  readonly action: 'set' | 'merge' | 'confirm' | 'remove';
+  readonly action: 'set' | 'remove';
   readonly section: Section;
   /** An item, a fingerprint or the id of a risk. */
   readonly id: string;

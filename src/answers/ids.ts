@@ -16,3 +16,25 @@ export function riskIdOf(title: string): string {
     .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu);
   return words?.join('-') ?? 'risk';
 }
+
+const ID_WORDS = 5;
+const ARTICLES = new Set(['a', 'an', 'the']);
+
+interface TitledRisk {
+  readonly id: string;
+  readonly title?: string | undefined;
+}
+
+/** The id of the risk with this title, or else an unused one from its first words: `sync-cursor-skips-rows-2`. */
+export function idForTitle(title: string, risks: readonly TitledRisk[]): string {
+  const slug = riskIdOf(title);
+  const existing = risks.find((risk) => riskIdOf(risk.title ?? '') === slug);
+  if (existing) return existing.id;
+  const words = slug.split('-');
+  const kept = words.length > ID_WORDS ? words.filter((word) => !ARTICLES.has(word)) : words;
+  const stem = kept.slice(0, ID_WORDS).join('-') || slug;
+  const taken = new Set(risks.map(({ id }) => id));
+  let id = stem;
+  for (let suffix = 2; taken.has(id); suffix++) id = `${stem}-${suffix}`;
+  return id;
+}

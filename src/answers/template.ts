@@ -43,12 +43,12 @@ function unansweredGroups(review: Review): readonly HotspotGroup[] {
   return groupHotspots(openHotspotsOf(review).filter(({ fingerprint }) => !answered.has(fingerprint)));
 }
 
-/** The places are in the order of the fingerprints. */
+/** The comments are in the order of the fingerprints. */
 function groupEntry({ hotspots }: HotspotGroup): readonly string[] {
   const [first, ...others] = hotspots;
-  const places = hotspots.map(({ location }) => `${location.path}:${location.start.line}`).join(', ');
+  const members = hotspots.map(({ question, location }) => `  ${comment(`${question} (${location.path}:${location.start.line})`)}`);
   const also = others.map(({ fingerprint }) => `"${fingerprint}"`).join(', ');
-  return [`  ${comment(`${first.question} (${places})`)}`, `  "${first.fingerprint}":`, ...(also ? [`    also: [${also}]`] : [])];
+  return [...members, `  "${first.fingerprint}":`, ...(also ? [`    also: [${also}]`] : [])];
 }
 
 /** Names from the repository must not be able to end the comment. */

@@ -1,7 +1,8 @@
-import type { AnswersFile, FileEntry, HotspotAnswer, TriageEntry } from '../../checklist/index.ts';
+import type { AnswersFile, Citation, FileEntry, HotspotAnswer, ResolvedCitation, TriageEntry } from '../../checklist/index.ts';
 import type { Citations } from './citations.ts';
+import { parseDigest } from './digest.ts';
 import { followIds } from './follow-ids.ts';
-import type { Subject } from './subject.ts';
+import { subjectIdOf, type Subject } from './subject.ts';
 
 interface Subjects {
   readonly hotspots?: readonly Subject[] | undefined;
@@ -15,7 +16,7 @@ export function resolveAnswers(file: AnswersFile, citations: Citations, { hotspo
   return {
     ...file,
     items: file.items.map(resolved),
-    ...(file.hotspots && { hotspots: followHotspots(file.hotspots, hotspots, citations).map(resolved) }),
+    ...(file.hotspots && { hotspots: followHotspots(file.hotspots, hotspots, citations) }),
     ...(file.risks && { risks: file.risks.map(resolved) }),
     ...(file.triage && { triage: followFindings(file.triage, findings, citations).map(resolved) }),
   };
@@ -26,12 +27,23 @@ function followHotspots(answers: readonly HotspotAnswer[], hotspots: readonly Su
   const recorded = answers.flatMap((answer) => idsOf(answer).map((id) => ({ id, places: answer.places })));
   const moves = followIds(recorded, hotspots, citations);
   const today = (id: string): string => moves.get(id) ?? id;
+  const resolve = (place: Citation, answer: HotspotAnswer): ResolvedCitation => {
+    const member = answer.also && citedMember(place, idsOf(answer));
+    return { ...citations.resolve(place), ...(member && { hotspot: today(member) }) };
+  };
   return answers.map((answer) => ({
     ...answer,
+    ...(answer.places && { citations: answer.places.map((place) => resolve(place, answer)) }),
     fingerprint: today(answer.fingerprint),
     ...(answer.also && { also: answer.also.map(today) }),
     ...recordedIdsOf(idsOf(answer), moves),
   }));
+}
+
+/** The recorded fingerprint for which the place was cited. Undefined for a place that the reviewer added. */
+function citedMember({ digest = '' }: Citation, members: readonly string[]): string | undefined {
+  const subjectId = parseDigest(digest)?.subjectId;
+  return members.find((id) => subjectIdOf(id) === subjectId);
 }
 
 function followFindings(entries: readonly TriageEntry[], findings: readonly Subject[], citations: Citations): readonly TriageEntry[] {

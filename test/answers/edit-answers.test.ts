@@ -14,8 +14,6 @@ const action =
   (name: EntryEdit['action']) =>
   (section: Section, id: string, values: EntryValues = {}): EntryEdit => ({ action: name, section, id, values });
 const set = action('set');
-const merge = action('merge');
-const confirm = action('confirm');
 const remove = action('remove');
 const NO = set('answers', '3.10', { answer: 'no', why: 'New' });
 
@@ -32,18 +30,18 @@ describe('editing an answers file', () => {
     ['follows flow style', 'answers:\n  4.6: {answer: N}\n', NO, 'answers:\n  4.6: {answer: N}\n  "3.10": { answer: no, why: New }\n'],
     ['keeps spelling', 'Answers:\n  3.10:\n    Answer:  N\n    WHY: see #412\n', NO, 'Answers:\n  3.10:\n    Answer:  N\n    WHY: New\n'],
     ['keeps mixed line endings', 'answers:\r\n  3.10: no\n  4.6: no\r\n', remove('answers', '3.10'), 'answers:\r\n  4.6: no\r\n'],
-    ['confirms', 'triage:\n  X: { owner: a, proposed: y }\n', confirm('triage', 'X'), 'triage:\n  X: { owner: a }\n'],
+    ['drops a key', 'triage:\n  X: { owner: a, proposed: y }\n', set('triage', 'X', { owner: 'a' }), 'triage:\n  X: { owner: a }\n'],
     [
       'keeps the id of a renamed risk',
       'risks:\n-\n- { title: Old, item: 1.1, severity: low }\n',
-      merge('risks', 'old', { title: 'New' }),
+      set('risks', 'old', { title: 'New', item: '1.1', severity: 'low' }),
       'risks:\n-\n- { title: New, item: 1.1, severity: low, id: old }\n',
     ],
     [
-      'leaves defaults inherited',
+      'writes an author that equals the default',
       'by: a\ntriage:\n  x: { owner: b }\n',
-      merge('triage', 'x', { owner: 'c' }),
-      'by: a\ntriage:\n  x: { owner: c }\n',
+      set('triage', 'x', { owner: 'c', by: 'a' }),
+      'by: a\ntriage:\n  x: { owner: c, by: a }\n',
     ],
     [
       'splits a group',
@@ -67,8 +65,8 @@ describe('editing an answers file', () => {
     ['on: 2020-01-01', NO, /its own `on`/],
     ['by: somebody else', NO, /its own `by`/],
     [`hotspots:\n  ${A}: no`, set('hotspots', B, { answer: 'yes', also: [A], proposed: true }), /a draft cannot replace/],
-    ['', confirm('risks', 'x'), /no such entry/],
-    ['', merge('answers', '4.6', { owner: 'a' }), /has no answer/],
+    ['', remove('risks', 'x'), /no such entry/],
+    ['', set('answers', '4.6', { owner: 'a' }), /has no answer/],
     ['', set('triage', 'x', { why: 'a' }), /no key `why`/],
     ['', set('triage', 'x', { due: 'soon' }), /not a date/],
   ])('refuses an edit of %j', (text, edit, message) => {
@@ -140,7 +138,7 @@ describe('any edits of any layout', () => {
     ...[A, B, C].flatMap((id) => [[], [A], [B, C]].map((also) => set('hotspots', id, { answer: 'no', also }))),
     ...['x', 'y'].flatMap((id) => [set('risks', id, RISK), set('triage', id, { due: '2027-01-01' })]),
   );
-  const steps = fc.array(fc.tuple(targets, fc.constantFrom('set', 'merge', 'confirm', 'remove'), text, fc.boolean()), { maxLength: 6 });
+  const steps = fc.array(fc.tuple(targets, fc.constantFrom('set', 'remove'), text, fc.boolean()), { maxLength: 6 });
 
   function authors(source: string): Map<string, string | undefined> {
     const { items, hotspots = [], risks = [], triage = [] } = parseValidAnswers('f.yml', source);
@@ -159,7 +157,7 @@ describe('any edits of any layout', () => {
         const key = `${section} ${id}`;
         const name = authors(source).has(key) ? wanted : 'set';
         const places = cites ? [{ path: 'a b/[c].ts', line: 1, digest: '1:0' }] : [];
-        const given = { ...(name === 'set' && values), ...(section === 'answers' && { why: by }), by, on: '2026-01-01', places };
+        const given = { ...values, ...(section === 'answers' && { why: by }), by, on: '2026-01-01', places };
         source = edited(source, action(name)(section, id, given));
         expect(authors(source).get(key)).toBe(name === 'remove' ? undefined : by.trim());
       }

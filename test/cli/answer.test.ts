@@ -125,6 +125,15 @@ describe("a reviewer's risk", () => {
     expect(readAnswers(root)?.risks).toEqual([]);
   });
 
+  it('gets a short id that no other risk has', async () => {
+    const root = answerProject();
+    const title = 'The sync cursor skips the last rows of a page';
+    await answer(root, ...riskFlags(title));
+    await answer(root, ...riskFlags(`${title} after a restart`));
+    expect((await fallacies(root, 'answer', ...riskFlags(title))).stderr).toContain('exists');
+    expect(readAnswers(root)?.risks?.map(({ id }) => id)).toEqual(['sync-cursor-skips-last-rows', 'sync-cursor-skips-last-rows-2']);
+  });
+
   it('stays stale when it gets an owner, until it is confirmed', async () => {
     const root = answerProject();
     await answer(root, ...riskFlags(), '--by', 'Ada');

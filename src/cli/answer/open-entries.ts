@@ -7,7 +7,7 @@ import {
   type ResolvedCitation,
   type Review,
 } from '../../../checklist/index.ts';
-import type { EntryValues, Section } from '../../answers/index.ts';
+import { formatPlace, type EntryValues, type Section } from '../../answers/index.ts';
 import { distinctPlaces } from './cited-places.ts';
 import { findHotspot, ITEMS, ownPlaces, printedId } from './subjects.ts';
 
@@ -38,6 +38,12 @@ export function openEntries(review: Review): readonly OpenEntry[] {
     ...hotspotEntries(review, listed),
     ...[...riskEntries(review), ...itemEntries(review)].filter(({ ids }) => !ids.some((id) => listed.has(id))),
   ];
+}
+
+/** The member's place and, for a hotspot, what the title of its group does not say. */
+export function describeMember({ kind, title }: OpenEntry, member: Member): string {
+  const observation = kind === 'hotspot' ? member.title.replace(title, '').trim() : '';
+  return `${formatPlace(member.place)}  ${observation}`.trimEnd();
 }
 
 interface Recorded extends Omit<EntryValues, 'also' | 'citations'> {
@@ -84,7 +90,7 @@ function detailsOf(entry: Recorded): readonly string[] {
 
 function hotspotEntries(review: Review, listed: ReadonlySet<string>): readonly OpenEntry[] {
   const open = openHotspotsOf(review).filter(({ fingerprint }) => !listed.has(printedId(fingerprint)));
-  return groupHotspots(open).map(({ hotspots, stakes }) => {
+  return groupHotspots(open).map(({ hotspots, stakes, question: shared }) => {
     const members = hotspots.map(({ fingerprint, question, location }) => ({
       id: printedId(fingerprint),
       title: question,
@@ -94,7 +100,7 @@ function hotspotEntries(review: Review, listed: ReadonlySet<string>): readonly O
       kind: 'hotspot',
       section: 'hotspots',
       ids: members.map(({ id }) => id),
-      title: hotspots[0].question,
+      title: members.every(({ title }) => title === hotspots[0].question) ? hotspots[0].question : shared,
       details: [`stakes: ${stakes}; item ${hotspots[0].items.join(', ')}`],
       places: members.map(({ place }) => place),
       members,

@@ -1,7 +1,7 @@
 /** The text and JSON that `answer` prints. */
 import { formatPlace } from '../../answers/index.ts';
 import { visible, wrap } from '../../report/index.ts';
-import type { OpenEntry } from './open-entries.ts';
+import { describeMember, type OpenEntry } from './open-entries.ts';
 import type { Outcome } from './recorder.ts';
 
 const HEADINGS: Readonly<Record<OpenEntry['kind'], readonly [title: string, flags: string]>> = {
@@ -23,10 +23,11 @@ export function listAsText(entries: readonly OpenEntry[], width: number | undefi
   return lines.length === 0 ? 'Nothing is open.\n' : lines.map((line) => wrap(visible(line), width, '    ')).join('\n');
 }
 
-function entryLines({ kind, ids, title, details, places, members = [] }: OpenEntry): readonly string[] {
+function entryLines(entry: OpenEntry): readonly string[] {
+  const { kind, ids, title, details, places, members = [] } = entry;
   const ofMembers = new Set(members.map(({ place }) => formatPlace(place)));
   const otherPlaces = places.map(formatPlace).filter((place) => !ofMembers.has(place));
-  const body = [...details, ...members.map(({ id, place }) => `${id}  ${formatPlace(place)}`), firstFew(otherPlaces)];
+  const body = [...details, ...members.map((member) => `${member.id}  ${describeMember(entry, member)}`), firstFew(otherPlaces)];
   return [kind === 'hotspot' ? `  ${title}` : `  ${ids.join(' ')}  ${title}`, ...body.filter(Boolean).map((line) => `    ${line}`), ''];
 }
 
@@ -34,7 +35,7 @@ export function listAsJson(entries: readonly OpenEntry[]): string {
   const open = entries.map((entry) => ({
     ...entry,
     places: entry.places.map(formatPlace),
-    members: entry.members?.map(({ id, place }) => ({ id, place: formatPlace(place) })),
+    members: entry.members?.map(({ id, title, place }) => ({ id, title, place: formatPlace(place) })),
   }));
   return asJson({ open });
 }

@@ -8,7 +8,7 @@ import {
   type Review,
   type ReviewedHotspot,
 } from '../../../checklist/index.ts';
-import { isFingerprint, isItemId, riskIdOf, type Section } from '../../answers/index.ts';
+import { idForTitle, isFingerprint, isItemId, type Section } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import type { Request } from './request.ts';
@@ -43,7 +43,8 @@ export function subjectsOf(request: Request, entries: readonly Entry[], review: 
   const { ids, title, answer } = request;
   if (title !== undefined) {
     if (ids.length > 1) throw new InputError('a risk takes at most one id; put quotes around its title');
-    return [{ section: 'risks', ids: [ids[0] ?? riskIdOf(title)] }];
+    const risks = entries.filter(({ section }) => section === 'risks').map(({ id, values }) => ({ id, title: values.title }));
+    return [{ section: 'risks', ids: [ids[0] ?? idForTitle(title, risks)] }];
   }
   if (ids.length === 0) throw new InputError('name an id from `fallacies answer --list`, or give a new risk its title (--risk)');
   const known = knownSubjects(entries, review);

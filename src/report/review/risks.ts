@@ -44,7 +44,7 @@ export function authorOf({ by }: ReviewerRisk): string {
   return by ?? 'an unnamed reviewer';
 }
 
-/** `Owner: Ada. Due: 2027-01-31.` */
+/** `Owner: checkout team. Due: 2027-01-31.` */
 export function assignmentOf({ owner, due }: Assignment): string {
   return [owner && `Owner: ${asSentence(owner)}`, due && `Due: ${due}.`].filter(Boolean).join(' ');
 }

@@ -1,6 +1,6 @@
 /** The questions that follow a decision. Each value is checked as it is typed, so that a mistake costs no other value. */
 import { severities, type Answer, type Assignment } from '../../../../checklist/index.ts';
-import { riskIdOf } from '../../../answers/index.ts';
+import { idForTitle } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import { citeTyped } from '../cited-places.ts';
 import type { Recorder } from '../recorder.ts';
@@ -63,7 +63,9 @@ export class Forms {
   }
 
   #titleProblem(title: string): string | undefined {
-    return this.#recorder.file().risks?.some(({ id }) => id === riskIdOf(title)) ? 'A risk with this title exists.' : undefined;
+    const { risks = [] } = this.#recorder.file();
+    const wanted = idForTitle(title, risks);
+    return risks.some(({ id }) => id === wanted) ? 'A risk with this title exists.' : undefined;
   }
 
   #dateProblem(text: string): string | undefined {

@@ -1,6 +1,6 @@
 /** The interactive session. It keeps no state of its own: each decision is saved at once, and the next run starts from the file. */
 import type { Answer } from '../../../../checklist/index.ts';
-import { riskIdOf } from '../../../answers/index.ts';
+import { idForTitle } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import type { Terminal } from '../../io.ts';
 import { openEntries, type OpenEntry } from '../open-entries.ts';
@@ -133,7 +133,7 @@ class Walkthrough {
   async #addRisk(): Promise<void> {
     const risk = await this.#forms.risk();
     if (!(await this.#save([], risk))) return;
-    const ids = [riskIdOf(risk.title)];
+    const ids = [idForTitle(risk.title, this.#recorder.file().risks ?? [])];
     await this.#save(ids, await this.#forms.fix());
     await this.#save(ids, await this.#forms.assignment({ optional: true }));
   }

@@ -4,7 +4,7 @@ import { formatPlace } from '../../../answers/index.ts';
 import { redactedLines } from '../../../report/index.ts';
 import { sourceReader } from '../../check/source-reader.ts';
 import { isLost, type CodeBase } from '../cited-places.ts';
-import type { OpenEntry } from '../open-entries.ts';
+import { describeMember, type OpenEntry } from '../open-entries.ts';
 import type { Dialog } from './dialog.ts';
 
 const LABELS: Readonly<Record<OpenEntry['kind'], string>> = {
@@ -21,14 +21,19 @@ const CONTEXT = { first: 3, more: 15 };
 const LISTED_PLACES = 5;
 
 export function showEntry(entry: OpenEntry, progress: string, dialog: Dialog, code: CodeBase): void {
-  const { kind, ids, title, details, places } = entry;
+  const { kind, ids, title, details, places, members = [] } = entry;
   const name = ids.length > 1 ? `group of ${ids.length}` : ids.join('');
   dialog.say('step', [`${LABELS[kind]} ${name} (${progress})`, title, ...details]);
   const [first, ...others] = places;
   if (first) showCode(first, CONTEXT.first, dialog, code);
+  const isGroup = kind === 'hotspot' && members.length > 1;
+  dialog.say('message', isGroup ? members.map((member) => describeMember(entry, member)) : otherPlaces(others));
+}
+
+function otherPlaces(others: readonly Citation[]): readonly string[] {
   const unlisted = others.length - LISTED_PLACES;
   const listed = others.slice(0, LISTED_PLACES).map((place) => `also ${formatPlace(place)}`);
-  dialog.say('message', unlisted > 0 ? [...listed, `and ${unlisted} more`] : listed);
+  return unlisted > 0 ? [...listed, `and ${unlisted} more`] : listed;
 }
 
 export function showMoreCode({ places }: OpenEntry, dialog: Dialog, code: CodeBase): void {
