@@ -70,12 +70,18 @@ function citeOwnCode({ section, ids }: Subject, { review, citations }: ReviewedC
   if (section === 'answers' || section === 'risks' || review === undefined) return [];
   return ids.flatMap((id) => {
     const places = ownPlaces(section, id, review);
-    if (places.length === 0) throw new InputError(`the analysis no longer reports ${printedId(id)}; its entry can only be removed`);
+    if (places.length === 0 && !reportsRisk(review, id))
+      throw new InputError(`the analysis no longer reports ${printedId(id)}; its entry can only be removed`);
     const reported = section === 'hotspots' ? findHotspot(id, review) : review.findings.find(({ fingerprint }) => fingerprint === id);
     // A risk about something absent, such as decision records, points at a directory, which has no digest.
     const hasCode = (place: Citation): boolean => citations.resolve(place).status !== 'missing';
     return places.some(hasCode) ? places.map((place) => (hasCode(place) ? citations.cite(place, reported) : place)) : [];
   });
+}
+
+/** A risk of the whole repository is reported without a place. */
+function reportsRisk({ guidelines }: Review, id: string): boolean {
+  return guidelines.some(({ items }) => items.some(({ evidence }) => evidence.some(({ risk }) => risk === id)));
 }
 
 function contains(range: Citation, place: Citation): boolean {
