@@ -5,14 +5,16 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export type DaemonName =
-  'redis' | 'postgres' | 'etcd' | 'zookeeper' | 'mysql' | 'memcached' | 'nats' | 'mosquitto' | 'mongodb' | 'rabbitmq';
+  'redis' | 'postgres' | 'etcd' | 'consul' | 'zookeeper' | 'mysql' | 'memcached' | 'nats' | 'mosquitto' | 'mongodb' | 'rabbitmq';
 
 /** How one real server is started on loopback. */
 export interface DaemonKind {
   /** Programs it is made of; the first that is found stands for the server being installed. */
   readonly program: string;
-  /** Debian package that has it. */
-  readonly debian: string;
+  /** Debian package that has it. Without one, conda-forge has it under the program's name. */
+  readonly debian?: string;
+  /** A file that must exist too, where the program is only a runtime. */
+  readonly requires?: string;
   /** Prepares the empty folder, and gives the command. */
   readonly command: (place: DaemonPlace) => Promise<DaemonCommand> | DaemonCommand;
   /** It listens before it can serve. */

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { freePort } from '../servers/listen.ts';
+import { consul } from './consul.ts';
 import { findProgram, launch, type DaemonKind, type DaemonName } from './daemon.ts';
 import { etcd } from './etcd.ts';
 import { mariadb } from './mariadb.ts';
@@ -16,6 +17,7 @@ const KINDS: Readonly<Record<DaemonName, DaemonKind>> = {
   redis,
   postgres,
   etcd,
+  consul,
   zookeeper,
   mysql: mariadb,
   memcached,
@@ -34,8 +36,10 @@ export interface Daemon {
 
 /** Why the server cannot be had on this machine; undefined when it can. */
 export function missing(server: DaemonName | DaemonKind): string | undefined {
-  const { program, debian } = kindOf(server);
-  return findProgram(program) === undefined ? `${program} is not installed (Debian: ${debian})` : undefined;
+  const { program, debian, requires } = kindOf(server);
+  const source = debian === undefined ? `conda-forge: ${program}` : `Debian: ${debian}`;
+  if (findProgram(program) === undefined) return `${program} is not installed (${source})`;
+  return requires === undefined || existsSync(requires) ? undefined : `${requires} is not installed (${source})`;
 }
 
 /** Starts a real server on a free port of 127.0.0.1, with a folder of its own that goes with it. */

@@ -18,9 +18,11 @@ const JARS = [
   'metrics-core',
 ];
 
-export const zookeeper: DaemonKind = {
+/** With a tick of 200 ms, the server grants sessions of at most 4 s unless `settings` say otherwise. */
+export const zookeeperWith = (settings: readonly string[]): DaemonKind => ({
   program: 'java',
   debian: 'zookeeper, default-jre-headless',
+  requires: '/usr/share/java/zookeeper.jar',
   command: ({ program, port, folder }) => {
     const config = path.join(folder, 'zoo.cfg');
     const lines = [
@@ -30,9 +32,12 @@ export const zookeeper: DaemonKind = {
       'clientPortAddress=127.0.0.1',
       'admin.enableServer=false',
       'minSessionTimeout=400',
+      ...settings,
     ];
     writeFileSync(config, `${lines.join('\n')}\n`);
     const classPath = JARS.map((jar) => `/usr/share/java/${jar}.jar`).join(':');
     return { program, args: ['-cp', classPath, 'org.apache.zookeeper.server.ZooKeeperServerMain', config] };
   },
-};
+});
+
+export const zookeeper = zookeeperWith([]);

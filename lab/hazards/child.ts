@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { portOf } from '../servers/listen.ts';
 
 export type Command =
-  | { readonly kind: 'call' | 'attempt'; readonly name: string; readonly args: readonly unknown[] }
+  | { readonly kind: 'call' | 'attempt' | 'begin' | 'call-and-stall'; readonly name: string; readonly args: readonly unknown[] }
   | { readonly kind: 'skew-clock'; readonly ms: number }
   | { readonly kind: 'stall-on-response'; readonly containing: string }
   | { readonly kind: 'listen' | 'tick' };
@@ -32,6 +32,16 @@ function run(command: Command): unknown {
       return (example[command.name] as (...args: readonly unknown[]) => unknown)(...command.args);
     case 'attempt':
       return Promise.allSettled([run({ ...command, kind: 'call' })]).then(([{ status }]) => status === 'fulfilled');
+    case 'begin':
+      // For a function that runs until it fails.
+      void run({ ...command, kind: 'attempt' });
+      return undefined;
+    case 'call-and-stall': {
+      // Stops at the function's first `await`, until `SIGCONT`.
+      const result = run({ ...command, kind: 'call' });
+      process.kill(process.pid, 'SIGSTOP');
+      return result;
+    }
     case 'stall-on-response':
       stallOnResponse(command.containing);
       return undefined;

@@ -6,6 +6,9 @@ import { folderOf, installInto } from '../harness/install.ts';
 export const VARIANTS = ['flagged', 'advised'] as const;
 export type Variant = (typeof VARIANTS)[number];
 
+/** The labs that run flagged and advised files. Each has a folder of this name in `lab/` and in `fixtures/`. */
+export type Lab = 'hazards' | 'coordination';
+
 export const PINNED = {
   axios: '1.21.1',
   express: '5.3.0',
@@ -27,6 +30,6 @@ export async function installExamples(): Promise<void> {
 }
 
 /** The source text of an example. */
-export function readExample(name: string, variant: Variant): string {
-  return readFileSync(path.join(EXAMPLES, name, `${variant}.ts`), 'utf8');
+export function readExample(name: string, variant: Variant, lab: Lab = 'hazards'): string {
+  return readFileSync(new URL(`../../fixtures/${lab}/${name}/${variant}.ts`, import.meta.url), 'utf8');
 }

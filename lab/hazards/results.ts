@@ -1,11 +1,11 @@
 /** The committed timelines. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { readExample, type Variant } from './examples.ts';
+import { readExample, type Lab, type Variant } from './examples.ts';
 
 export interface Step {
   readonly event: string;
-  /** What PostgreSQL held after the event. */
+  /** The observed value after the event. */
   readonly value: string;
 }
 
@@ -17,21 +17,23 @@ export interface Run {
 
 export type HazardResult = Readonly<Record<Variant, Run>>;
 
-const fileOf = (name: string): URL => new URL(`results/${name}.json`, import.meta.url);
+const fileOf = (name: string, lab: Lab): URL => new URL(`../${lab}/results/${name}.json`, import.meta.url);
 
 /** The digest of an example as it is now. */
-export function digestOf(name: string, variant: Variant): string {
-  return createHash('sha256').update(readExample(name, variant)).digest('hex');
+export function digestOf(name: string, variant: Variant, lab: Lab = 'hazards'): string {
+  return createHash('sha256')
+    .update(readExample(name, variant, lab))
+    .digest('hex');
 }
 
 /** The stored result of a scenario, if it has one. */
-export function readHazardResult(name: string): HazardResult | undefined {
-  return existsSync(fileOf(name)) ? (JSON.parse(readFileSync(fileOf(name), 'utf8')) as HazardResult) : undefined;
+export function readHazardResult(name: string, lab: Lab = 'hazards'): HazardResult | undefined {
+  return existsSync(fileOf(name, lab)) ? (JSON.parse(readFileSync(fileOf(name, lab), 'utf8')) as HazardResult) : undefined;
 }
 
 /** Replaces the stored result. */
-export function writeHazardResult(name: string, result: HazardResult): void {
-  writeFileSync(fileOf(name), `${JSON.stringify(result, null, 2)}\n`);
+export function writeHazardResult(name: string, result: HazardResult, lab: Lab = 'hazards'): void {
+  writeFileSync(fileOf(name, lab), `${JSON.stringify(result, null, 2)}\n`);
 }
 
 /** Whether the flagged file damaged the data and the advised file did not. */

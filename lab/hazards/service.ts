@@ -10,9 +10,12 @@ export interface Ports {
   readonly redis: number;
 }
 
-export interface Service {
+export interface Service extends ExampleProcess {
   /** Between this process and PostgreSQL. */
   readonly database: BarrierProxy;
+}
+
+export interface ExampleProcess {
   /** One command at a time. */
   readonly send: (command: Command) => Promise<unknown>;
   /** Calls a function that the example exports. */
@@ -25,7 +28,7 @@ export interface Service {
 
 const RUNNER = path.resolve(import.meta.dirname, '../../bench/run.mjs');
 
-/** Resolves when the process has loaded the file. It inherits no environment, so it has no proxy settings or credentials. */
+/** Starts a process that uses Redis, and PostgreSQL behind a proxy. */
 export async function startService(file: string, ports: Ports, environment: NodeJS.ProcessEnv): Promise<Service> {
   const database = await startProxy(ports.postgres);
   const env = {
@@ -33,11 +36,20 @@ export async function startService(file: string, ports: Ports, environment: Node
     REDIS_URL: `redis://127.0.0.1:${ports.redis}`,
     ...environment,
   };
+  const started = await startProcess(file, env);
+  const close = (): void => {
+    started.close();
+    database.close();
+  };
+  return { ...started, database, close };
+}
+
+/** Resolves when the process has loaded the file. It inherits no environment, so it has no proxy settings or credentials. */
+export async function startProcess(file: string, env: NodeJS.ProcessEnv): Promise<ExampleProcess> {
   const child = fork(RUNNER, [path.join(import.meta.dirname, 'child.ts'), file], { env });
   const close = (): void => {
     process.off('exit', close);
     child.kill('SIGKILL');
-    database.close();
   };
   process.prependListener('exit', close);
   const exited = once(child, 'exit').then(() => Promise.reject(new Error(`the process of ${file} exited`)));
@@ -45,13 +57,12 @@ export async function startService(file: string, ports: Ports, environment: Node
     const [{ value }] = (await Promise.race([once(child, 'message'), exited])) as [{ value: unknown }];
     return value;
   };
-  const send: Service['send'] = (command) => {
+  const send: ExampleProcess['send'] = (command) => {
     child.send(command);
     return reply();
   };
   await reply();
   return {
-    database,
     send,
     close,
     call: (name, ...args) => send({ kind: 'call', name, args }),
