@@ -10,10 +10,11 @@ import { ofOwnModule } from './assigned-members.ts';
 import { keptByName, keptIn, oneOfWritten } from './collections.ts';
 import { ask, recall } from './evaluation-cache.ts';
 import { frameOf } from './frames.ts';
-import { globalValue, importedValue, moduleValue } from './modules.ts';
+import { globalValue, importedValue, moduleValue, requiredValue } from './modules.ts';
 import { binaryOf, choiceOf, templateOf, unaryOf, truthAssumingDefaults, withDefault } from './operators.ts';
 import { parameterValue, restElement } from './parameters.ts';
 import { thisValue } from './parent.ts';
+import { passedClient } from './passed-clients.ts';
 import type { Program } from './program.ts';
 import { property } from './property.ts';
 import { evaluateCall } from './result.ts';
@@ -41,9 +42,10 @@ function answer(program: Program, ref: Ref): Abstract {
   const value = ref.unit.facts.values[ref.id];
   if (value === undefined) return unknown('no such value');
   // A value is no higher than the number of those before it.
-  return ref.id > limits.values.expressionHeight && (ref.unit.heights[ref.id] ?? 0) > limits.values.expressionHeight
-    ? unknown('nested too deeply')
-    : compute(program, ref, value);
+  if (ref.id > limits.values.expressionHeight && (ref.unit.heights[ref.id] ?? 0) > limits.values.expressionHeight)
+    return unknown('nested too deeply');
+  const computed = compute(program, ref, value);
+  return computed.is === 'parameter' ? (passedClient(program, ref, computed) ?? computed) : computed;
 }
 
 function compute(program: Program, ref: Ref, value: Value): Abstract {
@@ -84,7 +86,7 @@ function named(program: Program, ref: Ref, value: Value): Abstract | undefined {
     case 'import':
       return importedValue(program, ref.unit, value.specifier, value.name);
     case 'module':
-      return moduleValue(program, ref.unit, value.specifier);
+      return requiredValue(program, ref.unit, value);
     case 'global':
       return storeInGlobal(program, ref.unit, value.name) ?? withAssignedGlobal(program, ref.unit, globalValue(program, value.name));
     case 'this':
@@ -165,7 +167,11 @@ function member(program: Program, ref: Ref, value: Extract<Value, { kind: 'membe
   const handed =
     typeof value.property === 'string' ? restElement(program, ref, ref.unit.facts.values[value.object], value.property) : undefined;
   if (handed !== undefined) return handed;
-  const object = evaluate(program, { unit: ref.unit, id: value.object, frame: ref.frame });
+  const written = ref.unit.facts.values[value.object];
+  const isDefaultExport = written?.kind === 'module' && value.property === 'default';
+  const object = isDefaultExport
+    ? moduleValue(program, ref.unit, written.specifier)
+    : evaluate(program, { unit: ref.unit, id: value.object, frame: ref.frame });
   if (typeof value.property === 'string') return byName(program, ref, object, value.object, value.property);
   const key = evaluate(program, { ...ref, id: value.property });
   if (key.is === 'constant') return valueUnder(program, object, String(key.value));

@@ -1,9 +1,9 @@
 /** Resolves imports and exports across files and packages. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { ExportFacts } from '../../extract/file-facts.ts';
+import type { ExportFacts, Value } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
-import { choose, unknown, type Abstract, type LibraryValue } from './abstract.ts';
+import { choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
 import { memberOf } from './catalog-index.ts';
 import { underAlias } from './installed-name.ts';
 import type { Program } from './program.ts';
@@ -48,6 +48,22 @@ export function moduleValue(program: Program, unit: FileUnit, specifier: string)
 }
 
 // ------------------------------------------------------------------------------------------------ project modules
+
+/** After `module.exports = client`, `require` gives that client or function, as a default import would. */
+export function requiredValue(program: Program, unit: FileUnit, { specifier, span }: Extract<Value, { kind: 'module' }>): Abstract {
+  const module = moduleValue(program, unit, specifier);
+  if (module.is !== 'namespace') return module;
+  // Only the namespace has the members that `module.exports.extra = …` or the settings add.
+  const exports = program.unit(module.path)?.facts.exports ?? [];
+  if (exports.some(({ kind }) => kind !== 'module') || ownLibraries(program, module.path, module.path).length > 0) return module;
+  if (unit.facts.imports.some((one) => one.kind === 'dynamic' && one.span[0] === span[0])) return module;
+  const whole = namespaceItself(program, module.path);
+  return whole !== undefined && possibleValuesOf(whole).some(isClientOrFunction) ? whole : module;
+}
+
+function isClientOrFunction(value: Abstract): boolean {
+  return value.is === 'unknown' ? value.made !== undefined : ['library', 'operation', 'function'].includes(value.is);
+}
 
 export function namespaceExport(program: Program, path: string, name: string): Abstract {
   return exported(program, path, name, new Set()) ?? unknown(`${path} exports no ${name}`);
@@ -139,16 +155,23 @@ function libraryExport(program: Program, value: External, path: readonly string[
 
 /** What the settings say of a module: of a package by its name, of a project file by its path without the ending. */
 function ownExport(program: Program, from: string, module: string, path: readonly string[]): Abstract | undefined {
-  const libraries = program.own?.(from) ?? [];
-  if (libraries.length === 0) return undefined;
-  const [name = module, subpath] = /^(@[^/]+\/[^/]+)\/(.+)$/.exec(module)?.slice(1) ?? [];
-  const plain = name.replace(/\.[cm]?[jt]sx?$/, '');
-  const names = new Set([name, plain, plain.replace(/\/index$/, '')]);
-  for (const library of libraries.filter(({ packages }) => packages.some((one) => names.has(one)))) {
+  for (const library of ownLibraries(program, from, module)) {
+    const subpath = SCOPED_SUBPATH.exec(module)?.[2];
     const found = fromExports(library, subpath === undefined ? path : [`/${subpath}`, ...path]);
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+const SCOPED_SUBPATH = /^(@[^/]+\/[^/]+)\/(.+)$/;
+
+function ownLibraries(program: Program, from: string, module: string): readonly LibraryFacts[] {
+  const libraries = program.own?.(from) ?? [];
+  if (libraries.length === 0) return libraries;
+  const name = SCOPED_SUBPATH.exec(module)?.[1] ?? module;
+  const plain = name.replace(/\.[cm]?[jt]sx?$/, '');
+  const names = new Set([name, plain, plain.replace(/\/index$/, '')]);
+  return libraries.filter(({ packages }) => packages.some((one) => names.has(one)));
 }
 
 function fromExports(library: LibraryFacts, path: readonly string[]): Abstract | undefined {
