@@ -205,6 +205,7 @@ const LINK_FOLDERS = within('src/link', [
     'webhooks',
     'short-lived',
     'breakers',
+    'safeguards',
     'discovery',
     'responses',
     'transport',

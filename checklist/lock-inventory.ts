@@ -1,30 +1,49 @@
 import { duration } from '../rules/define-rule.ts';
-import type { LockAcquisition } from '../src/link/program-facts.ts';
-import { placeOf } from './place.ts';
+import type { LeaderLease, LockAcquisition } from '../src/link/program-facts.ts';
+import { placeOf, siteKey } from './place.ts';
 import type { Lock } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
 
-/** Every acquisition that was seen, by place. */
+/** Every acquisition and election that was seen, by file. */
 export function lockInventory({ sites }: Reviewed): readonly Lock[] {
-  return sites
-    .flatMap((file) => file.locks)
-    .map((lock) => ({
-      what: lock.what,
-      library: lock.library.title,
-      at: placeOf(lock.location),
-      scope: lock.scope,
-      purpose: lock.purpose,
-      ttl: ttlOf(lock),
-      // Given back on another connection is not given back on this one.
-      release: lock.release.kind === 'other-connection' ? 'some-paths' : lock.release.kind,
-      extends: lock.extends,
-      section: {
-        seen: lock.section.seen,
-        complete: lock.section.complete,
-        effects: lock.section.effects.map(({ callee, location, fence }) => ({ callee, at: placeOf(location), fence })),
-        ...waitsOf(lock),
-      },
-    }));
+  return sites.flatMap(({ locks, leaderLeases }) => {
+    const elections = leaderLeases.filter((lease) => !locks.some(({ location }) => siteKey(location) === siteKey(lease.location)));
+    return [...locks.map(lockRow), ...elections.map(electionRow)];
+  });
+}
+
+function electionRow({ what, noun, location, renewal }: LeaderLease): Lock {
+  return {
+    what,
+    library: noun.replace(/^an? /, ''),
+    at: placeOf(location),
+    scope: 'lease',
+    purpose: 'leadership',
+    ttl: { state: 'unknown', text: 'not known' },
+    release: 'unknown',
+    extends: renewal.kind === 'kept',
+    section: { seen: 'here', complete: false, effects: [] },
+  };
+}
+
+function lockRow(lock: LockAcquisition): Lock {
+  return {
+    what: lock.what,
+    library: lock.library.title,
+    at: placeOf(lock.location),
+    scope: lock.scope,
+    purpose: lock.purpose,
+    ttl: ttlOf(lock),
+    // Given back on another connection is not given back on this one.
+    release: lock.release.kind === 'other-connection' ? 'some-paths' : lock.release.kind,
+    extends: lock.extends,
+    section: {
+      seen: lock.section.seen,
+      complete: lock.section.complete,
+      effects: lock.section.effects.map(({ callee, location, fence }) => ({ callee, at: placeOf(location), fence })),
+      ...waitsOf(lock),
+    },
+  };
 }
 
 /** Nobody waits for a key that is left to expire. */

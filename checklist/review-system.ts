@@ -60,6 +60,8 @@ export interface ServiceDependency {
   readonly peerKind: PeerKind;
   /** Refines `peerKind`: a queue of jobs, a search index, or a store of files. */
   readonly peerType?: 'queue' | 'search' | 'storage';
+  /** Set for a coordination service or a service registry, which `peerKind` has no value for. */
+  readonly peerRole?: 'coordination' | 'registry';
   /** The product alone, without its host: `PostgreSQL`, `BullMQ`, `Slack`. */
   readonly peerProduct?: string;
   /** Hosts and client packages by which other reports can name this peer. */

@@ -87,6 +87,7 @@ export function dependencyRows(
         peer: peer.name,
         peerKind: peer.kind,
         ...(peer.type && { peerType: peer.type }),
+        ...(peer.role && { peerRole: peer.role }),
         ...(peer.product !== undefined && { peerProduct: peer.product }),
         peerAliases: dependency.aliases ?? [],
         kind,

@@ -39,12 +39,15 @@ export function callsUnderLocks(reviewed: Reviewed): readonly Evidence[] {
     });
 }
 
-/** Locks come from a library, a database or a coordination service. */
+/** Locks and elections come from a library, a database or a coordination service. */
 export function provenCoordination(reviewed: Reviewed): readonly Evidence[] {
   const handMade = ({ location, what, library }: Pick<LockAcquisition, 'location' | 'what' | 'library'>): Evidence =>
     breaks('hand-made-lock', location, `${what} is a hand-made lock on ${library.title}.`);
   return [
     ...reviewed.sites.flatMap(({ twoStepLocks }) => twoStepLocks).map(handMade),
+    ...reviewed.sites
+      .flatMap(({ leaderLeases }) => leaderLeases)
+      .map(({ location, noun }) => holds(location, `The leader is elected through ${noun}.`)),
     ...coordinating(reviewed).map((lock) => {
       if (lock.unseen) return unknown(lock.location, `The code behind ${lock.what} was not found.`);
       const isOwn = lock.scope === 'row' || (lock.scope === 'lease' && GENERAL_STORE.test(lock.library.id));

@@ -8,12 +8,14 @@ import { healthEndpoints, probes } from './health.ts';
 import { withInferredConnections, withInferredRequests } from './inferred-edges.ts';
 import { consumers, distantDualWrites } from './messaging.ts';
 import { repeatedWrites, retriedErrors, retryBackoff, retryBudgets, retryJitter, retryLayers, retryLimits } from './retries.ts';
+import { bulkheads, logicalClocks } from './safeguards.ts';
 import { deregistration, gracefulShutdown } from './shutdown.ts';
 import { nestedTimeouts, timeLimits } from './time-limits.ts';
 
 /** The checks that items name. A check reads the system model and gives evidence, as a rule does for one file. */
 export const checks = {
   blastRadius,
+  bulkheads,
   callsUnderLocks,
   capacity,
   consumers,
@@ -23,6 +25,7 @@ export const checks = {
   gracefulShutdown,
   healthEndpoints,
   lockExpiry,
+  logicalClocks,
   nestedTimeouts,
   probes,
   provenCoordination,

@@ -2,12 +2,13 @@
 import { duration } from '../../rules/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import type { ConsumerModel, DependencyModel, ServiceModel } from '../../src/system/index.ts';
-import { siteKey } from '../place.ts';
+import { placeOf, siteKey } from '../place.ts';
 import { retriesFor } from '../retries-of-dependency.ts';
 import type { Evidence, Retry } from '../review.ts';
 import type { Reviewed } from '../reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
 import { describeRedelivery, unprovenWrites } from './messaging.ts';
+import { budgetAt } from './safeguards.ts';
 
 /** Retries end. */
 export function retryLimits(reviewed: Reviewed): readonly Evidence[] {
@@ -208,15 +209,20 @@ export function retryLayers(reviewed: Reviewed): readonly Evidence[] {
 export function retryBudgets(reviewed: Reviewed): readonly Evidence[] {
   const inRows = [...reviewed.rows].flatMap(([dependency, { retries }]) => {
     const { service, peer, breaker, meshDestination, at } = dependency;
-    const own = retries.find(({ by, attempts, form }) => by === 'code' && attempts !== 1 && form !== 'reconnect');
+    const inCode = retries.filter(({ by, attempts, form }) => by === 'code' && attempts !== 1 && form !== 'reconnect');
     if (!retriedByMesh(dependency) && retries.every(({ attempts }) => attempts === 1)) return [];
     const edge = `retries of ${service.name} → ${peer.name}`;
     if (breaker.state === 'code' || breaker.state === 'mesh') return [holds(breaker.at, `A breaker stops ${edge}.`, service)];
+    const budgets = inCode.map((retry) => retry.at && budgetAt(reviewed, retry.at));
+    const credits = budgets.filter((budget) => budget !== undefined);
+    if (!retriedByMesh(dependency) && credits.length === retries.filter(({ attempts }) => attempts !== 1).length) return credits;
+    const own = inCode.find((_, index) => budgets[index] === undefined);
     // The mesh's budget does not count the attempts that the code makes.
-    if (own === undefined && meshDestination?.retryBudget) return [holds(meshDestination.retryBudget, `A budget limits ${edge}.`, service)];
+    if (own === undefined && meshDestination?.retryBudget)
+      return [...credits, holds(meshDestination.retryBudget, `A budget limits ${edge}.`, service)];
     if (breaker.state === 'unknown' || (own === undefined && !retriedByMesh(dependency)))
-      return [unknown(at, `Whether anything stops ${edge} is not known.`, service)];
-    return [breaks('no-retry-budget', own?.at ?? at, `No breaker or budget stops ${edge}.`, service)];
+      return [...credits, unknown(at, `Whether anything stops ${edge} is not known.`, service)];
+    return [...credits, breaks('no-retry-budget', own?.at ?? at, `No breaker or budget stops ${edge}.`, service)];
   });
   const listed = new Set(
     [...reviewed.rows.values()].flatMap(({ retries }) => retries).map(({ at }) => `${at?.path ?? ''}:${at?.line ?? 0}`),
@@ -227,7 +233,7 @@ export function retryBudgets(reviewed: Reviewed): readonly Evidence[] {
     ...reviewed.sites
       .flatMap(({ retries }) => retries)
       .filter(({ location }) => !isListed(location))
-      .map(({ location }) => unknown(location, 'This retry was not traced to a dependency.')),
+      .map(({ location }) => budgetAt(reviewed, placeOf(location)) ?? unknown(location, 'This retry was not traced to a dependency.')),
     ...redelivered(reviewed).map(({ service, consumer }) =>
       consumer.redelivery === 'unlimited'
         ? breaks('poison-message', consumer.at, describeRedelivery(consumer), service)

@@ -56,6 +56,7 @@ export const noWallClock: Guideline = {
         { rule: 'no-wall-clock-ordering', decides: ['order', 'last-write-wins', 'version', 'watermark'] },
         { rule: 'no-lost-update' },
       ],
+      check: 'logicalClocks',
       needsPerson: true,
       open: {
         question: 'Where does the order of events matter, and what guarantees it?',

@@ -23,6 +23,7 @@ export const remoteIsNotLocal: Guideline = {
       question: 'Is the number of concurrent calls to each dependency limited?',
       subject: 'dependency',
       lean: 'limiter-packages',
+      check: 'bulkheads',
       rules: [
         { rule: 'no-unbounded-fanout' },
         { rule: 'no-per-call-resilience', messages: ['limiter', 'connections'] },

@@ -38,6 +38,7 @@ export function noSites(path: string): FileSites {
     schedules: [],
     coordinations: [],
     shortLived: [],
+    safeguards: [],
     bulkReads: [],
     responses: [],
     breakers: [],

@@ -14,6 +14,7 @@ import type { Acknowledgement, ConsumerSite, DualWrite, PublishSite, UnfinishedW
 import type { Location, Truncation } from './facts/place.ts';
 import type { CheckThenAct } from './facts/races.ts';
 import type { RetryConstruct, RetryNest } from './facts/retries.ts';
+import type { Safeguard } from './facts/safeguards.ts';
 import type { ScheduleSite } from './facts/schedules.ts';
 import type { TransactionSite } from './facts/transactions.ts';
 import type { TransportSite } from './facts/transport.ts';
@@ -35,6 +36,7 @@ export type * from './facts/messaging.ts';
 export type * from './facts/place.ts';
 export type * from './facts/races.ts';
 export type * from './facts/retries.ts';
+export type * from './facts/safeguards.ts';
 export type * from './facts/schedules.ts';
 export type * from './facts/side-effects.ts';
 export type * from './facts/transactions.ts';
@@ -71,6 +73,7 @@ export interface FileSites {
   readonly schedules?: readonly ScheduleSite[];
   readonly coordinations: readonly CoordinationOnEntry[];
   readonly shortLived: readonly ShortLivedGuard[];
+  readonly safeguards?: readonly Safeguard[];
   readonly bulkReads: readonly BulkRead[];
   readonly responses: readonly ResponseUse[];
   readonly breakers: readonly BreakerUse[];

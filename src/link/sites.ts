@@ -34,6 +34,9 @@ import { nestsOf } from './concepts/retries/nested/nests.ts';
 import { permanentErrorRetriesOf } from './concepts/retries/permanent/permanent.ts';
 import { wrapperRetriesIn, retriesOf } from './concepts/retries/sites.ts';
 import { libraryDefaultRetries } from './concepts/retries/library-defaults.ts';
+import { bulkheadsOf } from './concepts/safeguards/bulkheads.ts';
+import { logicalClocksOf } from './concepts/safeguards/logical-clocks.ts';
+import { retryBudgetsOf } from './concepts/safeguards/retry-budgets.ts';
 import { scheduleSitesOf } from './concepts/schedules/sites.ts';
 import { shortLivedIn } from './concepts/short-lived/short-lived.ts';
 import { transactionsOf } from './concepts/transactions/sites.ts';
@@ -79,6 +82,11 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   schedules: scheduleSitesOf,
   coordinations: coordinationOf,
   shortLived: shortLivedIn,
+  safeguards: (program, unit) => [
+    ...retryBudgetsOf(program, unit, (file) => sharedRetries(program, file)),
+    ...bulkheadsOf(program, unit),
+    ...logicalClocksOf(unit),
+  ],
   bulkReads: bulkReadsOf,
   responses: responsesOf,
   breakers: (program, unit) => breakersOf(program, unit, () => sharedRetries(program, unit)),

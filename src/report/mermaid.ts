@@ -6,6 +6,8 @@ const SHAPES: Readonly<Record<MapNode['kind'], readonly [open: string, close: st
   database: ['[(', ')]'],
   cache: ['[(', ')]'],
   broker: ['[[', ']]'],
+  coordination: ['{{', '}}'],
+  registry: ['{{', '}}'],
   external: ['([', '])'],
   unknown: ['([', '])'],
 };

@@ -4,7 +4,7 @@ import { nestTransports, type PeerCall } from '../link/index.ts';
 import { GAP } from './endpoints.ts';
 import { isSameSpan, lineOf } from './line.ts';
 import type { Connection, ConsumerModel, Line, Peer, PublishModel, ServiceModel } from './model.ts';
-import { brokerPeer, DIRECT_CALLERS, isHosted, withOnlyHost, type Known } from './peers.ts';
+import { brokerPeer, DIRECT_CALLERS, isHosted, withOnlyHost, withRoleByUse, type Known } from './peers.ts';
 import { withBindings } from './platforms/binding-peers.ts';
 import { agreed, aliasesOf, resolveCalls, type Resolved } from './resolved-calls.ts';
 import { rulesCovering, rulesForMethod } from './routes.ts';
@@ -88,8 +88,9 @@ function distinct(peer: Peer, { services }: Known): Peer {
 }
 
 function connectionOf(service: ServiceModel, group: Group, mesh: Mesh): Connection {
-  const { peer, at, publishes, consumers } = group;
+  const { at, publishes, consumers } = group;
   const calls = group.calls.map(({ call }) => call);
+  const peer = withRoleByUse(group.peer, calls);
   const inMesh = service.kind !== 'function';
   const destinations = mesh.destinations.filter((policy) => inMesh && appliesTo(policy, peer));
   const meshDestination = destinations.find(({ host }) => !host.startsWith('*')) ?? destinations[0];

@@ -155,6 +155,7 @@ export interface Peer {
   readonly name: string;
   readonly kind: 'service' | 'database' | 'cache' | 'broker' | 'external' | 'unknown';
   readonly type?: 'queue' | 'search' | 'storage' | undefined;
+  readonly role?: 'coordination' | 'registry' | undefined;
   readonly product?: string | undefined;
   /** The product in which a job queue keeps its jobs. */
   readonly runsOn?: string | undefined;

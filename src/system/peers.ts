@@ -57,8 +57,8 @@ export function peerOf(call: PeerCall, written: Endpoint, known: Known): Peer {
 }
 
 /** `Stripe`, `MongoDB (orders-db)` or `BullMQ on Redis`. */
-export function productPeer({ name, kind, type, runsOn }: Product, { host, store }: Pick<Peer, 'host' | 'store'> = {}): Peer {
-  const peer = { name: runsOn === undefined ? name : `${name} on ${runsOn}`, product: name, kind, type, runsOn };
+export function productPeer({ name, kind, type, runsOn, controlPlane }: Product, { host, store }: Pick<Peer, 'host' | 'store'> = {}): Peer {
+  const peer = { name: runsOn === undefined ? name : `${name} on ${runsOn}`, product: name, kind, type, runsOn, role: controlPlane };
   if (host === undefined || kind === 'external') return peer;
   const label = store?.name ?? host;
   return { ...peer, host, store, name: label === (runsOn ?? name).toLowerCase() ? peer.name : `${peer.name} (${label})` };
@@ -77,6 +77,15 @@ export function withOnlyHost(peer: Peer, located: readonly Peer[]): Peer {
   if (only === undefined || others.length > 0) return peer;
   const product = productNamed(peer.product);
   return product === undefined ? only : productPeer(product, only);
+}
+
+/** A coordination service is a registry to a service that only calls its discovery API, as in `consul.agent.service.register`. */
+export function withRoleByUse(peer: Peer, calls: readonly PeerCall[]): Peer {
+  if (peer.role !== 'coordination') return peer;
+  const members = productNamed(peer.product ?? '')?.registryMembers ?? [];
+  const used = calls.filter(({ role }) => role === 'call');
+  const isRegistry = used.length > 0 && used.every(({ callee }) => callee.split('.').some((name) => members.includes(name)));
+  return isRegistry ? { ...peer, role: 'registry' } : peer;
 }
 
 function serverOf({ runsOn, product }: Peer): string | undefined {

@@ -8,7 +8,7 @@ export default {
   checked: '2.19.5',
   exports: { '.': 'Bottleneck', default: 'Bottleneck' },
   kinds: {
-    Bottleneck: { construct: { is: 'limit', returns: 'limiter' }, members: { Group: { kind: 'Group' } } },
+    Bottleneck: { construct: { is: 'limit', returns: 'limiter', concurrency: { argument: 0, option: 'maxConcurrent' } }, members: { Group: { kind: 'Group' } } },
     Group: { construct: { is: 'limit', returns: 'group' } },
     group: { members: { key: { is: 'value', returns: 'limiter' } } },
     limiter: {

@@ -29,7 +29,7 @@ export default {
     timeout: { call: { is: 'bound', duration: { argument: 0 }, unit: 'ms', stops: false, returns: 'timeoutPolicy' } },
     timeoutPolicy: { members: { execute: bounds } },
     circuitBreaker: { call: { is: 'value', returns: 'policy', options: [1], breaker: 'breaker' } },
-    bulkhead: { call: { is: 'limit', returns: 'bulkheadPolicy' } },
+    bulkhead: { call: { is: 'limit', returns: 'bulkheadPolicy', concurrency: { argument: 0 } } },
     bulkheadPolicy: { members: { execute: { is: 'limit', runs: 0 } } },
     fallback: { call: { is: 'value', returns: 'policy' } },
     noop: { members: { execute: { is: 'runs', runs: 0 } } },

@@ -10,7 +10,7 @@ export default {
   kinds: {
     PQueue: {
       construct: [
-        { is: 'limit', returns: 'queue', options: [0], when: { option: 'concurrency' } },
+        { is: 'limit', returns: 'queue', options: [0], when: { option: 'concurrency' }, concurrency: { argument: 0, option: 'concurrency' } },
         { is: 'limit', returns: 'queue', options: [0], when: { option: 'intervalCap' } },
         { is: 'value', returns: 'unlimited' },
       ],

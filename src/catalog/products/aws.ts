@@ -26,6 +26,7 @@ export const aws: readonly Product[] = [
     ...api,
     packages: ['@aws-sdk/client-api-gateway', '@aws-sdk/client-apigatewayv2', '@aws-sdk/client-apigatewaymanagementapi'],
   },
+  { name: 'AWS Cloud Map', ...api, controlPlane: 'registry', packages: ['@aws-sdk/client-servicediscovery'], words: ['servicediscovery'] },
   { name: 'AWS SES', ...api, role: 'mail', packages: ['@aws-sdk/client-ses', '@aws-sdk/client-sesv2'] },
   { name: 'AWS Step Functions', ...api, packages: ['@aws-sdk/client-sfn'], words: ['stepfunctions'] },
   {

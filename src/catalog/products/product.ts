@@ -3,6 +3,10 @@ export interface Product {
   readonly name: string;
   readonly kind: 'database' | 'cache' | 'broker' | 'external';
   readonly type?: 'queue' | 'search' | 'storage';
+  /** It coordinates services or lists their instances. The map shows this instead of `kind`. */
+  readonly controlPlane?: 'coordination' | 'registry';
+  /** The members of a coordination service's client that register or discover instances. */
+  readonly registryMembers?: readonly string[];
   /** What calls to it are for, where that changes the harm of a fault. */
   readonly role?: 'payments' | 'mail' | 'telemetry';
   /** Modules of its clients, including their subpaths. A final `*` matches any ending. The longest match wins. */

@@ -2,6 +2,8 @@
 import type { Product } from './product.ts';
 
 const database = { kind: 'database' } as const;
+const coordination = { kind: 'database', controlPlane: 'coordination' } as const;
+const registry = { kind: 'external', controlPlane: 'registry' } as const;
 const cache = { kind: 'cache' } as const;
 const search = { kind: 'database', type: 'search' } as const;
 const searchApi = { kind: 'external', type: 'search' } as const;
@@ -132,9 +134,11 @@ export const stores: readonly Product[] = [
   { name: 'Google Cloud Spanner', ...database, packages: ['@google-cloud/spanner'] },
   { name: 'Azure Cosmos DB', ...database, packages: ['@azure/cosmos', 'unstorage/drivers/azure-cosmos'] },
   { name: 'Azure Table Storage', ...database, packages: ['@azure/data-tables'] },
-  { name: 'Consul', ...database, packages: ['consul'] },
-  { name: 'etcd', ...database, packages: ['etcd3'] },
-  { name: 'ZooKeeper', ...database, packages: ['node-zookeeper-client', 'node-zookeeper-client-async'] },
+  { name: 'Eureka', ...registry, packages: ['eureka-js-client'] },
+  { name: 'Nacos', ...registry, packages: ['nacos', 'nacos-naming'] },
+  { name: 'Consul', ...coordination, packages: ['consul'], registryMembers: ['agent', 'catalog', 'health', 'service', 'check'] },
+  { name: 'etcd', ...coordination, packages: ['etcd3'] },
+  { name: 'ZooKeeper', ...coordination, packages: ['node-zookeeper-client', 'node-zookeeper-client-async'] },
   {
     name: 'Redis',
     ...cache,

@@ -72,5 +72,7 @@ export interface BoundOperation extends OperationBase {
 /** Bounds how many run at once: p-limit, p-map with concurrency. Without `runs` it makes what does. */
 export interface LimitOperation extends OperationBase {
   readonly is: 'limit';
+  /** The argument, or its option, that sets how many tasks the new limiter runs at once. */
+  readonly concurrency?: { readonly argument: number; readonly option?: string };
   readonly runs?: number;
 }

@@ -157,6 +157,7 @@ function describeNode({ names, kind }: MapNode, { services = [], serviceDependen
   if (names.length > 1) return names.join(', ');
   const service = services.find(({ name }) => name === names[0]);
   if (kind === 'unknown') return 'unresolved';
+  if (kind === 'coordination') return 'coordination service';
   if (service === undefined) return serviceDependencies.find(({ peer }) => peer === names[0])?.peerType ?? kind;
   if (!service.analysed) return `${service.language}, not analysed`;
   if (service.kind === 'unassigned') return 'reached by no service';

@@ -63,7 +63,7 @@ summary, [data-outage] { cursor: pointer; }
 .node { --tone: var(--edge); }
 .node.service { --tone: var(--accent); }
 .node.database, .node.cache { --tone: var(--pass); }
-.node.broker { --tone: var(--accepted); }
+.node.broker, .node.coordination, .node.registry { --tone: var(--accepted); }
 .node.affected { --tone: var(--partial); }
 .node[aria-pressed=true] { --tone: var(--fail); }
 .node:focus:not(:focus-visible) { outline: none; }

@@ -9,10 +9,12 @@ const MAX_VENDORS = 3;
 const MAX_EDGES = 24;
 const MAX_LABEL = 48;
 
+type NodeKind = PeerKind | NonNullable<ServiceDependency['peerRole']>;
+
 export interface MapNode {
   readonly id: string;
   readonly label: string;
-  readonly kind: PeerKind;
+  readonly kind: NodeKind;
   /** The services or peers that it stands for. */
   readonly names: readonly string[];
 }
@@ -39,16 +41,18 @@ export interface ServiceMap {
 
 interface Member {
   readonly name: string;
-  readonly kind: PeerKind;
+  readonly kind: NodeKind;
   /** Grows with the dependencies that it takes part in, and the entry points behind them. */
   readonly weight: number;
 }
 
-const GROUP_LABELS: Readonly<Record<PeerKind, string>> = {
+const GROUP_LABELS: Readonly<Record<NodeKind, string>> = {
   service: 'services',
   database: 'data stores',
   cache: 'caches',
   broker: 'brokers',
+  coordination: 'coordination services',
+  registry: 'registries',
   external: 'external APIs',
   unknown: 'unresolved peers',
 };
@@ -59,9 +63,9 @@ const DRAWN_AS = { queue: 'broker', search: 'database', storage: 'database' } as
 export function serviceMap({ services: declared = [], serviceDependencies = [] }: Review): ServiceMap {
   const dependencies = worthDrawing(serviceDependencies, declared);
   const members = membersOf(dependencies, declared);
-  const ofKind = (...kinds: readonly PeerKind[]): readonly Member[] => members.filter(({ kind }) => kinds.includes(kind));
+  const ofKind = (...kinds: readonly NodeKind[]): readonly Member[] => members.filter(({ kind }) => kinds.includes(kind));
   const peers = [
-    ...nodesOf(ofKind('database', 'cache', 'broker'), MAX_STORES, 'p'),
+    ...nodesOf(ofKind('database', 'cache', 'broker', 'coordination', 'registry'), MAX_STORES, 'p'),
     ...nodesOf(ofKind('external'), MAX_VENDORS, 'v'),
     ...nodesOf(ofKind('unknown'), Math.max(0, MAX_VENDORS - ofKind('external').length), 'u'),
   ];
@@ -98,11 +102,11 @@ function worthDrawing(dependencies: readonly ServiceDependency[], services: read
 /** The heaviest first. */
 function membersOf(dependencies: readonly ServiceDependency[], declared: readonly Service[]): readonly Member[] {
   const ends = dependencies.flatMap((dependency): Member[] => {
-    const { service, peer, peerKind, peerType } = dependency;
+    const { service, peer, peerKind, peerType, peerRole } = dependency;
     const weight = 1 + blastRadius(dependency);
     return [
       { name: service, kind: 'service', weight },
-      { name: peer, kind: peerType === undefined ? peerKind : DRAWN_AS[peerType], weight },
+      { name: peer, kind: peerRole ?? (peerType === undefined ? peerKind : DRAWN_AS[peerType]), weight },
     ];
   });
   const services = declared

@@ -14,6 +14,7 @@ export { memberRef } from '../../summaries/side-effects/payload.ts';
 export type { RetryConfig } from './options/config.ts';
 export { configuredAttempts } from './options/attempt-limit.ts';
 export { configuredDelayTimes } from './options/effective-delay.ts';
+export { optionSites } from './options/site.ts';
 export type { DelayTimes } from './policy/delay.ts';
 export { effectBeforeFailure, REDELIVERY_ON_THROW, type RedeliveryTriggers } from './requeue/effects-before-failure.ts';
 export { implicitRetry } from './library-defaults.ts';
