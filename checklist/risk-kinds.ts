@@ -408,6 +408,14 @@ export const riskKinds = {
     consequence: 'Clients keep calling an instance that has stopped.',
     fix: 'Register with a health check or TTL, and deregister on SIGTERM.',
   },
+  'unhealthy-instance': {
+    family: 'discovery',
+    impact: 'degradation',
+    severity: 'medium',
+    rules: ['require-healthy-discovery'],
+    consequence: 'Requests keep going to an instance that is known to be failing.',
+    fix: 'Ask the registry for healthy instances only.',
+  },
   'long-chain': {
     family: 'chains',
     impact: 'degradation',
@@ -421,7 +429,7 @@ export const riskKinds = {
     severity: 'low',
     rules: ['no-pinned-dns'],
     consequence: 'After a failover, calls go to the old address until a restart.',
-    fix: 'Give the client the host name.',
+    fix: 'Give the client the host name, or look the address up again.',
   },
   'call-under-lock': {
     family: 'contention',

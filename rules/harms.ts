@@ -86,6 +86,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-pinned-dns': harm('availability', 0.5, 'calls go to the old address after a failover'),
   'propagate-deadline': harm('availability', 0.5, 'work continues after its caller has given up'),
   'require-deregistration': harm('availability', 0.5, 'clients keep calling a stopped instance'),
+  'require-healthy-discovery': harm('availability', 0.5, 'requests go to a failing instance'),
   'require-jitter': harm('availability', 0.25, 'clients that fail together retry together'),
   'no-wall-clock-duration': harm('availability', 0.25, 'a clock adjustment changes the time limit'),
 };

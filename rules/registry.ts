@@ -34,6 +34,7 @@ import propagateDeadline_ from './propagate-deadline/index.ts';
 import requireBackoff_ from './require-backoff/index.ts';
 import requireDeregistration_ from './require-deregistration/index.ts';
 import requireFencing_ from './require-fencing/index.ts';
+import requireHealthyDiscovery_ from './require-healthy-discovery/index.ts';
 import requireIdempotencyKey_ from './require-idempotency-key/index.ts';
 import requireJitter_ from './require-jitter/index.ts';
 import requireLeaseRenewal_ from './require-lease-renewal/index.ts';
@@ -79,6 +80,7 @@ export const rules: readonly Rule[] = [
   requireBackoff_,
   requireDeregistration_,
   requireFencing_,
+  requireHealthyDiscovery_,
   requireIdempotencyKey_,
   requireJitter_,
   requireLeaseRenewal_,

@@ -14,6 +14,7 @@ export const expectStale: Guideline = {
       id: '5.2',
       title: 'Discovery is health-aware',
       question: 'Does traffic move away from an unhealthy instance?',
+      rules: [{ rule: 'require-healthy-discovery' }],
       open: {
         question: 'How do clients learn that an instance is unhealthy, and do long-lived connections move to new instances?',
         lookAt: 'Service definitions, keep-alive pools, and client-side balancing (grpc-js uses one address unless round_robin is set).',

@@ -1,7 +1,7 @@
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
-export type MessageId = 'pinned';
+export type MessageId = 'pinned' | 'pinnedInstance';
 
 export default defineRule<object, MessageId>({
   id: 'no-pinned-dns',
@@ -16,6 +16,11 @@ export default defineRule<object, MessageId>({
       what: '{what} resolves a name once at start-up, and the address is kept.',
       why: 'After a failover, connections go to the old address until the process restarts.',
       fix: 'Give the client the host name, or resolve it again for each connection.',
+    },
+    pinnedInstance: {
+      what: '{what} asks the registry once, and the address is kept.',
+      why: 'When that instance fails or is replaced, requests go to its address until the process restarts.',
+      fix: 'Look the service up for each request, or refresh the answer with a watch or a timer.',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

@@ -29,6 +29,7 @@ export { dialects, nestTransports, peerlessPackages, products, type Product } fr
 export { provenEdits } from './proven-edits.ts';
 export { transport } from './transport.ts';
 export * from './discovery.ts';
+export * from './instance-lookups.ts';
 export * from './responses.ts';
 export { hapiRoutes, lambdaPackages, longRunningPackages, serverFactories } from './runtimes.ts';
 export { slowEndpoints, uploads, urlOptions } from './slow-requests.ts';

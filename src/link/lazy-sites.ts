@@ -43,6 +43,7 @@ export function noSites(path: string): FileSites {
     responses: [],
     breakers: [],
     dnsLookups: [],
+    instanceLookups: [],
     registrations: [],
     watches: [],
     coordinationReads: [],

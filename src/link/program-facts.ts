@@ -19,7 +19,7 @@ import type { ScheduleSite } from './facts/schedules.ts';
 import type { TransactionSite } from './facts/transactions.ts';
 import type { TransportSite } from './facts/transport.ts';
 import type { ReadModifyWrite } from './facts/updates.ts';
-import type { BreakerUse, BulkRead, CoordinationRead, DnsLookup, Registration, ResponseUse, WatchUse } from './facts/usage.ts';
+import type { BreakerUse, BulkRead, CoordinationRead, DnsLookup, InstanceLookup, Registration, ResponseUse, WatchUse } from './facts/usage.ts';
 import type { WebhookSite } from './facts/webhooks.ts';
 
 export type * from './facts/calls.ts';
@@ -78,6 +78,7 @@ export interface FileSites {
   readonly responses: readonly ResponseUse[];
   readonly breakers: readonly BreakerUse[];
   readonly dnsLookups: readonly DnsLookup[];
+  readonly instanceLookups: readonly InstanceLookup[];
   readonly registrations: readonly Registration[];
   readonly watches: readonly WatchUse[];
   readonly coordinationReads: readonly CoordinationRead[];

@@ -8,6 +8,8 @@ import { unseenClientsOf } from './concepts/deadlines/index.ts';
 import { handOffsOf } from './concepts/deadlines/propagation/sites.ts';
 import { coordinationReadsOf } from './concepts/discovery/coordination-reads.ts';
 import { dnsLookupsOf } from './concepts/discovery/dns.ts';
+import { instanceLookupsOf } from './concepts/discovery/instance-health.ts';
+import { keptInstancesOf } from './concepts/discovery/pinned-instances.ts';
 import { registrationsOf } from './concepts/discovery/registrations.ts';
 import { watchesOf } from './concepts/discovery/watches.ts';
 import { handlersOf } from './concepts/errors/handlers.ts';
@@ -90,7 +92,8 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   bulkReads: bulkReadsOf,
   responses: responsesOf,
   breakers: (program, unit) => breakersOf(program, unit, () => sharedRetries(program, unit)),
-  dnsLookups: dnsLookupsOf,
+  dnsLookups: (program, unit) => [...dnsLookupsOf(program, unit), ...keptInstancesOf(program, unit)],
+  instanceLookups: instanceLookupsOf,
   registrations: registrationsOf,
   watches: watchesOf,
   coordinationReads: coordinationReadsOf,

@@ -13,6 +13,9 @@ await consul.agent.service.register({ name: 'api', check: { ttl: '10s' } });
 process.on('SIGTERM', async () => { ${onStop} server.close(); });`;
 const pinned = `import { lookup } from 'node:dns/promises';\nimport pg from 'pg';
 export const db = new pg.Pool({ host: (await lookup('db')).address });`;
+const discovered = (passing: boolean): string => `${consul}
+const locate = async () => (await consul.health.service({ service: 'stock', passing: ${String(passing)} }))[0].Service.Address;
+${route('/stock', "fetch('http://' + (await locate()))")}`;
 const container = { lifecycle: { preStop: { exec: { command: ['sleep', '10'] } } } };
 
 describe('items on breakers and discovery', () => {
@@ -21,6 +24,8 @@ describe('items on breakers and discovery', () => {
     ['2.1', 'fail', 'a breaker that counts nothing', breaker('{ errorFilter: () => true }')],
     ['2.1', 'partial', 'a breaker with unresolved options', breaker('JSON.parse(process.env.BREAKER)')],
     ['2.1', 'n/a', 'a working breaker that guards no service', unusedBreaker],
+    ['5.2', 'fail', 'a lookup that lists failing instances', discovered(false)],
+    ['5.2', 'review', 'a healthy lookup, since open connections are not checked', discovered(true)],
     ['5.4', 'pass', 'a server that deregisters and drains', registered("await consul.agent.service.deregister('api');")],
     ['5.4', 'fail', 'a server that drains but stays registered', registered('')],
     ['5.5', 'fail', 'a pinned address', pinned],

@@ -2,6 +2,7 @@
 import type { Evidence } from '../schema/evidence.ts';
 
 export const AWS = ['aws-sdk', '@aws-sdk/client-*'];
+export const NACOS = ['nacos', 'nacos-naming'];
 export const REDIS = ['ioredis', 'iovalkey', 'redis'];
 export const ZOOKEEPER = ['node-zookeeper-client', 'zookeeper'];
 

@@ -17,7 +17,8 @@ export type ResponseUse = Usage<'checked' | 'unchecked' | 'errorIgnored'>;
 export type BreakerUse = Usage<
   'counting' | 'ignoresAll' | 'swallowed' | 'neverOpens' | 'neverCloses' | 'noTimeout' | 'insideRetry' | 'statusIgnored'
 >;
-export type DnsLookup = Usage<'repeated' | 'pinned'>;
+export type DnsLookup = Usage<'repeated' | 'pinned' | 'pinnedInstance'>;
+export type InstanceLookup = Usage<'healthy' | 'unfiltered'>;
 export type Registration = Usage<'removed' | 'noExpiry' | 'notRemoved'>;
 export type WatchUse = Usage<'resumed' | 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'dropsIndex'>;
 export type CoordinationRead = Usage<'consistent' | 'stale'>;

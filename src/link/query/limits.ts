@@ -356,6 +356,11 @@ export const limits = {
     recursion: 8,
   },
 
+  discovery: {
+    /** Values that a registry's answer is followed into. */
+    values: 2000,
+  },
+
   shortLived: {
     /** Transitive callers searched for an entry point. */
     callers: 201,

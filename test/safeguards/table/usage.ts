@@ -126,6 +126,24 @@ export const usage: readonly Safeguard[] = [
     ],
   },
   {
+    rule: 'require-healthy-discovery',
+    reason: 'failing instances are left out',
+    code: `
+      import Consul from 'consul';
+      const consul = new Consul();
+      export async function read() {
+        const all = await consul.health.service({ service: 'stock' });
+        const up = all.filter((one) => one.Checks.every((check) => check.Status === 'passing'));
+        return fetch('http://' + up[0].Service.Address);
+      }`,
+    twins: [
+      { fault: 'inverted', replace: { '===': '!==' }, verdict: 'unknown' },
+      { fault: 'inverted', replace: { every: 'some' }, verdict: 'unknown' },
+      { fault: 'never read', replace: { 'up[0]': 'all[0]' }, verdict: 'unknown' },
+      { fault: 'another key', replace: { "Checks.every((check) => check.Status === 'passing')": 'Service.ID' }, verdict: 'breaks' },
+    ],
+  },
+  {
     rule: 'require-response-check',
     reason: 'its status is read',
     code: `

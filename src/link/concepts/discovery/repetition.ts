@@ -1,20 +1,20 @@
 /** Whether a call is made once, or again and again. */
-import { startupHooks } from '../../../catalog/index.ts';
+import { registries, startupHooks } from '../../../catalog/index.ts';
 import { callersOf, factsOf, functionOf, type CallEdge, type FunctionRef } from '../../callgraph/callers.ts';
 import { everyCaller, someCaller } from '../../callgraph/traverse.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { limits } from '../../query/limits.ts';
+import { isApiCall } from '../../summaries/api-calls.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { argumentsFrom } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
 
-const RUNS_CALLBACK_ONCE = new Set(['then', 'Promise', 'map', 'forEach']);
+const RUNS_CALLBACK_ONCE = new Set(['then', 'Promise', 'map', 'forEach', 'listen']);
 
 /** Whether every chain of callers starts in a module body, a constructor or a start-up hook, and none repeats. */
 export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {
-  const mayRepeat = (edge: CallEdge): boolean =>
-    isInLoop(edge) || (edge.label === 'callback' && !RUNS_CALLBACK_ONCE.has(calledName(edge.unit, edge.call) ?? ''));
+  const mayRepeat = (edge: CallEdge): boolean => isInLoop(edge) || (edge.label === 'callback' && !runsCallbackOnce(program, edge));
   if (isInLoop(ref)) return false;
   return (
     isInStartupCode(ref) ||
@@ -40,14 +40,21 @@ export function isRepeated(program: Program, ref: CallRef): boolean {
   );
 }
 
+function runsCallbackOnce(program: Program, ref: CallRef): boolean {
+  return RUNS_CALLBACK_ONCE.has(calledName(ref.unit, ref.call) ?? '') || registries.some((facts) => isApiCall(program, ref, facts));
+}
+
+/** The calls of a function, and the calls that receive it in its own file or in that of a caller. */
 function edgesInto(program: Program, fn: FunctionRef): readonly CallEdge[] {
-  const { unit } = fn;
-  const passed = unit.facts.calls.flatMap((call) =>
+  const callers = callersOf(program, fn);
+  const units = new Set([fn, ...callers].map(({ unit }) => unit));
+  const calls = [...units].flatMap((unit) => unit.facts.calls.map((call) => ({ unit, call })));
+  const passed = calls.flatMap(({ unit, call }) =>
     argumentsFrom(program, { unit, call }, 0).flatMap((target): CallEdge[] =>
       target.is === 'function' && factsOf(target) === factsOf(fn) ? [{ unit, call, target, label: 'callback' }] : [],
     ),
   );
-  return [...callersOf(program, fn), ...passed];
+  return [...callers, ...passed];
 }
 
 /** A loop over a collection does not repeat the call for any one element. */

@@ -1,0 +1,23 @@
+import { defineRule } from '../define-rule.ts';
+import { judgeUsage } from '../usage.ts';
+
+export type MessageId = 'unfiltered';
+
+export default defineRule<object, MessageId>({
+  id: 'require-healthy-discovery',
+  description: 'Require that traffic goes only to instances that the registry reports as healthy.',
+  question: 'Are failing instances left out when an address is chosen?',
+  fallacy: 'topology does not change',
+  severity: 'medium',
+  preset: 'strict',
+  items: ['5.2'],
+  messages: {
+    unfiltered: {
+      what: '{what} also lists failing instances, and its answer decides where requests go.',
+      why: 'An instance that fails its health check gets traffic for as long as it is registered.',
+      fix: '{advice}.',
+    },
+  },
+  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
+  judge: (sites) => sites.instanceLookups.map((site) => judgeUsage(site, 'healthy', 'failing instances are left out')),
+});

@@ -1,0 +1,101 @@
+/** Follows a registry's answer to the requests, clients and proxies that use one of its addresses as their destination. */
+import type { InstanceFields } from '../../../catalog/index.ts';
+import { spreadFrom, usesAt, type Spread, type UseBarrier } from '../../dataflow/across-files.ts';
+import { DESTINATION_OPTION, PAYLOAD_OPTION, PROBE_PATH, ROUTING_CALL } from '../../heuristics/discovery.ts';
+import { enclosing } from '../../ir/enclosing.ts';
+import { literalAt } from '../../ir/literals.ts';
+import type { Use } from '../../ir/uses.ts';
+import { argumentTerms } from '../../summaries/api-calls.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
+import { callees, libraryCallees } from '../../values/callee.ts';
+import { calleeName } from '../../values/name.ts';
+import type { Program } from '../../values/program.ts';
+import { callName } from '../../values/words.ts';
+
+export interface Route extends CallRef {
+  /** A `client` keeps the address. A `sweep` probes the instance, or calls every instance in turn. */
+  readonly kind: 'request' | 'client' | 'sweep';
+}
+
+export interface Routing {
+  readonly answer: Spread;
+  readonly readsAddress: boolean;
+  readonly routes: readonly Route[];
+}
+
+/** Where the answers go, and which calls they direct. */
+export function routingOf(program: Program, answers: readonly Ref[], fields: InstanceFields, barrier?: UseBarrier): Routing {
+  const answer = spreadFrom(program, answers, barrier);
+  const addresses = fieldReads(answer, fields.address);
+  const routes = spreadFrom(program, addresses, isPayload)
+    .values.flatMap((at) => usesAt(at).flatMap((use) => routesAt(program, at, use)))
+    .map((route): Route => (route.kind === 'request' && isSweep(program, route, answer) ? { ...route, kind: 'sweep' } : route));
+  return { answer, readsAddress: addresses.length > 0, routes };
+}
+
+/** The reads of these fields on any part of an answer. */
+export function fieldReads({ values }: Spread, fields: readonly string[]): readonly Ref[] {
+  return values.filter(({ unit, id }) => {
+    const value = unit.facts.values[id];
+    return value?.kind === 'member' && typeof value.property === 'string' && fields.includes(value.property);
+  });
+}
+
+/** Whether the call is a request of a catalogued HTTP client. */
+export function isHttpRequest(program: Program, ref: CallRef): boolean {
+  return libraryCallees(program, ref).some(({ operation, library }) => operation.is === 'remote-call' && library.category === 'http');
+}
+
+/** `{ body: address }`, or `${monitor}/report?host=${address}`, where the host has ended before the value. */
+function isPayload(use: Use, { unit, id }: Ref): boolean {
+  if (use.as === 'property') return PAYLOAD_OPTION.test(use.key);
+  if (use.as !== 'part') return false;
+  const endsHost = (text: string): boolean => /[/?]/.test(text.replace(/\/{2,3}/, ''));
+  const whole = unit.facts.values[use.by];
+  if (whole?.kind === 'template') return endsHost(whole.quasis.slice(0, whole.parts.indexOf(id) + 1).join(' '));
+  if (whole?.kind !== 'binary' || whole.right !== id) return false;
+  const left = unit.facts.values[whole.left];
+  return endsHost(String(literalAt(unit, left?.kind === 'binary' ? left.right : whole.left)));
+}
+
+function routesAt(program: Program, { unit }: Ref, use: Use): readonly Route[] {
+  if (use.as === 'argument') {
+    const ref = { unit, call: use.call };
+    if (isHttpRequest(program, ref)) return use.index === 0 ? [{ ...ref, kind: 'request' }] : [];
+    return connects(program, ref) ? [{ ...ref, kind: 'client' }] : [];
+  }
+  // `proxy.web(request, response, { target })`. The second argument of `post` and `put` may be a body.
+  if (use.as === 'property' && DESTINATION_OPTION.test(use.key)) {
+    return usesAt({ unit, id: use.by })
+      .flatMap((outer) => (outer.as === 'argument' && (outer.index > 1 || callName(unit, outer.call) === 'get') ? outer.call : []))
+      .filter((call) => isHttpRequest(program, { unit, call }))
+      .map((call) => ({ unit, call, kind: 'request' }));
+  }
+  // `createProxy({ router: () => address })`
+  if (use.as !== 'return') return [];
+  const fn = unit.facts.values.findIndex((value) => value.kind === 'function' && value.function === use.function);
+  return usesAt({ unit, id: fn })
+    .flatMap((one) => (one.as === 'property' && DESTINATION_OPTION.test(one.key) ? usesAt({ unit, id: one.by }) : one))
+    .flatMap((one) =>
+      one.as === 'argument' && connects(program, { unit, call: one.call }) ? { unit, call: one.call, kind: 'request' } : [],
+    );
+}
+
+/** A catalogued client, a proxy or socket from another package, or a generated gRPC client, which is known by its credentials. */
+function connects(program: Program, ref: CallRef): boolean {
+  return callees(program, ref).some((callee) => {
+    if (callee.is === 'operation') return callee.operation.is === 'client';
+    if (callee.is === 'external') return ROUTING_CALL.test(`${callee.package} ${calleeName(ref.unit, ref.call)}`);
+    return callee.is === 'unknown' && ref.call.construct && argumentTerms(program, ref).includes('credentials');
+  });
+}
+
+function isSweep(program: Program, ref: CallRef, answer: Spread): boolean {
+  const { unit, call } = ref;
+  const iteration = unit.index.passedTo.get(call.function)?.call;
+  return (
+    argumentTerms(program, ref).some((term) => PROBE_PATH.test(term)) ||
+    enclosing(unit, call).some(({ region }) => region.kind === 'loop' && answer.has(unit, region.over)) ||
+    (['map', 'forEach'].includes(callName(unit, iteration)) && answer.has(unit, iteration?.callee))
+  );
+}
