@@ -24,6 +24,10 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     observation: (call) => `${call} takes a lock that expires, and the work under it could not be shown to be fenced.`,
     questions: { 'require-fencing': 'Is every write rejected or harmless once the lock has expired?' },
   },
+  'leader-deadline': {
+    observation: (callAndDoubt) => `A leader is elected through ${callAndDoubt}.`,
+    questions: { 'require-lease-renewal': 'Does a leader that is cut off or paused stop acting before its lease expires?' },
+  },
   'lock-write': {
     observation: (call) => `${call} seems to write a lock or lease.`,
     questions: { 'require-fencing': 'Are the writes of a holder that has lost it rejected?' },

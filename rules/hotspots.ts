@@ -2,6 +2,7 @@
 import type { FileSites, HotspotSite, Location, RepeatedEffect } from '../src/link/program-facts.ts';
 import type { Hotspot, Judgement } from './finding.ts';
 import { fencesEveryVisibleWrite } from './require-fencing/index.ts';
+import { doubtAboutLeader } from './require-lease-renewal/index.ts';
 import { SOURCES } from './hotspot-sources.ts';
 import { isMigration } from './low-severity.ts';
 import { oneForEachCause } from './one-cause.ts';
@@ -32,6 +33,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
       ...writeBacks(file),
       ...fanouts(file),
       ...schedules(file),
+      ...leaders(file),
       ...openTimeouts(file),
     ],
     ({ kind, extent }) => `${kind} ${extent.start.offset}`,
@@ -44,6 +46,8 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
 /** A lock write, possibly in a helper, all of whose users in this file fence their writes. */
 function acquiresFencedLock({ sites, ran }: HotspotInput, { kind, extent }: HotspotSite): boolean {
   if (kind !== 'lock-write' || !ran.has('require-fencing')) return false;
+  const leases = sites.leaderLeases.filter(({ location }) => overlaps(location, extent));
+  if (leases.length > 0 && leases.every(({ deadline }) => deadline?.kind === 'checked' && deadline.isFenced)) return true;
   const locks = sites.locks.filter((lock) => [lock, ...lock.related].some(({ location }) => overlaps(location, extent)));
   return locks.length > 0 && locks.every(fencesEveryVisibleWrite);
 }
@@ -135,6 +139,15 @@ function schedules({ sites, ran }: HotspotInput): readonly Candidate[] {
   return (sites.schedules ?? []).flatMap(({ location, work }): Candidate[] =>
     work.kind === 'duplicated' ? [{ kind: 'unguarded-schedule', subject: work.callee, location, extent: location }] : [],
   );
+}
+
+function leaders({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-lease-renewal')) return [];
+  return sites.leaderLeases.flatMap((lease): Candidate[] => {
+    const { location, what } = lease;
+    const doubt = doubtAboutLeader(lease);
+    return doubt === undefined ? [] : [{ kind: 'leader-deadline', subject: `${what}: ${doubt.reason}`, location, extent: location }];
+  });
 }
 
 function openTimeouts({ sites, ran }: HotspotInput): readonly Candidate[] {

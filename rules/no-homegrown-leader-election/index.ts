@@ -15,12 +15,12 @@ export default defineRule<object, MessageId>({
     lease: {
       what: '{what} elects a leader by holding {lease}.',
       why: 'A paused or disconnected leader keeps working after its lease expires, and a store failover can grant the lease twice, so two leaders can run at once.',
-      fix: "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), stop work when leadership is lost, and fence the leader's writes.",
+      fix: "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), check a monotonic deadline shorter than the lease before each action, and fence the leader's writes.",
     },
     row: {
       what: '{what} elects a leader by holding a database row.',
       why: 'A paused or disconnected leader keeps working after the row is taken over, so two leaders can run at once.',
-      fix: 'Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), or hold an advisory lock on a dedicated connection to the primary and stop when it closes.',
+      fix: "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), check a monotonic deadline shorter than the lease before each action, and fence the leader's writes. Or hold an advisory lock on a dedicated connection to the primary, and write only through that connection.",
     },
   },
   options: {

@@ -1,7 +1,11 @@
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LeaderLease } from '../../src/link/program-facts.ts';
+import type { LeaderLease, Unknown } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'notRenewed' | 'lossIgnored';
+export type MessageId = 'notRenewed' | 'lossIgnored' | 'workContinues';
+
+const CHECK_DEADLINE =
+  'Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent.';
+const STOP_WORK = `${CHECK_DEADLINE} Also stop {advice}, and fence the leader's writes.`;
 
 export default defineRule<object, MessageId>({
   id: 'require-lease-renewal',
@@ -15,21 +19,42 @@ export default defineRule<object, MessageId>({
     notRenewed: {
       what: '{what} creates {noun} for leadership, and nothing renews it.',
       why: 'When its TTL ends, another instance is elected while this one still acts as leader.',
-      fix: "Call {member} at about a third of the TTL, and stop the leader's work when that fails.",
+      fix: `Call {member} at least every third of the TTL. ${CHECK_DEADLINE} Fence the leader's writes.`,
     },
     lossIgnored: {
       what: '{what} creates {noun} for leadership, and nothing stops the leader when it is lost.',
       why: 'After a pause or a network partition, another instance is elected and both act as leader.',
-      fix: "Stop the leader's work {advice}.",
+      fix: STOP_WORK,
+    },
+    workContinues: {
+      what: '{what} creates {noun} for leadership, and {running} when it is lost.',
+      why: 'After a pause or a network partition, another instance is elected and both act as leader.',
+      fix: STOP_WORK,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ leaderLeases }) => leaderLeases.map(judgeLease),
 });
 
-function judgeLease({ location, what, noun, renewal, loss }: LeaderLease): SiteVerdict<MessageId> {
+function judgeLease(lease: LeaderLease): SiteVerdict<MessageId> {
+  const { location, what, noun, renewal, loss, deadline } = lease;
   if (renewal.kind === 'none') return breaks(location, 'notRenewed', { what, noun, member: renewal.member });
-  if (loss.kind === 'ignored') return breaks(location, 'lossIgnored', { what, noun, advice: loss.advice });
-  if (renewal.kind === 'unknown') return unknown(location, renewal);
-  return loss.kind === 'unknown' ? unknown(location, loss) : holds(location, 'the lease is kept alive, and its loss is handled');
+  if (loss.kind === 'ignored' && deadline === undefined) {
+    const { advice, running } = loss;
+    return running === undefined
+      ? breaks(location, 'lossIgnored', { what, noun, advice })
+      : breaks(location, 'workContinues', { what, noun, advice, running });
+  }
+  const doubt = doubtAboutLeader(lease);
+  return doubt === undefined
+    ? holds(location, 'the leader checks a monotonic deadline that ends before its lease')
+    : unknown(location, doubt);
+}
+
+/** Why the leader is not proved to stop in time. Undefined if it is. */
+export function doubtAboutLeader({ renewal, loss, deadline }: LeaderLease): Unknown | undefined {
+  if (renewal.kind === 'unknown') return renewal;
+  if (deadline !== undefined) return deadline.kind === 'unknown' ? deadline : undefined;
+  if (loss.kind === 'unknown') return loss;
+  return { kind: 'unknown', reason: 'no local deadline was found, and the loss may be reported after the next leader has started' };
 }

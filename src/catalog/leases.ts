@@ -13,12 +13,28 @@ export interface LeaseFacts {
   readonly elects?: true;
   /** The holder must call `member` if an option of the creating call is false, or is set at all. */
   readonly renewal?: { readonly member: string; readonly argument: number; readonly option: string; readonly when: 'false' | 'set' };
+  /** Absent if the library hides the renewals. If it is given without `renewal`, every request of the client renews the lease. */
+  readonly ttl?: {
+    /** How the creating call asks for it: `lease(15)` or `{ ttl: '15s' }`. Absent if the server may grant less. */
+    readonly requested?: 'seconds-argument' | 'duration-option';
+    /** The field of a renewal's reply, or the method of the client, that gives what the server granted. */
+    readonly granted: string;
+    readonly grantedUnitMs: number;
+  };
+  /** The member that attaches a key to the lease. */
+  readonly attaches?: string;
+  /** The member that stores data, which is work of the leader unless it uses the lease. */
+  readonly stores?: string;
+  /** Fields of a key that grow from one leader to the next, and so can fence its writes. */
+  readonly tokens?: readonly string[];
+  /** The event that reports a won election. */
+  readonly elected?: string;
   /** The events that report the loss, and whether the result or the receiver of the creating call emits them. */
   readonly events: readonly string[];
   readonly emitter: 'result' | 'receiver';
   /** Members by which a holder may find out about the loss itself. */
   readonly probes: readonly string[];
-  /** Completes "Stop the leader's work …". */
+  /** Completes "Also stop …". */
   readonly advice: string;
   readonly evidence: Evidence;
 }
@@ -30,6 +46,10 @@ export const leases: readonly LeaseFacts[] = [
     member: 'lease',
     noun: 'an etcd lease',
     renewal: { member: 'keepaliveOnce', argument: 1, option: 'autoKeepAlive', when: 'false' },
+    attaches: 'put',
+    stores: 'put',
+    tokens: ['create_revision', 'mod_revision'],
+    ttl: { requested: 'seconds-argument', granted: 'TTL', grantedUnitMs: 1000 },
     events: ['lost', 'keepaliveFailed'],
     emitter: 'result',
     probes: ['revoked', 'watch'],
@@ -47,11 +67,28 @@ export const leases: readonly LeaseFacts[] = [
     member: 'campaign',
     noun: 'an etcd lease',
     elects: true,
+    elected: 'elected',
     events: ['error'],
     emitter: 'result',
     probes: ['observe', 'leader'],
-    advice: "in the campaign's 'error' listener",
+    advice: 'when a renewal fails (campaign() hides them: use lease() with keepaliveOnce)',
     evidence: { kind: 'source', version: '1.1.2', file: 'lib/election.js', says: "a campaign emits the loss of its lease as 'error'" },
+  },
+  {
+    library: 'etcd3',
+    kind: 'lock',
+    member: 'acquire',
+    noun: 'an etcd lease',
+    events: [],
+    emitter: 'result',
+    probes: ['watch', 'leaseId'],
+    advice: 'when a renewal fails (lock() hides them: use lease() with keepaliveOnce)',
+    evidence: {
+      kind: 'source',
+      version: '1.1.2',
+      file: 'lib/lock.js',
+      says: 'a lock keeps its lease private, and does not report its loss',
+    },
   },
   {
     library: 'consul',
@@ -59,6 +96,10 @@ export const leases: readonly LeaseFacts[] = [
     member: 'create',
     noun: 'a Consul session',
     renewal: { member: 'renew', argument: 0, option: 'ttl', when: 'set' },
+    attaches: 'set',
+    stores: 'set',
+    tokens: ['ModifyIndex'],
+    ttl: { requested: 'duration-option', granted: 'TTL', grantedUnitMs: 1000 },
     events: [],
     emitter: 'receiver',
     probes: ['watch', 'get', 'info'],
@@ -76,6 +117,9 @@ export const leases: readonly LeaseFacts[] = [
     member: 'create',
     noun: 'an ephemeral ZooKeeper node',
     modes: { EPHEMERAL: 1, EPHEMERAL_SEQUENTIAL: 3 },
+    stores: 'setData',
+    tokens: ['czxid'],
+    ttl: { granted: 'getSessionTimeout', grantedUnitMs: 1 },
     events: ['disconnected', 'expired', 'state'],
     emitter: 'receiver',
     probes: ['getState'],

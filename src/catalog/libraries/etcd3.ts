@@ -41,9 +41,10 @@ export default {
         ttl: { is: 'value', returns: 'lock' }, options: { is: 'value', returns: 'lock' },
       },
     },
+    campaign: {},
     election: {
       members: {
-        campaign: { is: 'remote-call', judged: 'client', effect: 'write', blocking: true }, leader: { ...call, effect: 'read' },
+        campaign: { is: 'remote-call', judged: 'client', effect: 'write', blocking: true, returns: 'campaign' }, leader: { ...call, effect: 'read' },
         observe: { is: 'remote-call', judged: 'client', effect: 'read', stream: true, blocking: true },
       },
     },

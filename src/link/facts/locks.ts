@@ -172,5 +172,12 @@ export interface LeaderLease {
   /** `running` is work that the election starts and a loss handler leaves running, such as `isLeader stays set`. */
   readonly loss: { readonly kind: 'handled' } | { readonly kind: 'ignored'; readonly advice: string; readonly running?: string } | Unknown;
   /** Whether the leader stops by a monotonic deadline of its own, without which it cannot pass. Absent if it compares no times. */
-  readonly deadline?: { readonly kind: 'checked' } | Unknown | undefined;
+  readonly deadline?:
+    | {
+        readonly kind: 'checked';
+        /** Every action is a write that tests a token of the service. */
+        readonly isFenced: boolean;
+      }
+    | Unknown
+    | undefined;
 }

@@ -275,6 +275,10 @@ export const limits = {
     keyText: 12,
     /** Characters between an acquisition and the assignment that records its outcome. */
     leaderFlagDistance: 2000,
+    /** Operators and helpers nested in the arithmetic of a leader's deadline. */
+    timeExpressionDepth: 8,
+    /** Predicates between an action and the comparison with that deadline. */
+    deadlinePredicateDepth: 3,
     /** Requests whose timeouts are added up; with more, only the longest counts. */
     summedRequests: 30,
     /** Side effects after which a critical section with a harmful write is not read further. */

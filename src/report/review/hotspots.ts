@@ -10,6 +10,7 @@ const MAX_ITEMS = 3;
 const TITLES: Readonly<Record<ReviewedHotspot['source'], string>> = {
   'keyless-payment': 'payments without a key',
   'expiring-lock': 'Expiring locks with unknown fencing',
+  'leader-deadline': 'leaders without a deadline',
   'lock-write': 'possible locks',
   'lock-delete': 'possible lock releases',
   'unguarded-schedule': 'unguarded schedules',

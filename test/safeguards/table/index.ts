@@ -5,6 +5,7 @@ import { deadlines } from './deadlines.ts';
 import { failures } from './failures.ts';
 import { fencing } from './fencing.ts';
 import { idempotency } from './idempotency.ts';
+import { leaders } from './leaders.ts';
 import { locks } from './locks.ts';
 import { races } from './races.ts';
 import { retries } from './retries.ts';
@@ -19,6 +20,7 @@ export const safeguards: readonly Safeguard[] = [
   failures,
   fencing,
   idempotency,
+  leaders,
   locks,
   retries,
   updates,

@@ -369,27 +369,6 @@ const durations: readonly Safeguard[] = [
 
 const leaders: readonly Safeguard[] = [
   {
-    rule: 'require-lease-renewal',
-    reason: 'the lease is kept alive, and its loss is handled',
-    code: `
-      import { Etcd3 } from 'etcd3';
-      const etcd = new Etcd3();
-      const presence = etcd.lease(60);
-      export async function lead(id: string) {
-        const lease = etcd.lease(10, { autoKeepAlive: false }); // site
-        lease.on('lost', () => process.exit(1));
-        await lease.put('scheduler/leader').value(id);
-        setInterval(() => lease.keepaliveOnce().catch(console.error), 3000);
-      }`,
-    twins: [
-      unknown('too late', { '3000': '30_000' }),
-      unknown('never changed', { 'setInterval(() => ': 'await ', ', 3000)': '' }),
-      breaks('another key', { 'lease.keepaliveOnce': 'presence.keepaliveOnce' }),
-      breaks('another key', { 'lease.on': 'presence.on' }),
-      breaks('never read', { 'process.exit(1)': "console.warn('lost')" }),
-    ],
-  },
-  {
     rule: 'no-homegrown-leader-election',
     reason: /^leadership ends with its (session|transaction) on the primary$/,
     code: `${POSTGRES}

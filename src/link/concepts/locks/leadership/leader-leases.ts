@@ -5,22 +5,28 @@
  *     await lease.put('scheduler/leader').value(id);
  */
 import { leases, type LeaseFacts } from '../../../../catalog/index.ts';
-import { mentionsLeader } from '../../../heuristics/lock-leadership.ts';
+import type { CallEvent } from '../../../../extract/file-facts.ts';
+import { LEADER_FLAG, mentionsLeader } from '../../../heuristics/lock-leadership.ts';
 import { argumentIds, callsNamed, callsWithin, functionsWithin } from '../../../ir/calls.ts';
+import { chainOf } from '../../../ir/chain.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
-import { isInFinally } from '../../../ir/enclosing.ts';
+import { enclosing, isInFinally } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LeaderLease } from '../../../program-facts.ts';
 import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { wordOf } from '../../../values/words.ts';
+import { callName, wordOf } from '../../../values/words.ts';
 import { hasLiteralText } from '../model/keys.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { argumentRefs, enclosingFunctionName } from '../model/syntax.ts';
+import { deadlineOf } from './deadline.ts';
 import { setsLeaderFlag } from './election.ts';
-import { leaseOperation, lossHandlingOf, renewalOf, type ServiceLease } from './lease-upkeep.ts';
+import { assignedName, callsAmong, reachableNodes } from './leader-code.ts';
+import { timingOf } from './lease-timing.ts';
+import { lossHandlingOf, renewalOf } from './lease-upkeep.ts';
+import { leaseOperation, type ServiceLease } from './service-lease.ts';
 
 export function leaderLeasesOf(program: Program, unit: FileUnit): readonly LeaderLease[] {
   return leases.flatMap((facts) =>
@@ -31,7 +37,8 @@ export function leaderLeasesOf(program: Program, unit: FileUnit): readonly Leade
       const lease: ServiceLease = { ref, facts, emitter: facts.emitter === 'result' ? call : client.creation?.call };
       const isElectionApi = facts.elects === true;
       if (!isElectionApi && !isForLeadership(program, lease)) return [];
-      return [{ ...describeCall(ref), noun: facts.noun, renewal: renewalOf(program, lease), loss: lossHandlingOf(program, lease) }];
+      const upkeep = { renewal: renewalOf(program, lease), loss: lossHandlingOf(program, lease) };
+      return [{ ...describeCall(ref), noun: facts.noun, ...upkeep, deadline: deadlineOf(timingOf(program, lease)) }];
     }),
   );
 }
@@ -48,17 +55,60 @@ function hasLeaseMode(program: Program, { unit, call }: CallRef, { modes }: Leas
 }
 
 /** Service registration uses leases too. Only the name of the key, the function, the class or a flag shows an election. */
-function isForLeadership(program: Program, { ref, facts }: ServiceLease): boolean {
+function isForLeadership(program: Program, lease: ServiceLease): boolean {
+  const { ref, facts } = lease;
   const { unit, call: creation } = ref;
   const libraryCalls = callsWithin(unit, creation.function).filter((call) => leaseOperation(program, { unit, call }, facts) !== undefined);
-  // A lease that is revoked in `finally` is a lock around one piece of work.
-  if (libraryCalls.some((call) => isInFinally(unit, call))) return false;
+  if (isLockAroundWork(program, lease, libraryCalls)) return false;
   // An ephemeral node is its own key. Other leases are attached to keys by later calls.
   const keys = (facts.modes === undefined ? libraryCalls : [creation]).flatMap((call) => keysWritten(program, { unit, call }, facts));
   // An election class may also register its members, so its name counts only if no key can be read.
   const classHint = keys.some(hasLiteralText) ? '' : enclosingClassName(unit, creation.function);
   const names = [...keys.map(({ words }) => words), enclosingFunctionName(ref), classHint];
-  return names.some(mentionsLeader) || functionsWithin(unit, creation.function).some((id) => setsLeaderFlag(unit, id));
+  if (names.some(mentionsLeader) || functionsWithin(unit, creation.function).some((id) => setsLeaderFlag(unit, id))) return true;
+  return locksLeaderKey(program, lease) || isElectedInHelper(program, lease, libraryCalls);
+}
+
+/** A lease that its function gives up again covers one piece of work, unless that function renews it in a loop. */
+function isLockAroundWork(program: Program, { ref, facts }: ServiceLease, libraryCalls: readonly CallEvent[]): boolean {
+  const { unit } = ref;
+  const isUnlock = (call: CallEvent): boolean =>
+    call.function === ref.call.function && leaseOperation(program, { unit, call }, facts)?.operation.is === 'unlock';
+  const isRenewalLoop = (call: CallEvent): boolean =>
+    callName(unit, call) === facts.renewal?.member && enclosing(unit, call).some(({ region }) => region.kind === 'loop');
+  const isGivenUp = libraryCalls.some((call) => isInFinally(unit, call) || (facts.kind === 'lock' && isUnlock(call)));
+  return isGivenUp && !libraryCalls.some(isRenewalLoop);
+}
+
+/** `etcd.lock('leader').ttl(10).acquire()`. */
+function locksLeaderKey(program: Program, { ref, facts }: ServiceLease): boolean {
+  const lock = facts.kind === 'lock' ? leaseOperation(program, ref, facts)?.on?.creation : undefined;
+  if (lock === undefined) return false;
+  const keys = chainOf(program, lock.unit, lock.call).flatMap((call) => argumentRefs({ ...lock, call }));
+  return keys.some((key) => mentionsLeader(keyText(program, key).words));
+}
+
+/** The callback of an ephemeral node calls `checkLeader()`, or `createSession()` leaves the key to another function of its file. */
+function isElectedInHelper(program: Program, { ref, facts }: ServiceLease, libraryCalls: readonly CallEvent[]): boolean {
+  const { unit, call: creation } = ref;
+  if (facts.modes !== undefined) {
+    const nodes = reachableNodes(program, [{ unit, block: [creation] }]);
+    // A member that registers and then creates a second node to campaign is elected through that one.
+    if (callsAmong(nodes).some((other) => other.call !== creation && callName(other.unit, other.call) === facts.member)) return false;
+    return nodes.some((at) => at.node.kind === 'write' && LEADER_FLAG.test(assignedName(at.unit, at.node)));
+  }
+  const isOperation = (call: CallEvent): boolean => leaseOperation(program, { unit, call }, facts) !== undefined;
+  const keysOf = (call: CallEvent): readonly KeyText[] =>
+    call !== creation && facts.attaches === callName(unit, call) && isOperation(call) ? keysWritten(program, { unit, call }, facts) : [];
+  const isOnlyLease = callsNamed(unit, [facts.member]).filter(isOperation).length === 1;
+  if (!isOnlyLease || libraryCalls.some((call) => keysOf(call).length > 0)) return false;
+  return unit.facts.calls.some((call) =>
+    keysOf(call).some(
+      ({ words }) =>
+        [words, enclosingFunctionName({ unit, call })].some(mentionsLeader) ||
+        functionsWithin(unit, call.function).some((id) => setsLeaderFlag(unit, id)),
+    ),
+  );
 }
 
 /** The key in `put(key)`, `kv.set({ key })` or `session.create({ name })`. */

@@ -1,35 +1,25 @@
 /** Does a leader renew its lease, and does it react when the lease is lost? If not, two processes end up acting as the leader. */
-import type { LeaseFacts } from '../../../../catalog/index.ts';
 import type { Block, CallEvent } from '../../../../extract/file-facts.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import { chainOf, methodOf } from '../../../ir/chain.ts';
-import { enclosing, functionBody } from '../../../ir/enclosing.ts';
-import { nodesIn } from '../../../ir/nodes.ts';
-import { contains } from '../../../ir/span.ts';
+import { enclosing, enclosingTries, functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LeaderLease } from '../../../program-facts.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../values/abstract.ts';
+import { absent, type Abstract, type CallRef } from '../../../values/abstract.ts';
 import { argument, argumentsFrom } from '../../../values/arguments.ts';
-import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { isNullish } from '../../../values/telling.ts';
-import { callName, receiverOf } from '../../../values/words.ts';
+import { callName } from '../../../values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { isSlowerThanTtl } from '../model/timers.ts';
+import { callbacksOf, callsAmong, codeOf, LISTENER_METHODS, reachableNodes, withoutLogs, type Code } from './leader-code.ts';
 import { runsPeriodically } from './periodic.ts';
+import { workLeftRunning } from './running-work.ts';
+import { leaseOperation, possibleCallsOn, targetsEmitter, type ServiceLease } from './service-lease.ts';
 
-/** A lease of a coordination service, and the call that creates it. */
-export interface ServiceLease {
-  readonly ref: CallRef;
-  readonly facts: LeaseFacts;
-  /** The call that creates the object which renews the lease and emits its events. Undefined if that object is injected. */
-  readonly emitter: CallEvent | undefined;
-}
+/** The code that reacts to the loss. A handler that only logs ignores it. */
+type Reaction = Code | 'ignores' | 'unknown';
 
-/** A handler that only logs ignores the loss. */
-type Reaction = 'reacts' | 'ignores' | 'unknown';
-
-const LISTENER_METHODS = ['on', 'once', 'addListener', 'prependListener'];
 const MAY_BE_HANDLED_ELSEWHERE = {
   kind: 'unknown',
   reason: 'code that was not analysed may look after the lease',
@@ -37,11 +27,6 @@ const MAY_BE_HANDLED_ELSEWHERE = {
 } as const;
 
 const isPartlyAnalysed = (program: Program): boolean => program.files === undefined;
-
-/** The operation that a call invokes in the library of the lease. */
-export function leaseOperation(program: Program, ref: CallRef, { library }: LeaseFacts): OperationCallee | undefined {
-  return libraryCallees(program, ref).find((callee) => callee.library.id === library);
-}
 
 /** An option such as `{ autoKeepAlive: false }` leaves the renewal to the project, which must then call `keepaliveOnce()`. */
 export function renewalOf(program: Program, lease: ServiceLease): LeaderLease['renewal'] {
@@ -71,43 +56,29 @@ function mayRenewInTime(program: Program, { ref: creation, facts }: ServiceLease
   return timer === undefined || seconds === undefined || !isSlowerThanTtl(program, { unit, call: timer }, Number(seconds) * 1000);
 }
 
-/** Whether a listener, or the handler of a failed renewal, does more than log. */
+/** Whether a listener, or the handler of a failed renewal, does more than log and leaves no known work running. */
 export function lossHandlingOf(program: Program, lease: ServiceLease): LeaderLease['loss'] {
   const { events, renewal, advice } = lease.facts;
   const listeners = possibleCallsOn(program, lease, events.length === 0 ? [] : LISTENER_METHODS);
   const renewals = possibleCallsOn(program, lease, renewal === undefined ? [] : [renewal.member]);
   const toEvents = listeners.flatMap((ref) => reactionOfListener(program, lease, ref) ?? []);
-  const reactions = [...toEvents, ...renewals.map((ref) => reactionToFailedRenewal(program, ref))];
-  if (reactions.includes('reacts')) return { kind: 'handled' };
-  if (reactions.includes('unknown') || mayPoll(program, lease)) {
+  const toFailures = renewals.map((ref) => reactionToFailedRenewal(program, ref));
+  const handlers = [...toEvents, ...toFailures].filter((reaction) => typeof reaction !== 'string');
+  const onLoss = reachableNodes(program, [...handlers, ...pollingTimers(program, lease)]);
+  const running = onLoss.length > 0 ? workLeftRunning(program, lease, onLoss) : undefined;
+  if (handlers.length > 0 && running === undefined) return { kind: 'handled' };
+  const stopsNothing = new Set(running === undefined ? [] : callsAmong(onLoss).map(({ call }) => call));
+  // An uncaught failure may end the process.
+  const isIgnored = ({ unit, call }: CallRef): boolean =>
+    stopsNothing.has(call) && enclosingTries(unit, call).some((one) => one.catch !== undefined);
+  const mayNoticeFailure = renewals.some((ref, index) => toFailures[index] === 'unknown' && !isIgnored(ref));
+  if (toEvents.includes('unknown') || mayNoticeFailure || mayPoll(program, lease, stopsNothing)) {
     return { kind: 'unknown', reason: 'cannot tell whether the leader notices the loss' };
   }
   if (toEvents.length === 0 && events.includes('error'))
     return { kind: 'unknown', reason: "an unhandled 'error' event may end the process" };
-  return isPartlyAnalysed(program) || lease.emitter === undefined ? MAY_BE_HANDLED_ELSEWHERE : { kind: 'ignored', advice };
-}
-
-/** The calls of these methods anywhere in the program, except those whose receiver is known to be another object. */
-function possibleCallsOn(program: Program, lease: ServiceLease, methods: readonly string[]): readonly CallRef[] {
-  const units = program.files?.flatMap((path) => program.unit(path) ?? []) ?? [lease.ref.unit];
-  return units
-    .flatMap((unit) => callsNamed(unit, methods).map((call) => ({ unit, call })))
-    .filter((ref) => targetsEmitter(program, lease, ref) !== 'no');
-}
-
-/** Whether the lease's emitter is `x` in `x.on('lost', …)` or `once(x, 'lost')`. */
-function targetsEmitter(program: Program, { facts, emitter }: ServiceLease, { unit, call }: CallRef): 'yes' | 'no' | 'maybe' {
-  const id = receiverOf(unit, call) ?? call.arguments[0]?.value;
-  if (id === undefined) return 'no';
-  const creationInChain = chainOf(program, unit, call).find(
-    (link) => leaseOperation(program, { unit, call: link }, facts)?.name === facts.member,
-  );
-  if (facts.emitter === 'result' && creationInChain !== undefined) return creationInChain === emitter ? 'yes' : 'no';
-  const targets = possibleValuesOf(program.evaluate({ unit, id }));
-  const ofLibrary = targets.filter((target) => target.is === 'library').filter(({ library }) => library.id === facts.library);
-  if (ofLibrary.some(({ creation }) => creation?.call === emitter)) return 'yes';
-  const isUnresolved = targets.some(({ is }) => is === 'unknown' || is === 'parameter' || is === 'element');
-  return isUnresolved || ofLibrary.some(({ creation }) => creation === undefined || emitter === undefined) ? 'maybe' : 'no';
+  if (isPartlyAnalysed(program) || lease.emitter === undefined) return MAY_BE_HANDLED_ELSEWHERE;
+  return { kind: 'ignored', advice, ...(running !== undefined && { running }) };
 }
 
 /** `lease.on('lost', handler)`. Undefined if the call listens to something else. */
@@ -148,15 +119,19 @@ function reactionOfHandler(program: Program, handler: Abstract | undefined): Rea
 }
 
 function reactionOfBlock(program: Program, unit: FileUnit, block: Block): Reaction {
-  const nodes = nodesIn(block);
-  const logs = nodes.filter((node) => node.kind === 'call' && isLog(program, unit, node));
-  // A call that formats an argument, such as `String(error)`, is part of the log statement.
-  const hasOtherCall = nodes.some((node) => node.kind === 'call' && !logs.some((log) => contains(log.span, node.span)));
-  return hasOtherCall || nodes.some(({ kind }) => ['write', 'throw', 'break'].includes(kind)) ? 'reacts' : 'ignores';
+  const reacts = withoutLogs(program, { unit, block }).some(({ node }) => ['call', 'write', 'throw', 'break'].includes(node.kind));
+  return reacts ? { unit, block } : 'ignores';
+}
+
+/** The callbacks of `setInterval` that talk to the service, and so could notice the loss. */
+function pollingTimers(program: Program, { ref: { unit }, facts }: ServiceLease): readonly Code[] {
+  return callsNamed(unit, ['setInterval'])
+    .flatMap((call) => callbacksOf(program, { unit, call }).map(codeOf))
+    .filter((code) => callsAmong(reachableNodes(program, [code])).some((ref) => leaseOperation(program, ref, facts) !== undefined));
 }
 
 /** Whether the file queries the state of the lease, or repeatedly reads or writes a key, and so may notice the loss. */
-function mayPoll(program: Program, lease: ServiceLease): boolean {
+function mayPoll(program: Program, lease: ServiceLease, stopsNothing: ReadonlySet<CallEvent>): boolean {
   const {
     ref: { unit },
     facts,
@@ -165,7 +140,9 @@ function mayPoll(program: Program, lease: ServiceLease): boolean {
     const ref = { unit, call };
     const callee = leaseOperation(program, ref, facts);
     if (facts.probes.includes(callName(unit, call))) return callee !== undefined || targetsEmitter(program, lease, ref) !== 'no';
-    return callee !== undefined && callee.name !== facts.renewal?.member && runsRepeatedly(program, ref);
+    if (callee === undefined || callee.name === facts.renewal?.member) return false;
+    const isOtherLease = callee.name === facts.member && call !== lease.ref.call;
+    return !isOtherLease && !stopsNothing.has(call) && runsRepeatedly(program, ref);
   });
 }
 
