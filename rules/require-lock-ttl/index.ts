@@ -2,7 +2,7 @@ import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteV
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
 
-export type MessageId = 'none' | 'later' | 'row';
+export type MessageId = 'none' | 'later' | 'row' | 'session';
 
 export default defineRule<object, MessageId>({
   id: 'require-lock-ttl',
@@ -23,6 +23,11 @@ export default defineRule<object, MessageId>({
       why: 'If the holder crashes between the two, the lock stays until someone removes it manually.',
       fix: 'Set the TTL in the command that takes the lock, such as SET key owner NX PX 30000.',
     },
+    session: {
+      what: '{what} takes a lock with a session that has no TTL.',
+      why: 'The session lasts as long as the agent, so the lock stays after its holder crashes.',
+      fix: "Create the session with ttl: '30s', and renew it if the work can take longer.",
+    },
     row: {
       what: '{what} takes a lock row that never expires{because}.',
       why: 'If the holder crashes, the row blocks other processes until someone deletes it manually.',
@@ -40,12 +45,11 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, purpose, scope, ttl } = lock;
   if (purpose === 'claim') return notApplicable(location, 'a permanent claim, not a lock');
   if (purpose === 'for-callers' && !isSetLater(lock)) return notApplicable(location, 'it is checked at each caller');
-  if (scope === 'session' || scope === 'transaction') return holds(location, `it ends with its ${scope}`);
   switch (ttl.kind) {
     case 'finite':
       return holds(location, ttl.ms === undefined ? 'it expires' : `it expires after ${duration(ttl.ms)}`);
     case 'bound':
-      return holds(location, 'it ends with its holder');
+      return holds(location, `it ends with its ${scope === 'session' || scope === 'transaction' ? scope : 'holder'}`);
     case 'unknown':
       return unknown(location, ttl);
     case 'none':
@@ -62,7 +66,7 @@ function judgeEndless(
   { why, later }: Endless,
 ): SiteVerdict<MessageId> {
   const data = { what, library: library.title, because: why === undefined ? '' : `: ${why}` };
-  return breaks(location, scope === 'row' ? 'row' : later === true ? 'later' : 'none', data, {
+  return breaks(location, scope === 'row' || scope === 'session' ? scope : later === true ? 'later' : 'none', data, {
     related,
     // The two commands are in a helper, so the fix belongs there and not at its callers.
     ...(later === true && related.length > 0 && { yieldsTo: { rules: ['require-lock-ttl'], at: related.map((one) => one.location) } }),

@@ -30,7 +30,9 @@ export default {
         ],
       },
     },
-    session: { members: { create: { ...call, effect: 'write' }, renew: idempotent, destroy: idempotent, get: read, list: read, node: read } },
+    session: { members: { create: { ...call, effect: 'write', returns: 'createdSession' }, renew: idempotent, destroy: idempotent, get: read, list: read, node: read } },
+    createdSession: { members: { ID: { kind: 'sessionId' } } },
+    sessionId: { members: {} },
     agent: { members: { service: { kind: 'registrations' }, check: { kind: 'registrations' }, members: read, self: read, services: read, checks: read } },
     registrations: { members: { register: idempotent, deregister: idempotent, pass: idempotent, fail: idempotent, warn: idempotent, list: read } },
     event: { members: { fire: { ...call, effect: 'write' }, list: read } },
@@ -64,6 +66,7 @@ export default {
   locks: {
     session: {
       scope: 'session',
+      session: { id: 'acquire', createdBy: 'create', kind: 'createdSession', ttl: ['ttl', 'TTL', 'Ttl'], checks: ['checks', 'Checks'], agentCheck: 'serfHealth' },
       extends: false,
       extendedBy: ['renew'],
       ownerChecked: true,
@@ -71,6 +74,7 @@ export default {
       releasedBy: ['destroy'],
       evidence: [
         { kind: 'source', version: '2.0.1', file: 'lib/kv.js', says: 'acquire and release are parameters of kv.set: the package has no lock helper' },
+        { kind: 'source', version: '2.0.1', file: 'lib/session.js', says: 'create sends ttl and checks only if they are given, and ignores the case of option names' },
       ],
     },
   },

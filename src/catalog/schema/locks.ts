@@ -6,6 +6,8 @@ export interface LockFacts {
   readonly scope: 'lease' | 'session' | 'transaction';
   /** Of several the first that is there. */
   readonly ttl?: LockTtl | readonly LockTtl[];
+  /** Set if the session is created by a call, and does not end with the holder's connection. */
+  readonly session?: LockSession;
   /** Extends itself while the section runs. */
   readonly extends: boolean;
   /** It extends itself only where this holds (redis-semaphore `refreshInterval: 0` does not). */
@@ -39,4 +41,18 @@ export interface LockTtl {
   readonly unit: 'ms' | 's';
   /** In ms, whatever the unit of what is written. */
   readonly byDefault?: number;
+}
+
+/** A session that ends only by its TTL or by a failing health check. */
+export interface LockSession {
+  /** The option of the acquiring call that names the session. */
+  readonly id: string;
+  /** The method that creates a session, and the kind that it returns. */
+  readonly createdBy: string;
+  readonly kind: string;
+  /** The spellings of two options of that method. */
+  readonly ttl: readonly string[];
+  readonly checks: readonly string[];
+  /** The default check, which keeps passing when the holder dies. */
+  readonly agentCheck: string;
 }

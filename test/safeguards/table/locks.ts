@@ -114,7 +114,20 @@ const expiry: readonly Safeguard[] = [
   },
   {
     rule: 'require-lock-ttl',
-    reason: /^it ends with its (session|transaction|holder)$/,
+    reason: 'it ends with its session',
+    code: `
+      import Consul from 'consul';
+      const consul = new Consul();
+      export async function settle() {
+        const session = await consul.session.create({ ttl: '30s' });
+        if (!(await consul.kv.set({ key: 'locks/settle', value: '', acquire: session.ID }))) return;
+        try { ${WORK} } finally { await consul.session.destroy(session.ID); }
+      }`,
+    twins: [breaks('another key', { 'ttl:': 'lockdelay:' })],
+  },
+  {
+    rule: 'require-lock-ttl',
+    reason: /^it ends with its (transaction|holder)$/,
     noTwin: 'The server frees the lock when the connection of a dead holder closes, whatever the code does.',
   },
   {

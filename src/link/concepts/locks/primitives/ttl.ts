@@ -18,6 +18,7 @@ import { leavesTtlToSpread } from '../stores/set-options.ts';
 import { staleKeyTakeovers } from '../stores/stored-expiry.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
 import { primitiveAt } from './primitive.ts';
+import { sessionExpiry } from './session-expiry.ts';
 
 export function ttlOf(program: Program, { primitive, via }: Acquisition): Ttl {
   const ttl = withLaterCommands(program, primitive, ttlOfPrimitive(program, primitive));
@@ -64,6 +65,7 @@ function isFollowedByExpire({ ref: { unit, call }, key }: Primitive): boolean {
 function ttlOfPrimitive(program: Program, primitive: Primitive): Ttl {
   if (leavesTtlToSpread(program, primitive.ref)) return { kind: 'unknown', reason: 'the options could not be resolved' };
   if (primitive.ttl !== undefined) return primitive.ttl;
+  if (primitive.facts.session !== undefined) return sessionExpiry(program, primitive, primitive.facts.session);
   // A lock that is no lease ends with its session or transaction.
   return primitive.facts.scope === 'lease' ? ttlByCatalog(program, primitive) : { kind: 'bound' };
 }
