@@ -2,7 +2,7 @@ import { breaks, defineRule, holds, withCaution, type SiteVerdict } from '../def
 import { withSuggestedTimeout } from '../../src/link/index.ts';
 import type { DeadlineSite, IneffectiveOption } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'ineffective' | 'failsAtOnce' | 'staysLimited';
+export type MessageId = 'ineffective' | 'failsAtOnce' | 'staysLimited' | 'cutsStreams';
 
 export interface Options {
   /** From the settings, in ms. */
@@ -28,6 +28,11 @@ export default defineRule<Options, MessageId>({
       why: 'Healthy calls fail, and it looks like a server outage.',
       fix: 'Write {fix} instead.',
     },
+    cutsStreams: {
+      what: 'The {option} option of {callee} does not work as intended: {why}.',
+      why: 'Healthy watches and lease keep-alives are cut each time it passes.',
+      fix: 'Write {fix} instead.',
+    },
     staysLimited: {
       what: 'The {option} option of {callee} does not work as intended: {why}.',
       why: 'The call appears to have no time limit, but it still times out.',
@@ -48,13 +53,15 @@ const MESSAGE_OF: Readonly<Record<IneffectiveOption['does'], MessageId>> = {
   nothing: 'ineffective',
   'fails-at-once': 'failsAtOnce',
   'stays-limited': 'staysLimited',
+  'cuts-streams': 'cutsStreams',
 };
 
 function judgeOption(site: IneffectiveOption, { suggestedTimeout }: Options): SiteVerdict<MessageId> {
   const { location, option, callee, library, why, does, changes } = site;
   const fix = withCaution(withSuggestedTimeout(site.fix, suggestedTimeout), site.warning);
   const data = { option, callee, library: library.title, why: why.replace(/\.$/, ''), fix };
-  return breaks(location, MESSAGE_OF[does], data, { changes, ...(does === 'stays-limited' && { severity: 'medium' }) });
+  const callsStillWork = does === 'stays-limited' || does === 'cuts-streams';
+  return breaks(location, MESSAGE_OF[does], data, { changes, ...(callsStillWork && { severity: 'medium' }) });
 }
 
 /** A timeout that is set and takes effect passes. */

@@ -6,7 +6,7 @@ export function splitOptionPath(path: string): readonly string[] | undefined {
   return steps.some((step) => step === '' || step.endsWith('()')) ? undefined : steps;
 }
 
-export function writeValue(value: OptionEdit['value'], milliseconds: number): string {
+export function writeValue(value: OptionEdit['value'] | 'call-options', milliseconds: number): string {
   switch (value) {
     case 'ms':
       return String(milliseconds);
@@ -16,6 +16,8 @@ export function writeValue(value: OptionEdit['value'], milliseconds: number): st
       return `AbortSignal.timeout(${milliseconds})`;
     case 'absolute':
       return `Date.now() + ${milliseconds}`;
+    case 'call-options':
+      return `(context) => (context.isStream ? {} : { deadline: Date.now() + ${milliseconds} })`;
   }
 }
 

@@ -71,6 +71,13 @@ export const sdkCases: readonly EditCase[] = [
   sdk('pusher', "import Pusher from 'pusher';", "new Pusher({ appId: '1', key: 'k', secret: 's', host, port }).trigger('a', 'b', {})"),
   sdk('web-push', "import push from 'web-push';", `push.sendNotification({ endpoint: 'https://${HOST}:${PORT}/a' }, null)`),
   sdk('consul', "import Consul from 'consul';", "new Consul({ host, port }).kv.get('a')"),
+  {
+    library: 'etcd3',
+    imports: "import { Etcd3 } from 'etcd3';",
+    server: 'etcd',
+    forms: ['new Etcd3({ hosts: url })'],
+    use: "await subject.get('a'); mute(); return await subject.get('a');",
+  },
   sdk('ldapjs', "import ldap from 'ldapjs';", `new Promise((done) => ldap.createClient({ url: ${LDAP_URL} }).bind('cn=a', 'b', done))`),
   sdk('ldapts', "import { Client } from 'ldapts';", `new Client({ url: ${LDAP_URL} }).bind('cn=a', 'b')`),
   sdk('svix', "import { Svix } from 'svix';", "new Svix('t', { serverUrl: url }).application.list()"),

@@ -63,6 +63,7 @@ export default {
         },
         {
           path: 'defaultCallOptions', at: 'client', form: 'function', coverage: 'attempt',
+          factory: { deadline: 'deadline', streamFlag: 'isStream', streamingKinds: ['lease'] },
           evidence: [{ kind: 'proven', result: 'lab/results/etcd3.json#deadlines.call.options[defaultCallOptions]' }],
         },
         {
@@ -71,7 +72,8 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/etcd3.json#deadlines.call.options[dialTimeout]' }],
         },
       ],
-      fix: 'defaultCallOptions: () => ({ deadline: Date.now() + 5000 }) in the options',
+      fix: 'defaultCallOptions: (context) => (context.isStream ? {} : { deadline: Date.now() + 5000 }) in the options',
+      suggest: { option: 'defaultCallOptions', value: 'call-options', argument: 0 },
     },
   },
   retries: {

@@ -18,7 +18,8 @@ export interface Advice {
 /** The options that an edit sets. */
 export interface Suggestion {
   readonly option: string;
-  readonly value: 'ms' | 's' | 'abort-signal' | 'absolute';
+  /** 'call-options': a function that returns a deadline for every call but a stream. */
+  readonly value: 'ms' | 's' | 'abort-signal' | 'absolute' | 'call-options';
   /** Absent: the last of the operation's option positions; with 'any' the last argument where it is an object, else after it. */
   readonly argument?: number;
   /** Options of the same argument without which `option` is unsafe or incomplete. An edit sets all or none. */
@@ -102,6 +103,8 @@ export interface DeadlineOption {
    * know has none; 'function': called in place of the transport (`fetch`), judged by its body.
    */
   readonly form: 'duration' | 'abort-signal' | 'absolute' | 'agent' | 'socket-agent' | 'function';
+  /** With the form 'function': it is no transport, but returns the options of each call. */
+  readonly factory?: CallOptionsFactory;
   readonly unit?: 'ms' | 's';
   /** Of a point in time: a number counts from now, and only a Date is one (nice-grpc). */
   readonly relative?: boolean;
@@ -133,4 +136,14 @@ export interface DeadlineOption {
     readonly onlyIfCertain?: true;
   };
   readonly evidence: readonly Evidence[];
+}
+
+/** A function that a client calls to get the options of each call, streams included. */
+export interface CallOptionsFactory {
+  /** The returned option that holds a point in time. */
+  readonly deadline: string;
+  /** The member of its argument that is true for a stream. */
+  readonly streamFlag: string;
+  /** Kinds that keep a stream open in the background. */
+  readonly streamingKinds: readonly string[];
 }

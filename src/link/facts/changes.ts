@@ -30,7 +30,7 @@ export interface NewOption {
 
 export type NewValue =
   /** The catalog's `advisedMs` as the `suggestedTimeout` setting adjusts it, plus `plusMs`. */
-  | { readonly kind: 'timeout'; readonly form: OptionEdit['value']; readonly advisedMs?: number; readonly plusMs?: number }
+  | { readonly kind: 'timeout'; readonly form: OptionEdit['value'] | 'call-options'; readonly advisedMs?: number; readonly plusMs?: number }
   | { readonly kind: 'literal'; readonly value: string | number | boolean }
   /** An expression made of fixed text and spans of the source. */
   | { readonly kind: 'code'; readonly parts: readonly (string | Span)[] }

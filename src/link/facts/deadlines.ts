@@ -140,7 +140,7 @@ export interface IneffectiveOption {
   /** How the library treats the option or its value. */
   readonly why: string;
   /** `fails-at-once`: it expires before a response can arrive. `stays-limited`: it was meant to disable a limit, and does not. */
-  readonly does: 'nothing' | 'fails-at-once' | 'stays-limited';
+  readonly does: 'nothing' | 'fails-at-once' | 'stays-limited' | 'cuts-streams';
   readonly fix: string;
   /** How `fix` could fail healthy traffic here. */
   readonly warning?: string;

@@ -79,6 +79,8 @@ function companionOption(other: CompanionOption, ms: number): WantedOption {
 function asSingleInsertion([change]: readonly OptionChange[]): OptionEdit | undefined {
   const option = change?.options[0];
   if (change === undefined || option?.value.kind !== 'timeout') return undefined;
+  // The published format of an edit has no such value.
+  if (option.value.form === 'call-options') return undefined;
   const { target } = change;
   // `suggestedMs` raises the user's setting only for a slow call, so a setting of 0 reveals such a minimum.
   const userSettingMs = 0;

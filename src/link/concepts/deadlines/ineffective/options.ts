@@ -18,6 +18,7 @@ import { editOnlyWarning, markUnsafe, warningAt } from '../advice/preconditions.
 import { deadlineFacts } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '../options/options.ts';
+import { wrongCallOptions } from './call-options.ts';
 import { planConversion, planMove } from './replacement.ts';
 import { wrongValue } from './wrong-values.ts';
 
@@ -54,7 +55,10 @@ function wrongValues(program: Program, facts: DeadlineFacts, passed: PassedOptio
   const paths = new Set(facts.options.filter(({ at: place }) => place === passed.place || place === 'both').map(({ path }) => path));
   return [...paths].flatMap((option) => {
     const rows = applicableRows(program, facts, passed).filter(({ path }) => path === option);
-    const [wrong, ...others] = rows.map((row) => wrongValue(program, row, rowValue(program, row, passed)));
+    const [wrong, ...others] = rows.map((row) => {
+      const value = rowValue(program, row, passed);
+      return row.factory === undefined ? wrongValue(program, row, value) : wrongCallOptions(program, row.factory, value, passed.call);
+    });
     // If the version is unknown, the value must be wrong in every version.
     if (wrong === undefined || others.includes(undefined)) return [];
     const [row] = rows;

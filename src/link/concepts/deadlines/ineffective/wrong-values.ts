@@ -9,7 +9,7 @@ import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
 
-interface WrongValue {
+export interface WrongValue {
   readonly why: string;
   readonly does: IneffectiveOption['does'];
   /** The same duration in the option's own unit. */
@@ -55,7 +55,7 @@ function wrongUnit({ unit }: DeadlineOption, amount: number): WrongValue | undef
 }
 
 /** `deadline: 5000`, where the library expects a point in time. */
-function durationAsTimestamp(value: Abstract): WrongValue | undefined {
+export function durationAsTimestamp(value: Abstract): WrongValue | undefined {
   const amount = value.is === 'constant' ? value.value : undefined;
   if (typeof amount !== 'number' || amount <= 0 || amount >= MIN_TIMESTAMP) return undefined;
   return {
@@ -74,7 +74,8 @@ function timestampAsDuration(program: Program, value: Abstract): WrongValue | un
     : undefined;
 }
 
-function addsToClock(program: Program, { unit, id }: Ref): boolean {
+/** `Date.now() + 5000`. */
+export function addsToClock(program: Program, { unit, id }: Ref): boolean {
   const value = unit.facts.values[id];
   if (value?.kind !== 'binary' || value.operator !== '+') return false;
   return [value.left, value.right].some((side) => {

@@ -3,7 +3,7 @@
  * several rows if its meaning differs between versions of the library.
  */
 import { urlTimeouts } from '../../../../catalog/index.ts';
-import type { DeadlineFacts, DeadlineOption, LibraryFacts } from '../../../../catalog/schema.ts';
+import type { CallOptionsFactory, DeadlineFacts, DeadlineOption, LibraryFacts } from '../../../../catalog/schema.ts';
 import { versionLiesIn } from '../../../bind/index.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
@@ -18,6 +18,7 @@ import { durationOutcome } from '../model/duration.ts';
 import { absentOutcome, outcomeOfEach, strongest, type Outcome } from '../model/outcome.ts';
 import { signalOutcome } from '../timers/signals.ts';
 import { destroysOnTimeout } from '../timers/timeout-listeners.ts';
+import { returnedDeadline } from './call-options.ts';
 import { isExcludedByType } from './parameter-types.ts';
 import { absentIfNeverMentioned } from './unmentioned-options.ts';
 
@@ -155,6 +156,7 @@ function looksLikeTimeout(program: Program, row: DeadlineOption, value: Abstract
 }
 
 function valueOutcome(program: Program, row: DeadlineOption, value: Abstract, call: CallRef): Outcome {
+  if (row.factory !== undefined) return factoryOutcome(program, value, row, row.factory);
   switch (row.form) {
     case 'duration':
       if (hasOtherSettings(value, row)) return absentOutcome;
@@ -197,6 +199,16 @@ function absoluteOutcome(value: Abstract, row: DeadlineOption): Outcome {
     return isUnresolved
       ? { kind: 'unknown', reason: `${row.path} is not known here` }
       : { kind: 'set', coverage: row.coverage, how: row.path };
+  });
+}
+
+/** `defaultCallOptions: (context) => …` sets a timeout if it returns a deadline for every call that is no stream. */
+function factoryOutcome(program: Program, value: Abstract, row: DeadlineOption, factory: CallOptionsFactory): Outcome {
+  return outcomeOfEach(value, (given) => {
+    if (given.is === 'function') return absoluteOutcome(returnedDeadline(program, { fn: given, factory, isStream: false }), row);
+    if (given.is === 'parameter') return { kind: 'parameter', value: given };
+    const hasNoDeadline = optionAt(program, given, factory.deadline).is === 'undefined';
+    return hasNoDeadline ? absentOutcome : { kind: 'unknown', reason: `${row.path} may set a timeout` };
   });
 }
 
