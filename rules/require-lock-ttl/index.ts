@@ -45,11 +45,13 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, purpose, scope, ttl } = lock;
   if (purpose === 'claim') return notApplicable(location, 'a permanent claim, not a lock');
   if (purpose === 'for-callers' && !isSetLater(lock)) return notApplicable(location, 'it is checked at each caller');
+  const mayOutliveHolder = lock.sessionExpires === true && ttl.kind !== 'bound';
+  if ((scope === 'session' || scope === 'transaction') && !mayOutliveHolder) return holds(location, `it ends with its ${scope}`);
   switch (ttl.kind) {
     case 'finite':
       return holds(location, ttl.ms === undefined ? 'it expires' : `it expires after ${duration(ttl.ms)}`);
     case 'bound':
-      return holds(location, `it ends with its ${scope === 'session' || scope === 'transaction' ? scope : 'holder'}`);
+      return holds(location, 'it ends with its holder');
     case 'unknown':
       return unknown(location, ttl);
     case 'none':

@@ -8,6 +8,7 @@ import type { LockSession } from '../../../../catalog/schema.ts';
 import { unitsInScope } from '../../../callgraph/callers.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import { arrayElements } from '../../../ir/literals.ts';
+import { contains } from '../../../ir/span.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { libraryCallees } from '../../../values/callee.ts';
@@ -24,7 +25,7 @@ export function sessionExpiry(program: Program, primitive: Primitive, session: L
   return first !== undefined && others.every(({ kind }) => kind === first.kind) ? first : UNRESOLVED_SESSION;
 }
 
-/** The calls that may have created the session. An id that is passed through a callback may come from any in the program. */
+/** The calls that may have created the session. An id that cannot be resolved may come from any in the program. */
 function creationsOf(program: Program, { ref, library }: Primitive, session: LockSession): readonly CallRef[] {
   const createsSession = (call: CallRef): boolean =>
     libraryCallees(program, call).some((callee) => callee.library.id === library.id && callee.operation.returns === session.kind);
@@ -35,7 +36,11 @@ function creationsOf(program: Program, { ref, library }: Primitive, session: Loc
   const candidates = unitsInScope(program, ref.unit)
     .flatMap((unit) => callsNamed(unit, [session.createdBy]).map((call) => ({ unit, call })))
     .filter(createsSession);
-  return candidates.some(({ unit }) => unit === ref.unit) ? candidates : [];
+  const inFile = candidates.filter(({ unit }) => unit === ref.unit);
+  // `session.create(options, (error, { ID }) => kv.set({ acquire: ID }))`
+  const around = inFile.filter(({ call }) => contains(call.span, ref.call.span));
+  if (around.length > 0) return around;
+  return inFile.length > 0 ? candidates : [];
 }
 
 function expiryOf(program: Program, creation: CallRef, session: LockSession): Ttl {
