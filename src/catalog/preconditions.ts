@@ -56,7 +56,9 @@ export function preconditionsOf({ category }: LibraryFacts, { fix, suggest }: Ad
     .map(([, precondition]) => precondition);
   if (suggest === undefined) return ofOptions;
   const ofValue: readonly Precondition[] = suggest.value === 'abort-signal' ? ['timeout-signal'] : [];
-  return [...ofOptions, ...(suggest.requires ?? []), ...(BY_CATEGORY[category] ?? OF_REQUESTS), ...ofValue];
+  const all = [...ofOptions, ...(suggest.requires ?? []), ...(BY_CATEGORY[category] ?? OF_REQUESTS), ...ofValue];
+  const exemptsStreams = suggest.value === 'call-options';
+  return exemptsStreams ? all.filter((precondition) => precondition !== 'no-stream' && precondition !== 'no-long-poll') : all;
 }
 
 /** Packages that run migrations on the application's own database client. */

@@ -27,6 +27,7 @@ export const provenEdits: ReadonlySet<string> = new Set([
   'cross-fetch: fetch(_, { signal: abort-signal })',
   'dub: Client({ timeoutMs: ms })',
   'elasticsearch-9: Client({ requestTimeout: ms })',
+  'etcd3: Etcd3({ defaultCallOptions: call-options })',
   'fetch-retry: fetch(_, { signal: abort-signal })',
   'follow-redirects: module.get(_, { signal: abort-signal })',
   'follow-redirects: module.get({ signal: abort-signal })',

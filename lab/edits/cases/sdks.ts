@@ -76,7 +76,7 @@ export const sdkCases: readonly EditCase[] = [
     imports: "import { Etcd3 } from 'etcd3';",
     server: 'etcd',
     forms: ['new Etcd3({ hosts: url })'],
-    use: "await subject.get('a'); mute(); return await subject.get('a');",
+    use: "await subject.watch().key('a').create(); mute(); return await subject.get('a');",
   },
   sdk('ldapjs', "import ldap from 'ldapjs';", `new Promise((done) => ldap.createClient({ url: ${LDAP_URL} }).bind('cn=a', 'b', done))`),
   sdk('ldapts', "import { Client } from 'ldapts';", `new Client({ url: ${LDAP_URL} }).bind('cn=a', 'b')`),

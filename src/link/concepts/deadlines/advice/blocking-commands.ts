@@ -12,6 +12,8 @@ export function adjustForBlockingCommands(
   uses: readonly ClientUse[],
   remedy: Remedy,
 ): Pick<DeadlineSite, 'blocking' | 'remedy'> {
+  const adviceExemptsStreams = client.facts?.suggest?.value === 'call-options';
+  if (adviceExemptsStreams) return { remedy };
   const { fix } = remedy;
   const blockingUses = uses.filter(({ blocksConnection }) => blocksConnection);
   if (blockingUses.length === 0) return isCreatedForWorkers(program, client) ? { blocking: 'perhaps', remedy: { fix } } : { remedy };
