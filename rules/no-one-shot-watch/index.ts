@@ -1,7 +1,7 @@
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
-export type MessageId = 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'dropsIndex';
+export type MessageId = 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'skipsChanges' | 'dropsIndex';
 
 export default defineRule<object, MessageId>({
   id: 'no-one-shot-watch',
@@ -25,7 +25,12 @@ export default defineRule<object, MessageId>({
     endsOnError: {
       what: 'The watch of {what} is not restarted after an error.',
       why: 'The client does not resume a failed watch, so later changes are missed.',
-      fix: "In an 'error' listener, reload the state and start the watch again after a delay.",
+      fix: "In an 'error' listener, reload the state and start the watch again, with capped exponential backoff.",
+    },
+    skipsChanges: {
+      what: 'The watch of {what} is restarted without reloading its keys.',
+      why: 'After a compaction the missed changes are never delivered, so the loaded state stays stale.',
+      fix: 'Read the keys again, and watch from the revision after that read.',
     },
     dropsIndex: {
       what: '{what} repeats a blocking query without the index of the last response.',

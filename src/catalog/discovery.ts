@@ -87,7 +87,8 @@ export type WatchFacts = ApiFact &
   /** The argument `handler` runs when the watch is over. With fewer than `arity` arguments, the call sets none. */
   (
     | { readonly ends: 'first-event' | 'close'; readonly handler: number; readonly arity: number }
-    | { readonly ends: 'error'; readonly restartedBy?: string }
+    /** `reloadedBy`: the reads that recover the changes which a new watch skips. */
+    | { readonly ends: 'error'; readonly restartedBy?: string; readonly reloadedBy?: readonly string[] }
     /** A blocking query, with the names of its options. */
     | { readonly ends: 'response'; readonly index: string; readonly wait: string }
     | { readonly ends: 'never'; readonly unless: string }
@@ -117,6 +118,7 @@ export const watches: readonly WatchFacts[] = [
     packages: ['etcd3'],
     methods: ['watch'],
     ends: 'error',
+    reloadedBy: ['get', 'getAll'],
     evidence: source('1.1.2', 'lib/watch.js', 'it resumes after a disconnect; if the server cancels, it emits error'),
   },
   {

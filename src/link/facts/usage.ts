@@ -20,5 +20,5 @@ export type BreakerUse = Usage<
 export type DnsLookup = Usage<'repeated' | 'pinned' | 'pinnedInstance'>;
 export type InstanceLookup = Usage<'healthy' | 'unfiltered'>;
 export type Registration = Usage<'removed' | 'noExpiry' | 'notRemoved'>;
-export type WatchUse = Usage<'resumed' | 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'dropsIndex'>;
+export type WatchUse = Usage<'resumed' | 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'skipsChanges' | 'dropsIndex'>;
 export type CoordinationRead = Usage<'consistent' | 'stale'>;

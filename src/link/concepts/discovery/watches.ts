@@ -1,6 +1,7 @@
 /** Watches on coordination services, and what happens when one ends. */
 import { existenceWatches, watches, type WatchFacts } from '../../../catalog/index.ts';
 import { derivedFrom, outcomesOf } from '../../dataflow/results.ts';
+import { chainOf } from '../../ir/chain.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { WatchUse } from '../../program-facts.ts';
 import { apiCallsIn, isApiCall, undecided, usageAt } from '../../summaries/api-calls.ts';
@@ -11,7 +12,7 @@ import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, textOf } from '../../values/words.ts';
 import { handlerReaches } from './handler-reach.ts';
-import { isRepeated } from './repetition.ts';
+import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
 
 type State = WatchUse['state'];
 
@@ -57,7 +58,7 @@ function stateOf(program: Program, ref: CallRef, facts: WatchFacts): State | und
 function resumption(program: Program, ref: CallRef, facts: WatchFacts, handlers: readonly Abstract[]): State | undefined {
   const answer = handlerReaches(program, handlers, (step) => {
     const name = calledName(step.unit, step.call);
-    if (calleeName(step.unit, step.call) === 'process.exit') return true;
+    if (exitsProcess(step)) return true;
     if ('restartedBy' in facts && name === facts.restartedBy) return true;
     return name === calledName(ref.unit, ref.call) && setsWatch(program, step, facts) && !watchesAnotherPath(program, ref, step);
   });
@@ -71,7 +72,7 @@ function watchesAnotherPath(program: Program, watch: CallRef, other: CallRef): b
   return path?.is === 'constant' && otherPath?.is === 'constant' && path.value !== otherPath.value;
 }
 
-function emitterState(program: Program, ref: CallRef, facts: WatchFacts): State {
+function emitterState(program: Program, ref: CallRef, facts: WatchFacts & { ends: 'error' }): State {
   const { unit } = ref;
   const { uses } = derivedFrom(program, unit, [ref.call.result]);
   const methods = uses.flatMap((use) => (use.as === 'callee' ? use.call : []));
@@ -80,10 +81,31 @@ function emitterState(program: Program, ref: CallRef, facts: WatchFacts): State 
     .filter((call) => (textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? 'error') === 'error')
     .flatMap((call) => argumentsFrom(program, { unit, call }, 1));
   const escapes = listeners.length === 0 || uses.some(({ as }) => as === 'return' || as === 'argument');
-  return (
-    resumption(program, ref, facts, handlers) ??
-    (escapes && handlers.length === 0 ? undecided('other code may listen for its errors') : 'endsOnError')
-  );
+  const resumed = resumption(program, ref, facts, handlers);
+  if (resumed === 'resumed' && facts.reloadedBy !== undefined)
+    return reloadState(program, ref, { ...facts, methods: facts.reloadedBy }, handlers);
+  return resumed ?? (escapes && handlers.length === 0 ? undecided('other code may listen for its errors') : 'endsOnError');
+}
+
+/** A new watch starts at the present, so the handler that restarts it must also read what it missed. */
+function reloadState(program: Program, watch: CallRef, reads: WatchFacts, handlers: readonly Abstract[]): State {
+  const reloads = handlerReaches(program, handlers, (step) => exitsProcess(step) || isApiCall(program, step, reads));
+  if (reloads === 'yes') return 'resumed';
+  const keys = textsInChain(program, watch);
+  const loads = apiCallsIn(program, watch.unit, reads).filter((read) => textsInChain(program, read).some((key) => keys.includes(key)));
+  const isLoadedOnce = loads.length > 0 && loads.every((read) => runsOnlyAtStartup(program, read));
+  return reloads === 'no' && isLoadedOnce ? 'skipsChanges' : undecided('the watch is restarted, but no reload of its keys was found');
+}
+
+/** `flags/` in `etcd.getAll().prefix('flags/')`. */
+function textsInChain(program: Program, { unit, call }: CallRef): readonly string[] {
+  return chainOf(program, unit, call)
+    .map((link) => argument(program, { unit, call: link }, 0))
+    .flatMap((value) => (value?.is === 'constant' && typeof value.value === 'string' ? [value.value] : []));
+}
+
+function exitsProcess({ unit, call }: CallRef): boolean {
+  return calleeName(unit, call) === 'process.exit';
 }
 
 function blockingQueryState(program: Program, ref: CallRef, facts: WatchFacts & { ends: 'response' }): State | undefined {
