@@ -20,6 +20,7 @@ export default {
   },
   breakers: {
     breaker: {
+      firedBy: 'fire',
       ignores: 'errorFilter',
       resets: 'resetTimeout',
       opensAbovePercent: 'errorThresholdPercentage',

@@ -2,6 +2,8 @@
 import type { Evidence } from './evidence.ts';
 
 export interface BreakerFacts {
+  /** The method that passes its arguments on to the action. */
+  readonly firedBy?: string;
   /** Path of the function that says which errors do not count. */
   readonly ignores?: string;
   /** Path of the time until it tries again, ms. */

@@ -60,6 +60,11 @@ export const limits = {
     callsPerName: 60,
   },
 
+  breakers: {
+    /** Chains of callers that are searched for the actions of one breaker. */
+    contexts: 60,
+  },
+
   schedules: {
     /** Functions searched from a registration up to the start of the process. */
     startupFunctions: 40,

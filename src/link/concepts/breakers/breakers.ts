@@ -1,17 +1,12 @@
 /** Whether a circuit breaker sees failures, opens, and closes again. */
 import type { Operation } from '../../../catalog/schema.ts';
-import { factsOf, functionOf } from '../../callgraph/callers.ts';
 import { callsTo } from '../../callgraph/search.ts';
-import { forwardSlice, search } from '../../dataflow/index.ts';
-import { callsWithin, hasCallback } from '../../ir/calls.ts';
-import { enclosing } from '../../ir/enclosing.ts';
-import { exitsOf } from '../../ir/exits.ts';
-import { nodesIn } from '../../ir/nodes.ts';
-import type { FileUnit } from '../../ir/unit.ts';
+import { search } from '../../dataflow/index.ts';
+import { callsWithin } from '../../ir/calls.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { BreakerUse, RetryConstruct } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { undecided, usageAt } from '../../summaries/api-calls.ts';
-import { outgoingOf, type Outgoing } from '../../summaries/outgoing.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../values/abstract.ts';
 import { argument, argumentsFrom } from '../../values/arguments.ts';
 import { calleeOf, type Callee } from '../../values/callee.ts';
@@ -20,10 +15,10 @@ import { isInfinite } from '../../values/infinite.ts';
 import { creationOptions, optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
 import { receiverOf, textOf, wordOf } from '../../values/words.ts';
-import { boundAround, isRemote } from '../deadlines/index.ts';
-import { isLog } from '../errors/index.ts';
-import { remoteTime } from '../latency/index.ts';
+import { boundAround } from '../deadlines/index.ts';
 import { codeLayersIn, StatusEvaluator } from '../retries/index.ts';
+import { actionOutcome, worstOf, type Outcome } from './actions.ts';
+import { contextsOf } from './contexts.ts';
 
 type State = BreakerUse['state'];
 /** The retries of the file, computed only when needed. */
@@ -43,12 +38,36 @@ export function breakersOf(program: Program, unit: FileUnit, retries: Retries): 
     const ref = { unit, call };
     const callee = calleeOf(program, ref);
     if (callee.is !== 'operation' || callee.library.breakers === undefined) return [];
-    const state = callee.operation.breaker === undefined ? callState(program, ref, callee, retries) : creationState(program, ref, callee);
-    return state === undefined ? [] : [usageAt(ref, state)];
+    const outcomes = outcomesAt(program, ref, callee, retries);
+    if (outcomes.length === 0) return [];
+    const { state, caller } = worstOf(outcomes);
+    const related = caller && [{ location: locate(caller.unit, caller.call.span), message: 'the action is passed here' }];
+    return [{ ...usageAt(ref, state), ...(related && { related }) }];
   });
 }
 
-function creationState(program: Program, ref: CallRef, { library, operation }: LibraryCall): State {
+/** One outcome for each caller that supplies the action. */
+function outcomesAt(program: Program, site: CallRef, callee: LibraryCall, retries: Retries): readonly Outcome[] {
+  const isCreation = callee.operation.breaker !== undefined;
+  const takesAction = callee.operation.is === (isCreation ? 'bound' : 'runs');
+  const contexts = takesAction ? contextsOf(program, site, 0) : [{ ref: site, caller: undefined }];
+  return contexts.flatMap(({ ref, caller }) => {
+    const action = isCreation ? ownAction(program, ref, callee) : undefined;
+    const state = isCreation ? creationState(program, ref, callee, action?.state) : callState(program, ref, callee, retries);
+    return state === undefined ? [] : [{ state, caller: action?.caller ?? caller }];
+  });
+}
+
+/** Undefined for a breaker that gets an action with each call. */
+function ownAction(program: Program, ref: CallRef, { library, operation }: LibraryCall): Outcome | undefined {
+  if (operation.is !== 'bound') return undefined;
+  const { option } = operation.duration;
+  const timeout = option === undefined ? absent : optionAt(program, creationOptions(program, ref), option);
+  const hasTimeout = timeout.is !== 'constant' || Boolean(timeout.value);
+  return actionOutcome(program, { ref, hasTimeout, firedBy: library.breakers?.[operation.breaker ?? '']?.firedBy });
+}
+
+function creationState(program: Program, ref: CallRef, { library, operation }: LibraryCall, action: State | undefined): State {
   const facts = library.breakers?.[operation.breaker ?? ''];
   const option = (path?: string): Abstract => (path === undefined ? absent : optionAt(program, creationOptions(program, ref), path));
   const filter = option(facts?.ignores);
@@ -56,7 +75,7 @@ function creationState(program: Program, ref: CallRef, { library, operation }: L
   if (alwaysReturns(program, filter, true)) return 'ignoresAll';
   if (threshold.is === 'constant' && Number(threshold.value) >= 100) return 'neverOpens';
   if (isInfinite(option(facts?.resets))) return 'neverCloses';
-  if (operation.is !== 'bound') {
+  if (action === undefined) {
     // The first argument selects the errors that count: `handleWhen(predicate)`.
     const [selector] = policiesIn(program, argument(program, ref, 0));
     const predicate =
@@ -66,15 +85,13 @@ function creationState(program: Program, ref: CallRef, { library, operation }: L
     if (alwaysReturns(program, predicate ?? absent, false)) return 'ignoresAll';
     return argument(program, ref, 0)?.is === 'library' ? 'counting' : undecided('the errors that it counts could not be resolved');
   }
-  const timeout = option(operation.duration.option);
-  const state = actionState(program, argument(program, ref, 0), timeout.is !== 'constant' || Boolean(timeout.value));
   const ignoresOutage = filter.is === 'function' && StatusEvaluator.ofPredicate(program, UNAVAILABLE, filter);
   const isFilterResolved = (filter.is === 'function' && ignoresOutage !== 'unresolved') || filter.is === 'undefined';
-  if (state !== 'counting') return state;
+  if (action !== 'counting') return action;
   if (!isFilterResolved) return undecided('its error filter could not be resolved');
   if (ignoresOutage === true) return undecided('its error filter ignores status 503');
   const canOpen = possibleValuesOf(threshold).every((one) => one.is === 'undefined' || (one.is === 'constant' && Number(one.value) < 100));
-  return canOpen ? state : undecided('its threshold could not be resolved');
+  return canOpen ? action : undecided('its threshold could not be resolved');
 }
 
 function callState(program: Program, ref: CallRef, { on, operation }: LibraryCall, retries: Retries): State | undefined {
@@ -88,7 +105,7 @@ function callState(program: Program, ref: CallRef, { on, operation }: LibraryCal
   if (operation.is !== 'runs') return isRetried ? 'insideRetry' : undefined;
   // A further argument is an abort signal.
   const hasTimeout = ref.call.arguments.length > 1 || policies.some((policy) => policy.operation.is === 'bound');
-  const state = actionState(program, argument(program, ref, 0), hasTimeout || boundAround(program, ref.unit, ref.call) !== undefined);
+  const { state } = actionOutcome(program, { ref, hasTimeout: hasTimeout || boundAround(program, ref.unit, ref.call) !== undefined });
   const ignoresFailure = state === 'swallowed' || (state === 'statusIgnored' && !isRetried);
   if (ignoresFailure && !handlesEveryError(program, breaker)) return undecided('it may count results as failures');
   return isRetried && state !== 'swallowed' && state !== 'noTimeout' ? 'insideRetry' : state;
@@ -129,46 +146,4 @@ function isRetriedOnEveryError(program: Program, { unit, call }: CallRef, retrie
   const namesOpenState = unit.facts.values.some((value, id) => openNames.includes(textOf(value) ?? wordOf(unit, id) ?? ''));
   const starts = around.map((layer) => layer.describe()?.location.start.offset);
   return !namesOpenState && retries().some((retry) => retry.retries === 'all' && starts.includes(retry.location.start.offset));
-}
-
-function actionState(program: Program, action: Abstract | undefined, hasTimeout: boolean): State {
-  const calls = action?.is === 'function' ? outgoingOf(program, action.unit, action.function, 'any') : [];
-  if (action?.is !== 'function' || calls.length === 0) return undecided('the remote calls behind the breaker were not found');
-  if (calls.every(({ hops, ref }) => swallowsFailure(program, [...hops, ref]))) return 'swallowed';
-  if (calls.every(isDetached)) return undecided('the action does not wait for its remote calls');
-  const counting = calls.every((call) => resolvesOnErrorStatus(program, call)) ? 'statusIgnored' : 'counting';
-  if (hasTimeout) return counting;
-  const ends = calls
-    .filter(({ hops, ref }) => [...hops, ref].every(({ unit, call }) => boundAround(program, unit, call) === undefined))
-    .map(({ ref, callee }) => (isRemote(callee) ? remoteTime(program, ref, callee).end : 'unknown'));
-  if (ends.includes('unbounded')) return 'noTimeout';
-  return ends.includes('unknown') ? undecided('the timeout behind the breaker could not be resolved') : counting;
-}
-
-/** Whether a catch clause on the call path only logs, and nothing further out throws in its place. */
-function swallowsFailure(program: Program, path: readonly CallRef[]): boolean {
-  for (const ref of path) {
-    const { unit, call } = ref;
-    const region = enclosing(unit, call).find((one) => one.region.kind === 'try' && one.region.block === one.block)?.region;
-    const guarded = region?.kind === 'try' ? region : undefined;
-    const throws = exitsOf(factsOf(functionOf(ref))?.body ?? [], ['throw']);
-    if (throws.length > exitsOf(guarded?.block ?? [], ['throw']).length) return false;
-    if (guarded?.catch === undefined || call.used !== 'awaited') continue;
-    return nodesIn(guarded.catch.body).every((node) => node.kind !== 'call' || isLog(program, unit, node));
-  }
-  return false;
-}
-
-/** `() => fetch(url)`: every function on the path returns the response as it is. */
-function resolvesOnErrorStatus(program: Program, { hops, ref, callee: { operation } }: Outgoing): boolean {
-  if (operation.is !== 'remote-call' || operation.failureIn?.includes('ok') !== true) return false;
-  return [...hops, ref].every(({ unit, call }) => {
-    const { ends } = forwardSlice(program, unit, call.result, { edges: ['same'] });
-    return unit.index.passedTo.get(call.function)?.call.used !== 'chained' && ends.every(({ as }) => as === 'return');
-  });
-}
-
-/** `async () => { axios.get(url); }` succeeds whatever becomes of the request. */
-function isDetached({ hops, ref }: Outgoing): boolean {
-  return [...hops, ref].some(({ unit, call }) => call.used === 'dropped' && !hasCallback({ unit, call }));
 }
