@@ -15,6 +15,7 @@ const said: Readonly<Record<Meaning, string>> = {
   'asks-field': 'method of a row: whether the named field has changed, or what it was',
   'before-insert': 'hook that runs before a new row is stored',
   'column-default': "takes the function that computes a column's value in a new row",
+  'write-timestamp': 'sets the time by which the store orders writes',
   'typed-attribute': 'wraps a value to say its type',
   'binds-parameter': 'method that binds a named parameter',
   'task-timeout': 'option of the limiter: it gives up on a task after this time',

@@ -22,6 +22,12 @@ export default {
       },
     },
   },
+  terms: {
+    'write-timestamp': {
+      names: ['timestamp'],
+      evidence: [{ kind: 'source', version: '4.10.0', file: 'lib/client.js', says: 'the query option replaces the timestamp that the server would assign' }],
+    },
+  },
   deadlines: {
     read: {
       byDefault: {

@@ -28,6 +28,8 @@ export type Meaning =
   | 'asks-field'
   /** An option or method of a column that takes a function, which gives the value of each new row. */
   | 'column-default'
+  /** An option of a write: of two writes, the store keeps the one with the greater value. */
+  | 'write-timestamp'
   /** A key that wraps a value to say its type. */
   | 'typed-attribute'
   /** A method that gives a named parameter of a statement its value: the name first, the value last. */

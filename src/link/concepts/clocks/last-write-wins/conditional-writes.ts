@@ -28,6 +28,7 @@ import { payloadContains } from '../effects/payloads.ts';
 import { valuesWrittenWithData } from '../storage/column-writes.ts';
 import { statementParameters } from '../storage/sql-parameters.ts';
 import { decisionAt } from '../times/decision.ts';
+import { writesWithTimestampOption } from './timestamp-options.ts';
 import { holdsWriteTime, comparedTimeAt } from './write-times.ts';
 
 interface ConditionalWrite {
@@ -43,7 +44,12 @@ export function conditionalWritesIn(program: Program, unit: FileUnit, existing: 
     ...conditions.filter((condition) => guardsItemWrite(program, unit, condition)),
     ...conditions.filter((condition) => guardsDocumentWrite(program, unit, condition)),
   ];
-  const writes = [...inSqlStrings(program, unit), ...inUpsertBuilders(unit), ...guarding.map(({ span, column }) => ({ span, column }))];
+  const writes = [
+    ...inSqlStrings(program, unit),
+    ...inUpsertBuilders(unit),
+    ...writesWithTimestampOption(program, unit).map(({ span }) => ({ span, column: 'timestamp' })),
+    ...guarding.map(({ span, column }) => ({ span, column })),
+  ];
   const hazards = existing.filter(({ decides }) => decides !== 'none');
   const added: ClockDecision[] = [];
   for (const { span, column } of writes) {
