@@ -1,7 +1,7 @@
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb';
+export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb' | 'etcd' | 'zookeeper' | 'consul';
 
 const WHY = 'Two concurrent runs read the same value, and the second write erases the first.';
 
@@ -43,6 +43,21 @@ export default defineRule<object, MessageId>({
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
       why: WHY,
       fix: 'Add a ConditionExpression on the old value or a version, and read again if it fails. Or compute the value in the UpdateExpression.',
+    },
+    etcd: {
+      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      why: WHY,
+      fix: "Read with get(key).exec(), write with if(key, 'Mod', '==', mod_revision).then(put).commit(), and read again unless it succeeded.",
+    },
+    zookeeper: {
+      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      why: WHY,
+      fix: 'Pass the stat.version of that read to setData, and read again on BAD_VERSION.',
+    },
+    consul: {
+      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      why: WHY,
+      fix: 'Pass the ModifyIndex of that read as cas, and read again if kv.set gives false.',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

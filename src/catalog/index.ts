@@ -12,6 +12,7 @@ export { validate } from './validate.ts';
 /** What is known of each library; sorted by id. */
 export const catalog: readonly LibraryFacts[] = libraries;
 export { isDurationParser } from './duration-parsers.ts';
+export { ephemeralNodeLock, versionedKeys, type VersionedKeyFacts } from './coordination-keys.ts';
 export { handedIn, type CallShape, type ClientFamily, type HandedClient } from './handed-in.ts';
 export { implicitTransactionSwitches, isolationFacts, type IsolationFacts } from './isolation.ts';
 export { leases, type LeaseFacts } from './leases.ts';

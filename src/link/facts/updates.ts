@@ -17,7 +17,7 @@ export interface ReadModifyWrite {
   readonly columnKey?: string | undefined;
   /** Absent where the whole value of a key is written. */
   readonly field?: string;
-  readonly store: StoreKind;
+  readonly store: StoreKind | 'etcd' | 'zookeeper' | 'consul';
   readonly protection: UpdateProtection;
   /** Why an unprotected update is not proved to lose data. */
   readonly doubt?: 'remote-call' | 'record' | 'cache';

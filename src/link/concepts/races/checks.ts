@@ -41,6 +41,7 @@ export function preconditionsIn(program: Program, scope: Scope): readonly Precon
 export function checksOf(program: Program, precondition: Precondition): readonly Check[] {
   const { subject, kind } = precondition.requirement;
   return originsOf(program, subject).flatMap(({ read, path, change }) => {
+    if (read.callee.library.category === 'coordination') return [];
     if (kind === 'found') return path.length === 0 ? checksInFilter(program, precondition, read) : [];
     const field = path.at(-1) ?? fieldOfKey(program, read);
     if (field === undefined || change === 'remote' || (kind === 'status' && !isStatusName(field))) return [];

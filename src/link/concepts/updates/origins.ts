@@ -16,6 +16,7 @@ import { returnsOf } from '../../values/result.ts';
 import { calledName, callOf, receiverOf } from '../../values/words.ts';
 import { isMutated } from './mutations.ts';
 import { transactionResults } from './transaction-results.ts';
+import { keyFactsOf, promisedKeyValues } from './versioned-keys.ts';
 
 interface Flow {
   /** The members that are taken from the value, outermost first: `rows`, `0`, `balance`. */
@@ -39,6 +40,11 @@ export function isStore({ callee, statement }: Pick<Access, 'callee'> & Partial<
   return category === 'database' || category === 'cache' || isPostgrestQuery(callee);
 }
 
+/** A store, or a key of a coordination service. */
+export function holdsValues(access: Parameters<typeof isStore>[0]): boolean {
+  return isStore(access) || keyFactsOf(access.callee) !== undefined;
+}
+
 /** The reads that the member `path` of a value is computed from. */
 export function originsOf(program: Program, start: Ref, path: readonly string[] = []): readonly Origin[] {
   const origins: Origin[] = [];
@@ -54,7 +60,7 @@ export function originsOf(program: Program, start: Ref, path: readonly string[] 
       const step = reached.path.length === 0 && isMutated(reached.ref) ? computed(reached) : reached;
       const returned = transactionResults(program, step.ref).map((ref) => ({ ...step, ref }));
       if (returned.length > 0) return [...assignedMembers(step), ...returned];
-      const accesses = callsProducing(program, value, step.ref).flatMap((call) => accessesAt(program, call));
+      const accesses = callsProducing(program, value, step.ref).flatMap((call) => accessesAt(program, inFrameOf(step.ref, call)));
       for (const read of accesses) {
         if (read.operation === 'read' || read.callee.name === 'findOrCreate')
           origins.push({ read, path: [...selectedColumn(program, read), ...withoutTypeTags(read, step.path)], change: step.change });
@@ -63,6 +69,12 @@ export function originsOf(program: Program, start: Ref, path: readonly string[] 
     },
   });
   return origins;
+}
+
+/** A read that passes its result to a callback runs in the frame of that callback. */
+function inFrameOf({ unit, id, frame }: Ref, read: CallRef): CallRef {
+  const value = unit.facts.values[id];
+  return value?.kind === 'parameter' && unit.index.passedTo.get(value.function)?.call === read.call ? { ...read, frame } : read;
 }
 
 /** `Item.stock.N` is the field `stock`. */
@@ -79,9 +91,9 @@ function selectedColumn(program: Program, { ref, callee: { operation } }: Access
 function accessesAt(program: Program, ref: CallRef): readonly Access[] {
   return effectCallees(program, ref)
     .flatMap((callee) =>
-      callee.is === 'operation' && callee.operation.is === 'remote-call' && isStore({ callee }) ? accessOf(program, ref, callee) : [],
+      callee.is === 'operation' && callee.operation.is === 'remote-call' && holdsValues({ callee }) ? accessOf(program, ref, callee) : [],
     )
-    .filter(isStore);
+    .filter(holdsValues);
 }
 
 function computed(step: Step): Step {
@@ -145,6 +157,8 @@ function objectSources(step: Step, { members }: Extract<Value, { kind: 'object' 
 
 function callSources(program: Program, step: Step, ref: CallRef): readonly Step[] {
   const { unit, call } = ref;
+  const promised = promisedKeyValues(program, ref);
+  if (promised.length > 0) return promised.map((value) => ({ ...step, ref: value }));
   const called = effectCallees(program, ref);
   const functions = called.filter((callee) => callee.is === 'function');
   if (functions.length > 0 && !call.construct) {

@@ -15,13 +15,22 @@ import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, callOf } from '../../values/words.ts';
 import { lockedAt } from '../locks/index.ts';
+import { comparesAndSets } from './compare-and-set.ts';
 import { noticesConflict, usesResultOfExec } from './conflicts.ts';
 import { originsOf } from './origins.ts';
+import { keyFactsOf } from './versioned-keys.ts';
 import { isVersionedEntity } from './versioned-models.ts';
 import type { FieldWrite } from './writes.ts';
 
 export function protectionOf(program: Program, site: CallRef, read: Access, write: FieldWrite): UpdateProtection {
   const { effect } = write;
+  const keyFacts = keyFactsOf(read.callee);
+  if (keyFacts !== undefined && effect !== undefined) {
+    const compares = comparesAndSets(program, site, read, effect, keyFacts);
+    if (compares === 'yes') return 'version';
+    const lock = heldProtectionOf(program, { site, read, write: effect.ref }, lockedAt);
+    return lock === 'none' && compares === 'maybe' ? 'possible' : lock;
+  }
   if (isVersionedEntity(program, read, write)) return 'version';
   const byCondition = effect === undefined ? 'no' : conditionProtects(program, read, effect);
   if (byCondition === 'yes' && write.isBatched !== true && noticesConflict(program, site, effect)) return 'version';

@@ -9,6 +9,7 @@ import type { Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { bindingNameOf } from '../../values/worker-stores.ts';
 import { originsOf, type Origin } from './origins.ts';
+import { keyAndValueOf, keyFactsOf } from './versioned-keys.ts';
 import type { FieldWrite } from './writes.ts';
 
 /** Undefined if the two select their record in ways that cannot be compared. */
@@ -16,6 +17,10 @@ export function isSameRecord(program: Program, read: Access, { effect, entity, k
   const fromRead = (ref: Ref, path?: readonly string[]): readonly Origin[] =>
     originsOf(program, ref, path).filter((origin) => origin.read.ref.call === read.ref.call && origin.read.ref.frame === read.ref.frame);
   if (effect !== undefined && isOtherBinding(read, effect)) return false;
+  if ([read, effect].some((access) => access !== undefined && keyFactsOf(access.callee) !== undefined)) {
+    const readKey = read.callee.library.id === effect?.callee.library.id ? keyAndValueOf(program, read).key : undefined;
+    return readKey !== undefined && key !== undefined && isSameValue(program, readKey, key);
+  }
   if (read.callee.library.category === 'cache') return key !== undefined && read.resource.key?.exact === keyText(program, key).exact;
   const record = effect && storedRecord(effect);
   if (effect !== undefined && record !== undefined) return isSameTable(read, effect) && hasKeyOfRead(program, read, effect, record);

@@ -21,11 +21,12 @@ import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { bindingNameOf } from '../../values/worker-stores.ts';
-import { isStore, originsOf, type Origin } from './origins.ts';
+import { holdsValues, originsOf, type Origin } from './origins.ts';
 import { protectionOf } from './protection.ts';
 import { isSameRecord } from './same-record.ts';
 import { storeKindOf } from './store-kind.ts';
 import { transactionResults } from './transaction-results.ts';
+import { keyFactsOf, promisedKeyCalls } from './versioned-keys.ts';
 import { isQueuedSet, writesAt, type FieldWrite } from './writes.ts';
 
 /** `const card = await load(id); await store(id, card.points + amount)`. */
@@ -45,7 +46,7 @@ function mayWriteBack(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const entities = savedEntities(ref);
   const isResolved = effectCallees(program, ref).some(
-    (callee) => callee.is === 'function' || (callee.is === 'operation' && isStore({ callee })),
+    (callee) => callee.is === 'function' || (callee.is === 'operation' && holdsValues({ callee })),
   );
   if (!isResolved && entities.length === 0 && !isQueuedSet(program, ref)) return false;
   const inputs = [...entities, ...chainOf(program, unit, call).flatMap((one) => one.arguments.map(({ value }) => value))];
@@ -61,7 +62,7 @@ function mayWriteBack(program: Program, ref: CallRef): boolean {
   });
   const producers = values.flatMap((value, index) => callsProducing(program, value, { unit, id: ids[index] ?? -1 }));
   return (
-    producers.some((source) => reachesStore(program, source)) &&
+    producers.some((source) => reachesStore(program, source) || promisedKeyCalls(program, source).length > 0) &&
     (entities.length > 0 || isQueuedSet(program, ref) || reachesStore(program, ref))
   );
 }
@@ -69,12 +70,12 @@ function mayWriteBack(program: Program, ref: CallRef): boolean {
 const reachesStore = defineQuery(
   (program: Program, ref: CallRef): boolean =>
     effectCallees(program, ref).some((callee) => {
-      if (callee.is !== 'function') return callee.is === 'operation' && callee.operation.is === 'remote-call' && isStore({ callee });
+      if (callee.is !== 'function') return callee.is === 'operation' && callee.operation.is === 'remote-call' && holdsValues({ callee });
       const { calls, complete } = reachOfCall(program, ref);
-      if (calls.some(isStore)) return true;
+      if (calls.some(holdsValues)) return true;
       // The wrapper may be passed its client or its work.
       return (
-        !complete && ref.call.used === 'awaited' && sideEffectsOfCalls(program, [ref], 2).effects.some(({ effect }) => isStore(effect))
+        !complete && ref.call.used === 'awaited' && sideEffectsOfCalls(program, [ref], 2).effects.some(({ effect }) => holdsValues(effect))
       );
     }),
   { key: (_program, ref) => ref.call },
@@ -123,7 +124,7 @@ function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWr
     read: locate(read.ref.unit, read.ref.call.span),
     ...(isInHelper && { write: locate(writer.unit, writer.call.span) }),
     columnKey: columnKeyOf(program, read, write),
-    store: storeKindOf(read),
+    store: keyFactsOf(read.callee)?.store ?? storeKindOf(read),
     protection: protectionOf(program, ref, read, write),
     ...(hasFields && write.field !== undefined && { field: write.field }),
     ...(doubt && { doubt }),

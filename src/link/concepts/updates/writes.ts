@@ -16,8 +16,9 @@ import { batchedStatements } from '../../values/prepared-statements.ts';
 import type { Program } from '../../values/program.ts';
 import { refKeys } from '../../values/ref-keys.ts';
 import { calledName } from '../../values/words.ts';
-import { isStore, originsOf } from './origins.ts';
+import { holdsValues, originsOf } from './origins.ts';
 import { transactionResults } from './transaction-results.ts';
+import { keyAndValueOf, keyFactsOf } from './versioned-keys.ts';
 
 export interface FieldWrite {
   /** Absent for a queued command, and for an entity method that the catalog does not resolve. */
@@ -41,7 +42,7 @@ export function writesAt(program: Program, ref: CallRef): readonly FieldWrite[] 
   return effects
     .flatMap(({ effect }) => partsOfEffect(program, effect))
     .flatMap((effect) => [{ effect }, ...effectsInBatch(program, effect)])
-    .filter(({ effect }) => isStore(effect) && effect.operation !== 'read' && effect.operation !== 'delete')
+    .filter(({ effect }) => holdsValues(effect) && effect.operation !== 'read' && effect.operation !== 'delete')
     .flatMap((sent) => storedBy(program, sent.effect).map((one) => ({ ...one, ...sent })));
 }
 
@@ -61,6 +62,10 @@ export function isQueuedSet(program: Program, { unit, call }: CallRef): boolean 
 }
 
 function storedBy(program: Program, effect: SideEffect): readonly FieldWrite[] {
+  if (keyFactsOf(effect.callee) !== undefined) {
+    const { key, value } = keyAndValueOf(program, effect);
+    return value === undefined ? [] : [{ key, value }];
+  }
   if (effect.callee.library.category === 'cache') return keyFields(program, effect.ref);
   if (effect.operation === 'insert') return [];
   const columns = effect.assignments
