@@ -11,6 +11,7 @@ import { guardsUpTo } from '../../ir/guards.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
+import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { isUnconditionalRelease, keyOfLock } from './model/keys.ts';
 import { isBoundByUsing } from './model/results.ts';
@@ -22,6 +23,8 @@ import { wrapperAround } from './wrappers/callers.ts';
 
 /** A write that only a function name marks as a lock counts if this function, or a caller of its wrappers, uses it as one. */
 export function isUsedAsLock(program: Program, ref: CallRef, acquisition: Acquisition): boolean {
+  // A node that elects a leader is a `LeaderLease`.
+  if (acquisition.primitive.isEphemeralNode === true) return !electsLeader(program, ref, acquisition.primitive);
   if (isUsedAsLockHere(program, ref, acquisition)) return true;
   const wrapper = wrapperAround(program, ref);
   return (

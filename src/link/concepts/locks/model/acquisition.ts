@@ -33,6 +33,8 @@ export interface Primitive {
   readonly row?: RowLease;
   /** Set for a store write that only the name of its function marks as a lock, such as `cache.set(…)` in `acquireLock`. */
   readonly namedWrite?: { readonly releases: readonly CallEvent[] };
+  /** The lock is a node that ends with its client's session. */
+  readonly isEphemeralNode?: true;
   /** A Lua script acquires the lock. */
   readonly isAcquiredByScript?: boolean;
   /** The lock is a counter, a hash field or a set member: `incr(key) === 1`. */

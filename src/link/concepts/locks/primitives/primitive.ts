@@ -1,4 +1,5 @@
 /** Does a call acquire a distributed lock directly? Each `from…` function recognises one form. */
+import { ephemeralNodeLock } from '../../../../catalog/index.ts';
 import { ACQUIRE_CANDIDATE } from '../../../heuristics/lock-names.ts';
 import { sqlLocks } from '../../../sql/locks.ts';
 import { isCustomCommand, lockFacts, lockScript } from '../../../summaries/scripts.ts';
@@ -23,6 +24,7 @@ import { rawSetNx } from '../stores/raw-commands.ts';
 import { ttlSentBy } from '../stores/stored-expiry.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
 import { callsProjectCache, isCounterLock, setIfAbsentTtl } from './cache-commands.ts';
+import { createsLockNode } from './ephemeral-nodes.ts';
 import { findTtlArgument, ttlFromArgument } from './ttl-argument.ts';
 import { unresolvedHelperAt } from './unresolved-helpers.ts';
 
@@ -42,7 +44,8 @@ export function primitiveAt(program: Program, ref: CallRef): Primitive | undefin
   return primitive !== undefined && mayRunInFrame(program, ref) ? primitive : undefined;
 }
 
-function fromLibraryCall(program: Program, ref: CallRef, { operation, library, on }: OperationCallee): Primitive | undefined {
+function fromLibraryCall(program: Program, ref: CallRef, callee: OperationCallee): Primitive | undefined {
+  const { operation, library, on } = callee;
   const fields = { ref, library, operation, receiver: on };
   // `redlock.acquire([key], 5000)`
   if (operation.is === 'lock') return fromCatalog(fields, operation.lock, plainArgument(ref, operation.resource));
@@ -54,6 +57,8 @@ function fromLibraryCall(program: Program, ref: CallRef, { operation, library, o
     return primitive && callback && { ...primitive, callback };
   }
   if (operation.is !== 'remote-call') return undefined;
+  if (createsLockNode(program, ref, callee))
+    return { ...fields, facts: ephemeralNodeLock, key: plainArgument(ref, 0), ttl: { kind: 'finite' }, isEphemeralNode: true };
   // A statement may both lock rows `FOR UPDATE` and set a lease in them. The lease lasts longer, so it comes first.
   if (operation.lock === undefined) return fromScript(program, fields) ?? fromRowLease(program, fields) ?? fromSql(program, fields);
   // `redis.set(key, owner, 'NX')`

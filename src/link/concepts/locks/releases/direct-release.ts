@@ -2,7 +2,7 @@
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { comesFrom } from '../../../dataflow/index.ts';
 import { hasLockingWord } from '../../../heuristics/lock-names.ts';
-import { CLEANUP_FUNCTION, OWNER_VALUE } from '../../../heuristics/lock-releases.ts';
+import { CLEANUP_FUNCTION, isReleaseName, OWNER_VALUE } from '../../../heuristics/lock-releases.ts';
 import { DEL_COMMAND, SCRIPT_DELETES_KEY } from '../../../heuristics/lock-stores.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
@@ -31,6 +31,7 @@ export function releasesDirectly(program: Program, call: CallEvent, primitive: P
   if (primitive.namedWrite !== undefined) return primitive.namedWrite.releases.includes(call);
   if (releasesHandle(ref, primitive)) return true;
   if (primitive.facts.scope === 'session' && releasesSessionLock(program, ref, primitive)) return true;
+  if (primitive.isEphemeralNode === true && releasesNode(program, ref, primitive)) return true;
   if (primitive.isLibraryPresumed === true && releasesPresumedLock(program, ref, primitive)) return true;
   return calleesOrQuery(program, ref).some((callee) => callee.is === 'operation' && releasesByLibrary(program, ref, callee, primitive));
 }
@@ -47,6 +48,17 @@ function releasesHandle({ unit, call }: CallRef, { facts, ref: acquire }: Primit
 /** `SELECT pg_advisory_unlock(1)`, or closing the connection that holds the lock. */
 function releasesSessionLock(program: Program, ref: CallRef, primitive: Primitive): boolean {
   return closesConnection(program, ref, primitive) || (isInLockScope(ref, primitive) && sqlUnlock.test(sqlOf(program, ref) ?? ''));
+}
+
+/** A sequential node is removed by the path that the server chose, so any removal by the holder or a release function counts. */
+function releasesNode(program: Program, ref: CallRef, primitive: Primitive): boolean {
+  const isInHolder = shareTopLevelFunction(ref.unit, primitive.ref.call, ref.call);
+  if (isInHolder && closesConnection(program, ref, primitive)) return true;
+  const removes = callees(program, ref).some(
+    (callee) =>
+      callee.is === 'operation' && callee.library === primitive.library && primitive.facts.releasedBy?.includes(callee.name) === true,
+  );
+  return removes && (isInHolder || allEnclosingFunctionNames(ref).some((name) => hasLockingWord(name) || isReleaseName(name)));
 }
 
 /** `client.end()`, `client.release(true)`. A plain `client.release()` returns the connection to its pool with the lock still held. */

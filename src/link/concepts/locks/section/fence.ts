@@ -64,6 +64,8 @@ function fenceOfWrite(visit: Visit, write: SideEffect): Fence {
   if (mayStoreOwner && testsOwner(write.statement)) return 'version';
   if (isUnresolvedStore(write) && passesIssuedToken(visit, ref)) return 'token';
   if (callee.library === primitive.library && keyContainsOwnerToken(ref, primitive)) return 'unique';
+  // An expired session cannot write, but the client may have been replaced since.
+  if (primitive.isEphemeralNode === true && callee.library === primitive.library) return 'unknown';
   if (primitive.facts.scope === 'lease') return mayShareTransaction(program, ref, primitive) ? 'unknown' : byGuard;
   if (callee.library.category !== 'database') return 'unknown';
   // A pool sends each query on whichever connection is free.

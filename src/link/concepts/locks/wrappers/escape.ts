@@ -22,6 +22,8 @@ export function escapesToCaller(program: Program, ref: CallRef, primitive: Primi
   const isDirect = call === primitive.ref.call;
   // A named write is in an acquiring function by definition. It belongs to that function, not to an anonymous callback in it.
   if (isDirect && primitive.namedWrite !== undefined) return !isCallback(unit, id) || functionName(unit, id) !== '';
+  // A node is created with a callback, so `acquireLock` usually nests the call in a promise and in further callbacks.
+  if (isDirect && primitive.isEphemeralNode === true && isAcquireName(functionName(unit, id))) return true;
   if (call.function !== id || (!isDirect && !forwardsLock(ref, primitive))) return false;
   if (primitive.facts.scope === 'transaction') return usesCallersTransaction(program, ref) && isLastSignificantCall(program, ref);
   return returnsOutcome(unit, call) || returnsConnection(ref, primitive) || existsToAcquire(program, ref);

@@ -1,8 +1,11 @@
 /** Exempts call cycles that follow a failure but are not retries themselves. */
+import { watches } from '../../../../catalog/index.ts';
+import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { TRANSPORT_OUTCOME } from '../../../heuristics/retry-polling.ts';
 import { enclosing, functionBody, isInCatch } from '../../../ir/enclosing.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isApiCall } from '../../../summaries/api-calls.ts';
 import type { Program } from '../../../values/program.ts';
 import { isConnectCall, isConnectFunction, isRestartFunction } from '../conditions/names.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
@@ -69,4 +72,14 @@ export function isIndirectEventHandler(program: Program, unit: FileUnit, cycle: 
   // In `await close(); await sleep(ms); connect()`, the other awaits are only clean-up.
   const isDelayedReconnect = delays.length > 0 && isConnectFunction(unit, start);
   return delays.length < earlierAwaits.length && !isDelayedReconnect;
+}
+
+/** Matches `zk.create(path, (error) => zk.exists(path, attempt, …))`. The next attempt waits until the node changes or is gone. */
+export function waitsOnWatch(program: Program, { unit, cycle, retriedCalls }: RecursiveRetry): boolean {
+  const setsWatch = (call: CallEvent): boolean =>
+    watches.some(
+      (facts) => facts.ends === 'first-event' && call.arguments.length === facts.arity && isApiCall(program, { unit, call }, facts),
+    );
+  // A watching call that is repeated after its own failure is an ordinary retry.
+  return !retriedCalls.every(setsWatch) && [...cycle.chain, cycle.closing].some(({ call }) => call !== undefined && setsWatch(call));
 }

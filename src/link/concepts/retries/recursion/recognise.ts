@@ -29,7 +29,7 @@ import { retriedCallsOfCycle } from './cycle-calls.ts';
 import { createCycleWalker, markFailed } from './cycle-paths.ts';
 import { cyclesIn, encloses, isMutualRecursion, closingCallSpan, type Cycle } from './cycles.ts';
 import { withoutDuplicates } from './duplicates.ts';
-import { isIndirectEventHandler, isRecoveryStepOfLoop, restartsAfterRepair, restartsRetryLoop } from './exemptions.ts';
+import { isIndirectEventHandler, isRecoveryStepOfLoop, restartsAfterRepair, restartsRetryLoop, waitsOnWatch } from './exemptions.ts';
 import { retryIntervalsIn } from './intervals.ts';
 import { localFunctionsAt } from './local-functions.ts';
 import { exitsIfReconnectFails, reconnectsOnStatus } from './reconnects.ts';
@@ -146,7 +146,7 @@ function recogniseCycle(program: Program, unit: FileUnit, { cycle, failurePaths 
   if (exitsIfReconnectFails(program, unit, cycle)) return undefined;
   const retriedCalls = retriedCallsOfCycle(program, unit, { cycle, failurePaths });
   const candidate = { unit, cycle, failurePaths, iteration: cycleIteration(unit, cycle), retriedCalls };
-  if (retriedCalls.length === 0 || !repeatsOperation(program, candidate)) return undefined;
+  if (retriedCalls.length === 0 || !repeatsOperation(program, candidate) || waitsOnWatch(program, candidate)) return undefined;
   if (pollsUntilReady(program, unit, failurePaths, retriedCalls) || isProbe(program, unit, failurePaths, retriedCalls)) return undefined;
   if (promptsUser(program, unit, callsWithin(unit, cycle.start))) return undefined;
   const retry = withPreamble(candidate);
