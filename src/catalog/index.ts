@@ -1,6 +1,3 @@
-import { libraries } from './registry.ts';
-import type { LibraryFacts } from './schema.ts';
-
 export { webFrameworks } from './web-frameworks.ts';
 export { advisedMs, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
 export * from './local-packages.ts';
@@ -10,7 +7,7 @@ export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './
 export { validate } from './validate.ts';
 
 /** What is known of each library; sorted by id. */
-export const catalog: readonly LibraryFacts[] = libraries;
+export { libraries as catalog } from './registry.ts';
 export { isDurationParser } from './duration-parsers.ts';
 export { ephemeralNodeLock, versionedKeys, type VersionedKeyFacts } from './coordination-keys.ts';
 export { handedIn, type CallShape, type ClientFamily, type HandedClient } from './handed-in.ts';
