@@ -1,7 +1,7 @@
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
-export type MessageId = 'noExpiry' | 'notRemoved';
+export type MessageId = 'noExpiry' | 'notRemoved' | 'hooksDisabled';
 
 export default defineRule<object, MessageId>({
   id: 'require-deregistration',
@@ -21,6 +21,11 @@ export default defineRule<object, MessageId>({
       what: 'The instance that {what} registers is not removed on SIGTERM.',
       why: 'After each deployment, clients call a stopped instance until the registry notices.',
       fix: 'Use {advice} in a SIGTERM handler, then drain and exit.',
+    },
+    hooksDisabled: {
+      what: 'The instance that {what} registers is removed in a NestJS shutdown hook, but the hooks are not enabled.',
+      why: 'SIGTERM ends the process without running them, so clients call a stopped instance until the registry notices.',
+      fix: 'Call app.enableShutdownHooks() before app.listen().',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

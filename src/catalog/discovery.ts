@@ -1,6 +1,6 @@
 /** Name resolution, service registries, watches and read consistency. */
 import type { ApiFact } from './schema/api.ts';
-import { AWS, REDIS, source, ZOOKEEPER } from './shared/api.ts';
+import { AWS, NACOS, REDIS, source, ZOOKEEPER } from './shared/api.ts';
 
 export const dnsLookups: ApiFact = {
   packages: ['dns', 'node:dns', 'dns/promises', 'node:dns/promises'],
@@ -67,6 +67,12 @@ export const registries: readonly RegistryFacts[] = [
     evidence: source('4.5.0', 'lib/EurekaClient.js', 'start registers and sends heartbeats; no signal is handled'),
   },
   {
+    packages: NACOS,
+    methods: ['registerInstance'],
+    removedBy: ['deregisterInstance'],
+    evidence: source('2.6.0', 'nacos-naming/lib/naming/client.js', 'close stops the heartbeats, and removes no instance'),
+  },
+  {
     packages: AWS,
     methods: ['RegisterInstanceCommand', 'registerInstance'],
     removedBy: ['DeregisterInstanceCommand', 'deregisterInstance'],
@@ -74,8 +80,10 @@ export const registries: readonly RegistryFacts[] = [
   },
 ];
 
-/** Framework hooks that run on SIGTERM once `enabledBy` has been called. */
+/** Framework hooks that run on SIGTERM once `enabledBy` has been called, and when the application is closed. */
 export const shutdownHooks = {
+  createdBy: { packages: ['@nestjs/core'], methods: ['create', 'createMicroservice', 'createApplicationContext'] },
+  closedBy: 'close',
   enabledBy: 'enableShutdownHooks',
   methods: ['onModuleDestroy', 'beforeApplicationShutdown', 'onApplicationShutdown'],
 };

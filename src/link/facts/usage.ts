@@ -19,6 +19,6 @@ export type BreakerUse = Usage<
 >;
 export type DnsLookup = Usage<'repeated' | 'pinned' | 'pinnedInstance'>;
 export type InstanceLookup = Usage<'healthy' | 'unfiltered'>;
-export type Registration = Usage<'removed' | 'noExpiry' | 'notRemoved'>;
+export type Registration = Usage<'removed' | 'noExpiry' | 'notRemoved' | 'hooksDisabled'>;
 export type WatchUse = Usage<'resumed' | 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'skipsChanges' | 'dropsIndex'>;
 export type CoordinationRead = Usage<'consistent' | 'stale'>;

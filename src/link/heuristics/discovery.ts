@@ -31,3 +31,5 @@ export const ROUTING_CALL = heuristic(
   ['express-http-proxy forward', 'net net.connect'],
   ['lodash sample'],
 );
+export const SHUTDOWN_HELPER = heuristic(/shutdown|grace|terminus|close/i, ['setupGracefulShutdown'], ['SwaggerModule.setup']);
+export const REGISTERS = heuristic(/ (register|announce) /, [' register service '], [' acquire ']);

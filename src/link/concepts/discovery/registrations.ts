@@ -1,16 +1,17 @@
 /** Instances that register themselves, and what removes them after a crash and on SIGTERM. */
 import { registries, shutdownHooks, type RegistryFacts } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import { unitsInScope } from '../../callgraph/callers.ts';
-import { INSTANCE_ADDRESS, REGISTRY_KEY, SETTINGS_KEY } from '../../heuristics/discovery.ts';
+import { callersOf, functionOf } from '../../callgraph/callers.ts';
+import { COORDINATION_KEY, INSTANCE_ADDRESS, REGISTERS, REGISTRY_KEY, SETTINGS_KEY } from '../../heuristics/discovery.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { chainOf } from '../../ir/chain.ts';
 import { dominates } from '../../ir/dominance.ts';
 import { functionBody } from '../../ir/enclosing.ts';
+import { functionName, nearestFunctionName } from '../../ir/functions.ts';
 import { nodesIn } from '../../ir/nodes.ts';
-import type { FileUnit } from '../../ir/unit.ts';
-import type { Registration } from '../../program-facts.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { Registration, Related } from '../../program-facts.ts';
 import {
   apiCallsIn,
   argumentTerms,
@@ -21,7 +22,7 @@ import {
   undecided,
   usageAt,
 } from '../../summaries/api-calls.ts';
-import { absent, type Abstract, type CallRef } from '../../values/abstract.ts';
+import { absent, type CallRef } from '../../values/abstract.ts';
 import { argument, argumentsFrom, optionsIncludingUnresolved } from '../../values/arguments.ts';
 import { calleeOf } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
@@ -30,6 +31,8 @@ import type { Program } from '../../values/program.ts';
 import { calledName, receiverOf, wordOf, wordsWithin } from '../../values/words.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { handlerReaches } from './handler-reach.ts';
+import { processesRunning } from './processes.ts';
+import { disabledHooks, signalHandlers } from './signal-handlers.ts';
 
 /** The registrations of a file. */
 export function registrationsOf(program: Program, unit: FileUnit): readonly Registration[] {
@@ -39,11 +42,27 @@ export function registrationsOf(program: Program, unit: FileUnit): readonly Regi
       .map((ref): Registration => {
         const expires = expiresAfterCrash(program, ref, facts);
         if (expires === false) return { ...usageAt(ref, 'noExpiry'), advice: facts.expiry?.advice ?? '' };
-        const state = removalOf(program, ref, facts);
+        const { state, related } = worstRemovalOf(program, ref, facts);
         if (state === 'removed' && expires === undefined) return usageAt<never>(ref, undecided('its expiry could not be resolved'));
-        return { ...usageAt(ref, state), advice: facts.removedBy[0] };
+        return { ...usageAt(ref, state), advice: facts.removedBy[0], related };
       }),
   );
+}
+
+/** Whether the call registers an instance in a general store, or manages a lease in a file that leases nothing else. */
+export function maintainsRegistration(program: Program, ref: CallRef): boolean {
+  const wordsAround = (one: CallRef): string =>
+    spacedWords(
+      [nearestFunctionName(one.unit, one.call.function), calleeName(one.unit, one.call), ...argumentTerms(program, one)].join(' '),
+    );
+  const facts = registries.find((one) => one.generalStore && packagesOf(program, ref).some((name) => one.packages.includes(name)));
+  if (facts === undefined || COORDINATION_KEY.test(wordsAround(ref))) return false;
+  const registers = (write: CallRef): boolean =>
+    !COORDINATION_KEY.test(wordsAround(write)) && (registersItself(program, write, facts) || REGISTERS.test(wordsAround(write)));
+  const writes = isApiCall(program, ref, facts)
+    ? [ref]
+    : apiCallsIn(program, ref.unit, facts).filter((one) => expiresAfterCrash(program, one, facts) !== false);
+  return writes.length > 0 && writes.every(registers);
 }
 
 function registersItself(program: Program, ref: CallRef, facts: RegistryFacts): boolean {
@@ -90,15 +109,31 @@ function expiresAfterCrash(program: Program, ref: CallRef, facts: RegistryFacts)
   return hasSeparateCheck || checks.some(({ is }) => is !== 'undefined') ? undefined : false;
 }
 
-function removalOf(program: Program, ref: CallRef, facts: RegistryFacts): Registration['state'] {
+/** Shared code holds only if every service that runs it removes its instance. */
+function worstRemovalOf(
+  program: Program,
+  ref: CallRef,
+  facts: RegistryFacts,
+): { state: Registration['state']; related: readonly Related[] } {
+  const all = processesRunning(program, ref, facts).map((units) => ({ units, state: removalOf(program, ref, facts, units) }));
+  const open = all.filter(({ state }) => state !== 'removed');
+  const worst = open.find(({ state }) => typeof state === 'string') ?? open[0];
+  if (worst === undefined) return { state: 'removed', related: [] };
+  const callers = callersOf(program, functionOf(ref)).filter(({ unit }) => unit !== ref.unit && worst.units.includes(unit));
+  return {
+    state: worst.state,
+    related: callers.map(({ unit, call }) => ({ location: locate(unit, call.span), message: 'this service registers here' })),
+  };
+}
+
+function removalOf(program: Program, ref: CallRef, facts: RegistryFacts, units: readonly FileUnit[]): Registration['state'] {
   const client = creationsOf(program, ref).at(-1);
-  const units = unitsInScope(program, ref.unit);
   const api = { packages: facts.packages, methods: facts.removedBy };
   const candidates = units
     .flatMap((unit) => callsNamed(unit, facts.removedBy).map((call) => ({ unit, call })))
     .filter((one) => isApiCall(program, one, api) || isUnresolved(program, one))
+    .filter((one) => !isOnlyCalledElsewhere(program, one, units))
     .filter((one) => facts.receiver === undefined || !isApiCall(program, one, api) || receiverName(one) === facts.receiver);
-  // The shutdown code of another service in the repository does not count.
   const own = candidates.filter(
     (one) =>
       isApiCall(program, one, api) &&
@@ -114,12 +149,31 @@ function removalOf(program: Program, ref: CallRef, facts: RegistryFacts): Regist
       ? 'removed'
       : undecided('the removal names another id, or the process exits before it ends');
   }
+  if (
+    reachedOn('SIGTERM', candidates) === 'no' &&
+    candidates.some((one) => isApiCall(program, one, api) && isInDisabledHook(program, one, units))
+  )
+    return 'hooksDisabled';
   if (onTerminate === 'unresolved' || candidates.some((one) => !own.includes(one) || reachedOn('SIGINT', [one]) !== 'yes')) {
     return undecided('cannot tell whether the instance is removed on SIGTERM');
   }
   const isShared = ref.unit.facts.exports.length > 0 || client?.unit !== ref.unit;
   if (program.files !== undefined || !isShared) return 'notRemoved';
   return { ...undecided('another file may remove the instance'), seen: 'only-from-importers' };
+}
+
+function isInDisabledHook(program: Program, removal: CallRef, units: readonly FileUnit[]): boolean {
+  return handlerReaches(program, disabledHooks(program, units), ({ call }) => call === removal.call) === 'yes';
+}
+
+/** A shared `leave()` that other services call, and that this one never mentions. */
+function isOnlyCalledElsewhere(program: Program, removal: CallRef, units: readonly FileUnit[]): boolean {
+  const callers = callersOf(program, functionOf(removal));
+  if (callers.length === 0 || callers.some(({ unit }) => units.includes(unit))) return false;
+  const name = functionName(removal.unit, removal.call.function);
+  const mentionsIt = (unit: FileUnit): boolean => unit.facts.values.some((_, id) => wordOf(unit, id) === name);
+  const isListener = removal.unit.index.passedTo.has(removal.call.function) || removal.unit.index.texts.includes('SIGTERM');
+  return !isListener && !shutdownHooks.methods.includes(name) && !units.some((unit) => unit !== removal.unit && mentionsIt(unit));
 }
 
 /** `register({ name: 'stock', id: 'stock-1' })` is not undone by `deregister('stock')`. */
@@ -144,20 +198,4 @@ function isCutOffByExit({ unit, call }: CallRef): boolean {
 
 function isUnresolved(program: Program, ref: CallRef): boolean {
   return packagesOf(program, ref).length === 0 && calleeOf(program, ref).is !== 'function';
-}
-
-function signalHandlers(program: Program, units: readonly FileUnit[], signal: string): readonly Abstract[] {
-  const hasHooks = units.some(({ index }) => index.callsNamed.has(shutdownHooks.enabledBy));
-  return units.flatMap((unit) => {
-    const hooks = hasHooks ? unit.facts.functions.filter(({ name = '' }) => shutdownHooks.methods.includes(name)) : [];
-    const listeners = callsNamed(unit, ['on', 'once', 'addListener']).filter((call) => {
-      if (!calleeName(unit, call).startsWith('process.')) return false;
-      const event = argument(program, { unit, call }, 0);
-      return event?.is === 'constant' ? event.value === signal : unit.index.texts.includes(signal);
-    });
-    return [
-      ...hooks.map(({ id }): Abstract => ({ is: 'function', unit, function: id })),
-      ...listeners.flatMap((call) => argumentsFrom(program, { unit, call }, 1)),
-    ];
-  });
 }

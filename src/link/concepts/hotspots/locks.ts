@@ -3,6 +3,7 @@ import type { FileUnit } from '../../ir/unit.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
+import { maintainsRegistration } from '../discovery/index.ts';
 import { mayAcquireLock, statusClaims } from '../locks/index.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
@@ -16,6 +17,7 @@ export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSi
     if (!anyMatches(LOCK_WORDS, names) || !mayWriteToStore(program, { unit, call })) return [];
     const context = [...names, unit.facts.functions[call.function]?.name ?? ''];
     if (anyMatches(OTHER_LOCK_WORDS, context) || anyMatches(VERSION_CONDITION, names)) return [];
+    if (maintainsRegistration(program, { unit, call })) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';
     return [siteAt(unit, kind, callee, call.span, declarationSpan(unit, call))];
   });

@@ -8,7 +8,7 @@ import type { Program } from '../../values/program.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { ModuleOutline } from './facts.ts';
 import { functionHostOf } from './function-host.ts';
-import { importedBy } from './used-files.ts';
+import { importedBy } from '../../callgraph/used-files.ts';
 
 /** `server.build().listen(port)`, `server.bindAsync(address)`, `NestFactory.createMicroservice(App)`. */
 const STARTS = ['listen', 'bindAsync', 'createMicroservice', 'startAllMicroservices', 'startStandaloneServer'];

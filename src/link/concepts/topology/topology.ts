@@ -28,7 +28,7 @@ import { servesDirectly } from './nest-transports.ts';
 import { guardedCalls, peerCallsIn } from './peer-calls.ts';
 import { workerEntriesIn } from './platform-entries.ts';
 import { unknownImportsIn } from './unknown-imports.ts';
-import { filesUsedBy } from './used-files.ts';
+import { filesUsedBy } from '../../callgraph/used-files.ts';
 
 /** Indexes the remote calls of these files. Everything else is computed on demand. */
 export function topologyOf(

@@ -1,7 +1,7 @@
 /** The import closure of a set of files. */
-import type { FileUnit } from '../../ir/unit.ts';
-import { defineQuery } from '../../query/query.ts';
-import type { Program } from '../../values/program.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { defineQuery } from '../query/query.ts';
+import type { Program } from '../values/program.ts';
 
 /** The files and all that they import. A re-export is followed only for the names that somebody imports. */
 export function filesUsedBy(program: Program, paths: readonly string[]): ReadonlySet<string> {

@@ -1,0 +1,2 @@
+/** What later concepts may use of this one. */
+export { maintainsRegistration } from './registrations.ts';
