@@ -21,6 +21,7 @@ export const BECOME_LEADER = heuristic(
 export const ELECT_VERB = heuristic(/^elect(?=[A-Z]|$)/, ['electReporter'], ['electron']);
 export const STEP_DOWN_CALL = heuristic(/^(del|unlock|release)/i, ['release', 'del'], ['extend']);
 export const START_WORK_METHOD = heuristic(/^(start|run|consume|schedule|scheduleJob|resume)$/, ['consume', 'start'], ['stop']);
+export const STOP_WORK_CALL = heuristic(/^(clear|stop|exit|abort|cancel|pause|close|disconnect|emit)/, ['clearInterval'], ['start']);
 export const LOCK_CLASS = heuristic(/lock|mutex|semaphore/i, ['RedisLock'], ['Scheduler']);
 export const SCHEDULE_DECORATOR = heuristic(/^(Interval|Cron|Timeout|Schedule)$/, ['Cron'], ['Get']);
 

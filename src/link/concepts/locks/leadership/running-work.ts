@@ -5,8 +5,8 @@
  *     campaign.on('error', () => setTimeout(campaignAgain, 5000));
  */
 import type { FunctionRef } from '../../../callgraph/callers.ts';
-import { LEADER_FLAG, mentionsLeader, START_WORK_METHOD } from '../../../heuristics/lock-leadership.ts';
-import { functionsWithin } from '../../../ir/calls.ts';
+import { LEADER_FLAG, mentionsLeader, START_WORK_METHOD, STOP_WORK_CALL } from '../../../heuristics/lock-leadership.ts';
+import { directCalls, functionsWithin } from '../../../ir/calls.ts';
 import { enclosuresOf, functionBody } from '../../../ir/enclosing.ts';
 import { guardsOf } from '../../../ir/guards.ts';
 import { isLiteral } from '../../../ir/literals.ts';
@@ -56,29 +56,44 @@ const PASSIVE_CALLS = new Set([
 export function workLeftRunning(program: Program, lease: ServiceLease, onLoss: readonly NodeRef[]): string | undefined {
   const onElection = reachableNodes(program, electionCode(program, lease));
   const starts = callsAmong(onElection).filter((ref) => startsWork(program, lease, ref));
-  // A handler that campaigns again may reach the work itself.
-  const work = new Set(
-    reachableNodes(
-      program,
-      starts.map(({ unit, call }) => ({ unit, block: [call] })),
-    ).map(({ node }) => node),
-  );
-  const mayStop = callsAmong(onLoss).some((ref) => !work.has(ref.call) && !isPassive(program, lease, ref));
-  if (mayStop || onLoss.some(({ node }) => node.kind === 'throw' || node.kind === 'break')) return undefined;
+  if (mayStopWork(program, lease, onLoss, starts)) return undefined;
 
   const flags = onElection.filter(setsTrue);
   const changed = onLoss.filter(({ node }) => !flags.some((flag) => flag.node === node)).flatMap(nameWritten);
+  if (mayStopOnChange(lease.ref.unit, changed)) return undefined;
   const running = starts.find((ref) => !mayNoticeChange(program, ref, changed));
   if (running !== undefined) return `the work of ${calleeName(running.unit, running.call)} keeps running`;
 
   const tested = namesTestedOutside(lease.ref.unit, onLoss);
   const controlsWork = (name: string): boolean => tested.has(name) || LEADER_FLAG.test(name);
-  const flag = flags.flatMap(nameWritten).find(controlsWork);
-  if (flag !== undefined) return changed.some(controlsWork) ? undefined : `${flag} stays set`;
+  const flagNames = flags.flatMap(nameWritten);
+  const flag = flagNames.find(controlsWork);
+  if (flag !== undefined) return changed.some((name) => controlsWork(name) || flagNames.includes(name)) ? undefined : `${flag} stays set`;
 
   // Handlers that assign nothing and call nothing cannot stop even work whose code is unknown.
   const other = lease.facts.elected === undefined ? undefined : callsAmong(onElection).find((ref) => mayStartWork(program, lease, ref));
   return other === undefined || changed.length > 0 ? undefined : `nothing undoes ${calleeName(other.unit, other.call)}`;
+}
+
+function mayStopWork(program: Program, lease: ServiceLease, onLoss: readonly NodeRef[], starts: readonly CallRef[]): boolean {
+  if (onLoss.some(({ node }) => node.kind === 'throw' || node.kind === 'break')) return true;
+  // A handler that campaigns again may reach the work itself.
+  const restarts = starts.filter(({ call }) => onLoss.some(({ node }) => node === call)).map(({ unit, call }) => ({ unit, block: [call] }));
+  const work = new Set(reachableNodes(program, restarts).map(({ node }) => node));
+  return callsAmong(onLoss).some((ref) => !isPassive(program, lease, ref) && (isNamedForStopping(ref) || !work.has(ref.call)));
+}
+
+/** A setter of what the handlers assign, or code such as `while (isLeader) await sleep(100); clearInterval(timer);`. */
+function mayStopOnChange(unit: FileUnit, changed: readonly string[]): boolean {
+  return unit.facts.functions.some(({ id, kind, name = '', body }) => {
+    if (kind === 'setter') return changed.includes(name);
+    const stops = directCalls(unit, id).some((call) => isNamedForStopping({ unit, call }));
+    return stops && nodesIn(body).some((node) => namesTested({ unit, node }).some((tested) => changed.includes(tested)));
+  });
+}
+
+function isNamedForStopping({ unit, call }: CallRef): boolean {
+  return STOP_WORK_CALL.test(callName(unit, call));
 }
 
 /** What runs once the election is won: a listener, or else the code that depends on a test after the lease is created. */
