@@ -69,6 +69,8 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-jitter': 'retries {retried} without jitter',
   'require-lease-renewal': 'never renews its leadership lease',
   'require-lease-renewal/lossIgnored': 'keeps leading after it has lost its lease',
+  'require-lease-renewal/holderOverwritten': 'can overwrite the Kubernetes Lease of another leader',
+  'require-lease-renewal/updateRejected': 'cannot update its Kubernetes Lease',
   'require-lock-owner-check': 'can release a lock in {store} that it no longer owns',
   'require-lock-release': 'can leave a lock in {store} unreleased',
   'require-lock-ttl': 'takes a lock in {store} that never expires',

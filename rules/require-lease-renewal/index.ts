@@ -1,11 +1,12 @@
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LeaderLease, Unknown } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'notRenewed' | 'lossIgnored' | 'workContinues';
+export type MessageId = 'notRenewed' | 'lossIgnored' | 'workContinues' | 'holderOverwritten' | 'updateRejected';
 
 const CHECK_DEADLINE =
   'Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent.';
 const STOP_WORK = `${CHECK_DEADLINE} Also stop {advice}, and fence the leader's writes.`;
+const SEND_VERSION = 'Send the metadata.resourceVersion of the Lease whose holder you checked, and treat status 409 as a lost election.';
 
 export default defineRule<object, MessageId>({
   id: 'require-lease-renewal',
@@ -31,6 +32,16 @@ export default defineRule<object, MessageId>({
       why: 'After a pause or a network partition, another instance is elected and both act as leader.',
       fix: STOP_WORK,
     },
+    holderOverwritten: {
+      what: '{what} sets the holder of {noun} without a resourceVersion.',
+      why: 'The patch succeeds for every candidate, so several instances act as leader.',
+      fix: SEND_VERSION,
+    },
+    updateRejected: {
+      what: '{what} replaces {noun} without a resourceVersion.',
+      why: 'The server rejects that with status 422, so this call can neither renew the Lease nor take it over.',
+      fix: SEND_VERSION,
+    },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ leaderLeases }) => leaderLeases.map(judgeLease),
@@ -38,6 +49,8 @@ export default defineRule<object, MessageId>({
 
 function judgeLease(lease: LeaderLease): SiteVerdict<MessageId> {
   const { location, what, noun, renewal, loss, deadline } = lease;
+  if (lease.withoutVersion === 'overwrites') return breaks(location, 'holderOverwritten', { what, noun });
+  if (lease.withoutVersion === 'rejects') return breaks(location, 'updateRejected', { what, noun });
   if (renewal.kind === 'none') return breaks(location, 'notRenewed', { what, noun, member: renewal.member });
   if (loss.kind === 'ignored' && deadline === undefined) {
     const { advice, running } = loss;

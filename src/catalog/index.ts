@@ -12,7 +12,7 @@ export { isDurationParser } from './duration-parsers.ts';
 export { ephemeralNodeLock, versionedKeys, type VersionedKeyFacts } from './coordination-keys.ts';
 export { handedIn, type CallShape, type ClientFamily, type HandedClient } from './handed-in.ts';
 export { implicitTransactionSwitches, isolationFacts, type IsolationFacts } from './isolation.ts';
-export { leases, type LeaseFacts } from './leases.ts';
+export { kubernetesLeaseWrites, leases, type LeaseFacts, type LeaseWriteFacts } from './leases.ts';
 export { listTerms, type Term } from './meanings.ts';
 export { isMemoiser } from './memoisers.ts';
 export { objectHelpers } from './object-helpers.ts';

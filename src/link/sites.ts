@@ -20,6 +20,7 @@ import { inversionsOf } from './concepts/latency/inversions.ts';
 import { remoteLatenciesOf } from './concepts/latency/remote-latencies.ts';
 import { livenessOf } from './concepts/liveness/liveness.ts';
 import { coordinationOf } from './concepts/locks/coordination/coordination.ts';
+import { kubernetesLeasesOf } from './concepts/locks/leadership/kubernetes-leases.ts';
 import { leaderLeasesOf } from './concepts/locks/leadership/leader-leases.ts';
 import { locksOf } from './concepts/locks/sites.ts';
 import { twoStepLocks } from './concepts/locks/two-steps.ts';
@@ -70,7 +71,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   latencies: remoteLatenciesOf,
   entryLatencies: entryLatenciesOf,
   twoStepLocks,
-  leaderLeases: leaderLeasesOf,
+  leaderLeases: (program, unit) => [...leaderLeasesOf(program, unit), ...kubernetesLeasesOf(program, unit)],
   clocks: clocksOf,
   timeLimits: timeLimitsOf,
   addresses: addressesOf,

@@ -96,8 +96,8 @@ describe('coordination services', () => {
   const etcd = "import { Etcd3 } from 'etcd3';\nnew Etcd3().election('digest').campaign('a');";
   const consul = "import Consul from 'consul';\nconst consul = new Consul();\nawait consul.agent.service.register({ name: 'api' });\n";
 
-  it.each([['etcd', etcd]])('an election through %s is inventoried, and makes the lock items apply', async (_, code) => {
-    const review = await reviewOf(server('api', code));
+  it('an election is inventoried, and makes the lock items apply', async () => {
+    const review = await reviewOf(server('api', etcd));
     expect(review.locks).toMatchObject([{ purpose: 'leadership' }]);
     expect(['6.1', '7.6', '8.1'].map((id) => itemOf(review, id).verdict)).not.toContain('n/a');
   });

@@ -167,6 +167,8 @@ export interface LeaderLease {
   readonly what: string;
   /** `an etcd lease`. */
   readonly noun: string;
+  /** The call updates a Kubernetes Lease without a `resourceVersion`, and this is what the server does then. */
+  readonly withoutVersion?: 'rejects' | 'overwrites' | undefined;
   /** 'kept' also covers a lease that needs no renewal. `member` is the method that would renew it. */
   readonly renewal: { readonly kind: 'kept' } | { readonly kind: 'none'; readonly member: string } | Unknown;
   /** `running` is work that the election starts and a loss handler leaves running, such as `isLeader stays set`. */

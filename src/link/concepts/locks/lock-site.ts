@@ -19,6 +19,7 @@ import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
 import { isOnPool } from './stores/pools.ts';
 import { mayHaveUnanalysedCallers, type EnclosingWrapper } from './wrappers/callers.ts';
+import { writesKubernetesLease } from './stores/kubernetes-writes.ts';
 
 export interface LockCandidate {
   readonly ref: CallRef;
@@ -47,7 +48,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     scope: primitive.row === undefined ? facts.scope : 'row',
     ...(isOnCoordinationService && facts.scope === 'session' && { sessionExpires: true }),
     purpose: purpose ?? 'mutual-exclusion',
-    ...(isOnCoordinationService && { quorum: true }),
+    ...((isOnCoordinationService || writesKubernetesLease(program, primitive.ref)) && { quorum: true }),
     ...(facts.ownerChecked && primitive.isLibraryPresumed !== true && { ownerChecked: true }),
     ttl,
     release: unlessTruncated(program, ref, primitive, release),

@@ -35,6 +35,7 @@ import type { Primitive } from '../model/acquisition.ts';
 import { awaitingFunction, endsBefore } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
+import { namesElection, writesKubernetesLease } from '../stores/kubernetes-writes.ts';
 import { storeAccessOf } from '../stores/store-calls.ts';
 import { arrangesExpiry, ttlSentBy } from '../stores/stored-expiry.ts';
 import { asRedisCall } from './primitive.ts';
@@ -57,6 +58,8 @@ export function namedWriteAt(program: Program, ref: CallRef, acquiresOtherLock: 
 
 /** Builds the primitive for a store write that is already known to be a lock. */
 export function writeAsPrimitive(program: Program, ref: CallRef, releases: readonly CallEvent[]): Primitive | undefined {
+  // An election through a Kubernetes Lease is a `LeaderLease` site.
+  if (namesElection(ref.unit) && writesKubernetesLease(program, ref)) return undefined;
   const [callee] = libraryCallees(program, ref);
   const expires = arrangesExpiry(program, ref.unit, awaitingFunction(ref.unit, ref.call.function));
   const ttl = expires ? ttlSentBy(program, ref) : ttlWithoutExpiry(program, ref, callee);
