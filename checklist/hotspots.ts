@@ -6,6 +6,7 @@ import { isStale, missingPlace } from './cited-code.ts';
 import { placeOf } from './place.ts';
 import type { Evidence, HotspotAnswer, ReviewedHotspot, ReviewedHotspotAnswer } from './review.ts';
 import type { Reviewed } from './reviewed.ts';
+import { shortId } from './short-id.ts';
 
 const STATUS_BY_ANSWER = { yes: 'settled', 'n/a': 'settled', accepted: 'accepted', no: 'confirmed' } as const;
 
@@ -64,7 +65,7 @@ function statusOf(
   given: HotspotAnswer,
   { hotspots, date, system, allServices }: Reviewed,
 ): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
-  const subject = `The answer '${given.answer}' to hotspot ${given.fingerprint}`;
+  const subject = `The answer '${given.answer}' to hotspot ${shortId(given.fingerprint)}`;
   const listed = fingerprintsOf(given);
   const unmatched = listed.filter((id) => !hotspots.some(({ fingerprint }) => fingerprint === id));
   // A review of one part does not see the hotspots of the others.
@@ -80,6 +81,6 @@ function statusOf(
     return { status: 'applied', problem: `${problem} It still counts for ${current.length} of its ${listed.length} hotspots.` };
   }
   if (seesAll && unmatched.length > 0)
-    return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.join(', ')}.` };
+    return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.map(shortId).join(', ')}.` };
   return { status: 'applied', ...missingPlace(given, subject) };
 }

@@ -10,7 +10,7 @@ export type { Acceptance, MergedReview, MergedRisk } from './merge/merged-review
 export { isReviewerRisk, rankedRisks } from './risk-order.ts';
 export { groupByCause, type Cause } from './root-cause.ts';
 export { countSeverities, reaches, severities } from './severity.ts';
-export { namesFingerprint, shortId } from './short-id.ts';
+export { namesFingerprint, printedId, shortId } from './short-id.ts';
 export { placesToDismiss } from './triage-places.ts';
 export type { Guideline, Item } from './item.ts';
 export type { Artefacts, ArtefactKind, ReviewMeta } from './reviewed.ts';

@@ -21,8 +21,8 @@ export function rankRisks(ofAnalysis: readonly SystemRisk[], ofReviewers: readon
 }
 
 /**
- * Room goes to the worst risk if it is critical, then to reviewers' high and critical risks, then to the rest by harm,
- * one of each family. Reviewers' other risks fill what is left.
+ * Room goes to the worst risk if it is critical, then to the analysis's worst high or critical risk, then to reviewers' high and
+ * critical risks, then to the rest by harm, one of each family. Reviewers' other risks fill what is left.
  */
 function selectFirstPage(byHarm: readonly Candidate[]): readonly Candidate[] {
   const deserving = byHarm.filter(deservesFirstPage);
@@ -30,6 +30,7 @@ function selectFirstPage(byHarm: readonly Candidate[]): readonly Candidate[] {
   const serious = ofReviewers.filter(({ severity }) => reaches(severity, 'high'));
   const byPrecedence = [
     ...deserving.slice(0, 1).filter(({ severity }) => severity === 'critical'),
+    ...deserving.filter((risk) => !('origin' in risk) && reaches(risk.severity, 'high')).slice(0, 1),
     ...serious.filter(({ origin }) => origin === 'risk'),
     ...serious.filter(({ origin }) => origin !== 'risk'),
     ...deserving,

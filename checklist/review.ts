@@ -73,6 +73,8 @@ export interface Tool {
 
 export interface Repository {
   readonly name: string;
+  /** The name in the root's package.json, if `name` is only that of a directory. It tells two such repositories apart. */
+  readonly package?: string;
   readonly commit?: string;
   /** Address of the files at that commit on the forge; a path follows. */
   readonly files?: string;

@@ -7,7 +7,7 @@ import type { Reviewed } from './reviewed.ts';
 import { placeKey, riskSites } from './risk-sites.ts';
 import { headline } from './risk-wording.ts';
 import { severities } from './severity.ts';
-import { namesFingerprint } from './short-id.ts';
+import { namesFingerprint, printedId } from './short-id.ts';
 
 type Outcome = Pick<ReviewedTriage, 'status' | 'problem'>;
 
@@ -65,7 +65,7 @@ function outcomeOf(entry: TriageEntry): Outcome {
 }
 
 function subjectOf({ id, dismissed }: TriageEntry): string {
-  return dismissed === undefined ? `The entry for ${id}` : `The dismissal of ${id}`;
+  return dismissed === undefined ? `The entry for ${printedId(id)}` : `The dismissal of ${printedId(id)}`;
 }
 
 /** An owner outlasts a change of the code, since the risk is still there. */

@@ -16,15 +16,16 @@ import type {
   VerdictRow,
 } from './merged-review.ts';
 import { mergedRisks, subjectsOf } from './merged-risks.ts';
-import { rejectOverlap, reviewedPaths } from './overlap.ts';
+import { distinguishRepositories, rejectOverlap, reviewedPaths } from './overlap.ts';
 import { commonPeerName } from './peer-names.ts';
 
 const DAY_MS = 86_400_000;
 
 /** The result does not depend on the order of the reports. Throws an `InputError` if two of them overlap. */
 export function mergeReviews(stored: readonly StoredReport[], options: MergeOptions): MergedReview {
-  rejectOverlap(stored);
-  const reports = labelled(stored).sort((a, b) => (a.label < b.label ? -1 : 1));
+  const distinct = distinguishRepositories(stored);
+  rejectOverlap(distinct);
+  const reports = labelled(distinct).sort((a, b) => (a.label < b.label ? -1 : 1));
   const expiring = reports
     .flatMap((report) => acceptances(report, options.date))
     .filter(({ daysLeft }) => daysLeft <= options.expiringWithin)

@@ -55,7 +55,7 @@ const action = object({ id: text, what: text, at: place }, { fix: text, owner: t
 /** In addition to what every stored review is checked for. */
 const MERGEABLE = object(
   {
-    repository: object({}, { files: text }),
+    repository: object({}, { files: text, package: text }),
     guidelines: list(object({ number: integer, title: text, verdict, items: list(object({ title: text })) })),
     risks: list(object({ rule: text, severity, message: text, at: place, also: list(place) })),
     findings: list(object({}, { suppression: object({}, { owner: text, reason: text, until: text }) })),

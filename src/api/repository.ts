@@ -1,20 +1,27 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Repository } from '../../checklist/index.ts';
+import { createFileHost } from '../discover/index.ts';
 
 /** Name, commit and forge of a clone, read from its `.git`: git itself need not be there. */
 export function readRepository(root: string): Repository {
-  const name = path.basename(root);
   const git = gitDirectory(root);
-  if (git === undefined) return { name };
+  if (git === undefined) return localIdentity(root);
   const commit = headCommit(git);
   const remote = parseRemote(originUrl(git) ?? '');
   const files = commit === undefined ? undefined : remote && filesOn(remote, commit);
   return {
-    name: remote ? `${remote.owner}/${remote.name}` : name,
+    ...(remote ? { name: `${remote.owner}/${remote.name}` } : localIdentity(root)),
     ...(commit !== undefined && { commit }),
     ...(files !== undefined && { files }),
   };
+}
+
+function localIdentity(root: string): Repository {
+  const data = createFileHost(root).readData('package.json');
+  const manifest = data && 'value' in data ? data.value : undefined;
+  const name = typeof manifest === 'object' && manifest !== null && 'name' in manifest ? manifest.name : undefined;
+  return { name: path.basename(root), ...(typeof name === 'string' && { package: name }) };
 }
 
 interface GitDirectory {

@@ -9,7 +9,7 @@ import { digestCode, findCode, findEdited } from './match-code.ts';
 import { digestFile, findRenamed } from './match-file.ts';
 import { hull, type TokenRange } from './outline/outline.ts';
 import { redactOther } from './redact-other.ts';
-import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, tokensOnLine } from './select-code.ts';
+import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, tokensOnLine, type Fallback } from './select-code.ts';
 import { subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
 
 /** The lines of a file without possible secrets, or undefined if it cannot be shown. */
@@ -65,6 +65,15 @@ export class Citations {
 
   /** Whether the cited code is unchanged, and where it is today. */
   resolve(citation: Citation): ResolvedCitation {
+    return this.#resolve(citation, 'start');
+  }
+
+  /** Like `resolve`, but guesses where an edited line is. Use it to match a finding or hotspot, never to show code. */
+  estimate(citation: Citation): ResolvedCitation {
+    return this.#resolve(citation, 'same-offset');
+  }
+
+  #resolve(citation: Citation, fallback: Fallback): ResolvedCitation {
     const place = linesOf(citation);
     if (citation.digest === undefined) {
       const problem = this.#whyMissing(place);
@@ -76,7 +85,7 @@ export class Citations {
       return { ...this.#withExcerpt(place), status: 'unverifiable', problem };
     }
     const found = this.#find(place.path, digest);
-    return found ? { ...this.#moved(place, this.#linesToday(found, digest)), status: 'current' } : this.#stale(place, digest);
+    return found ? { ...this.#moved(place, this.#linesToday(found, digest)), status: 'current' } : this.#stale(place, digest, fallback);
   }
 
   /** The hotspot or finding that was cited under this fingerprint, if its code is unchanged. */
@@ -111,13 +120,13 @@ export class Citations {
   }
 
   /** Points into the edited function where its name still finds it, since the recorded line may show other code. */
-  #stale(place: CitedLines, digest: Digest): ResolvedCitation {
+  #stale(place: CitedLines, digest: Digest, fallback: Fallback): ResolvedCitation {
     const { path } = place;
     if (this.#files.text(path) === undefined) return { ...place, status: 'stale', problem: this.#whyUnread(place) };
     const outline = this.#files.outline(path);
     const edited = findEdited(outline, digest);
     if (!edited) return { ...place, status: 'stale', problem: `the code at ${label(place)} has changed or was deleted` };
-    const line = lineInEdited(outline, edited, digest);
+    const line = lineInEdited(outline, edited, digest, fallback);
     const today = line === place.line && this.#whyMissing(place) === undefined ? place : { path, line };
     return { ...this.#moved(place, today), status: 'stale', problem: `the code at ${label(today)} has changed` };
   }

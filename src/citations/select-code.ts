@@ -35,12 +35,16 @@ export function hintAt({ tokens }: Outline, token: number): string {
   return hash(tokens.slice(token, token + HINT_TOKENS).map(({ text }) => text));
 }
 
-/** The best guess at the cited line within code that was edited: the nearest that starts alike, or else the nearest. */
-export function lineInEdited(outline: Outline, { start, end }: TokenRange, { first, hint }: Digest): number {
-  const byDistance = outline.tokens
+/** What stands for a cited line that is not found again: the start of the code, or the line as far into it as the cited one was. */
+export type Fallback = 'start' | 'same-offset';
+
+/** The cited line within code that was edited: the nearest that starts alike, or else the fallback. */
+export function lineInEdited(outline: Outline, { start, end }: TokenRange, { first, hint }: Digest, fallback: Fallback): number {
+  const inOrder = outline.tokens
     .slice(start, end)
     .map(({ line }, offset) => ({ line, offset }))
-    .filter(({ line }) => line > 0)
-    .sort((a, b) => Math.abs(a.offset - first.token) - Math.abs(b.offset - first.token));
-  return (byDistance.find(({ offset }) => hintAt(outline, start + offset) === hint) ?? byDistance[0])?.line ?? 1;
+    .filter(({ line }) => line > 0);
+  const byDistance = inOrder.toSorted((a, b) => Math.abs(a.offset - first.token) - Math.abs(b.offset - first.token));
+  const [substitute] = fallback === 'start' ? inOrder : byDistance;
+  return (byDistance.find(({ offset }) => hintAt(outline, start + offset) === hint) ?? substitute)?.line ?? 1;
 }

@@ -54,7 +54,12 @@ describe("a reviewer's risk", () => {
   it('reaches the opening page if it is high, whatever outranks it', async () => {
     const worse = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ ...RISK, id, severity: 'medium', stakes: 'money' }));
     const review = await reviewWith(shop(), { risks: [...worse, { ...RISK, stakes: 'telemetry' }] });
-    expect(firstPage(review)).toEqual(['a', 'b', 'c', 'd', 'cursor']);
+    expect(firstPage(review)).toEqual(['a', 'b', 'c', 'no-timeout', 'cursor']);
+  });
+
+  it('leaves the analysis its worst serious risk, in the shared order', async () => {
+    const risks = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ ...RISK, id, severity: 'critical', stakes: 'money' }));
+    expect(firstPage(await reviewWith(shop(), { risks }))).toEqual(['a', 'b', 'c', 'd', 'no-timeout']);
   });
 
   it('comes from each no, without crowding out the risks of the analysis', async () => {

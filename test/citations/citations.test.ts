@@ -173,3 +173,22 @@ describe('a place', () => {
     expect(code).not.toContain('hunter2');
   });
 });
+
+describe('the code that is shown', () => {
+  it.each([
+    ["sql`\n  UPDATE users\n  SET word = 'hunter2'\n  WHERE id = ${id}\n`;", ['sql`', '  UPDATE …', '  SET …', '  WHERE …${id}', '`;']],
+    ['use(`hunter2\n/hunter\nhunter2`);\nnext();', ['use(`…', '…', '…`);', 'next();']],
+    ['/*\nhunter2\n*/\nnext();', ['/* …', '…', '… */', 'next();']],
+    ['\n\n\n\n\nnext();', undefined],
+  ])('is neither blank nor secret in %j', (text, lines) => {
+    expect(open({ 'a.ts': text }).resolve({ path: 'a.ts', line: 3 }).excerpt?.lines).toEqual(lines);
+  });
+
+  it('is the start of the function if the cited line is gone', () => {
+    const text = '\nfunction admit(user) {\n  load(user);\n  checkAge(user);\n  greet(user);\n}\n';
+    expect(after({ 'a.ts': text }, 'a.ts', 4, { 'a.ts': text.replace('  checkAge(user);\n', '') })).toMatchObject({
+      status: 'stale',
+      line: 2,
+    });
+  });
+});

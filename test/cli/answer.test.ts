@@ -82,6 +82,23 @@ describe('answer', () => {
     expect(readAnswers(root)?.items.map(({ by }) => by)).toEqual(['Ada', 'team', 'Bo']);
   });
 
+  it('counts hotspots as the review does, whose warnings use the ids of the list', async () => {
+    const root = answerProject();
+    expect(await answer(root, '--list')).toContain('Hotspots (3 in 1 group)');
+    const [hotspot = ''] = (await first(root, 'hotspot')).ids;
+    const finding = (await first(root, 'risk')).members[0]?.id ?? '';
+    await fromJson(
+      root,
+      [
+        { id: hotspot, answer: 'no' },
+        { id: finding, dismissed: 'A proxy.' },
+      ],
+      '--proposed',
+    );
+    const { stderr } = await fallacies(root, 'review');
+    for (const id of [hotspot, finding]) expect(stderr).toContain(` ${id} is proposed`);
+  });
+
   it('says when an answer is contradicted', async () => {
     const root = answerProject();
     expect((await fallacies(root, 'answer', '1.1', ...YES)).stderr).toContain('is contradicted by src/orders.js:2');
@@ -125,6 +142,16 @@ describe("a reviewer's risk", () => {
     expect(readAnswers(root)?.risks).toEqual([]);
   });
 
+  it('keeps its author when others confirm or assign it, which needs no analysis', async () => {
+    const root = answerProject();
+    for (const title of ['One', 'Two']) await answer(root, ...riskFlags(title), '--by', 'agent', '--proposed');
+    for (const change of [['--confirm'], ['--owner', 'Bo']]) {
+      expect(await fallacies(root, 'answer', 'one', 'two', ...change, '--by', 'Ada')).toMatchObject({ code: 0, asked: undefined });
+    }
+    await answer(root, 'two', '--by', 'Cy');
+    expect(readAnswers(root)?.risks).toMatchObject([{ by: 'agent', owner: 'Bo' }, { by: 'Cy' }]);
+  });
+
   it('gets a short id that no other risk has', async () => {
     const root = answerProject();
     const title = 'The sync cursor skips the last rows of a page';
@@ -142,7 +169,7 @@ describe("a reviewer's risk", () => {
     expect((await first(root, 'stale')).ids).toEqual([RISK]);
     await answer(root, RISK, '--confirm');
     expect(await listed(root, 'stale')).toEqual([]);
-    expect(readAnswers(root)?.risks).toMatchObject([{ by: 'Ada', owner: 'Bo', places: [{ line: 4 }] }]);
+    expect(readAnswers(root)?.risks).toMatchObject([{ by: 'Ada', owner: 'Bo', places: [{ line: 3 }] }]);
   });
 
   it('is not confirmed against other code that took its line', async () => {
@@ -212,6 +239,14 @@ describe('a dismissal', () => {
     expect(ids).toContain('no-decision-record');
     await answer(root, ...ids, '--dismiss', 'A demo.');
     expect(await listed(root, 'risk', 'stale', 'invalid')).toEqual([]);
+  });
+
+  it('is confirmed for an edited call far into its function', async () => {
+    const source = `export async function load() {${'\n'.repeat(9)}  await fetch('https://a.acme.dev/old');\n}\n`;
+    const root = answerProject({ 'src/x.js': source });
+    await answer(root, 'no-timeout', '--dismiss', 'A proxy.', '--place', 'src/x.js:10');
+    write(root, 'src/x.js', source.replace('old', 'new'));
+    expect(await answer(root, 'no-timeout', '--confirm')).toContain('citing src/x.js:10.');
   });
 
   it('does not cover a later place when it is confirmed', async () => {

@@ -83,6 +83,18 @@ it.each<[string, () => unknown]>([
   expect(stderr).toContain(message);
 });
 
+it('tells repositories in directories of one name apart by their packages, or says how to', async () => {
+  const reviewApp = (name: string): Promise<Review> =>
+    review(
+      `${scratch({ 'app/.git/': '', 'app/package.json': JSON.stringify({ name }), 'app/main.ts': "await fetch('https://a.acme.dev');" })}/app`,
+    );
+  const [shop, billing] = [await reviewApp('shop'), await reviewApp('billing')];
+  expect(rows(await merge([shop, billing]), 'Guidelines').join()).toMatch(/app.+billing.*app.+shop/);
+  for (const same of [shop, { ...billing, repository: { name: 'app' } }]) {
+    expect((await merge([shop, billing, same])).stderr).toContain('change `repository.name` in one report');
+  }
+});
+
 it('does not overwrite a report', async () => {
   expect((await merge([orders], '--output', './0.json')).stderr).toContain('would overwrite');
 });

@@ -132,6 +132,7 @@ export const fullAnalysis: Analysis = analysis({
 export const fullMeta: ReviewMeta = meta({
   repository: {
     name: hostile.words,
+    package: 'orders',
     commit: '0123456789abcdef0123456789abcdef01234567',
     files: 'https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/',
   },

@@ -160,7 +160,7 @@ describe('code excerpts', () => {
   it.each([
     ['a.ts', "new Sequelize('shop', 'admin', 'swordfish')", "new Sequelize('…', '…', '…')"],
     ['a.js', 'connect(`redis://:swordfish@${host}/0`) // or swordfish', 'connect(`…${host}…`) // …'],
-    ['a.ts', 'const pem = `BEGIN\r\nswordfish\r\nEND`;\r\nuse(pem);', 'const pem = `…`\n\n;\nuse(pem);'],
+    ['a.ts', 'const pem = `BEGIN\r\nswordfish\r\nEND`;\r\nuse(pem);', 'const pem = `…\n…\n…`;\nuse(pem);'],
     ['a.ts', "login({ pin: 4711, password: '/swordfish' })", "login({ pin: …, password: '…' })"],
     ['a.ts', "post('/orders/:id', { timeout: 500 }); post('/hooks/T0a9Zq')", "post('/orders/:id', { timeout: 500 }); post('…')"],
     ['a.tsx', 'render(<p id="swordfish">it\'s swordfish</p>)', 'render(&#60;p id="…"&#62;…&#60;/p&#62;)'],

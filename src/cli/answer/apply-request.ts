@@ -2,7 +2,7 @@
 import { namesFingerprint, type Citation } from '../../../checklist/index.ts';
 import { formatPlace, isFingerprint } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
-import { checkComplete, checkRequest } from './check-entry.ts';
+import { changedKeys, checkComplete, checkRequest } from './check-entry.ts';
 import { addPlaces, citeAgain, citeSubject, citeTyped, type ReviewedCode } from './cited-places.ts';
 import type { Request } from './request.ts';
 import { currentId, recordedIds, entryOf, type Entry } from './entries.ts';
@@ -88,7 +88,19 @@ function updated(entry: Entry, request: Request, context: Context): Entry {
   }
   const added = (request.places ?? []).map((place) => citeTyped(place, context));
   const places = addPlaces(entry.values.places ?? [], added);
-  return entryOf(entry.section, entry.id, { ...entry.values, ...request, places, proposed: entry.values.proposed });
+  return entryOf(entry.section, entry.id, {
+    ...entry.values,
+    ...request,
+    by: authorAfterUpdate(entry, request),
+    places,
+    proposed: entry.values.proposed,
+  });
+}
+
+/** `--by` alone corrects the author of a risk. With another change, it only says who makes that change. */
+function authorAfterUpdate({ section, values }: Entry, request: Request): string | undefined {
+  const keepsAuthor = section === 'risks' && changedKeys(request).length > 0;
+  return keepsAuthor ? (values.by ?? request.by) : (request.by ?? values.by);
 }
 
 /** A risk keeps its author. Whoever confirms an answer or a dismissal signs it. */
@@ -101,8 +113,9 @@ function confirmed(entry: Entry, request: Request, context: Context): Entry {
     request.places || !values.places
       ? freshPlaces({ ...values, places: [], ...request }, subject, context)
       : citeAgain(subject, values.places, context);
-  const by = section === 'risks' ? (values.by ?? context.author) : (context.author ?? values.by);
-  return entryOf(section, id, { ...values, by, on: context.date, ...request, also, places, proposed: false });
+  const signer = request.by ?? context.author;
+  const by = section === 'risks' ? (values.by ?? signer) : (signer ?? values.by);
+  return entryOf(section, id, { ...values, on: context.date, ...request, by, also, places, proposed: false });
 }
 
 /** An owner takes a whole risk wherever it occurs, so an assignment does not cite the risk's code. */
@@ -119,6 +132,6 @@ function restOfGroup(entry: Entry, subject: Subject, context: Context): Entry | 
     ids.flatMap((one) => ownPlaces(entry.section, currentId(one, context.review), context.review)).map(formatPlace);
   const staying = linesOf([id, ...also]);
   const leaving = linesOf(subject.ids).filter((line) => !staying.includes(line));
-  const places = entry.values.places?.filter((place) => !leaving.includes(formatPlace(context.citations.resolve(place))));
+  const places = entry.values.places?.filter((place) => !leaving.includes(formatPlace(context.citations.estimate(place))));
   return entryOf(entry.section, id, { ...entry.values, also, places });
 }

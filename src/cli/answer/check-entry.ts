@@ -20,10 +20,15 @@ function flagsOf(keys: readonly string[]): string {
   return keys.map((key) => (FLAG_NAMES[key] === undefined ? `--${key}` : `--${FLAG_NAMES[key]} ("${key}")`)).join(', ');
 }
 
+/** The keys of an entry that a request sets, apart from its author and its draft mark. */
+export function changedKeys(request: Request): readonly string[] {
+  return Object.keys(request).filter((key) => !['ids', 'confirm', 'remove', 'by', 'proposed'].includes(key));
+}
+
 export function checkRequest(request: Request, { section, ids: [id] }: Subject): void {
   const { confirm, remove, proposed } = request;
   if (proposed && confirm) throw new InputError('--confirm cannot be used with --proposed');
-  const given = Object.keys(request).filter((key) => !['ids', 'confirm', 'remove', 'by', 'proposed'].includes(key));
+  const given = changedKeys(request);
   if (remove) {
     if (confirm || given.length > 0) throw new InputError('--remove cannot be used with another change');
     return;

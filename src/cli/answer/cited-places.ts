@@ -39,9 +39,13 @@ export function citeSubject(subject: Subject, typed: readonly string[], code: Re
 
 /** Cites the same code again, wherever it is today. A dismissal does not grow to cover places that it never cited. */
 export function citeAgain(subject: Subject, places: readonly Citation[], code: ReviewedCode): readonly Citation[] {
-  const resolved = places.map((place) => code.citations.resolve(place));
   const allOwn = citeOwnCode(subject, code);
-  const own = isSystemRisk(subject) ? distinctPlaces(resolved.flatMap((place) => successorsOf(place, allOwn))) : allOwn;
+  const own = isSystemRisk(subject)
+    ? distinctPlaces(places.flatMap((place) => successorsOf(code.citations.estimate(place), allOwn)))
+    : allOwn;
+  const ownLines = new Set(own.map(formatPlace));
+  const others = places.filter((place) => !ownLines.has(formatPlace(code.citations.estimate(place))));
+  const resolved = others.map((place) => code.citations.resolve(place));
   const lost = resolved.find(isLost);
   if (lost && own.length === 0)
     throw new InputError(`${lost.problem ?? formatPlace(lost)}; confirm it with other places (--place), or remove it`);

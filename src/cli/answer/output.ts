@@ -18,9 +18,16 @@ const SHOWN_PLACES = 3;
 export function listAsText(entries: readonly OpenEntry[], width: number | undefined): string {
   const lines = Object.entries(HEADINGS).flatMap(([kind, [title, flags]]) => {
     const ofKind = entries.filter((entry) => entry.kind === kind);
-    return ofKind.length === 0 ? [] : [`${title} (${ofKind.length}): fallacies answer ${flags}`, '', ...ofKind.flatMap(entryLines)];
+    return ofKind.length === 0 ? [] : [`${title} (${countOf(ofKind)}): fallacies answer ${flags}`, '', ...ofKind.flatMap(entryLines)];
   });
   return lines.length === 0 ? 'Nothing is open.\n' : lines.map((line) => wrap(visible(line), width, '    ')).join('\n');
+}
+
+/** `3`, or `51 in 16 groups`: hotspots are counted one by one, as in the review. */
+export function countOf(entries: readonly OpenEntry[]): string {
+  const total = entries.reduce((sum, { kind, ids }) => sum + (kind === 'hotspot' ? ids.length : 1), 0);
+  if (total === entries.length) return String(total);
+  return `${total} in ${entries.length} ${entries.length === 1 ? 'group' : 'groups'}`;
 }
 
 function entryLines(entry: OpenEntry): readonly string[] {

@@ -3,7 +3,7 @@ import {
   guidelines,
   namesFingerprint,
   placesToDismiss,
-  shortId,
+  printedId,
   type Citation,
   type Review,
   type ReviewedHotspot,
@@ -22,9 +22,7 @@ export interface Subject {
 
 export const ITEMS = guidelines.flatMap(({ items }) => items);
 
-export function printedId(id: string): string {
-  return isFingerprint(id) ? shortId(id) : id;
-}
+export { printedId };
 
 /** A risk of the analysis, as opposed to one of its findings. */
 export function isSystemRisk({ section, ids: [id] }: Subject): boolean {

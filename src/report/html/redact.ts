@@ -9,6 +9,8 @@ const SECRET_NAME = /secret|pass|pwd|token|credential|auth|key|salt|pin\b/i;
 const ROUTE = /^(?:\/(?:[a-z-]{0,15}|v\d|:[a-zA-Z]{1,20}))+$/;
 const KEYWORD = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|SIGTERM|SIGINT|NX|EX|PX|error|message|close|connect|)$/;
 const SQL_VERB = /^(?:SELECT|INSERT INTO|UPDATE|DELETE FROM) /;
+const SQL_CLAUSE =
+  /^(?:SELECT|INSERT INTO|UPDATE|DELETE FROM|WITH|FROM|JOIN|SET|VALUES|WHERE|AND|OR|ON CONFLICT|ORDER BY|LIMIT|RETURNING) /i;
 
 const MANIFEST_ENTRY = /^([ \t]*(?:- )?)([a-z][\w./-]*)(:(?: |$)| += )(.*)$/i;
 const MANIFEST_NAME = /^(?:apiVersion|kind|name|app|host|image|mode|retryOn|restart|handler|runtime)$/;
@@ -36,13 +38,13 @@ function redactScript(source: string, jsx: boolean): readonly string[] | undefin
     if ('closed' in token && !token.closed) return undefined;
     const lineBreaks = token.value.split('\n').length - 1;
     const replacement = replacementOf(token, namesSecret[line] ?? true);
-    redacted += replacement === undefined ? token.value : replacement + '\n'.repeat(lineBreaks);
+    redacted += replacement ?? token.value;
     line += lineBreaks;
   }
   return redacted.split('\n');
 }
 
-/** One line to show in place of a token; undefined if the token is safe. */
+/** What to show in place of a token, with as many lines; undefined if the token is safe. */
 function replacementOf({ type, value }: Token | JSXToken, nearSecret: boolean): string | undefined {
   const literal = (closing: number): string => value.charAt(0) + redactString(value.slice(1, -closing), nearSecret) + value.slice(-closing);
   switch (type) {
@@ -58,11 +60,11 @@ function replacementOf({ type, value }: Token | JSXToken, nearSecret: boolean): 
     case 'HashbangComment':
       return `// ${HIDDEN}`;
     case 'MultiLineComment':
-      return `/* ${HIDDEN} */`;
+      return `/* ${hideLines(value)} */`;
     case 'RegularExpressionLiteral':
       return `/${HIDDEN}/`;
     case 'JSXText':
-      return value.trim() === '' ? undefined : HIDDEN;
+      return value.trim() === '' ? undefined : hideLines(value);
     case 'NumericLiteral':
       return nearSecret ? HIDDEN : undefined;
     default:
@@ -71,8 +73,14 @@ function replacementOf({ type, value }: Token | JSXToken, nearSecret: boolean): 
 }
 
 function redactString(content: string, nearSecret: boolean): string {
+  if (content.includes('\n')) return hideLines(content, SQL_CLAUSE);
   if (KEYWORD.test(content) || (!nearSecret && ROUTE.test(content))) return content;
   return (SQL_VERB.exec(content)?.[0] ?? '') + HIDDEN;
+}
+
+/** Marks each hidden line, which would otherwise look blank. It keeps its indentation, and a start that matches `harmlessStart`. */
+function hideLines(text: string, harmlessStart?: RegExp): string {
+  return text.replace(/\S.*/g, (line) => (harmlessStart?.exec(line)?.[0] ?? '') + HIDDEN);
 }
 
 /** Works on lines, because Helm templates are not valid YAML. */

@@ -4,7 +4,7 @@ import { idForTitle } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import type { Terminal } from '../../io.ts';
 import { openEntries, type OpenEntry } from '../open-entries.ts';
-import { describeOutcome } from '../output.ts';
+import { countOf, describeOutcome } from '../output.ts';
 import type { Recorder } from '../recorder.ts';
 import { ANSWER_CHOICES, choicesFor, promptFor, type Decision } from './decisions.ts';
 import { Dialog, Quit } from './dialog.ts';
@@ -61,7 +61,7 @@ class Walkthrough {
       const parts = PARTS.filter((part) => entriesOf(part, open).length > 0);
       const choice = await this.#dialog.choose(open.length > 0 ? 'What next?' : 'Nothing is open.', [
         ...(parts.length > 1 ? [{ value: 'all', label: `Everything that is open (${open.length})` }] : []),
-        ...parts.map((part) => ({ value: part.title, label: `${part.title} (${entriesOf(part, open).length})` })),
+        ...parts.map((part) => ({ value: part.title, label: `${part.title} (${countOf(entriesOf(part, open))})` })),
         { value: 'add', label: 'Add a risk that you found' },
         { value: 'quit', label: 'Quit' },
       ]);
