@@ -15,6 +15,12 @@ const CASES = [
     'startToClose',
     'scheduleToClose',
   ],
+  [
+    'lock-write',
+    "import { Etcd3 } from 'etcd3'; const lease = new Etcd3().lease(10); export const take = (host) => lease.put('locks/parcels').value(host);",
+    'locks/',
+    'services/',
+  ],
   ['lock-write', 'export async function take(store, id) { await store.put(`lease/${id}`, id); }', 'lease', 'release'],
   ['lock-delete', 'export async function free(store, id) { await store.delete(`lock/${id}`); }', 'lock', 'block'],
   ['clock-key', 'export async function keep(box, user) { await box.upload(`${user}/${Date.now()}`, user); }', 'Date.now()', 'user'],

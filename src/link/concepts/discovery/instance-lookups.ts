@@ -8,13 +8,14 @@ import { callsNamed } from '../../ir/calls.ts';
 import { literalAt, literalProperty } from '../../ir/literals.ts';
 import { OPERATOR } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import type { Use } from '../../ir/uses.ts';
 import { defineQuery } from '../../query/query.ts';
-import { apiCallsIn, argumentTerms, creationsOf } from '../../summaries/api-calls.ts';
+import { apiCallsIn, argumentTerms, creationsOf, packagesOf } from '../../summaries/api-calls.ts';
 import { absent, unknown, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
 import { argument, optionsIncludingUnresolved } from '../../values/arguments.ts';
 import { creationOptions, optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
-import { namesInChain } from '../../values/words.ts';
+import { callName, namesInChain } from '../../values/words.ts';
 import { isHttpRequest } from './routes.ts';
 
 export interface Lookup {
@@ -38,8 +39,8 @@ export const lookupsIn = defineQuery((program: Program, unit: FileUnit): readonl
 
 function clientLookups(program: Program, unit: FileUnit, facts: InstanceLookupFacts): readonly Lookup[] {
   const { listener, requires, advice } = facts;
-  return apiCallsIn(program, unit, facts)
-    .filter((ref) => namesLookup(unit, ref.call.callee, facts))
+  const direct = apiCallsIn(program, unit, facts).filter(({ call }) => namesLookup(unit, call.callee, facts));
+  return [...direct, ...promisifiedCalls(program, unit, facts)]
     .filter((ref) => requires === undefined || argumentTerms(program, ref).includes(requires))
     .map((ref) => ({
       ref,
@@ -49,6 +50,19 @@ function clientLookups(program: Program, unit: FileUnit, facts: InstanceLookupFa
       lists: listedWith(program, settingsOf(program, ref, facts), facts),
       isWatch: listener !== undefined,
     }));
+}
+
+/** The calls of `nodes`, after `const nodes = promisify(client.catalog.service.nodes)`. */
+function promisifiedCalls(program: Program, unit: FileUnit, facts: InstanceLookupFacts): readonly CallRef[] {
+  return callsNamed(unit, ['promisify'])
+    .filter((call) => namesLookup(unit, call.arguments[0]?.value ?? -1, facts))
+    .flatMap((call) => {
+      const isInvocation = (use: Use, at: Ref): boolean => use.as === 'callee' && callName(at.unit, use.call) !== 'bind';
+      const wrapper = spreadFrom(program, [{ unit, id: call.result }], isInvocation);
+      return unit.facts.calls.filter((one) => wrapper.has(unit, one.callee) && callName(unit, one) !== 'bind');
+    })
+    .map((call) => ({ unit, call }))
+    .filter((ref) => packagesOf(program, ref).some((name) => facts.packages.includes(name)));
 }
 
 function namesLookup(unit: FileUnit, callee: ValueId, { methods, under = [] }: InstanceLookupFacts): boolean {

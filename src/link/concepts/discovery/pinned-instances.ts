@@ -1,7 +1,8 @@
 /** Whether a registry's answer is kept for the life of the process. */
+import { lookupWatch } from '../../../catalog/index.ts';
 import type { ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import { callersOf, functionOf } from '../../callgraph/callers.ts';
-import type { Spread } from '../../dataflow/across-files.ts';
+import { spreadFrom, type Spread } from '../../dataflow/across-files.ts';
 import { flowsFrom } from '../../dataflow/index.ts';
 import { search } from '../../dataflow/search.ts';
 import { callsNamed } from '../../ir/calls.ts';
@@ -18,7 +19,7 @@ import type { Program } from '../../values/program.ts';
 import { callName, callOf, receiverOf } from '../../values/words.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { lookupsIn, type Lookup } from './instance-lookups.ts';
-import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
+import { isInStartupFunction, runsOnInterval, runsOnlyAtStartup } from './repetition.ts';
 import { routingOf, type Route, type Routing } from './routes.ts';
 
 /** The registry lookups of a file that direct traffic. */
@@ -43,7 +44,7 @@ function runsOnce(program: Program, ref: CallRef): boolean {
 }
 
 function isPeriodic(program: Program, ref: CallRef): boolean {
-  return isRepeated(program, ref) || callFrequency(program, ref, 'cron').kind === 'entry';
+  return runsOnInterval(program, ref) || callFrequency(program, ref, 'cron').kind === 'entry';
 }
 
 /** The other lookups that direct the same call. */
@@ -66,18 +67,38 @@ function freshnessOf(program: Program, lookup: Lookup, answer: Spread, routes: r
   const { ref } = lookup;
   const mayBeReplaced = (): boolean =>
     answer.truncated ||
+    hasUnrecognisedWatch(program, ref.unit) ||
     isOverwritten(answer) ||
     routes.some((route) => otherSources(program, lookup, route, answer).some((other) => !runsOnce(program, other.ref)));
-  if (runsOnce(program, ref)) return mayBeReplaced() ? undecided('other code may replace the first answer') : 'pinnedInstance';
+  if (runsOnce(program, ref) || isRetriedAtStartup(program, ref, answer))
+    return mayBeReplaced() ? undecided('other code may replace the first answer') : 'pinnedInstance';
   const chain = callsLeadingTo(program, ref);
   if (chain.some((call) => cacheTests(call, answer).length > 0)) {
     const isPermanent = isAlwaysCached(program, ref, answer) && !mayBeReplaced();
     return isPermanent ? 'pinnedInstance' : undecided('the answer is cached, and its expiry was not checked');
   }
+  if (chain.some((call) => keepsFirstResult(program, call, answer))) return undecided('a caller at start-up may keep the first answer');
   const isPerEntry = callFrequency(program, ref).kind === 'entry' && !chain.some((call) => runsOnce(program, call));
   return isPerEntry || isPeriodic(program, ref)
     ? unlessClientKeeps(program, routes)
     : undecided('cannot tell how often the registry is asked');
+}
+
+/** A loop that asks until it can return an instance to start-up code. */
+function isRetriedAtStartup(program: Program, ref: CallRef, answer: Spread): boolean {
+  const returnsAnswer = callsAbove(program, ref).some(({ unit, call }) => answer.has(unit, call.result));
+  return returnsAnswer && isInStartupFunction(program, ref) && callFrequency(program, ref).kind !== 'entry';
+}
+
+/** `const url = await locate('stock')` at start-up, whoever else calls `locate` later. */
+function keepsFirstResult(program: Program, ref: CallRef, answer: Spread): boolean {
+  const { unit, call } = ref;
+  return answer.has(unit, call.result) && runsOnce(program, ref) && !isOverwritten(spreadFrom(program, [{ unit, id: call.result }]));
+}
+
+function hasUnrecognisedWatch(program: Program, unit: FileUnit): boolean {
+  const watches = callsNamed(unit, lookupWatch.methods).length > 0 || unit.index.texts.includes(lookupWatch.event);
+  return watches && !lookupsIn(program, unit).some(({ isWatch, answers }) => isWatch && answers.length > 0);
 }
 
 /** The calls that run the function around this one. The executor of a promise is run by `new Promise`. */

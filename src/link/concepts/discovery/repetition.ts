@@ -1,8 +1,12 @@
 /** Whether a call is made once, or again and again. */
 import { registries, startupHooks } from '../../../catalog/index.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callersOf, factsOf, functionOf, type CallEdge, type FunctionRef } from '../../callgraph/callers.ts';
 import { everyCaller, someCaller } from '../../callgraph/traverse.ts';
+import { callsNamed } from '../../ir/calls.ts';
 import { enclosing } from '../../ir/enclosing.ts';
+import { contains } from '../../ir/span.ts';
+import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
 import { isApiCall } from '../../summaries/api-calls.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -14,8 +18,12 @@ const RUNS_CALLBACK_ONCE = new Set(['then', 'Promise', 'map', 'forEach', 'listen
 
 /** Whether every chain of callers starts in a module body, a constructor or a start-up hook, and none repeats. */
 export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {
+  return !isInLoop(ref) && isInStartupFunction(program, ref);
+}
+
+/** The same for the function around the call, which may itself have a loop. */
+export function isInStartupFunction(program: Program, ref: CallRef): boolean {
   const mayRepeat = (edge: CallEdge): boolean => isInLoop(edge) || (edge.label === 'callback' && !runsCallbackOnce(program, edge));
-  if (isInLoop(ref)) return false;
   return (
     isInStartupCode(ref) ||
     everyCaller(program, functionOf(ref), {
@@ -38,6 +46,21 @@ export function isRepeated(program: Program, ref: CallRef): boolean {
       maxFunctions: limits.shortLived.callers,
     }) === 'yes'
   );
+}
+
+/** Whether an interval repeats the call. Unlike a loop or recursion, that is rarely a retry that ends with the first answer. */
+export function runsOnInterval(program: Program, ref: CallRef): boolean {
+  return (
+    someCaller(program, functionOf(ref), {
+      edges: (fn) => edgesInto(program, fn),
+      matches: ({ unit, call }) => calledName(unit, call) === 'setInterval' && !clearsItself(unit, call),
+      maxFunctions: limits.shortLived.callers,
+    }) === 'yes'
+  );
+}
+
+function clearsItself(unit: FileUnit, interval: CallEvent): boolean {
+  return callsNamed(unit, ['clearInterval']).some(({ span }) => contains(interval.span, span));
 }
 
 function runsCallbackOnce(program: Program, ref: CallRef): boolean {

@@ -1,9 +1,11 @@
 /** Follows a registry's answer to the requests, clients and proxies that use one of its addresses as their destination. */
 import type { InstanceFields } from '../../../catalog/index.ts';
+import type { Span } from '../../../extract/file-facts.ts';
 import { spreadFrom, usesAt, type Spread, type UseBarrier } from '../../dataflow/across-files.ts';
 import { DESTINATION_OPTION, PAYLOAD_OPTION, PROBE_PATH, ROUTING_CALL } from '../../heuristics/discovery.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { literalAt } from '../../ir/literals.ts';
+import { contains } from '../../ir/span.ts';
 import type { Use } from '../../ir/uses.ts';
 import { argumentTerms } from '../../summaries/api-calls.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
@@ -84,7 +86,9 @@ function routesAt(program: Program, { unit }: Ref, use: Use): readonly Route[] {
 /** A catalogued client, a proxy or socket from another package, or a generated gRPC client, which is known by its credentials. */
 function connects(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => {
-    if (callee.is === 'operation') return callee.operation.is === 'client';
+    if (callee.is === 'operation') {
+      return callee.operation.is === 'client' || (callee.operation.is === 'value' && ROUTING_CALL.test(calleeName(ref.unit, ref.call)));
+    }
     if (callee.is === 'external') return ROUTING_CALL.test(`${callee.package} ${calleeName(ref.unit, ref.call)}`);
     return callee.is === 'unknown' && ref.call.construct && argumentTerms(program, ref).includes('credentials');
   });
@@ -93,9 +97,15 @@ function connects(program: Program, ref: CallRef): boolean {
 function isSweep(program: Program, ref: CallRef, answer: Spread): boolean {
   const { unit, call } = ref;
   const iteration = unit.index.passedTo.get(call.function)?.call;
+  const loops = enclosing(unit, call).filter(({ region }) => region.kind === 'loop' && answer.has(unit, region.over));
+  const isInLoopOverAnswer = ({ span }: { readonly span: Span }): boolean => loops.some(({ region }) => contains(region.span, span));
+  // `for (const one of all) if (one.name === name) return send(one);` selects an instance.
+  const stopsAtMatch = enclosing(unit, call).some(
+    ({ region, block }) => region.kind === 'branch' && isInLoopOverAnswer(region) && ['break', 'return'].includes(block.at(-1)?.kind ?? ''),
+  );
   return (
     argumentTerms(program, ref).some((term) => PROBE_PATH.test(term)) ||
-    enclosing(unit, call).some(({ region }) => region.kind === 'loop' && answer.has(unit, region.over)) ||
+    (isInLoopOverAnswer(call) && !stopsAtMatch) ||
     (['map', 'forEach'].includes(callName(unit, iteration)) && answer.has(unit, iteration?.callee))
   );
 }
