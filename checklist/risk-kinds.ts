@@ -148,7 +148,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-lease-renewal'],
     consequence: 'A leader that lost its lease keeps working beside the new one.',
-    fix: 'Renew the lease, and stop the work when it is lost.',
+    fix: 'Renew the lease, check a monotonic deadline before each action, and fence the writes.',
   },
   'single-redis-lock': {
     family: 'locks',

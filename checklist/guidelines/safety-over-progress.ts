@@ -52,7 +52,7 @@ export const safetyOverProgress: Guideline = {
       subject: 'lock',
       open: {
         question: 'What does each critical section do when its lease expires or the lock service is unreachable?',
-        lookAt: 'Abort signals of locks, failed renewals, and session expiry handlers.',
+        lookAt: 'Local deadlines, abort signals of locks, failed renewals, and session expiry handlers.',
       },
     },
     {

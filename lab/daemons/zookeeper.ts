@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import path from 'node:path';
 import type { DaemonKind } from './daemon.ts';
 
@@ -38,6 +39,19 @@ export const zookeeperWith = (settings: readonly string[]): DaemonKind => ({
     const classPath = JARS.map((jar) => `/usr/share/java/${jar}.jar`).join(':');
     return { program, args: ['-cp', classPath, 'org.apache.zookeeper.server.ZooKeeperServerMain', config] };
   },
+  ready: isServing,
 });
 
 export const zookeeper = zookeeperWith([]);
+
+/** The port opens before the server accepts sessions. */
+function isServing(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    let status = '';
+    const socket = connect(port, '127.0.0.1', () => socket.write('srvr'));
+    socket.setTimeout(2000, () => socket.destroy());
+    socket.on('data', (chunk: Buffer) => (status += chunk.toString()));
+    socket.on('error', () => socket.destroy());
+    socket.on('close', () => resolve(status.includes('Mode: standalone')));
+  });
+}

@@ -34,7 +34,9 @@ function run(command: Command): unknown {
       return Promise.allSettled([run({ ...command, kind: 'call' })]).then(([{ status }]) => status === 'fulfilled');
     case 'begin':
       // For a function that runs until it fails.
-      void run({ ...command, kind: 'attempt' });
+      Promise.resolve(run({ ...command, kind: 'call' })).catch((error: unknown) =>
+        console.error(`${command.name} ended: ${String(error)}`),
+      );
       return undefined;
     case 'call-and-stall': {
       // Stops at the function's first `await`, until `SIGCONT`.

@@ -3,6 +3,7 @@ import { consulFailingInstance } from './consul-failing-instance.ts';
 import { consulSessionTtl } from './consul-session-ttl.ts';
 import { etcdCompactedWatch } from './etcd-compacted-watch.ts';
 import { etcdStreamDeadline } from './etcd-stream-deadline.ts';
+import { leaderOn } from './leader.ts';
 
 /** By the name of their folder in `fixtures/coordination`. */
 export const scenarios: Readonly<Record<string, Scenario>> = {
@@ -10,4 +11,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   'consul-session-ttl': consulSessionTtl,
   'etcd-compacted-watch': etcdCompactedWatch,
   'etcd-stream-deadline': etcdStreamDeadline,
+  'etcd-leader': leaderOn('etcd'),
+  'zookeeper-leader': leaderOn('zookeeper'),
+  'consul-leader': leaderOn('consul'),
 };
