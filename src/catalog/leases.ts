@@ -9,6 +9,8 @@ export interface LeaseFacts {
   readonly noun: string;
   /** The call creates a lease only with one of these modes, given by name or by value. */
   readonly modes?: Readonly<Record<string, number>>;
+  /** The modes that number the leases, so that the lowest can lead. */
+  readonly rankedModes?: readonly string[];
   /** It has no other use than leader election. */
   readonly elects?: true;
   /** The holder must call `member` if an option of the creating call is false, or is set at all. */
@@ -117,6 +119,7 @@ export const leases: readonly LeaseFacts[] = [
     member: 'create',
     noun: 'an ephemeral ZooKeeper node',
     modes: { EPHEMERAL: 1, EPHEMERAL_SEQUENTIAL: 3 },
+    rankedModes: ['EPHEMERAL_SEQUENTIAL'],
     stores: 'setData',
     tokens: ['czxid'],
     ttl: { granted: 'getSessionTimeout', grantedUnitMs: 1 },

@@ -5,12 +5,13 @@
  *     await lease.put('scheduler/leader').value(id);
  */
 import { leases, type LeaseFacts } from '../../../../catalog/index.ts';
-import type { CallEvent } from '../../../../extract/file-facts.ts';
-import { LEADER_FLAG, mentionsLeader } from '../../../heuristics/lock-leadership.ts';
+import type { CallEvent, FunctionFacts, ValueId } from '../../../../extract/file-facts.ts';
+import { LEADER_CHECK_VERB, LEADER_FLAG, mentionsLeader } from '../../../heuristics/lock-leadership.ts';
 import { argumentIds, callsNamed, callsWithin, functionsWithin } from '../../../ir/calls.ts';
 import { chainOf } from '../../../ir/chain.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
 import { enclosing, isInFinally } from '../../../ir/enclosing.ts';
+import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LeaderLease } from '../../../program-facts.ts';
 import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.ts';
@@ -30,17 +31,45 @@ import { leaseOperation, type ServiceLease } from './service-lease.ts';
 
 export function leaderLeasesOf(program: Program, unit: FileUnit): readonly LeaderLease[] {
   return leases.flatMap((facts) =>
-    callsNamed(unit, [facts.member]).flatMap((call) => {
-      const ref = { unit, call };
-      const client = leaseOperation(program, ref, facts)?.on;
-      if (client?.kind !== facts.kind || !hasLeaseMode(program, ref, facts)) return [];
-      const lease: ServiceLease = { ref, facts, emitter: facts.emitter === 'result' ? call : client.creation?.call };
+    leasesIn(program, unit, facts).flatMap((lease) => {
       const isElectionApi = facts.elects === true;
       if (!isElectionApi && !isForLeadership(program, lease)) return [];
       const upkeep = { renewal: renewalOf(program, lease), loss: lossHandlingOf(program, lease) };
-      return [{ ...describeCall(ref), noun: facts.noun, ...upkeep, deadline: deadlineOf(timingOf(program, lease)) }];
+      return [{ ...describeCall(lease.ref), noun: facts.noun, ...upkeep, deadline: deadlineOf(timingOf(program, lease)) }];
     }),
   );
+}
+
+function leasesIn(program: Program, unit: FileUnit, facts: LeaseFacts): readonly ServiceLease[] {
+  const direct = callsNamed(unit, [facts.member]).flatMap((call): ServiceLease[] => {
+    const ref = { unit, call };
+    const client = leaseOperation(program, ref, facts)?.on;
+    if (client?.kind !== facts.kind || !hasLeaseMode(program, ref, facts)) return [];
+    return [{ ref, facts, emitter: facts.emitter === 'result' ? call : client.creation?.call }];
+  });
+  // `createNode(path, CreateMode.EPHEMERAL)` creates one through a wrapper, whose client is not known.
+  const wrapped = callsWithMode(unit, facts, Object.keys(facts.modes ?? {})).filter((call) => direct.every(({ ref }) => ref.call !== call));
+  return [...direct, ...wrapped.map((call) => ({ ref: { unit, call }, facts, emitter: undefined }))];
+}
+
+/** The calls that pass one of these constants of the library. */
+function callsWithMode(unit: FileUnit, { library }: LeaseFacts, modes: readonly string[]): readonly CallEvent[] {
+  const { facts } = unit;
+  const isMode = (id: ValueId): boolean => {
+    const value = facts.values[id];
+    if (value?.kind !== 'member' || !modes.includes(String(value.property))) return false;
+    const root = facts.values[rootOf(facts, id)];
+    return (root?.kind === 'import' || root?.kind === 'module') && root.specifier.startsWith(library);
+  };
+  return modes.length === 0 ? [] : facts.calls.filter((call) => call.arguments.some(({ value }) => isMode(value)));
+}
+
+/** ZooKeeper's recipe ranks sequential nodes, often in another function than the one that creates them. */
+function isOnlyCandidateNode({ ref: { unit, call }, facts }: ServiceLease): boolean {
+  const [only, ...others] = callsWithMode(unit, facts, facts.rankedModes ?? []);
+  const decidesLeader = ({ id, name = '' }: FunctionFacts): boolean =>
+    setsLeaderFlag(unit, id) || (LEADER_CHECK_VERB.test(name) && mentionsLeader(name));
+  return only === call && others.length === 0 && unit.facts.functions.some(decidesLeader);
 }
 
 /** Some calls create a lease only in certain modes: `zk.create(path, CreateMode.EPHEMERAL)`. */
@@ -66,7 +95,7 @@ function isForLeadership(program: Program, lease: ServiceLease): boolean {
   const classHint = keys.some(hasLiteralText) ? '' : enclosingClassName(unit, creation.function);
   const names = [...keys.map(({ words }) => words), enclosingFunctionName(ref), classHint];
   if (names.some(mentionsLeader) || functionsWithin(unit, creation.function).some((id) => setsLeaderFlag(unit, id))) return true;
-  return locksLeaderKey(program, lease) || isElectedInHelper(program, lease, libraryCalls);
+  return locksLeaderKey(program, lease) || isOnlyCandidateNode(lease) || isElectedInHelper(program, lease, libraryCalls);
 }
 
 /** A lease that its function gives up again covers one piece of work, unless that function renews it in a loop. */
