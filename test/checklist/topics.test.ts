@@ -1,0 +1,33 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { guidelines } from '../../checklist/guidelines.ts';
+
+const root = path.resolve(import.meta.dirname, '../..');
+const section =
+  readFileSync(path.join(root, 'docs/review.md'), 'utf8')
+    .split('\n## ')
+    .find((text) => text.startsWith('Topics\n')) ?? '';
+const [, ...rows] = section
+  .split('\n')
+  .filter((line) => line.startsWith('| '))
+  .map((line) => line.slice(2).split(' | '));
+const allItems = guidelines.flatMap(({ items }) => items);
+const allScenarios = ['hazards', 'coordination'].flatMap((lab) => readdirSync(path.join(root, 'lab', lab, 'results')));
+
+/** The entries of a cell, without their markup. */
+function idsIn(cell = ''): readonly string[] {
+  return cell.split(', ').flatMap((entry) => /[\w.-]+/.exec(entry)?.[0] ?? []);
+}
+
+it.each(rows)('the topic "%s" names existing items, their rules and scenarios that have run', (_, rules, ids, scenarios) => {
+  const items = allItems.filter(({ id }) => idsIn(ids).includes(id));
+  expect(items.map(({ id }) => id)).toEqual(idsIn(ids));
+  for (const rule of idsIn(rules)) expect(items.flatMap((item) => item.rules ?? []).map((answer) => answer.rule)).toContain(rule);
+  for (const scenario of idsIn(scenarios)) expect(allScenarios).toContain(`${scenario}.json`);
+});
+
+it('every rule of the checklist has a topic', () => {
+  const listed = rows.flatMap(([, rules]) => idsIn(rules));
+  expect(allItems.flatMap(({ rules = [] }) => rules).filter(({ rule }) => !listed.includes(rule))).toEqual([]);
+});
