@@ -43,6 +43,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   },
   'settings-are-data': { from: 'src/settings/a.ts', code: "import { t } from '../link/index.ts';" },
   'answers-is-a-format': { from: 'src/answers/a.ts', code: "import { t } from '../report/index.ts';" },
+  'citations-compare-text': { from: 'src/citations/a.ts', code: "import { t } from '../link/index.ts';" },
   'baseline-compares-findings': { from: 'src/baseline/a.ts', code: "import { t } from '../report/index.ts';" },
   'deployment-reads-manifests': { from: 'src/deployment/a.ts', code: "import { t } from '../report/index.ts';" },
   'system-joins-code-and-deployment': { from: 'src/system/a.ts', code: "import { t } from '../report/index.ts';" },
