@@ -100,7 +100,7 @@ export interface Traits {
 }
 
 export type HotspotSource =
-  | HotspotKind | 'expiring-lock' | 'retried-write' | 'retried-post' | 'url-timeout' | 'unseen-client' | 'unknown-fanout'
+  | HotspotKind | 'expiring-lock' | 'retried-write' | 'retried-post' | 'url-timeout' | 'unseen-client' | 'unknown-fanout' | 'unfiltered-instances' | 'kept-instances' | 'untraced-removal'
   | 'write-back' | 'unguarded-schedule' | 'leader-deadline' | 'unused-code';
 
 /** A place that a person should look at. It is no finding, and never fails a run. */

@@ -79,6 +79,18 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     observation: (call) => `${call} is awaited in a transaction and does not use its handle.`,
     questions: { 'no-remote-call-in-transaction': 'Does it finish without calling another service?' },
   },
+  'unfiltered-instances': {
+    observation: (call) => `${call} also lists failing instances, and URLs are built from its answer.`,
+    questions: { 'require-healthy-discovery': 'Are failing instances left out, or is it harmless to call one?' },
+  },
+  'kept-instances': {
+    observation: (call) => `An answer of ${call} is kept from start-up, and no refresh was proved.`,
+    questions: { 'no-pinned-dns': 'Is the address replaced when its instance moves?' },
+  },
+  'untraced-removal': {
+    observation: (call) => `${call} registers an instance, and its removal on SIGTERM was not proved.`,
+    questions: { 'require-deregistration': 'Does the instance leave the registry before the process exits?' },
+  },
   'endless-default': {
     observation: (call) => `No retry limit was found for ${call}, and by default a failing activity is retried forever.`,
     questions: { 'require-retry-limit': 'Does a workflow timeout or a non-retryable error end a failure that lasts?' },

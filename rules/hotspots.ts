@@ -1,5 +1,5 @@
 /** Turns suspicious code into questions, wherever the rules have no verdict. */
-import type { FileSites, HotspotSite, Location, RepeatedEffect } from '../src/link/program-facts.ts';
+import type { FileSites, HotspotSite, Location, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
 import type { Hotspot, Judgement } from './finding.ts';
 import { fencesEveryVisibleWrite } from './require-fencing/index.ts';
 import { doubtAboutLeader } from './require-lease-renewal/index.ts';
@@ -35,6 +35,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
       ...schedules(file),
       ...leaders(file),
       ...openTimeouts(file),
+      ...discovery(file),
     ],
     ({ kind, extent }) => `${kind} ${extent.start.offset}`,
   );
@@ -164,6 +165,18 @@ function openTimeouts({ sites, ran }: HotspotInput): readonly Candidate[] {
       location,
       extent: location,
     })),
+  ];
+}
+
+function discovery({ sites, ran }: HotspotInput): readonly Candidate[] {
+  const suspects = (kind: Candidate['kind'], usages: readonly Usage<string>[]): readonly Candidate[] =>
+    usages
+      .filter(({ state }) => typeof state !== 'string' && state.suspected === true)
+      .map(({ what, location }) => ({ kind, subject: what, location, extent: location }));
+  return [
+    ...(ran.has('require-healthy-discovery') ? suspects('unfiltered-instances', sites.instanceLookups) : []),
+    ...(ran.has('no-pinned-dns') ? suspects('kept-instances', sites.dnsLookups) : []),
+    ...(ran.has('require-deregistration') ? suspects('untraced-removal', sites.registrations) : []),
   ];
 }
 

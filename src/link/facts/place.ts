@@ -36,4 +36,6 @@ export interface Unknown {
   readonly seen?: 'injected' | 'only-from-importers' | 'process-wide' | 'importer-exempts';
   /** Another site answers for it, so that it is no open question. */
   readonly elsewhere?: true;
+  /** There is enough evidence of a fault to raise a hotspot. */
+  readonly suspected?: true;
 }

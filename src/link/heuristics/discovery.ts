@@ -6,7 +6,11 @@ export const REGISTRY_KEY = heuristic(
   [' services api '],
   [' flags '],
 );
-export const SETTINGS_KEY = heuristic(/ (config|settings|leader|locks?) /, [' services config '], [' services api ']);
+export const SETTINGS_KEY = heuristic(
+  / (config|configuration|settings|leader|locks?|(virtual|allowed|blocked|trusted) hosts?) /,
+  [' services config ', ' virtual hosts '],
+  [' services api '],
+);
 export const INSTANCE_ADDRESS = heuristic(/ (host|hostname|ip|port|address|addr|pid|instance) /, [' pod ip '], [' report ']);
 export const COORDINATION_KEY = heuristic(
   / (leader(?! boards? )|leadership|locks?|mutex|cluster (members|membership|nodes)) /,
@@ -33,3 +37,5 @@ export const ROUTING_CALL = heuristic(
 );
 export const SHUTDOWN_HELPER = heuristic(/shutdown|grace|terminus|close/i, ['setupGracefulShutdown'], ['SwaggerModule.setup']);
 export const REGISTERS = heuristic(/ (register|announce) /, [' register service '], [' acquire ']);
+/** Takes the arguments of a write and the name of its function. */
+export const OWN_INSTANCE = heuristic(/ (hostname|pid|pod|self|my|own|local|join|advertise|heartbeat) /, [' pod ip '], [' save host ']);

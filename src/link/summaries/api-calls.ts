@@ -81,3 +81,8 @@ export function usageAt<State extends string>({ unit, call }: CallRef, state: St
 export function undecided(reason: string): Unknown {
   return { kind: 'unknown', reason };
 }
+
+/** The state of an undecided site that deserves a hotspot. */
+export function suspected(reason: string): Unknown {
+  return { ...undecided(reason), suspected: true };
+}

@@ -7,13 +7,13 @@ import { literalAt } from '../../ir/literals.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { InstanceLookup } from '../../program-facts.ts';
-import { undecided, usageAt } from '../../summaries/api-calls.ts';
+import { suspected, undecided, usageAt } from '../../summaries/api-calls.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, callOf, wordOf } from '../../values/words.ts';
 import { lookupsIn, type Lookup } from './instance-lookups.ts';
-import { fieldReads, routingOf, type Routing } from './routes.ts';
+import { buildsUrl, fieldReads, isProbe, routingOf, type Routing } from './routes.ts';
 
 /** The registry lookups of a file from whose answer an address is read. */
 export function instanceLookupsOf(program: Program, unit: FileUnit): readonly InstanceLookup[] {
@@ -31,15 +31,22 @@ function healthOf(program: Program, lookup: Lookup, { answer, routes }: Routing)
   const { fields } = lookup.facts;
   if (lookup.lists === 'healthy') return 'healthy';
   if (answer.truncated) return undecided('the answer could not be followed to its end');
-  if (routes.length === 0) return undecided('no request to a listed address was found');
+  const looksAtHealth = fieldReads(answer, fields.health).length > 0 || asksForHealth(program, lookup);
+  const ignoresHealth = lookup.lists !== 'unstated' && !looksAtHealth;
+  if (routes.length === 0) {
+    const reason = 'no request to a listed address was found';
+    return ignoresHealth && buildsUrl(program, answer, fields) ? suspected(reason) : undecided(reason);
+  }
   const isHealthFilter: UseBarrier = (use, { unit }) =>
     use.as === 'callee' &&
     ['filter', 'find'].includes(callName(unit, use.call)) &&
     acceptsOnlyHealthy(program, { unit, call: use.call }, fields);
   if (routingOf(program, lookup.answers, fields, isHealthFilter).routes.length === 0) return 'healthy';
   if (lookup.lists === 'unstated') return undecided('cannot tell whether the registry leaves out failing instances');
-  if (routes.some(({ kind }) => kind === 'sweep')) return undecided('the instances are probed, or all of them are called');
-  const looksAtHealth = fieldReads(answer, fields.health).length > 0 || asksForHealth(program, lookup);
+  if (routes.some(({ kind }) => kind === 'sweep')) {
+    const reason = 'the instances are probed, or all of them are called';
+    return ignoresHealth && !routes.some((route) => isProbe(program, route)) ? suspected(reason) : undecided(reason);
+  }
   return looksAtHealth ? undecided('health is read, but it may not decide which instance is called') : 'unfiltered';
 }
 

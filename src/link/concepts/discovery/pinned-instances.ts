@@ -11,9 +11,10 @@ import { guardsOf, testOfRegion } from '../../ir/guards.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { EXPRESSION, rootOf } from '../../ir/operands.ts';
 import { readsWriteTarget } from '../../ir/same-value.ts';
+import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { DnsLookup } from '../../program-facts.ts';
-import { undecided, usageAt } from '../../summaries/api-calls.ts';
+import { suspected, undecided, usageAt } from '../../summaries/api-calls.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, callOf, receiverOf } from '../../values/words.ts';
@@ -30,7 +31,13 @@ export function keptInstancesOf(program: Program, unit: FileUnit): readonly DnsL
     if (lasting.length === 0) return [];
     const stale = lasting.find((route) => !isRefreshed(program, lookup, route, answer));
     if (stale === undefined) return usageAt(lookup.ref, unlessClientKeeps(program, lasting));
-    const related = [{ location: locate(stale.unit, stale.call.span), message: 'the address is used here' }];
+    const startupCallers = callersOf(program, functionOf(lookup.ref)).filter(
+      (caller) => answer.has(caller.unit, caller.call.result) && runsOnce(program, caller),
+    );
+    const related = [
+      { location: locate(stale.unit, stale.call.span), message: 'the address is used here' },
+      ...startupCallers.map(({ unit: file, call }) => ({ location: locate(file, call.span), message: 'called at start-up here' })),
+    ];
     return { ...usageAt(lookup.ref, freshnessOf(program, lookup, answer, lasting)), related };
   });
 }
@@ -47,11 +54,27 @@ function isPeriodic(program: Program, ref: CallRef): boolean {
   return runsOnInterval(program, ref) || callFrequency(program, ref, 'cron').kind === 'entry';
 }
 
-/** The other lookups that direct the same call. */
+/** The other lookups that direct the same call, and can replace this answer. */
 function otherSources(program: Program, lookup: Lookup, route: Route, answer: Spread): readonly Lookup[] {
   return [...new Set(answer.values.map(({ unit }) => unit))]
     .flatMap((unit) => lookupsIn(program, unit))
-    .filter((other) => other.ref.call !== lookup.ref.call && routesOf(program, other).routes.some(({ call }) => call === route.call));
+    .filter((other) => other.ref.call !== lookup.ref.call && routesOf(program, other).routes.some(({ call }) => call === route.call))
+    .filter((other) => sharesStorage(program, answer, other));
+}
+
+/** Both answers reach one variable, field or collection. Passing both to `send(peer)` replaces neither. */
+function sharesStorage(program: Program, answer: Spread, other: Lookup): boolean {
+  const outlivesLookup = (unit: FileUnit, owner: number): boolean => {
+    const span = unit.facts.functions[owner]?.span;
+    return owner === 0 || (unit === other.ref.unit && span !== undefined && contains(span, other.ref.call.span));
+  };
+  return routesOf(program, other).answer.values.some(({ unit, id }) => {
+    if (!answer.has(unit, id)) return false;
+    const root = rootOf(unit.facts, id, ['member']);
+    const isFieldOfContainer = root !== id && !answer.has(unit, root);
+    if (isFieldOfContainer || ['this', 'variable'].includes(unit.facts.values[root]?.kind ?? '')) return true;
+    return unit.facts.bindings.some((binding) => binding.writes[0]?.value === root && outlivesLookup(unit, binding.function));
+  });
 }
 
 function isRefreshed(program: Program, lookup: Lookup, route: Route, answer: Spread): boolean {
@@ -60,7 +83,7 @@ function isRefreshed(program: Program, lookup: Lookup, route: Route, answer: Spr
 
 function unlessClientKeeps(program: Program, routes: readonly Route[]): DnsLookup['state'] {
   const keeps = routes.some((route) => route.kind === 'client' && runsOnce(program, route));
-  return keeps ? undecided('a client that is created at start-up may keep the first address') : 'repeated';
+  return keeps ? suspected('a client that is created at start-up may keep the first address') : 'repeated';
 }
 
 function freshnessOf(program: Program, lookup: Lookup, answer: Spread, routes: readonly Route[]): DnsLookup['state'] {
@@ -68,16 +91,16 @@ function freshnessOf(program: Program, lookup: Lookup, answer: Spread, routes: r
   const mayBeReplaced = (): boolean =>
     answer.truncated ||
     hasUnrecognisedWatch(program, ref.unit) ||
-    isOverwritten(answer) ||
+    isOverwritten(program, answer) ||
     routes.some((route) => otherSources(program, lookup, route, answer).some((other) => !runsOnce(program, other.ref)));
   if (runsOnce(program, ref) || isRetriedAtStartup(program, ref, answer))
-    return mayBeReplaced() ? undecided('other code may replace the first answer') : 'pinnedInstance';
+    return mayBeReplaced() ? suspected('other code may replace the first answer') : 'pinnedInstance';
   const chain = callsLeadingTo(program, ref);
   if (chain.some((call) => cacheTests(call, answer).length > 0)) {
     const isPermanent = isAlwaysCached(program, ref, answer) && !mayBeReplaced();
     return isPermanent ? 'pinnedInstance' : undecided('the answer is cached, and its expiry was not checked');
   }
-  if (chain.some((call) => keepsFirstResult(program, call, answer))) return undecided('a caller at start-up may keep the first answer');
+  if (chain.some((call) => keepsFirstResult(program, call, answer))) return suspected('a caller at start-up may keep the first answer');
   const isPerEntry = callFrequency(program, ref).kind === 'entry' && !chain.some((call) => runsOnce(program, call));
   return isPerEntry || isPeriodic(program, ref)
     ? unlessClientKeeps(program, routes)
@@ -93,7 +116,9 @@ function isRetriedAtStartup(program: Program, ref: CallRef, answer: Spread): boo
 /** `const url = await locate('stock')` at start-up, whoever else calls `locate` later. */
 function keepsFirstResult(program: Program, ref: CallRef, answer: Spread): boolean {
   const { unit, call } = ref;
-  return answer.has(unit, call.result) && runsOnce(program, ref) && !isOverwritten(spreadFrom(program, [{ unit, id: call.result }]));
+  return (
+    answer.has(unit, call.result) && runsOnce(program, ref) && !isOverwritten(program, spreadFrom(program, [{ unit, id: call.result }]))
+  );
 }
 
 function hasUnrecognisedWatch(program: Program, unit: FileUnit): boolean {
@@ -159,7 +184,11 @@ function isMap(unit: FileUnit, id: ValueId): boolean {
 }
 
 /** After start-up, something else is written to a variable or field that holds the answer: `peer = undefined`, `delete cache[name]`. */
-function isOverwritten(answer: Spread): boolean {
+function isOverwritten(program: Program, answer: Spread): boolean {
+  const endsAtStartup = (unit: FileUnit, fn: number): boolean => {
+    const calls = unit.facts.calls.filter((call) => call.function === fn);
+    return calls.length > 0 && calls.every((call) => runsOnce(program, { unit, call }));
+  };
   const replaces = (unit: FileUnit, write: WriteEvent): boolean => {
     const { target } = write;
     if (answer.has(unit, write.value)) return false;
@@ -169,6 +198,6 @@ function isOverwritten(answer: Spread): boolean {
   return [...new Set(answer.values.map(({ unit }) => unit))].some((unit) =>
     unit.facts.functions
       .filter(({ kind }) => kind !== 'module' && kind !== 'constructor')
-      .some(({ body }) => nodesIn(body).some((node) => node.kind === 'write' && replaces(unit, node))),
+      .some(({ id, body }) => nodesIn(body).some((node) => node.kind === 'write' && replaces(unit, node)) && !endsAtStartup(unit, id)),
   );
 }

@@ -2,7 +2,9 @@
 import { registries, shutdownHooks, type RegistryFacts } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callersOf, functionOf } from '../../callgraph/callers.ts';
-import { COORDINATION_KEY, INSTANCE_ADDRESS, REGISTERS, REGISTRY_KEY, SETTINGS_KEY } from '../../heuristics/discovery.ts';
+import { importedBy } from '../../callgraph/used-files.ts';
+import { usesAt } from '../../dataflow/across-files.ts';
+import { COORDINATION_KEY, INSTANCE_ADDRESS, OWN_INSTANCE, REGISTERS, REGISTRY_KEY, SETTINGS_KEY } from '../../heuristics/discovery.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { chainOf } from '../../ir/chain.ts';
@@ -19,6 +21,7 @@ import {
   isApiCall,
   packagesOf,
   receiversOf,
+  suspected,
   undecided,
   usageAt,
 } from '../../summaries/api-calls.ts';
@@ -32,6 +35,7 @@ import { calledName, receiverOf, wordOf, wordsWithin } from '../../values/words.
 import { callFrequency } from '../short-lived/index.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { processesRunning } from './processes.ts';
+import { runsOnlyAtStartup } from './repetition.ts';
 import { disabledHooks, signalHandlers } from './signal-handlers.ts';
 
 /** The registrations of a file. */
@@ -41,6 +45,8 @@ export function registrationsOf(program: Program, unit: FileUnit): readonly Regi
       .filter((ref) => registersItself(program, ref, facts))
       .map((ref): Registration => {
         const expires = expiresAfterCrash(program, ref, facts);
+        if (expires === false && facts.generalStore && !describesOwnProcess(program, ref))
+          return usageAt<never>(ref, undecided('the key may hold durable configuration'));
         if (expires === false) return { ...usageAt(ref, 'noExpiry'), advice: facts.expiry?.advice ?? '' };
         const { state, related } = worstRemovalOf(program, ref, facts);
         if (state === 'removed' && expires === undefined) return usageAt<never>(ref, undecided('its expiry could not be resolved'));
@@ -78,6 +84,12 @@ function registersItself(program: Program, ref: CallRef, facts: RegistryFacts): 
   }
   // A handler registers other instances, which must outlive this process.
   return callFrequency(program, ref).kind !== 'entry';
+}
+
+/** Tells `put('services/' + hostname())` from `saveBackend(host)`, whose record is meant to outlive the process. */
+function describesOwnProcess(program: Program, ref: CallRef): boolean {
+  const words = spacedWords([nearestFunctionName(ref.unit, ref.call.function), ...argumentTerms(program, ref)].join(' '));
+  return REGISTERS.test(words) || OWN_INSTANCE.test(words) || runsOnlyAtStartup(program, ref);
 }
 
 function receiverName({ unit, call }: CallRef): string | undefined {
@@ -133,6 +145,7 @@ function removalOf(program: Program, ref: CallRef, facts: RegistryFacts, units: 
     .flatMap((unit) => callsNamed(unit, facts.removedBy).map((call) => ({ unit, call })))
     .filter((one) => isApiCall(program, one, api) || isUnresolved(program, one))
     .filter((one) => !isOnlyCalledElsewhere(program, one, units))
+    .filter((one) => !(isNeverCalled(program, one, units) && runsOnlyAtStartup(program, ref)))
     .filter((one) => facts.receiver === undefined || !isApiCall(program, one, api) || receiverName(one) === facts.receiver);
   const own = candidates.filter(
     (one) =>
@@ -147,7 +160,7 @@ function removalOf(program: Program, ref: CallRef, facts: RegistryFacts, units: 
     const effective = own.filter((removal) => !removesAnotherId(program, ref, removal) && !isCutOffByExit(removal));
     return reachedOn('SIGTERM', effective) === 'yes'
       ? 'removed'
-      : undecided('the removal names another id, or the process exits before it ends');
+      : suspected('the removal names another id, or the process exits before it ends');
   }
   if (
     reachedOn('SIGTERM', candidates) === 'no' &&
@@ -155,7 +168,7 @@ function removalOf(program: Program, ref: CallRef, facts: RegistryFacts, units: 
   )
     return 'hooksDisabled';
   if (onTerminate === 'unresolved' || candidates.some((one) => !own.includes(one) || reachedOn('SIGINT', [one]) !== 'yes')) {
-    return undecided('cannot tell whether the instance is removed on SIGTERM');
+    return suspected('cannot tell whether the instance is removed on SIGTERM');
   }
   const isShared = ref.unit.facts.exports.length > 0 || client?.unit !== ref.unit;
   if (program.files !== undefined || !isShared) return 'notRemoved';
@@ -164,6 +177,21 @@ function removalOf(program: Program, ref: CallRef, facts: RegistryFacts, units: 
 
 function isInDisabledHook(program: Program, removal: CallRef, units: readonly FileUnit[]): boolean {
   return handlerReaches(program, disabledHooks(program, units), ({ call }) => call === removal.call) === 'yes';
+}
+
+/** An exported `leave()` that the service never mentions. A framework may call the exports of a file that nothing imports. */
+function isNeverCalled(program: Program, removal: CallRef, units: readonly FileUnit[]): boolean {
+  const { unit, call } = removal;
+  if (program.files === undefined) return false;
+  const taker = unit.index.passedTo.get(call.function)?.call;
+  if (taker !== undefined) return calledName(unit, taker) === 'Promise' && isNeverCalled(program, { unit, call: taker }, units);
+  const id = unit.facts.values.findIndex((value) => value.kind === 'function' && value.function === call.function);
+  const names = unit.facts.exports.flatMap((one) => (one.kind === 'value' && one.value === id ? one.name : []));
+  if (names.length === 0 || names.includes('default') || usesAt({ unit, id }).length > 0) return false;
+  const others = units.filter((other) => other !== unit);
+  const mentionsIt = (other: FileUnit): boolean => other.facts.values.some((_, at) => names.includes(wordOf(other, at) ?? ''));
+  const isImported = others.some((other) => importedBy(program, other).includes(unit));
+  return isImported && !others.some(mentionsIt) && callersOf(program, functionOf(removal)).length === 0;
 }
 
 /** A shared `leave()` that other services call, and that this one never mentions. */

@@ -5,6 +5,7 @@ import { callersOf, factsOf, functionOf, type CallEdge, type FunctionRef } from 
 import { everyCaller, someCaller } from '../../callgraph/traverse.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { enclosing } from '../../ir/enclosing.ts';
+import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
@@ -18,12 +19,12 @@ const RUNS_CALLBACK_ONCE = new Set(['then', 'Promise', 'map', 'forEach', 'listen
 
 /** Whether every chain of callers starts in a module body, a constructor or a start-up hook, and none repeats. */
 export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {
-  return !isInLoop(ref) && isInStartupFunction(program, ref);
+  return !isInLastingLoop(ref) && isInStartupFunction(program, ref);
 }
 
 /** The same for the function around the call, which may itself have a loop. */
 export function isInStartupFunction(program: Program, ref: CallRef): boolean {
-  const mayRepeat = (edge: CallEdge): boolean => isInLoop(edge) || (edge.label === 'callback' && !runsCallbackOnce(program, edge));
+  const mayRepeat = (edge: CallEdge): boolean => isInLastingLoop(edge) || (edge.label === 'callback' && !runsCallbackOnce(program, edge));
   return (
     isInStartupCode(ref) ||
     everyCaller(program, functionOf(ref), {
@@ -83,6 +84,16 @@ function edgesInto(program: Program, fn: FunctionRef): readonly CallEdge[] {
 /** A loop over a collection does not repeat the call for any one element. */
 function isInLoop({ unit, call }: CallRef): boolean {
   return enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.over === undefined);
+}
+
+/** Excludes a counted retry, which ends with its first success: `for (let n = 0; n < 5; n++) { try { …; return; } catch {} }`. */
+function isInLastingLoop({ unit, call }: CallRef): boolean {
+  return enclosing(unit, call).some(({ region, block }) => {
+    if (region.kind !== 'loop' || region.over !== undefined) return false;
+    const test = unit.facts.values[region.test ?? -1];
+    const isCounted = test?.kind === 'binary' && ['<', '<=', '>', '>='].includes(test.operator);
+    return !(isCounted && nodesIn(block).some(({ kind }) => kind === 'return' || kind === 'break'));
+  });
 }
 
 function isInStartupCode(ref: CallRef): boolean {

@@ -43,6 +43,20 @@ export function fieldReads({ values }: Spread, fields: readonly string[]): reado
   });
 }
 
+/** Whether the request goes to a health or metrics endpoint. */
+export function isProbe(program: Program, ref: CallRef): boolean {
+  return argumentTerms(program, ref).some((term) => PROBE_PATH.test(term));
+}
+
+/** Whether an address from the answer becomes the host of a URL: `http://${instance.Address}`. */
+export function buildsUrl(program: Program, answer: Spread, fields: InstanceFields): boolean {
+  return spreadFrom(program, fieldReads(answer, fields.address), isPayload).values.some(({ unit, id }) => {
+    const value = unit.facts.values[id];
+    const start = value?.kind === 'template' ? value.quasis[0] : value?.kind === 'binary' && literalAt(unit, value.left);
+    return typeof start === 'string' && /^\w+:\/\/$/.test(start);
+  });
+}
+
 /** Whether the call is a request of a catalogued HTTP client. */
 export function isHttpRequest(program: Program, ref: CallRef): boolean {
   return libraryCallees(program, ref).some(({ operation, library }) => operation.is === 'remote-call' && library.category === 'http');
@@ -104,7 +118,7 @@ function isSweep(program: Program, ref: CallRef, answer: Spread): boolean {
     ({ region, block }) => region.kind === 'branch' && isInLoopOverAnswer(region) && ['break', 'return'].includes(block.at(-1)?.kind ?? ''),
   );
   return (
-    argumentTerms(program, ref).some((term) => PROBE_PATH.test(term)) ||
+    isProbe(program, ref) ||
     (isInLoopOverAnswer(call) && !stopsAtMatch) ||
     (['map', 'forEach'].includes(callName(unit, iteration)) && answer.has(unit, iteration?.callee))
   );

@@ -1,20 +1,26 @@
 /** Watches on coordination services, and what happens when one ends. */
 import { existenceWatches, watches, type WatchFacts } from '../../../catalog/index.ts';
+import { spreadFrom, usesAt, type UseBarrier } from '../../dataflow/across-files.ts';
 import { derivedFrom, outcomesOf } from '../../dataflow/results.ts';
 import { chainOf } from '../../ir/chain.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import type { Use } from '../../ir/uses.ts';
 import type { WatchUse } from '../../program-facts.ts';
 import { apiCallsIn, isApiCall, undecided, usageAt } from '../../summaries/api-calls.ts';
 import { absent, type Abstract, type CallRef } from '../../values/abstract.ts';
 import { argument, argumentsFrom, optionsIncludingUnresolved } from '../../values/arguments.ts';
+import { calleeOf } from '../../values/callee.ts';
 import { fieldsOf } from '../../values/fields.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName, textOf } from '../../values/words.ts';
+import { calledName, callName, textOf } from '../../values/words.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
 
 type State = WatchUse['state'];
+
+const STORES_WATCHER = ['set', 'add', 'push'];
+const RETURNS_NO_WATCHER = ['cancel', 'stop', 'delete', 'clear', 'has'];
 
 /** The watches and blocking queries of a file. */
 export function watchesOf(program: Program, unit: FileUnit): readonly WatchUse[] {
@@ -74,17 +80,35 @@ function watchesAnotherPath(program: Program, watch: CallRef, other: CallRef): b
 
 function emitterState(program: Program, ref: CallRef, facts: WatchFacts & { ends: 'error' }): State {
   const { unit } = ref;
-  const { uses } = derivedFrom(program, unit, [ref.call.result]);
+  const { uses, leavesFile } = watcherUses(program, ref);
   const methods = uses.flatMap((use) => (use.as === 'callee' ? use.call : []));
   const listeners = methods.filter((call) => ['on', 'once', 'addListener'].includes(calledName(unit, call) ?? ''));
   const handlers = listeners
     .filter((call) => (textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? 'error') === 'error')
     .flatMap((call) => argumentsFrom(program, { unit, call }, 1));
-  const escapes = listeners.length === 0 || uses.some(({ as }) => as === 'return' || as === 'argument');
+  const escapes = listeners.length === 0 || leavesFile || uses.some(({ as }) => as === 'return' || as === 'argument');
   const resumed = resumption(program, ref, facts, handlers);
   if (resumed === 'resumed' && facts.reloadedBy !== undefined)
     return reloadState(program, ref, { ...facts, methods: facts.reloadedBy }, handlers);
   return resumed ?? (escapes && handlers.length === 0 ? undecided('other code may listen for its errors') : 'endsOnError');
+}
+
+/** The uses of a watcher. `watchers.set(key, watcher)` adds no listener, so the uses of the collection take its place. */
+function watcherUses(program: Program, { unit, call }: CallRef): { readonly uses: readonly Use[]; readonly leavesFile: boolean } {
+  const isStore = (use: Use): boolean =>
+    use.as === 'argument' &&
+    STORES_WATCHER.includes(callName(unit, use.call)) &&
+    calleeOf(program, { unit, call: use.call }).is === 'builtin';
+  const { uses } = derivedFrom(program, unit, [call.result]);
+  if (!uses.some(isStore)) return { uses, leavesFile: false };
+  const dropsWatcher: UseBarrier = (use, at) => use.as === 'callee' && RETURNS_NO_WATCHER.includes(callName(at.unit, use.call));
+  const { values, truncated, has } = spreadFrom(program, [{ unit, id: call.result }], dropsWatcher);
+  const local = values.filter((value) => value.unit === unit);
+  const isExported = unit.facts.exports.some((one) => one.kind === 'value' && has(unit, one.value));
+  return {
+    uses: local.flatMap(usesAt).filter((use) => !isStore(use)),
+    leavesFile: truncated || isExported || local.length < values.length,
+  };
 }
 
 /** A new watch starts at the present, so the handler that restarts it must also read what it missed. */
