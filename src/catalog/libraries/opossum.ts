@@ -1,5 +1,10 @@
 import type { LibraryFacts } from '../schema.ts';
 
+const create = {
+  is: 'bound', bounds: 0, duration: { option: 'timeout', byDefault: 10_000, off: [false] }, unit: 'ms', stops: false, options: [1],
+  returns: 'breaker', breaker: 'breaker',
+} as const;
+
 export default {
   id: 'opossum',
   title: 'opossum',
@@ -8,12 +13,7 @@ export default {
   checked: '10.0.0',
   exports: { '.': 'CircuitBreaker', default: 'CircuitBreaker' },
   kinds: {
-    CircuitBreaker: {
-      construct: {
-        is: 'bound', bounds: 0, duration: { option: 'timeout', byDefault: 10_000, off: [false] }, unit: 'ms', stops: false, options: [1],
-        returns: 'breaker', breaker: 'breaker',
-      },
-    },
+    CircuitBreaker: { construct: create, call: create },
     breaker: {
       members: { fire: { is: 'bound', duration: {}, unit: 'ms', stops: false }, call: { is: 'bound', duration: {}, unit: 'ms', stops: false } },
     },
@@ -28,6 +28,7 @@ export default {
       evidence: [
         { kind: 'source', version: '10.0.0', file: 'lib/circuit.js', says: 'resetTimeout 30000, timeout 10000, volumeThreshold 0, errorFilter false for all' },
         { kind: 'source', version: '9.0.0', file: 'lib/circuit.js', says: 'opens if errorRate > errorThresholdPercentage; errorFilter is not awaited' },
+        { kind: 'source', version: '3.0.0', file: 'index.js', says: 'the export is a factory that returns a new breaker, with timeout 10000' },
       ],
     },
   },

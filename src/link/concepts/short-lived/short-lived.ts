@@ -84,7 +84,8 @@ function lifeOf(program: Program, ref: CallRef, callee: OperationCallee, sort: S
   const runs = callFrequency(program, ref);
   if (runs.kind === 'once') return without({ kind: 'kept', how: 'the function runs once, or only until its result is cached' });
   if (sort === 'connections' && runs.kind === 'unknown') return without(runs);
-  if (shared !== undefined) return without({ kind: 'unknown', reason: 'its options could not be resolved, and may share its state' });
+  if (shared !== undefined && !isUnsharedForSomeCaller(program, ref))
+    return without({ kind: 'unknown', reason: 'its options could not be resolved, and may share its state' });
   if (guard !== undefined) return without({ kind: 'unknown', reason: 'the state of a connection decides whether it is created' });
   const by = runs.kind === 'entry' ? [{ location: runs.location, message: `reached from ${runs.what}` }] : [];
   return {
@@ -116,6 +117,15 @@ function sharedState(program: Program, ref: CallRef): string | undefined {
     // Bottleneck's default, `datastore: 'local'`, keeps them in the instance.
     if (value.is === 'constant' && value.value === 'local') return false;
     return value.is !== 'undefined' && value.is !== 'unknown' && options.is !== 'library';
+  });
+}
+
+/** `(action, options = DEFAULTS) => new CircuitBreaker(action, options)`, with a caller whose options are known to share no state. */
+function isUnsharedForSomeCaller(program: Program, ref: CallRef): boolean {
+  const wrapper = { is: 'function', unit: ref.unit, function: ref.call.function } as const;
+  return callersOf(program, wrapper).some((caller) => {
+    const creation = { ...ref, frame: program.frame(wrapper, caller) };
+    return creationOptions(program, creation).is === 'object' && sharedState(program, creation) === undefined;
   });
 }
 
