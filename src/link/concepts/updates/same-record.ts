@@ -1,25 +1,40 @@
 /** Whether a write goes to the row or key that was read. */
+import { tokenise } from '../../heuristics/tokenise.ts';
 import { isSameSyntax } from '../../ir/same.ts';
-import { keyText } from '../../summaries/side-effects/key-text.ts';
+import { isMemberPart, keyText } from '../../summaries/side-effects/key-text.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
 import { builderTable, selectorsOf, storedRecord } from '../../summaries/side-effects/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
 import { mayBeSameStore, receiverName } from '../../summaries/side-effects/store.ts';
-import type { Ref } from '../../values/abstract.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { bindingNameOf } from '../../values/worker-stores.ts';
 import { originsOf, type Origin } from './origins.ts';
 import { keyAndValueOf, keyFactsOf } from './versioned-keys.ts';
 import type { FieldWrite } from './writes.ts';
 
-/** Undefined if the two select their record in ways that cannot be compared. */
-export function isSameRecord(program: Program, read: Access, { effect, entity, key, value: stored }: FieldWrite): boolean | undefined {
+/**
+ * Undefined if the two select their record in ways that cannot be compared. Given the `site` that writes the record back, a key
+ * that is rebuilt from the record's fields matches too.
+ */
+export function isSameRecord(
+  program: Program,
+  read: Access,
+  { effect, entity, key, value: stored }: FieldWrite,
+  site?: CallRef,
+): boolean | undefined {
   const fromRead = (ref: Ref, path?: readonly string[]): readonly Origin[] =>
     originsOf(program, ref, path).filter((origin) => origin.read.ref.call === read.ref.call && origin.read.ref.frame === read.ref.frame);
   if (effect !== undefined && isOtherBinding(read, effect)) return false;
   if ([read, effect].some((access) => access !== undefined && keyFactsOf(access.callee) !== undefined)) {
     const readKey = read.callee.library.id === effect?.callee.library.id ? keyAndValueOf(program, read).key : undefined;
-    return readKey !== undefined && key !== undefined && isSameValue(program, readKey, key);
+    if (readKey === undefined || key === undefined) return false;
+    if (isSameValue(program, readKey, key)) return true;
+    if (site === undefined) return false;
+    const keptFields = fromRead(key)
+      .flatMap(({ path }) => (path.length === 1 ? path : []))
+      .filter((field) => !assignsField(site, field));
+    return isRebuiltKey(program, readKey, key, keptFields);
   }
   if (read.callee.library.category === 'cache') return key !== undefined && read.resource.key?.exact === keyText(program, key).exact;
   const record = effect && storedRecord(effect);
@@ -45,6 +60,29 @@ export function isSameRecord(program: Program, read: Access, { effect, entity, k
   // In `{ id, tenantId }` the id decides: many records have the same tenant.
   const idIndex = selectors.findIndex(({ name }) => normaliseColumnName(name) === 'id');
   return idIndex < 0 ? matches.find(Boolean) : matches[idIndex];
+}
+
+/**
+ * `get('/users/' + id)`, then `put('/users/' + user.id)`: the keys differ only in fields of the record that was read.
+ * Undefined if a field is not named like the piece that it replaces, since `user.managerId` may select another record.
+ */
+function isRebuiltKey(program: Program, readKey: Ref, writtenKey: Ref, fields: readonly string[]): boolean | undefined {
+  const [asked, written] = [readKey, writtenKey].map((key) => keyText(program, key).parts);
+  if (written === undefined || asked?.length !== written.length) return false;
+  const matches = written.map((part, index) => {
+    if (part.exact === asked[index]?.exact) return true;
+    const field = fields.find((name) => isMemberPart(part, name));
+    if (field === undefined) return false;
+    const askedWords = tokenise(asked[index]?.words ?? '');
+    return tokenise(field).every((word) => askedWords.includes(word)) ? true : undefined;
+  });
+  if (matches.includes(false)) return false;
+  return matches.every(Boolean) ? true : undefined;
+}
+
+/** `user.id = newId` in the function of the write, which then stores a copy. */
+function assignsField({ unit, call }: CallRef, field: string): boolean {
+  return [...unit.index.memberWrites.values()].flat().some((write) => write.function === call.function && write.property === field);
 }
 
 /** Whether a record that is stored whole keeps the key that was read: `{ id, points }` or `{ ...card, points }`. */

@@ -112,7 +112,7 @@ function isSameField(program: Program, { read, path, change }: Origin, { field }
 
 function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWrite): ReadModifyWrite | undefined {
   const { read } = origin;
-  const isSame = isSameRecord(program, read, write);
+  const isSame = isSameRecord(program, read, write, ref);
   if (isSame === false) return undefined;
   const hasFields = read.callee.library.category !== 'cache';
   const doubt = isSame ? doubtAbout(origin) : 'record';

@@ -16,6 +16,8 @@ export interface KeyText {
   readonly pattern: string;
   /** The text, and the names of the variables and members that it passes through. */
   readonly words: string;
+  /** The pieces of a concatenated key, in order. */
+  readonly parts?: readonly KeyText[];
 }
 
 /** Reconstructs the key that the expression evaluates to, as far as it can be resolved. */
@@ -23,8 +25,8 @@ export function keyText(program: Program, ref: Ref, depth = 0): KeyText {
   const value = ref.unit.facts.values[ref.id];
   const found = value === undefined || depth > limits.locks.keyText ? undefined : read(program, ref, value, depth + 1);
   const names = [wordOf(ref.unit, ref.id) ?? '', ...variableNamesOf(ref.unit, ref.id)].join(' ');
-  const { exact, pattern, words } = found ?? unread(program, ref, depth + 1);
-  return { exact, pattern, words: `${words} ${names}` };
+  const text = found ?? unread(program, ref, depth + 1);
+  return { ...text, words: `${text.words} ${names}` };
 }
 
 /** Whether the known prefixes of two keys prove that the keys are never equal. */
@@ -33,6 +35,11 @@ export function areDisjointKeys(one: KeyText, other: KeyText): boolean {
   const fits = (x: readonly string[], y: readonly string[]) => (x[0] ?? '').startsWith(y[0] ?? '');
   if (a.length > 1 && b.length > 1) return !fits(a, b) && !fits(b, a);
   return a.length === b.length ? one.pattern !== other.pattern : !(a.length === 1 ? fits(a, b) : fits(b, a));
+}
+
+/** Whether a piece of a key is an unresolved member of this name, such as `user.id`. */
+export function isMemberPart({ exact }: KeyText, name: string): boolean {
+  return exact.endsWith(`.${name}\0`);
 }
 
 const written = (text: string): KeyText => ({ exact: text, pattern: text, words: text });
@@ -58,6 +65,7 @@ function joined(parts: readonly KeyText[]): KeyText {
       .join('')
       .replace(/\*+/g, '*'),
     words: parts.map(({ words }) => words).join(' '),
+    parts: parts.flatMap((part) => part.parts ?? part).filter(({ exact }) => exact !== ''),
   };
 }
 
