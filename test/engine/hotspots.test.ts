@@ -21,6 +21,12 @@ const CASES = [
     'locks/',
     'services/',
   ],
+  [
+    'lock-write',
+    "import { Etcd3 } from 'etcd3'; const key = 'locks/a'; export async function keep(text) { const lease = new Etcd3().lease(60, { autoKeepAlive: false }); await lease.put(key).value(text); }",
+    'locks/',
+    'certificates/',
+  ],
   ['lock-write', 'export async function take(store, id) { await store.put(`lease/${id}`, id); }', 'lease', 'release'],
   ['lock-delete', 'export async function free(store, id) { await store.delete(`lock/${id}`); }', 'lock', 'block'],
   ['clock-key', 'export async function keep(box, user) { await box.upload(`${user}/${Date.now()}`, user); }', 'Date.now()', 'user'],

@@ -1,6 +1,13 @@
+import { leases } from '../../../catalog/index.ts';
 import { DELETE_WORDS, LOCK_WORDS, OTHER_LOCK_WORDS, VERSION_CONDITION } from '../../heuristics/hotspots.ts';
+import { mentionsLeader } from '../../heuristics/lock-leadership.ts';
+import { tokenise } from '../../heuristics/tokenise.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { HotspotSite } from '../../program-facts.ts';
+import { keyText } from '../../summaries/side-effects/key-text.ts';
+import { lastOfChain } from '../../summaries/waited.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { libraryCallees } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
@@ -17,10 +24,26 @@ export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSi
     if (!anyMatches(LOCK_WORDS, names) || !mayWriteToStore(program, { unit, call })) return [];
     const context = [...names, unit.facts.functions[call.function]?.name ?? ''];
     if (anyMatches(OTHER_LOCK_WORDS, context) || anyMatches(VERSION_CONDITION, names)) return [];
-    if (maintainsRegistration(program, { unit, call })) return [];
+    if (maintainsRegistration(program, { unit, call }) || storesExpiringData(program, { unit, call }, context)) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';
     return [siteAt(unit, kind, callee, call.span, declarationSpan(unit, call))];
   });
+}
+
+/**
+ * `await lease.put('certificates/' + host).value(pem)`: the lease is only a TTL. The put is sent outside a transaction, so it
+ * excludes nobody, and neither its key nor the surrounding names suggest a lock.
+ */
+function storesExpiringData(program: Program, ref: CallRef, names: readonly string[]): boolean {
+  const { unit, call } = ref;
+  const isLeasedPut = libraryCallees(program, ref).some(({ library, name, on }) =>
+    leases.some((facts) => facts.library === library.id && facts.attaches === name && facts.member === on?.kind),
+  );
+  const [key] = call.arguments;
+  if (!isLeasedPut || key === undefined || !['awaited', 'returned'].includes(lastOfChain(unit, call).used)) return false;
+  const otherWords = names.flatMap(tokenise).filter((word) => word !== 'lease');
+  const words = [keyText(program, { unit, id: key.value }).words, otherWords.join(' ')];
+  return !anyMatches(LOCK_WORDS, words) && !words.some(mentionsLeader);
 }
 
 /** Rows that a worker claims by their status alone. */
