@@ -18,7 +18,7 @@ export default defineRule<object, 'lock' | 'service'>({
     service: {
       what: '{callee} ({library}) is called on every request to {entry}.',
       why: 'A coordination service is not built for request traffic, and the route slows down or fails whenever that service does.',
-      fix: 'Watch the keys and serve them from memory, or keep the data in a store built for reads.',
+      fix: '{advice}.',
     },
   },
   options: {
@@ -28,11 +28,20 @@ export default defineRule<object, 'lock' | 'service'>({
   judge: ({ coordinations }) => coordinations.map(judgeCoordination),
 });
 
+const READ_ADVICE = 'Watch the keys and serve them from memory, or keep the data in a store built for reads';
+const WRITE_ADVICE = 'Keep data that requests change in a database, or move the change to a background job';
+
 const others = { message: 'a message handler', job: 'a job', cron: 'a schedule' } as const;
 
 function judgeCoordination({ location, entry, operation, reached, related }: CoordinationOnEntry): SiteVerdict<'lock' | 'service'> {
   if (entry.by !== 'request') return holds(location, `it is reached from ${others[entry.by]}, not from a request`);
   if (reached.kind === 'unknown') return unknown(location, reached);
   if (operation === undefined) return unknown(location, { reason: 'the operation could not be resolved' });
-  return breaks(location, operation.kind, { callee: operation.callee, library: operation.library.title, entry: entry.what }, { related });
+  const advice = operation.mayWrite === true ? WRITE_ADVICE : READ_ADVICE;
+  return breaks(
+    location,
+    operation.kind,
+    { callee: operation.callee, library: operation.library.title, entry: entry.what, advice },
+    { related },
+  );
 }

@@ -24,6 +24,13 @@ describe('no-coordination-in-hot-path', () => {
   });
 
   it.each([
+    ['etcd.get', false, 'Watch the keys'],
+    ['etcd.delete', true, 'Keep data that requests change in a database'],
+  ])('fits its advice to %s', (callee, mayWrite, advice) => {
+    expect(judge({ operation: { kind: 'service', callee, mayWrite, library: { id: 'etcd3', title: 'etcd3' } } }).message).toContain(advice);
+  });
+
+  it.each([
     ['job', 'a job'],
     ['cron', 'a schedule'],
     ['message', 'a message handler'],

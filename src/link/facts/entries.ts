@@ -32,7 +32,13 @@ export interface CoordinationOnEntry {
   /** `app.post /orders`. */
   readonly entry: { readonly what: string; readonly by: 'request' | 'message' | 'job' | 'cron' };
   /** Absent if a limit ended the search before it found one. */
-  readonly operation?: { readonly kind: 'lock' | 'service'; readonly callee: string; readonly library: LibraryRef };
+  readonly operation?: {
+    readonly kind: 'lock' | 'service';
+    readonly callee: string;
+    readonly library: LibraryRef;
+    /** The call may change the service's data, so a watch cannot replace it. */
+    readonly mayWrite?: boolean;
+  };
   readonly reached: { readonly kind: 'always' } | Unknown;
   readonly related: readonly Related[];
 }

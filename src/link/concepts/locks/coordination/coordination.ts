@@ -93,6 +93,7 @@ function siteOfPath(program: Program, unit: FileUnit, entryPath: EntryPath): Coo
       kind: callee.library.category === 'coordination' && callee.operation.is === 'remote-call' ? 'service' : 'lock',
       callee: calleeName(ref.unit, ref.call),
       library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
+      mayWrite: callee.operation.is === 'remote-call' && callee.operation.effect !== 'read',
     },
     reached: frequencyOf(program, entryPath),
     related: isLocal
