@@ -7,7 +7,7 @@
 import { leases, type LeaseFacts } from '../../../../catalog/index.ts';
 import type { CallEvent, FunctionFacts, ValueId } from '../../../../extract/file-facts.ts';
 import { LEADER_CHECK_VERB, LEADER_FLAG, mentionsLeader } from '../../../heuristics/lock-leadership.ts';
-import { argumentIds, callsNamed, callsWithin, functionsWithin } from '../../../ir/calls.ts';
+import { callsNamed, callsWithin, functionsWithin } from '../../../ir/calls.ts';
 import { chainOf } from '../../../ir/chain.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
 import { enclosing, isInFinally } from '../../../ir/enclosing.ts';
@@ -18,8 +18,9 @@ import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.
 import type { CallRef } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, wordOf } from '../../../values/words.ts';
+import { callName } from '../../../values/words.ts';
 import { hasLiteralText } from '../model/keys.ts';
+import { hasLeaseMode } from '../model/lease-modes.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { argumentRefs, enclosingFunctionName } from '../model/syntax.ts';
 import { deadlineOf } from './deadline.ts';
@@ -70,17 +71,6 @@ function isOnlyCandidateNode({ ref: { unit, call }, facts }: ServiceLease): bool
   const decidesLeader = ({ id, name = '' }: FunctionFacts): boolean =>
     setsLeaderFlag(unit, id) || (LEADER_CHECK_VERB.test(name) && mentionsLeader(name));
   return only === call && others.length === 0 && unit.facts.functions.some(decidesLeader);
-}
-
-/** Some calls create a lease only in certain modes: `zk.create(path, CreateMode.EPHEMERAL)`. */
-function hasLeaseMode(program: Program, { unit, call }: CallRef, { modes }: LeaseFacts): boolean {
-  return (
-    modes === undefined ||
-    argumentIds(call).some((id) => {
-      const value = program.evaluate({ unit, id });
-      return Object.entries(modes).some(([name, mode]) => wordOf(unit, id) === name || (value.is === 'constant' && value.value === mode));
-    })
-  );
 }
 
 /** Service registration uses leases too. Only the name of the key, the function, the class or a flag shows an election. */
