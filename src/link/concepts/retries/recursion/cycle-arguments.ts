@@ -16,7 +16,9 @@ export function cycleIteration(unit: FileUnit, cycle: Cycle): Iteration {
   const parameters = new Map<string, Ref>();
   const omitted = new Set<string>();
   const calls = cycle.chain.filter(({ trigger }) => trigger === 'call').map(({ to, call }) => ({ to, call: selfCallOf(unit, to) ?? call }));
-  for (const { to, call } of [...calls, { to: cycle.start, call: callToStart(unit, cycle) }]) {
+  // An event starts its listener without a counter, which the listener then passes to itself: `restart(error, attempt + 1)`.
+  const listeners = cycle.chain.filter(({ trigger }) => trigger === 'failed-event').map(({ to }) => ({ to, call: selfCallOf(unit, to) }));
+  for (const { to, call } of [...listeners, ...calls, { to: cycle.start, call: callToStart(unit, cycle) }]) {
     if (call === undefined) continue;
     for (const [index, { value, spread }] of call.arguments.entries()) {
       if (!spread) parameters.set(parameterKey(unit, to, index), { unit, id: value });

@@ -1,14 +1,15 @@
 /** Finds the control-flow paths around a call cycle, from its start function to the invocation that closes it. */
-import type { FunctionId, ValueId } from '../../../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { getOrCreate } from '../../../query/get-or-create.ts';
 import type { Program } from '../../../values/program.ts';
-import { receiverOf } from '../../../values/words.ts';
+import { calledName, callOf, receiverOf } from '../../../values/words.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { mergePaths, FAILED_ENTRY_PATH, ENTRY_PATH, type Path } from '../conditions/path.ts';
 import { hasWait } from '../delays/wait.ts';
 import { isFailurePath, withoutConditions } from '../loops/path-predicates.ts';
+import { reachOfCall } from '../operations/reach.ts';
 import { withDeclaredFlags } from '../paths/assume.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker, type PathSemantics } from '../paths/walk-paths.ts';
@@ -70,9 +71,21 @@ function enterCallee(program: Program, unit: FileUnit, { trigger, call }: Invoca
   if (trigger === 'event') return ENTRY_PATH;
   // By the time of the event any condition may have changed, but the next attempt must still pass the bound.
   if (trigger === 'failed-event') return { ...FAILED_ENTRY_PATH, tests: withoutConditions(path, (id) => !isAttemptBound(unit, id)).tests };
-  if (trigger === 'rejected') return markFailed(path);
+  if (trigger === 'rejected') {
+    const wait = call && leadingWait(program, unit, call);
+    return markFailed(wait === undefined ? path : { ...path, waits: [...path.waits, wait] });
+  }
   const promise = trigger === 'fulfilled' && call !== undefined ? receiverOf(unit, call) : undefined;
   return promise !== undefined && hasWait(program, { unit, id: promise }) ? { ...path, waits: [...path.waits, promise] } : path;
+}
+
+/** `sleep(ms)` in `sleep(ms).then(load).catch(retry)`, which precedes every attempt. */
+function leadingWait(program: Program, unit: FileUnit, handlerCall: CallEvent): ValueId | undefined {
+  let call: CallEvent | undefined = callOf(unit, receiverOf(unit, handlerCall) ?? -1);
+  if (call === undefined || calledName(unit, call) !== 'then') return undefined;
+  while (call !== undefined && calledName(unit, call) === 'then') call = callOf(unit, receiverOf(unit, call) ?? -1);
+  if (call === undefined || !hasWait(program, { unit, id: call.result })) return undefined;
+  return reachOfCall(program, { unit, call }) === 'local' ? call.result : undefined;
 }
 
 export function markFailed(path: Path): Path {
