@@ -4,6 +4,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import type { Review } from '../../checklist/index.ts';
 import { shop, write } from '../answers/shop.ts';
 import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
 
@@ -37,4 +38,16 @@ it('starts a short file, which concurrent runs fill in place as Windows saved it
   );
   expect(untouched).toHaveLength(items.length + 1);
   expect(untouched.join('')).toBe(saved);
+});
+
+it('asks about a group of hotspots first, settles it with one answer, and reopens only an edited member', () => {
+  const root = shop({ 'cart/fan-out.js': FAN_OUTS });
+  const firstQuestion = () => (JSON.parse(runInstalled(root, ['review', '--format', 'json']).stdout) as Review).questions?.[0];
+  const group = firstQuestion()?.hotspots ?? [];
+  expect(group).toHaveLength(3);
+  expect(runInstalled(root, ['answer', ...group, '--answer', 'yes', '--why', 'At most five.', '--by', 'team']).code).toBe(0);
+  expect(firstQuestion()).not.toHaveProperty('hotspots');
+
+  write(root, 'cart/fan-out.js', FAN_OUTS.replace('(urls)', '(urls = [])'));
+  expect(firstQuestion()?.hotspots).toEqual(group.slice(0, 1));
 });
