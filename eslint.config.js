@@ -22,6 +22,8 @@ export default defineConfig(
   tseslint.configs.strictTypeChecked,
   tseslint.configs.stylisticTypeChecked,
   own?.configs?.recommended ?? [],
+  // The plugin skips a command-line package such as this one.
+  { settings: { fallacies: { contexts: { server: ['{src,rules,checklist,lab/proofs}/**'] } } } },
   {
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
