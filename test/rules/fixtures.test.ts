@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { hasRow } from '../safeguards/table/index.ts';
 import { readCases } from '../support/cases.ts';
 import { differences } from '../support/compare.ts';
-import { knownGaps } from '../support/known-gaps.ts';
 import { readMarks } from '../support/marks.ts';
 import { runCase } from '../support/run-case.ts';
 
@@ -20,8 +19,7 @@ describe('fixtures of the rules', () => {
   it.each(cases)('$name is judged as it is marked', async (fixture) => {
     expect(fixture.marks.length).toBeGreaterThan(0);
     const { judgements, findings } = await runCase(fixture);
-    const known = knownGaps(fixture.name);
-    expect(differences(fixture, judgements, findings).filter((difference) => !known.includes(difference))).toEqual([]);
+    expect(differences(fixture, judgements, findings)).toEqual([]);
     const withoutTwin = judgements.filter(({ verdict, rule, reason }) => verdict === 'holds' && !hasRow(rule, reason));
     expect(
       withoutTwin.map(({ rule, reason = '' }) => `${rule}: ${reason}`),

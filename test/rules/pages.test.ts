@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { rules } from '../../rules/registry.ts';
 import { blocks, HEADINGS, metadataLine, section } from '../support/page.ts';
-import { knownGaps } from '../support/known-gaps.ts';
 import { runCase } from '../support/run-case.ts';
 
 const pageOf = (id: string) => readFileSync(new URL(`../../rules/${id}/index.md`, import.meta.url), 'utf8');
@@ -55,7 +54,6 @@ const BESIDE: Readonly<Record<string, readonly (readonly [string, string])[]>> =
 describe('a program on a page', () => {
   it.each(programs)('$id: $heading $number', async ({ id, heading, number, text }) => {
     const { findings } = await runCase({ rule: id, files: new Map([['service.ts', text], ...(BESIDE[id] ?? [])]), marks: [] });
-    const isGap = knownGaps(`${id}: ${heading} ${String(number)}`).length > 0;
-    expect(findings.length > 0 || isGap).toBe(heading === 'Wrong' || isGap);
+    expect(findings.length > 0).toBe(heading === 'Wrong');
   });
 });
