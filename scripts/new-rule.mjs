@@ -34,6 +34,16 @@ export default defineRule({
 
 TODO one line.
 
+## Wrong
+
+\`\`\`ts
+\`\`\`
+
+## Right
+
+\`\`\`ts
+\`\`\`
+
 ## Why
 
 TODO the failure, as a story.
@@ -45,16 +55,6 @@ TODO
 ## What is not seen
 
 TODO
-
-## Wrong
-
-\`\`\`ts
-\`\`\`
-
-## Right
-
-\`\`\`ts
-\`\`\`
 
 ## Options
 

@@ -25,7 +25,7 @@ const isCode = (file: string): boolean => /\.(ts|js|mjs)$/.test(file);
 const source = filesUnder('src', 'rules', 'checklist').filter(isCode);
 const code = [...source, ...filesUnder('test', 'scripts', 'bench', 'lab').filter((file) => !file.startsWith('lab/.packages/')).filter(isCode)];
 
-const HEADINGS = ['Why', 'What is reported', 'What is not seen', 'Wrong', 'Right', 'Options', 'When not to use it', 'Sources'];
+const HEADINGS = ['Wrong', 'Right', 'Why', 'What is reported', 'What is not seen', 'Options', 'When not to use it', 'Sources'];
 
 describe('a rule', () => {
   const ids = folders('rules');

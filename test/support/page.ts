@@ -1,11 +1,11 @@
 import type { Rule } from '../../rules/define-rule.ts';
 
 export const HEADINGS = [
+  'Wrong',
+  'Right',
   'Why',
   'What is reported',
   'What is not seen',
-  'Wrong',
-  'Right',
   'Options',
   'When not to use it',
   'Sources',
