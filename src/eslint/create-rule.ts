@@ -2,9 +2,9 @@ import { RuleCreator } from '@typescript-eslint/utils/eslint-utils';
 import type { JSONSchema, TSESLint } from '@typescript-eslint/utils';
 import type { Message, Rule } from '../../rules/define-rule.ts';
 import type { Suggestion } from '../link/index.ts';
-import { homepage, ruleUrl } from '../base/tool.ts';
 import { analysisWith, reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
+import { pageUrl } from './page-url.ts';
 import type { Report } from './question.ts';
 
 type Options = readonly [object?];
@@ -16,7 +16,7 @@ const EDIT = 'edit';
 
 const BLANKET_DISABLE = 'Line {{line}}: {{message}} To accept this finding, name its rule in the eslint-disable comment.';
 
-const create = RuleCreator(ruleUrl);
+const create = RuleCreator((id) => pageUrl(`rules/${id}/index.md`));
 
 /** The ESLint rule of a rule. */
 export function createRule(rule: Rule): RuleModule {
@@ -41,7 +41,7 @@ export function createRule(rule: Rule): RuleModule {
 export const belowThresholdRule: RuleModule = {
   meta: {
     type: 'suggestion',
-    docs: { description: 'Show findings whose severity does not fail the run.', url: `${homepage}/docs/eslint.md` },
+    docs: { description: 'Show findings whose severity does not fail the run.', url: pageUrl('docs/eslint.md') },
     messages: { finding: '{{message}} ({{severity}}, {{rule}})', [EDIT]: '{{title}}' },
     hasSuggestions: true,
     schema: [],

@@ -1,19 +1,19 @@
 /** Hotspots have a rule of their own, so that they can warn where the rule that they ask about is an error. */
 import { chooseRules } from '../engine/index.ts';
-import { homepage } from '../base/tool.ts';
 import type { RuleModule } from './create-rule.ts';
 import { reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { setupOf } from './lint-settings.ts';
 import { lintedFile } from './linted-file.ts';
 import { LocalAnalysis } from './local-analysis.ts';
+import { pageUrl } from './page-url.ts';
 import { refreshIfDue } from './workspaces.ts';
 
 /** `fallacies/hotspots`, which no config enables. It sees the file and its imports. */
 export const hotspotsRule: RuleModule = {
   meta: {
     type: 'suggestion',
-    docs: { description: 'Ask about suspicious code that the rules cannot decide.', url: `${homepage}/docs/hotspots.md` },
+    docs: { description: 'Ask about suspicious code that the rules cannot decide.', url: pageUrl('docs/hotspots.md') },
     messages: { hotspot: '{{question}} ({{rule}})' },
     schema: [],
   },

@@ -2,10 +2,14 @@ import type { Log, Notification, ReportingDescriptor, Run } from 'sarif';
 import type { CheckReport, RuleInfo, Warning } from './check-report.ts';
 import { toJson } from './json.ts';
 import { prefixPaths } from './prefix-paths.ts';
+import { helpAsMarkdown, helpAsText } from './rule-help.ts';
 import { levelOf } from './sarif-level.ts';
 import { resultOf } from './sarif-result.ts';
 import { placeInFile } from './sarif-location.ts';
 import { visible } from './visible.ts';
+
+/** Gives the Markdown page of a rule. */
+type RulePage = (rule: string) => string;
 
 /** Adjustments for GitHub code scanning. */
 export interface SarifOptions {
@@ -18,9 +22,13 @@ export interface SarifOptions {
 }
 
 /** SARIF 2.1.0, for code scanning and for other tools. */
-export function toSarif(report: CheckReport, { category, omitSuppressed = false, pathPrefix = '' }: SarifOptions = {}): string {
+export function toSarif(
+  report: CheckReport,
+  rulePage: RulePage,
+  { category, omitSuppressed = false, pathPrefix = '' }: SarifOptions = {},
+): string {
   const findings = omitSuppressed ? report.findings.filter(({ suppression }) => !suppression) : report.findings;
-  const run = runOf(prefixPaths({ ...report, findings }, pathPrefix), category ?? `fallacies/check/${report.contexts.join('+')}`);
+  const run = runOf(prefixPaths({ ...report, findings }, pathPrefix), rulePage, category ?? `fallacies/check/${report.contexts.join('+')}`);
   const log: Log = {
     $schema: 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json',
     version: '2.1.0',
@@ -29,7 +37,7 @@ export function toSarif(report: CheckReport, { category, omitSuppressed = false,
   return toJson(log);
 }
 
-function runOf({ tool, rules, findings, warnings, notes }: CheckReport, category: string): Run {
+function runOf({ tool, rules, findings, warnings, notes }: CheckReport, rulePage: RulePage, category: string): Run {
   const positions = new Map(rules.map(({ id }, index) => [id, index]));
   return {
     tool: {
@@ -37,7 +45,7 @@ function runOf({ tool, rules, findings, warnings, notes }: CheckReport, category
         name: tool.name,
         semanticVersion: tool.version,
         informationUri: tool.homepage,
-        rules: rules.map(describe),
+        rules: rules.map((rule) => describe(rule, rulePage(rule.id))),
       },
     },
     // What decides which results belong together from run to run; the trailing slash says that it names a kind of run.
@@ -49,13 +57,13 @@ function runOf({ tool, rules, findings, warnings, notes }: CheckReport, category
   };
 }
 
-function describe({ id, description, question, fallacy, severity, preset, items, url }: RuleInfo): ReportingDescriptor {
+function describe({ id, description, question, fallacy, severity, preset, items, url }: RuleInfo, page: string): ReportingDescriptor {
   return {
     id,
     name: id,
     shortDescription: { text: description },
     fullDescription: { text: `${description} ${question}` },
-    help: { text: `${question} See ${url}`, markdown: `${question} See [${id}](${url}).` },
+    help: { text: `${question}\n\n${helpAsText(page)}`, markdown: `${question}\n\n${helpAsMarkdown(page)}` },
     helpUri: url,
     defaultConfiguration: { level: levelOf(severity) },
     properties: { tags: [fallacy, preset, ...items.map((item) => `checklist ${item}`)] },

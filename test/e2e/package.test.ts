@@ -93,6 +93,17 @@ describe('the package, installed alone from a git URL', () => {
     expect(wanted.filter((file) => !existsSync(path.join(user, 'node_modules/fallacies', file)))).toEqual([]);
   });
 
+  it('links every ESLint rule to an installed page', () => {
+    const { stdout } = node(
+      '--print',
+      `const { rules } = require('fallacies');
+      [...Object.values(rules), rules.hotspots, rules['below-threshold']].map(({ meta }) => url.fileURLToPath(meta.docs.url)).join('\\n')`,
+    );
+    const pages = stdout.trim().split('\n');
+    expect(pages).toContainEqual(expect.stringContaining(path.join('node_modules', 'fallacies', 'rules', 'require-timeout', 'index.md')));
+    expect(pages.filter((page) => !existsSync(page))).toEqual([]);
+  });
+
   it('has no dead link in the pages that npm packed', () => {
     const installed = path.join(user, 'node_modules/fallacies');
     const pages = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { rules } from '../../rules/registry.ts';
 import plugin from '../../src/eslint/index.ts';
 
-const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string; homepage: string };
+const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
 const ids = (preset?: string): string[] =>
   rules.filter((rule) => preset === undefined || rule.preset === preset).map(({ id }) => `fallacies/${id}`);
 
@@ -18,7 +18,7 @@ describe('the plugin', () => {
   it.each(rules)('describes $id', (rule) => {
     expect(plugin.rules[rule.id]?.meta).toMatchObject({
       type: 'problem',
-      docs: { description: rule.description, url: `${manifest.homepage}/rules/${rule.id}` },
+      docs: { description: rule.description, url: new URL(`../../rules/${rule.id}/index.md`, import.meta.url).href },
       schema: [rule.options.schema],
       hasSuggestions: true,
     });

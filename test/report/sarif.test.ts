@@ -1,24 +1,26 @@
 import type { Log, Run } from 'sarif';
 import { describe, expect, it } from 'vitest';
+import { rulePage } from '../../src/cli/rule-page.ts';
 import { toSarif } from '../../src/report/index.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import { rules } from '../../rules/registry.ts';
 import { at, finding, suppression } from '../support/analysis-literals.ts';
 import { ACTING, hostile } from '../support/hostile.ts';
+import { blocks } from '../support/page.ts';
 import { violations } from '../support/schemas.ts';
 import { checkReport } from './check-report-literal.ts';
 import { fullAnalysis } from './full-literals.ts';
 
 function runOf(more: Partial<Analysis>): Run {
-  const [run] = (JSON.parse(toSarif(checkReport(more))) as Log).runs;
+  const [run] = (JSON.parse(toSarif(checkReport(more), rulePage)) as Log).runs;
   if (!run) throw new Error('no run');
   return run;
 }
 
 describe('SARIF', () => {
   it('is valid by the 2.1.0 schema, hostile names and all', () => {
-    expect(violations('sarif', JSON.parse(toSarif(checkReport(fullAnalysis))))).toEqual([]);
-    expect(violations('sarif', JSON.parse(toSarif(checkReport())))).toEqual([]);
+    expect(violations('sarif', JSON.parse(toSarif(checkReport(fullAnalysis), rulePage)))).toEqual([]);
+    expect(violations('sarif', JSON.parse(toSarif(checkReport(), rulePage)))).toEqual([]);
     expect(violations('sarif', { version: '2.1.0', runs: [{}] })).not.toEqual([]);
   });
 
@@ -29,6 +31,36 @@ describe('SARIF', () => {
       helpUri: expect.stringMatching(/\/rules\/require-timeout$/) as string,
       defaultConfiguration: { level: 'error' },
     });
+  });
+
+  it('carries the reason and the examples of each rule, with no link to a file', () => {
+    const described = runOf({}).tool.driver.rules ?? [];
+    expect(described).toHaveLength(rules.length);
+    for (const { id, help } of described) {
+      expect(help?.markdown?.match(/^## .+/gm)).toEqual(['## Why', '## Wrong', '## Right', '## When not to use it']);
+      expect(help?.markdown).not.toMatch(/\]\([.#]|github\.com\/fallacies/);
+      expect(help?.text).not.toMatch(/^(?:```|## )/m);
+      for (const example of [...blocks(rulePage(id), 'Wrong'), ...blocks(rulePage(id), 'Right')]) {
+        expect(help?.markdown).toContain(example);
+        expect(help?.text).toContain(example);
+      }
+    }
+  });
+
+  it('keeps web links and code that looks like a link, in a page with CRLF', () => {
+    const page = [
+      '## Wrong',
+      '```ts',
+      'send[kind](order);',
+      '```',
+      '## Why',
+      '[`fix`](../fix.md), `a[b](c)`, [RFC](https://example.org)',
+      '',
+    ];
+    const { runs } = JSON.parse(toSarif(checkReport(), () => page.join('\r\n'))) as Log;
+    expect(runs[0]?.tool.driver.rules?.[0]?.help?.text).toContain(
+      'Why:\n`fix`, `a[b](c)`, RFC (https://example.org)\nWrong:\nsend[kind](order);',
+    );
   });
 
   it('places results by relative, percent-encoded addresses, counting UTF-16 units', () => {
@@ -98,7 +130,7 @@ describe('SARIF', () => {
   });
 
   it('lets nothing act that comes from the repository', () => {
-    const text = toSarif(checkReport(fullAnalysis));
+    const text = toSarif(checkReport(fullAnalysis), rulePage);
     expect(text).not.toMatch(ACTING);
     expect(text).not.toContain('</script>');
     const message = runOf(fullAnalysis).results?.[0]?.message.text ?? '';

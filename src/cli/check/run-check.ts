@@ -21,6 +21,7 @@ import { forFormat } from '../escaped-output.ts';
 import { eslintNote } from '../eslint-note.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import type { ExitCode, Io } from '../io.ts';
+import { rulePage } from '../rule-page.ts';
 import { selectPaths, type Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
@@ -160,7 +161,7 @@ function render(report: CheckReport, options: CheckOptions, { root, buffers, ind
   if (format === 'gitlab') return toGitlab(report, gitPrefix(root));
   if (format === 'sarif') {
     const pathPrefix = options.sarifGitRoot ? gitPrefix(root) : '';
-    return toSarif(report, { category: options.sarifCategory, omitSuppressed: options.sarifOmitSuppressed, pathPrefix });
+    return toSarif(report, rulePage, { category: options.sarifCategory, omitSuppressed: options.sarifOmitSuppressed, pathPrefix });
   }
   const width = output === undefined ? terminalWidth(io) : undefined;
   const source = sourceReader(root, buffers, index);

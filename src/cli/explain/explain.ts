@@ -1,16 +1,14 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { rules } from '../../../rules/registry.ts';
 import { catalog } from '../../catalog/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
-import { packageDirectory } from '../package-directory.ts';
+import { rulePage } from '../rule-page.ts';
 import { describeLibrary } from './describe-library.ts';
 
 /** The page of a rule, or what the catalog knows of a library; of each range of versions when there are several. */
 export function explain(name: string): string {
   const id = name.replace(/^fallacies\//, '');
-  if (rules.some((rule) => rule.id === id)) return readFileSync(path.join(packageDirectory(), 'rules', id, 'index.md'), 'utf8');
+  if (rules.some((rule) => rule.id === id)) return rulePage(id);
   const found = catalog.filter(
     ({ id, packages, globals = {} }) => id === name || name in globals || packages.some((pattern) => stands(pattern, name)),
   );
