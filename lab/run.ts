@@ -1,8 +1,7 @@
-// `npm run lab -- [library…]`: installs what the proofs need, runs them against servers on this machine, and writes lab/results.
+// `npm run lab -- proofs [library…]`: installs what the proofs need, runs them against servers on this machine, and writes lab/results.
 // With `--long`, the defaults alone, and those that the catalog has for none where no library is named.
 import { availableParallelism } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import { catalog } from '../src/catalog/index.ts';
 import { install } from './harness/install.ts';
 import { keptLonger, merged } from './harness/merge.ts';
@@ -13,62 +12,54 @@ import type { LabResult, Measurement } from './harness/result.ts';
 import { readResult, writeResult } from './harness/results.ts';
 import { changes } from './harness/changes.ts';
 import { spawnProof } from './harness/spawn-proof.ts';
-import { LONG_PATIENCE } from './harness/watchdog.ts';
 
-const {
-  values: { long, patience },
-  positionals: asked,
-} = parseArgs({
-  allowPositionals: true,
-  options: { long: { type: 'boolean', default: false }, patience: { type: 'string', default: String(LONG_PATIENCE / 1000) } },
-});
-const patienceMs = long ? Number(patience) * 1000 : undefined;
-const known = proofIds();
-const strangers = asked.filter((id) => !known.includes(id));
-if (strangers.length > 0) {
-  console.error(`no proof of ${strangers.join(', ')}. There are: ${known.join(', ')}`);
-  process.exit(2);
+/** @param patienceMs The wait of `--long`; undefined in an ordinary run. */
+export async function main(asked: readonly string[], patienceMs: number | undefined): Promise<number> {
+  const long = patienceMs !== undefined;
+  // A proof mostly waits; two at a time leave the clock alone on a small machine. Long waits do nothing else: memory is what they take.
+  const lanes = long ? 30 : Math.max(1, Math.min(4, availableParallelism()));
+  const queue = [...(asked.length > 0 ? asked : proofIds().filter((id) => !long || isUnbounded(id)))];
+  let failed = 0;
+  await Promise.all(
+    Array.from({ length: lanes }, async (_, lane) => {
+      // Handshakes have limits of their own, which a machine that starts everything at once would miss.
+      if (long) await sleep(lane * 1000);
+      for (let id = queue.shift(); id !== undefined; id = queue.shift()) {
+        if (!(await runProof(id, patienceMs))) failed += 1;
+      }
+    }),
+  );
+  return failed === 0 ? 0 : 1;
 }
-
-// A proof mostly waits; two at a time leave the clock alone on a small machine. Long waits do nothing else: memory is what they take.
-const lanes = long ? 30 : Math.max(1, Math.min(4, availableParallelism()));
-const queue = [...(asked.length > 0 ? asked : known.filter((id) => !long || isUnbounded(id)))];
-let failed = 0;
-await Promise.all(
-  Array.from({ length: lanes }, async (_, lane) => {
-    // Handshakes have limits of their own, which a machine that starts everything at once would miss.
-    if (long) await sleep(lane * 1000);
-    for (let id = queue.shift(); id !== undefined; id = queue.shift()) await runProof(id);
-  }),
-);
-process.exitCode = failed === 0 ? 0 : 1;
 
 function isUnbounded(id: string): boolean {
   return Object.values(catalog.find((entry) => entry.id === id)?.deadlines ?? {}).some(({ byDefault }) => byDefault.kind === 'none');
 }
 
-async function runProof(id: string): Promise<void> {
+/** Returns whether every fact was proven. */
+async function runProof(id: string, patienceMs: number | undefined): Promise<boolean> {
   const proof = await loadProof(id);
   const unsupported = whyNodeIsUnsupported(proof);
   if (unsupported !== undefined) {
-    failed += 1;
     console.log(`${id}: not run: ${unsupported}. Put a newer Node first on the PATH. The stored result is unchanged.`);
-    return;
+    return false;
   }
-  const measured = await measureVersions(id, proof);
+  const measured = await measureVersions(id, proof, patienceMs);
   const before = readResult(id);
-  const result = before ? (long ? merged : keptLonger)(before, measured) : measured;
+  const result = before ? (patienceMs === undefined ? keptLonger : merged)(before, measured) : measured;
   writeResult(result);
   const unproven = Object.entries(measured.unproven ?? {}).map(([fact, why]) => `  not proven: ${fact}: ${why}`);
   const lines = [...(before ? changes(before, result) : ['new']).map((line) => `  ${line}`), ...unproven];
-  if (unproven.length > 0) failed += 1;
   console.log([`${id}: ${Object.keys(measured.facts).length} facts`, ...lines].join('\n'));
+  return unproven.length === 0;
 }
 
-async function measureVersions(id: string, proof: AnyProof): Promise<LabResult> {
+async function measureVersions(id: string, proof: AnyProof, patienceMs: number | undefined): Promise<LabResult> {
   const facts: Record<string, Measurement[]> = {};
   const unproven: Record<string, string> = {};
-  const runs = await (long ? Promise.all(proof.versions.map((version) => runVersion(id, proof, version))) : oneByOne(id, proof));
+  const runs = await (patienceMs === undefined
+    ? oneByOne(id, proof)
+    : Promise.all(proof.versions.map((version) => runVersion(id, proof, version, patienceMs))));
   for (const [index, { messages, failure }] of runs.entries()) {
     const at = `${proof.install}@${proof.versions[index] ?? ''}`;
     for (const message of messages) note(message, at);
@@ -94,7 +85,12 @@ async function oneByOne(id: string, proof: AnyProof): Promise<Awaited<ReturnType
   return runs;
 }
 
-async function runVersion(id: string, proof: AnyProof, version: string): Promise<{ messages: readonly FromChild[]; failure?: string }> {
+async function runVersion(
+  id: string,
+  proof: AnyProof,
+  version: string,
+  patienceMs?: number,
+): Promise<{ messages: readonly FromChild[]; failure?: string }> {
   try {
     await install(id, proof, version);
     return await spawnProof(id, version, proof, patienceMs);

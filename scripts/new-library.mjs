@@ -89,6 +89,6 @@ for (const [file, text] of Object.entries(files)) {
   writeFileSync(full, text);
   console.log(`wrote ${file}`);
 }
-console.log(`next: write what is marked TODO, then npm run lab -- ${id} && npm run lab:check && npm run generate`);
+console.log(`next: write what is marked TODO, then npm run lab -- proofs ${id} && npm run lab -- check && npm run generate`);
 const { status } = spawnSync(process.execPath, [path.join(root, 'scripts/generate.mjs')], { stdio: 'inherit' });
 process.exitCode = status ?? 1;

@@ -1,4 +1,4 @@
-// `npm run lab:advice -- [case…]`: runs the catalog's advice with the real packages and writes lab/advice/results.
+// `npm run lab -- advice [case…]`: runs the catalog's advice with the real packages and writes lab/advice/results.
 import { execFile } from 'node:child_process';
 import { devNull } from 'node:os';
 import path from 'node:path';
@@ -22,23 +22,30 @@ const ENVIRONMENT = {
 };
 
 const daemons = new Map<ServerName, Daemon>();
-const names = process.argv.slice(2);
-const unknown = names.filter((name) => !(name in cases));
-if (unknown.length > 0) throw new Error(`no such case: ${unknown.join(', ')}`);
-const queue = Object.entries(cases).filter(([name]) => names.length === 0 || names.includes(name));
 
-await installPackages();
-try {
-  for (const name of ['postgres', 'redis'] as const) {
-    if (queue.some(([, { server }]) => server === name)) daemons.set(name, await start(name));
+export async function main(names: readonly string[]): Promise<number> {
+  const unknown = names.filter((name) => !Object.hasOwn(cases, name));
+  if (unknown.length > 0) {
+    console.error(`No such case: ${unknown.join(', ')}. Choose from: ${Object.keys(cases).join(', ')}.`);
+    return 2;
   }
-  await Promise.all(
-    Array.from({ length: CONCURRENT_CASES }, async () => {
-      for (let next = queue.shift(); next !== undefined; next = queue.shift()) await runCase(...next);
-    }),
-  );
-} finally {
-  for (const daemon of daemons.values()) daemon.stop();
+  const queue = Object.entries(cases).filter(([name]) => names.length === 0 || names.includes(name));
+
+  await installPackages();
+  try {
+    for (const name of ['postgres', 'redis'] as const) {
+      if (queue.some(([, { server }]) => server === name)) daemons.set(name, await start(name));
+    }
+    await Promise.all(
+      Array.from({ length: CONCURRENT_CASES }, async () => {
+        for (let next = queue.shift(); next !== undefined; next = queue.shift()) await runCase(...next);
+      }),
+    );
+  } finally {
+    for (const daemon of daemons.values()) daemon.stop();
+  }
+  // test/lab/advice.test.ts judges the stored results.
+  return 0;
 }
 
 async function runCase(name: string, library: AdviceCase): Promise<void> {

@@ -1,4 +1,4 @@
-// `npm run lab:coordination -- [--update] [server or scenario…]`: runs flagged and advised code against etcd, ZooKeeper and Consul.
+// `npm run lab -- coordination [--update] [server or scenario…]`: runs flagged and advised code against etcd, ZooKeeper and Consul.
 import { constants } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { missing } from '../daemons/start.ts';
@@ -14,16 +14,13 @@ import { SERVERS } from './servers.ts';
 const INSTALL = `Install the servers with:
   apt-get install etcd-server zookeeper default-jre-headless postgresql
   micromamba create -p DIR -c conda-forge consul   (then add DIR/bin to PATH)
-Or run the scenarios of one server: npm run lab:coordination -- etcd`;
+Or run the scenarios of one server: npm run lab -- coordination etcd`;
 
 // Every process and server is stopped by an exit listener of its own.
 process.setMaxListeners(0);
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(128 + constants.signals[signal]));
 
-const shouldUpdate = process.argv.includes('--update');
-process.exit(await main(process.argv.slice(2).filter((argument) => argument !== '--update')));
-
-async function main(names: readonly string[]): Promise<number> {
+export async function main(names: readonly string[], shouldUpdate: boolean): Promise<number> {
   const known = [...Object.keys(SERVERS), ...Object.keys(scenarios)];
   const unknown = names.filter((name) => !known.includes(name));
   if (unknown.length > 0) {
@@ -42,7 +39,7 @@ async function main(names: readonly string[]): Promise<number> {
   await installExamples();
   let failures = 0;
   for (const [name, scenario] of chosen) {
-    const problem = await check(name, scenario).catch(String);
+    const problem = await check(name, scenario, shouldUpdate).catch(String);
     if (problem === undefined) continue;
     console.error(`FAILED ${name}: ${problem}\n`);
     failures += 1;
@@ -60,7 +57,7 @@ async function runVariants(name: string, scenario: Scenario): Promise<HazardResu
 }
 
 /** Runs a scenario, and returns the problem if there is one. */
-async function check(name: string, scenario: Scenario): Promise<string | undefined> {
+async function check(name: string, scenario: Scenario, shouldUpdate: boolean): Promise<string | undefined> {
   const result = await runVariants(name, scenario);
   for (const variant of VARIANTS) {
     console.log(`fixtures/coordination/${name}/${variant}.ts (${scenario.rule})\n${formatTimeline(scenario, result[variant])}\n`);

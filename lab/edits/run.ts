@@ -1,4 +1,4 @@
-// `npm run lab:edits -- [library…]`: applies the built `fix` to each form, runs what it wrote, and writes lab/edits/results.
+// `npm run lab -- edits [library…]`: applies the built `fix` to each form, runs what it wrote, and writes lab/edits/results.
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,30 +25,36 @@ const ROOT = path.resolve(import.meta.dirname, '../..');
 const LANES = 12;
 const CHILD_LIMIT_MS = 600_000;
 
-const known = [...new Set(editCases.map(({ library }) => library))];
-const asked = process.argv.slice(2);
-const unknown = asked.filter((library) => !known.includes(library));
-if (unknown.length > 0) {
-  console.error(`no case for ${unknown.join(', ')}. There are: ${known.join(', ')}`);
-  process.exit(2);
+export async function main(asked: readonly string[]): Promise<number> {
+  const known = [...new Set(editCases.map(({ library }) => library))];
+  const unknown = asked.filter((library) => !known.includes(library));
+  if (unknown.length > 0) {
+    console.error(`no case for ${unknown.join(', ')}. There are: ${known.join(', ')}`);
+    return 2;
+  }
+
+  const queue = asked.length > 0 ? [...asked] : known;
+  let failed = 0;
+  const repository = mkdtempSync(path.join(tmpdir(), 'lab-edits-'));
+  try {
+    writeFileSync(path.join(repository, 'package.json'), JSON.stringify({ private: true, workspaces: ['*'] }));
+    const chosen = editCases.filter(({ library }) => queue.includes(library));
+    const projects = (await Promise.all(chosen.map((editCase, index) => writeProjects(repository, editCase, index)))).flat();
+    applyFix(repository);
+    await Promise.all(
+      Array.from({ length: LANES }, async () => {
+        for (let library = queue.shift(); library !== undefined; library = queue.shift()) {
+          if (!(await runLibrary(library, projects))) failed += 1;
+        }
+      }),
+    );
+  } finally {
+    rmSync(repository, { recursive: true, force: true });
+  }
+  return failed === 0 ? 0 : 1;
 }
 
-const queue = asked.length > 0 ? asked : known;
-const repository = mkdtempSync(path.join(tmpdir(), 'lab-edits-'));
-try {
-  writeFileSync(path.join(repository, 'package.json'), JSON.stringify({ private: true, workspaces: ['*'] }));
-  const projects = (await Promise.all(editCases.filter(({ library }) => queue.includes(library)).map(writeProjects))).flat();
-  applyFix();
-  await Promise.all(
-    Array.from({ length: LANES }, async () => {
-      for (let library = queue.shift(); library !== undefined; library = queue.shift()) await runLibrary(library, projects);
-    }),
-  );
-} finally {
-  rmSync(repository, { recursive: true, force: true });
-}
-
-async function writeProjects(editCase: EditCase, caseIndex: number): Promise<Project[]> {
+async function writeProjects(repository: string, editCase: EditCase, caseIndex: number): Promise<Project[]> {
   const proof = await loadProof(editCase.library);
   const versions = editCase.versions ?? proof.versions.filter((_, index, all) => index === 0 || index === all.length - 1);
   return versions.map((version) => {
@@ -64,13 +70,14 @@ async function writeProjects(editCase: EditCase, caseIndex: number): Promise<Pro
   });
 }
 
-function applyFix(): void {
+function applyFix(repository: string): void {
   const command = [path.join(ROOT, 'dist/cli.js'), 'fix', '--unsafe', '--rule', 'require-timeout', '--fail-on', 'never'];
   const { status, stderr } = spawnSync(process.execPath, command, { cwd: repository, encoding: 'utf8' });
   if (status !== 0) throw new Error(`fix failed; it needs npm run build:js.\n${stderr}`);
 }
 
-async function runLibrary(library: string, projects: readonly Project[]): Promise<void> {
+/** Returns whether every edited form was cured. */
+async function runLibrary(library: string, projects: readonly Project[]): Promise<boolean> {
   try {
     const results: FormResult[] = [];
     for (const project of projects.filter(({ editCase }) => editCase.library === library)) results.push(...(await runProject(project)));
@@ -78,10 +85,10 @@ async function runLibrary(library: string, projects: readonly Project[]): Promis
     const others = results.filter((result) => verdictOf(result) !== 'cured');
     console.log(`${library}: ${results.length - others.length} of ${results.length} cured`);
     for (const result of others) console.log(`  ${verdictOf(result)}: ${result.after}`, result.trial ? JSON.stringify(result.trial) : '');
-    if (others.some(({ trial }) => trial !== undefined)) process.exitCode = 1;
+    return others.every(({ trial }) => trial === undefined);
   } catch (error) {
     console.error(`${library}: could not run: ${String(error)}`);
-    process.exitCode = 1;
+    return false;
   }
 }
 

@@ -2,7 +2,7 @@ import type { DaemonName } from '../daemons/daemon.ts';
 
 /**
  * What a proof declares: which package to install at which versions, and how to make one call of each fact.
- * The names are those of the library's catalog entry, so that `npm run lab:check` can lay result and catalog side by side.
+ * The names are those of the library's catalog entry, so that `npm run lab -- check` can lay result and catalog side by side.
  */
 export interface Proof<Library, With = Readonly<Record<string, never>>> {
   readonly install: string;

@@ -12,7 +12,7 @@ interface Scenario {
 
 export const HEADING = { flagged: 'Wrong', advised: 'Right' } as const;
 
-const introOf = (name: string, variant: Variant, lab: Lab): string => `The ${variant} file of \`npm run lab:${lab} -- ${name}\`:`;
+const introOf = (name: string, variant: Variant, lab: Lab): string => `The ${variant} file of \`npm run lab -- ${lab} ${name}\`:`;
 const OUTCOME = 'The correct result is';
 
 /** A timeline as a Markdown list, which also reads well in a terminal. */

@@ -1,4 +1,4 @@
-// `npm run lab:hazards -- [--update] [scenario…]`: runs flagged and advised code against real Redis and PostgreSQL.
+// `npm run lab -- hazards [--update] [scenario…]`: runs flagged and advised code against real Redis and PostgreSQL.
 import { isDeepStrictEqual } from 'node:util';
 import { missing } from '../daemons/start.ts';
 import { startUntilExit } from '../daemons/until-exit.ts';
@@ -14,10 +14,7 @@ const INSTALL = `Install the servers with one of:
   apt-get install redis-server postgresql
   micromamba create -p DIR -c conda-forge redis-server postgresql   (then add DIR/bin to PATH)`;
 
-const shouldUpdate = process.argv.includes('--update');
-process.exit(await main(process.argv.slice(2).filter((argument) => argument !== '--update')));
-
-async function main(names: readonly string[]): Promise<number> {
+export async function main(names: readonly string[], shouldUpdate: boolean): Promise<number> {
   const unknown = names.filter((name) => !Object.hasOwn(scenarios, name));
   if (unknown.length > 0) {
     console.error(`No such scenario: ${unknown.join(', ')}. Choose from: ${Object.keys(scenarios).join(', ')}.`);
@@ -33,7 +30,7 @@ async function main(names: readonly string[]): Promise<number> {
   const chosen = Object.entries(scenarios).filter(([name]) => names.length === 0 || names.includes(name));
   let failures = 0;
   for (const [name, scenario] of chosen) {
-    const problem = await check(name, scenario, ports).catch(String);
+    const problem = await check(name, scenario, ports, shouldUpdate).catch(String);
     if (problem === undefined) continue;
     console.error(`FAILED ${name}: ${problem}\n`);
     failures += 1;
@@ -43,7 +40,7 @@ async function main(names: readonly string[]): Promise<number> {
 }
 
 /** Runs both variants, and returns the problem if there is one. */
-async function check(name: string, scenario: Scenario, ports: Ports): Promise<string | undefined> {
+async function check(name: string, scenario: Scenario, ports: Ports, shouldUpdate: boolean): Promise<string | undefined> {
   const result = {
     flagged: await runScenario(name, scenario, 'flagged', ports),
     advised: await runScenario(name, scenario, 'advised', ports),

@@ -1,6 +1,6 @@
-// `npm run lab:pgbouncer -- [--quick]`: runs the CLI's edits and advice for PostgreSQL clients behind a real PgBouncer.
+// `npm run lab -- pgbouncer [--quick]`: runs the CLI's edits and advice for PostgreSQL clients behind a real PgBouncer.
 import { existsSync } from 'node:fs';
-import { isDeepStrictEqual, parseArgs } from 'node:util';
+import { isDeepStrictEqual } from 'node:util';
 import { pgbouncer, POOL_MODES } from '../daemons/pgbouncer.ts';
 import { missing } from '../daemons/start.ts';
 import { startUntilExit } from '../daemons/until-exit.ts';
@@ -20,9 +20,7 @@ interface Verdict {
   readonly observed: string;
 }
 
-process.exit(await main(parseArgs({ options: { quick: { type: 'boolean', default: false } } }).values.quick));
-
-async function main(isQuick: boolean): Promise<number> {
+export async function main(isQuick: boolean): Promise<number> {
   const unbuilt = existsSync(CLI) ? undefined : 'the CLI is not built (npm run build:js)';
   const absent = [missing('postgres'), missing(pgbouncer(0, 'session', [])), unbuilt].filter((reason) => reason !== undefined);
   if (absent.length > 0) {

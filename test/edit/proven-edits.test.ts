@@ -31,7 +31,7 @@ it('has run every form of lab/edits', () => {
 });
 
 it('writes the text that the lab ran', () => {
-  for (const { title, result, written } of runs) expect.soft(written, `${title}; see npm run lab:edits`).toBe(result.after);
+  for (const { title, result, written } of runs) expect.soft(written, `${title}; see npm run lab -- edits`).toBe(result.after);
 });
 
 it('has no edit that hung or was inconclusive', () => {

@@ -10,7 +10,7 @@ describe.each(Object.entries(cases))('the advice for %s', (name, library) => {
   const result = readAdviceResult(name);
 
   it('was run as the catalog states it, at the pinned version', () => {
-    expect(result.advised.fix, `run: npm run lab:advice -- ${name}`).toBe(adviceOf(library).fix);
+    expect(result.advised.fix, `run: npm run lab -- advice ${name}`).toBe(adviceOf(library).fix);
     expect(result.package).toContain(library.package === 'node' ? 'node@' : nameAndVersion(library.package));
   });
 

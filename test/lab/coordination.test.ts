@@ -33,7 +33,7 @@ it('advises the tested etcd leader in place of a homegrown election', () => {
 
 describe.each(Object.entries(scenarios))('the scenario %s', (name, scenario) => {
   const result = readHazardResult(name, 'coordination');
-  assert(result !== undefined, 'run `npm run lab:coordination -- --update`');
+  assert(result !== undefined, 'run `npm run lab -- coordination --update`');
 
   it('did damage with the flagged file only', () => {
     expect(showsHazard(result, scenario.correct)).toBe(true);

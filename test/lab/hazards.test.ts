@@ -25,7 +25,7 @@ it('has a scenario for every folder of examples', () => {
 
 describe.each(Object.entries(scenarios))('the scenario %s', (name, scenario) => {
   const result = readHazardResult(name);
-  assert(result !== undefined, 'run `npm run lab:hazards -- --update`');
+  assert(result !== undefined, 'run `npm run lab -- hazards --update`');
 
   it('damaged the data with the flagged file only', () => {
     expect(showsHazard(result, scenario.correct)).toBe(true);

@@ -1,4 +1,4 @@
-// `npm run lab:leaders -- [server…]`: runs the leader trials with one safeguard at a time, to show what each is needed for.
+// `npm run lab -- leaders [server…]`: runs the leader trials with one safeguard at a time, to show what each is needed for.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { missing } from '../../daemons/start.ts';
@@ -25,9 +25,8 @@ const DESIGNS: Readonly<Record<string, Design>> = {
 };
 
 process.setMaxListeners(0);
-process.exit(await main(process.argv.slice(2)));
 
-async function main(names: readonly string[]): Promise<number> {
+export async function main(names: readonly string[]): Promise<number> {
   const servers = (Object.keys(SERVERS) as ServerName[]).filter((server) => names.length === 0 || names.includes(server));
   const problems = [
     ...names.filter((name) => !Object.hasOwn(SERVERS, name)).map((name) => `No such server: ${name}.`),

@@ -1,0 +1,149 @@
+/** The sub-commands of `npm run lab`. Each loads its runner on demand, and the runner returns the exit code. */
+import { Command, CommanderError, InvalidArgumentError } from 'commander';
+import { closest } from 'fastest-levenshtein';
+import { proofIds } from './harness/proofs.ts';
+import { LONG_PATIENCE } from './harness/watchdog.ts';
+
+const UPDATE = 'accept the run: rewrite its stored result and its examples on the rule page';
+const EXAMPLES = `
+Examples:
+  npm run lab -- check
+  npm run lab -- hazards lost-update
+  npm run lab -- proofs --long axios
+  npm run lab -- axios got             short for: proofs axios got
+
+Without names, a command runs everything that it has. See lab/README.md.`;
+
+/** Runs one command and returns its exit code, or 2 if it could not run. */
+export async function runLab(args: readonly string[]): Promise<number> {
+  let exitCode = 0;
+  const program = createProgram((code) => {
+    exitCode = code;
+  });
+  try {
+    await program.parseAsync(args, { from: 'user' });
+    return exitCode;
+  } catch (error) {
+    // Commander has printed its own message.
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
+    console.error(error);
+    return 2;
+  }
+}
+
+function createProgram(finish: (exitCode: number) => void): Command {
+  const program = new Command('npm run lab --')
+    .description('Runs real packages against faulty servers on this machine.')
+    .addHelpText('after', EXAMPLES)
+    .showHelpAfterError('See npm run lab -- --help.')
+    .exitOverride()
+    // Before the options are parsed, or `hazrds --update` would blame the option.
+    .hook('preSubcommand', rejectUnknownCommand);
+
+  program
+    .command('proofs', { isDefault: true })
+    .description("measure the catalog's facts and write lab/results (the default)")
+    .argument('[library...]', 'file names in lab/proofs, without .ts')
+    .option('--long', 'measure only default timeouts, with a long wait; without names, where the catalog says there is none', false)
+    .option('--patience <seconds>', "the wait of --long; stay below 300, where Node's fetch gives up", parseSeconds, LONG_PATIENCE / 1000)
+    .action(async (libraries: string[], { long, patience }: { long: boolean; patience: number }) => {
+      rejectUnknownLibraries(program, libraries);
+      const { main } = await import('./run.ts');
+      finish(await main(libraries, long ? patience * 1000 : undefined));
+    });
+
+  program
+    .command('check')
+    .description('compare lab/results with the catalog; only reads files')
+    .action(async () => {
+      const { main } = await import('./check.ts');
+      finish(main());
+    });
+
+  program
+    .command('advice')
+    .description('run the code that timeout messages advise')
+    .argument('[case...]', 'cases in lab/advice/cases, such as axios')
+    .action(async (names: string[]) => {
+      const { main } = await import('./advice/run.ts');
+      finish(await main(names));
+    });
+
+  program
+    .command('edits')
+    .description('run the code that `fix` writes; needs a build')
+    .argument('[library...]', 'libraries in lab/edits/cases, such as axios')
+    .action(async (libraries: string[]) => {
+      const { main } = await import('./edits/run.ts');
+      finish(await main(libraries));
+    });
+
+  program
+    .command('hazards')
+    .description('reproduce failures and their fixes on Redis and PostgreSQL')
+    .argument('[scenario...]', 'folders in fixtures/hazards, such as lost-update')
+    .option('--update', UPDATE, false)
+    .action(async (names: string[], { update }: { update: boolean }) => {
+      const { main } = await import('./hazards/run.ts');
+      finish(await main(names, update));
+    });
+
+  program
+    .command('coordination')
+    .description('reproduce failures and their fixes on etcd, ZooKeeper and Consul')
+    .argument('[name...]', 'etcd, zookeeper, consul, or scenarios such as etcd-leader')
+    .option('--update', UPDATE, false)
+    .action(async (names: string[], { update }: { update: boolean }) => {
+      const { main } = await import('./coordination/run.ts');
+      finish(await main(names, update));
+    });
+
+  program
+    .command('leaders')
+    .description('run the leader scenarios with one safeguard at a time')
+    .argument('[server...]', 'etcd, zookeeper or consul')
+    .action(async (servers: string[]) => {
+      const { main } = await import('./coordination/leader/run.ts');
+      finish(await main(servers));
+    });
+
+  program
+    .command('pgbouncer')
+    .description('run the PostgreSQL edits and advice behind PgBouncer; needs a build')
+    .option('--quick', 'leave out the clients that are slow to install', false)
+    .action(async ({ quick }: { quick: boolean }) => {
+      const { main } = await import('./pgbouncer/run.ts');
+      finish(await main(quick));
+    });
+
+  program
+    .command('acks')
+    .description('measure what acknowledges a message')
+    .argument('[package...]', 'packages in lab/acks/proofs, such as bullmq')
+    .action(async (names: string[]) => {
+      const { main } = await import('./acks/run.ts');
+      finish(await main(names));
+    });
+
+  return program;
+}
+
+/** `proofs` is the default, so the first word may also be a library or one of its options. */
+function rejectUnknownCommand(program: Command): void {
+  const [first] = program.args;
+  const known = [...program.commands.map((command) => command.name()), ...proofIds()];
+  if (first === undefined || first.startsWith('-') || known.includes(first)) return;
+  program.error(`error: unknown command or library '${first}'; the nearest is '${closest(first, known)}'`);
+}
+
+function rejectUnknownLibraries(program: Command, names: readonly string[]): void {
+  const known = proofIds();
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) program.error(`error: no proof of '${unknown}' in lab/proofs; the nearest is '${closest(unknown, known)}'`);
+}
+
+function parseSeconds(text: string): number {
+  const seconds = Number(text);
+  if (!Number.isFinite(seconds) || seconds <= 0) throw new InvalidArgumentError('Give a positive number.');
+  return seconds;
+}
