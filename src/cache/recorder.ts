@@ -34,11 +34,18 @@ export class Recorder {
   readonly #inputs = new Map<string, Input>();
   /** The first answer to each question, whether a computation or the check of an entry asked it. */
   readonly #summaries = new Map<string, string>();
+  /** Each source is read and hashed once, so checking an entry and computing see the same text. */
+  readonly #sources = new Map<string, Answers['readSource']>();
   #sawChange = false;
 
   /** `disk` must watch for changes. */
   constructor(disk: DiskHost) {
-    this.#disk = disk;
+    const readSource = (path: string): Answers['readSource'] => {
+      let source = this.#sources.get(path);
+      if (source === undefined) this.#sources.set(path, (source = disk.readSource(path)));
+      return source;
+    };
+    this.#disk = { ...disk, readSource };
     // No spread of `disk`: a new method of the host must not compile until it is recorded.
     this.host = {
       root: disk.root,
@@ -71,6 +78,13 @@ export class Recorder {
     return true;
   }
 
+  /** The digest of a source text. It is not hashed again if it was read through this host. */
+  digestOf(path: string, text: string): string {
+    if (this.#sources.get(path)?.text !== text) return digest(text);
+    const summary = this.#current('readSource', path);
+    return summary.slice(0, summary.indexOf(' '));
+  }
+
   /** False if files changed during the computation, whose result may then match no state of the repository. */
   isConsistent(): boolean {
     return !this.#sawChange && !this.host.changed();
@@ -90,8 +104,8 @@ export class Recorder {
     const answer = this.#disk[method](path);
     const key = keyOf(method, path);
     const first = this.#summaries.get(key);
-    // The host lists a directory once, but reads a file each time.
-    if (first !== undefined && method !== 'readText' && method !== 'readSource') return { answer, summary: first };
+    // The host lists a directory once, but reads a data file each time.
+    if (first !== undefined && method !== 'readText') return { answer, summary: first };
     const summary = summarise[method](answer);
     if (first === undefined) this.#summaries.set(key, summary);
     else if (first !== summary) this.#sawChange = true;

@@ -3,14 +3,26 @@ import type { DiskHost } from '../discover/index.ts';
 import type { Stage, StageCache } from '../engine/stages.ts';
 import { buildId } from './build-id.ts';
 import { digest } from './digest.ts';
-import { Recorder } from './recorder.ts';
-import { Store, type Entry } from './store.ts';
+import { Recorder, type Input } from './recorder.ts';
+import { Store, type StoreOptions } from './store.ts';
+import { StoredFacts } from './stored-facts.ts';
+
+/** A result and what it was computed from. */
+interface Entry {
+  /** A digest of the request. Several states of a repository, such as its branches, share one. */
+  readonly key: string;
+  readonly inputs: readonly Input[];
+  readonly value: unknown;
+}
+
+const STORE: StoreOptions = { folder: 'fallacies-results', maxBytes: 200_000_000, maxEntries: 500, maxEntriesPerKey: 4, compression: 1 };
 
 /** The cache for one analysis: call `load`, and on a miss compute through `host` and `save` the result. */
 export class ResultCache<Result> implements StageCache {
   readonly host: DiskHost;
+  readonly storedFacts: StoredFacts | undefined;
   readonly #recorder: Recorder;
-  readonly #store: Store | undefined;
+  readonly #store: Store<Entry> | undefined;
   readonly #repository: string;
   readonly #key: string;
   readonly #unwritten: Entry[] = [];
@@ -19,7 +31,8 @@ export class ResultCache<Result> implements StageCache {
   /** `disk` must watch for changes. `request` is all that the result depends on besides files, without absolute paths. */
   constructor(directory: string, disk: DiskHost, request: object) {
     // First, because creating the directory may change a listing of the repository.
-    this.#store = this.#attempt(() => new Store(directory));
+    this.#store = this.#attempt(() => new Store<Entry>(directory, STORE));
+    this.storedFacts = this.#attempt(() => new StoredFacts(directory, disk, (path, text) => this.#recorder.digestOf(path, text)));
     this.#recorder = new Recorder(disk);
     this.host = this.#recorder.host;
     // This only keeps repositories from evicting each other's entries. The inputs decide whether one is valid.
@@ -47,10 +60,11 @@ export class ResultCache<Result> implements StageCache {
 
   flush(): void {
     const entries = this.#unwritten.splice(0);
-    if (entries.length === 0) return;
     this.#attempt(() => {
-      if (this.#recorder.isConsistent()) this.#store?.add(entries);
+      if (entries.length > 0 && this.#recorder.isConsistent()) this.#store?.add(entries);
     });
+    // Facts depend on their own text alone, so they are valid even if files changed during the run.
+    this.#attempt(() => this.storedFacts?.flush());
   }
 
   has(given: object): boolean {

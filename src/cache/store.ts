@@ -3,14 +3,15 @@ import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync
 import path from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Input } from './recorder.ts';
 
-/** A result and what it was computed from. */
-export interface Entry {
-  /** A digest of the request. Several states of a repository, such as its branches, share one. */
-  readonly key: string;
-  readonly inputs: readonly Input[];
-  readonly value: unknown;
+/** Each kind of entry has its own folder and limits, so that one kind cannot evict another. */
+export interface StoreOptions {
+  readonly folder: string;
+  readonly maxBytes: number;
+  readonly maxEntries: number;
+  readonly maxEntriesPerKey: number;
+  /** The gzip level. Level 0 only adds the checksum. */
+  readonly compression: number;
 }
 
 interface StoredFile {
@@ -20,20 +21,18 @@ interface StoredFile {
   readonly usedAt: number;
 }
 
-const MAX_BYTES = 200_000_000;
-const MAX_ENTRIES = 500;
-const MAX_ENTRIES_PER_KEY = 4;
-
 /** Only files with such a name are ever read or removed. A killed run may leave a `.tmp` file, which ages out. */
 const FILE_NAME = /^([0-9a-f]{64})-[0-9a-f]{16}\.(?:gz|tmp)$/;
 
 /** Entries on disk. Each is written once and renamed into place, so concurrent runs need no lock. */
-export class Store {
+export class Store<Entry extends { readonly key: string }> {
+  readonly #options: StoreOptions;
   readonly #directory: string;
 
   /** Throws if the directory cannot be created. */
-  constructor(location: string) {
-    this.#directory = path.join(location, 'fallacies-results');
+  constructor(location: string, options: StoreOptions) {
+    this.#options = options;
+    this.#directory = path.join(location, options.folder);
     mkdirSync(this.#directory, { recursive: true });
     // Inside a repository, this keeps the entries out of commits and out of their own inputs.
     const ignoreFile = path.join(this.#directory, '.gitignore');
@@ -41,7 +40,7 @@ export class Store {
   }
 
   /** The most recently used entry that is intact and valid. */
-  find(key: string, isValid: (entry: Entry) => boolean): Entry | undefined {
+  find(key: string, isValid: (entry: Entry) => boolean = () => true): Entry | undefined {
     for (const { file } of orUndefined(() => this.#list(key)) ?? []) {
       // gzip verifies the length and checksum.
       const entry = orUndefined(() => deserialize(gunzipSync(readFileSync(file))) as Entry | undefined);
@@ -56,9 +55,9 @@ export class Store {
   add(entries: readonly Entry[]): void {
     for (const entry of entries) {
       const name = this.#newName(entry.key);
-      this.#publish(`${name}.gz`, gzipSync(serialize(entry), { level: 1 }), name);
+      this.#publish(`${name}.gz`, gzipSync(serialize(entry), { level: this.#options.compression }), name);
     }
-    this.#evict();
+    if (entries.length > 0) this.#evict();
   }
 
   #newName(key: string): string {
@@ -78,12 +77,13 @@ export class Store {
   }
 
   #evict(): void {
+    const { maxBytes, maxEntries, maxEntriesPerKey } = this.#options;
     const perKey = new Map<string, number>();
     let bytes = 0;
     let count = 0;
     for (const { file, key, size } of this.#list()) {
       const sameKey = perKey.get(key) ?? 0;
-      if (sameKey >= MAX_ENTRIES_PER_KEY || count >= MAX_ENTRIES || bytes + size > MAX_BYTES) {
+      if (sameKey >= maxEntriesPerKey || count >= maxEntries || bytes + size > maxBytes) {
         rmSync(file, { force: true });
         continue;
       }
@@ -107,7 +107,7 @@ export class Store {
 }
 
 /** A cache may be damaged, read-only or in use by another run. None of these is an error for a reader. */
-function orUndefined<T>(action: () => T): T | undefined {
+export function orUndefined<T>(action: () => T): T | undefined {
   try {
     return action();
   } catch {

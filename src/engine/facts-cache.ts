@@ -6,6 +6,12 @@ export interface SourceFile {
   readonly facts: FileFacts;
 }
 
+/** Facts that outlive the process. */
+export interface FactsStore {
+  get(path: string, text: string): FileFacts | undefined;
+  set(path: string, text: string, facts: FileFacts): void;
+}
+
 /** Some 350 MB with the facts. */
 const LIMIT = 8_000_000;
 /** Room for the files that the linked program imports from outside itself. */

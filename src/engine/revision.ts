@@ -136,7 +136,7 @@ export class Revision {
     return broken;
   }
 
-  /** Writes the stages of a full run to the cache, for a host that stores no result of its own. */
+  /** Writes new facts, and the stages of a full run, to the cache, for a host that stores no result of its own. */
   store(): void {
     this.#cache?.flush?.();
   }
@@ -147,8 +147,8 @@ export class Revision {
   }
 
   get #world(): World {
-    const { repository, catalog, survey, binder, facts } = this.#parts;
-    return (this.#linked ??= openSurveyed(repository, catalog, survey, binder, facts));
+    const { repository, catalog, survey, binder, facts, cache } = this.#parts;
+    return (this.#linked ??= openSurveyed(repository, catalog, survey, binder, facts, cache?.storedFacts));
   }
 
   get #modules(): Modules {

@@ -1,6 +1,6 @@
 import { extract } from '../extract/index.ts';
 import type { FileWarning } from '../discover/index.ts';
-import type { FactsCache, SourceFile } from './facts-cache.ts';
+import type { FactsCache, FactsStore, SourceFile } from './facts-cache.ts';
 import type { Faults } from './faults.ts';
 import { languageOf } from './language.ts';
 import type { Buffer, SourceHost } from './source-host.ts';
@@ -10,16 +10,18 @@ export class Sources {
   readonly #host: SourceHost;
   readonly #faults: Faults;
   readonly #cache: FactsCache | undefined;
+  readonly #stored: FactsStore | undefined;
   readonly #buffers: ReadonlyMap<string, Buffer>;
   readonly #files = new Map<string, SourceFile | undefined>();
   readonly #warnings = new Map<string, FileWarning>();
   #size = 0;
 
-  constructor(host: SourceHost, faults: Faults, buffers: ReadonlyMap<string, Buffer> = new Map(), cache?: FactsCache) {
+  constructor(host: SourceHost, faults: Faults, buffers: ReadonlyMap<string, Buffer> = new Map(), cache?: FactsCache, stored?: FactsStore) {
     this.#host = host;
     this.#faults = faults;
     this.#buffers = buffers;
     this.#cache = cache;
+    this.#stored = stored;
   }
 
   /** Undefined: no such file, unreadable, or no source text. */
@@ -54,8 +56,17 @@ export class Sources {
     if (text === undefined) return undefined;
     let file = this.#cache?.get(path, text);
     if (file !== undefined) return file;
-    file = this.#parse(path, { text });
+    file = this.#loadOrParse(path, text);
     if (file !== undefined) this.#cache?.set(path, file);
+    return file;
+  }
+
+  #loadOrParse(path: string, text: string): SourceFile | undefined {
+    const facts = this.#stored?.get(path, text);
+    if (facts !== undefined) return { text, facts };
+    const file = this.#parse(path, { text });
+    // After a stack overflow even the module's function is missing. That depends on the caller's stack, so it is not stored.
+    if (file !== undefined && file.facts.functions.length > 0) this.#stored?.set(path, text, file.facts);
     return file;
   }
 

@@ -10,6 +10,7 @@ import { lazySites, type createBinder, type FileSites } from '../link/index.ts';
 import type { SettingsTree } from '../settings/index.ts';
 import { conclude, type Conclusion } from './conclude.ts';
 import { countImports } from './count-imports.ts';
+import type { FactsStore } from './facts-cache.ts';
 import { findHotspots } from './hotspots.ts';
 import { judgeFiles, type FileToJudge, type JudgedFile } from './judge-files.ts';
 import { mapWithProgress } from './progress.ts';
@@ -35,10 +36,11 @@ export interface StageCache {
   readonly host: DiskHost;
   /** Replaces the settings that the host has, to judge an earlier commit by the current ones. */
   readonly settings?: SettingsTree;
+  readonly storedFacts?: FactsStore | undefined;
   stage<T>(stage: Stage<T>): T;
   /** Whether `stage` would not have to compute. */
   has?(given: object): boolean;
-  /** Writes the stages that were computed. */
+  /** Writes the stages and facts that were computed. */
   flush?(): void;
 }
 

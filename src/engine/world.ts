@@ -28,7 +28,7 @@ import { wranglerBindingsIn } from '../deployment/index.ts';
 import type { InputWarning } from './result.ts';
 import type { Span } from '../extract/index.ts';
 import { remembering } from '../base/remembering.ts';
-import type { FactsCache } from './facts-cache.ts';
+import type { FactsCache, FactsStore } from './facts-cache.ts';
 import { Faults, faultWarning } from './faults.ts';
 import { Manifests } from './manifests.ts';
 import { ownLibraries } from './own-libraries.ts';
@@ -42,6 +42,7 @@ export interface WorldOptions {
   readonly catalog: CatalogIndex;
   readonly buffers?: ReadonlyMap<string, Buffer>;
   readonly cache?: FactsCache;
+  readonly stored?: FactsStore | undefined;
   /** Defaults to a new binder. */
   readonly binder?: ModuleBinder;
   /** The catalog entries that the settings define for a path. */
@@ -70,9 +71,9 @@ export class World {
   readonly #failedSearches = new Map<string, ReadonlyMap<string, unknown>>();
   readonly #unserved = new Map<string, ReturnType<typeof nonServerSpansIn>>();
 
-  constructor({ host, catalog, buffers = new Map(), cache, binder, own, files, steps, services, manifests }: WorldOptions) {
+  constructor({ host, catalog, buffers = new Map(), cache, stored, binder, own, files, steps, services, manifests }: WorldOptions) {
     this.#manifests = manifests;
-    this.sources = new Sources(host, this.faults, buffers, cache);
+    this.sources = new Sources(host, this.faults, buffers, cache, stored);
     this.binder = binder ?? createBinder(withBuffers(host, buffers));
     this.#program = createProgram({
       facts: (path) => this.sources.file(path)?.facts,
@@ -218,11 +219,22 @@ export function openSurveyed(
   survey: Survey,
   binder: ModuleBinder,
   cache: FactsCache,
+  stored?: FactsStore,
 ): World {
   const buffers = new Map(survey.files.flatMap(({ path, text }) => (text === undefined ? [] : [[path, { text }] as const])));
   const manifests = new Manifests({ host, settings, applications });
   const services: Program['services'] = () => manifests.services();
   const own = remembering((path) => ownLibraries(settings.for(path)));
   cache.reserve(survey.files.reduce((sum, { text = '' }) => sum + text.length, 0));
-  return new World({ host: withBuffers(host, buffers), catalog, cache, binder, services, manifests, own, files: [...buffers.keys()] });
+  return new World({
+    host: withBuffers(host, buffers),
+    catalog,
+    cache,
+    stored,
+    binder,
+    services,
+    manifests,
+    own,
+    files: [...buffers.keys()],
+  });
 }

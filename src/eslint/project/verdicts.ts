@@ -46,6 +46,7 @@ export class Verdicts {
     if (isPass || (this.#single.size === 0 && revision.isCached(this.#choice))) return this.all();
     const broken = revision.brokenIn(path, this.#choice);
     this.#single.set(path, broken);
+    revision.store();
     this.#judgedAt = performance.now();
     return broken;
   }
