@@ -71,7 +71,7 @@ const stageBorders = [
     'report-reads-review-and-findings',
     'A report is made of the Review and Finding JSON, so that whoever has the JSON can make the same report.',
     { path: '^src/report/' },
-    allBut('^src/report/', '^checklist/(index|review)\\.ts$', '^rules/finding\\.ts$', '^src/link/program-facts\\.ts$'),
+    allBut('^src/report/', '^checklist/index\\.ts$', '^rules/finding\\.ts$', '^src/link/program-facts\\.ts$'),
   ),
   forbid(
     'report-reads-types-alone',
@@ -243,6 +243,32 @@ const linkBorders = [
   ),
 ];
 
+/** Every folder of checklist, in the order of checklist/README.md. */
+const CHECKLIST_FOLDERS = within('checklist', [
+  'model', 'guidelines', 'dependencies', 'scope', 'checks', 'answers', 'verdicts', 'risks', 'sections', 'changes', 'merge', '.',
+]);
+
+const checklistBorders = [
+  ...CHECKLIST_FOLDERS.map((folder, index) => forbid(
+    'checklist-imports-go-down',
+    'A step of the review imports only the steps before it in CHECKLIST_FOLDERS. That holds for types too.',
+    { path: filesIn([folder]) },
+    { path: '^checklist/', pathNot: filesIn(CHECKLIST_FOLDERS.slice(0, index + 1)) },
+  )),
+  forbid(
+    'checklist-folders-are-ordered',
+    'A new folder of checklist needs its place in CHECKLIST_FOLDERS, or it could import any step.',
+    { path: '^checklist/', pathNot: filesIn(CHECKLIST_FOLDERS) },
+    { path: '^checklist/' },
+  ),
+  forbid(
+    'no-type-cycles',
+    'These files can be read in order, because not even their types form a cycle. A type that two files need moves to the lower one.',
+    { path: '^checklist/' },
+    { circular: true },
+  ),
+];
+
 const outsideBorders = [
   forbid(
     'one-compiler',
@@ -310,7 +336,7 @@ const outsideBorders = [
 ];
 
 export default {
-  forbidden: [...stageBorders, ...linkBorders, ...outsideBorders],
+  forbidden: [...stageBorders, ...linkBorders, ...checklistBorders, ...outsideBorders],
   options: {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '^(dist|fixtures|lab/\\.packages)/|^bench/.*corpus/' },

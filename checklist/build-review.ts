@@ -1,29 +1,29 @@
 import type { Hotspot } from '../rules/finding.ts';
 import type { Analysis } from '../src/engine/result.ts';
 import type { SystemModel } from '../src/system/index.ts';
-import { listActions } from './actions.ts';
-import { judgeWithAnswers } from './apply-answers.ts';
-import { blindSpots } from './blind-spots.ts';
-import { dependencyTable } from './dependency-table.ts';
-import { isDismissal } from './dismissals.ts';
-import { entryTable } from './entry-table.ts';
-import { countEvidence } from './evidence-counts.ts';
-import { guidelines } from './guidelines.ts';
-import { openHotspotsOf } from './hotspot-groups.ts';
-import { reviewHotspotAnswers, settleHotspots } from './hotspots.ts';
-import type { Guideline } from './item.ts';
-import { lockInventory } from './lock-inventory.ts';
-import { lookedAt } from './looked-at.ts';
-import { questions } from './questions.ts';
-import { rankRisks } from './rank-risks.ts';
-import type { AnswersFile, GuidelineReview, ItemReview, ItemVerdict, Review, SystemRisk } from './review.ts';
-import { selectReviewed, type ReviewMeta, type ReviewRun } from './reviewed.ts';
-import { reviewerRisks } from './reviewer-risks.ts';
-import { isReviewerRisk } from './risk-order.ts';
-import { countFallacies, principalRisks } from './risks.ts';
-import { edgeRows, serviceRows } from './service-tables.ts';
-import { systemRisks } from './system-risks.ts';
-import { reviewTriage, withOwner } from './triage.ts';
+import { isDismissal } from './answers/dismissals.ts';
+import { openHotspotsOf } from './answers/hotspot-groups.ts';
+import { reviewHotspotAnswers, settleHotspots } from './answers/hotspots.ts';
+import { reviewerRisks } from './answers/reviewer-risks.ts';
+import { dependencyTable } from './dependencies/dependency-table.ts';
+import { guidelines } from './guidelines/index.ts';
+import type { Guideline } from './guidelines/item.ts';
+import type { AnswersFile, GuidelineReview, ItemReview, ItemVerdict, Review, SystemRisk } from './model/review.ts';
+import { rankRisks } from './risks/rank-risks.ts';
+import { isReviewerRisk } from './risks/risk-order.ts';
+import { countFallacies, principalRisks } from './risks/risks.ts';
+import { systemRisks } from './risks/system-risks.ts';
+import { reviewTriage, withOwner } from './risks/triage.ts';
+import { blindSpots } from './scope/blind-spots.ts';
+import { selectReviewed, type ReviewMeta, type ReviewRun } from './scope/reviewed.ts';
+import { listActions } from './sections/actions.ts';
+import { entryTable } from './sections/entry-table.ts';
+import { lockInventory } from './sections/lock-inventory.ts';
+import { lookedAt } from './sections/looked-at.ts';
+import { questions } from './sections/questions.ts';
+import { edgeRows, serviceRows } from './sections/service-tables.ts';
+import { judgeWithAnswers } from './verdicts/apply-answers.ts';
+import { countEvidence } from './verdicts/evidence-counts.ts';
 
 const STATEMENT = 'This review is evidence for the people who decide. It does not say that the system is correct.';
 
@@ -59,7 +59,7 @@ export function buildReview(
     guidelines: judged,
     risks: principalRisks(reviewed),
     fallacies: countFallacies(reviewed),
-    dependencies: dependencyTable(reviewed),
+    dependencies: dependencyTable(reviewed.sites),
     entries: entryTable(reviewed),
     locks: lockInventory(reviewed),
     looked: lookedAt(analysis, meta, reviewed),

@@ -64,6 +64,13 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
     code: "import { t } from '../src/catalog/index.ts';",
     may: ['checklist/b.ts', "import { t } from '../rules/finding.ts';"],
   },
+  'checklist-imports-go-down': {
+    from: 'checklist/model/a.ts',
+    code: "import type { T } from '../checks/index.ts';",
+    may: ['checklist/verdicts/b.ts', "import { t } from '../checks/index.ts';"],
+  },
+  'checklist-folders-are-ordered': { from: 'checklist/unlisted/a.ts', code: "import { t } from '../checks/index.ts';" },
+  'no-type-cycles': { from: 'checklist/model/c.ts', code: "import type { T } from './cycle.ts';" },
   'report-reads-review-and-findings': {
     from: 'src/report/a.ts',
     code: "import type { T } from '../link/index.ts';",
@@ -138,7 +145,7 @@ const upwardImports = [
 
 const forbidden = config.forbidden as readonly { readonly name: string; readonly comment: string }[];
 const borders = [...new Map(forbidden.map((rule) => [rule.name, rule])).values()];
-const targets = ['src/extract', 'src/catalog', 'src/link', 'src/report', 'src/cli', 'src/eslint', 'rules/no-d', 'checklist', 'bench', 'lab/daemons'];
+const targets = ['src/extract', 'src/catalog', 'src/link', 'src/report', 'src/cli', 'src/eslint', 'rules/no-d', 'checklist', 'checklist/checks', 'bench', 'lab/daemons'];
 let project = '';
 let crossed: readonly { readonly from: string; readonly rule: { readonly name: string } }[] = [];
 
@@ -153,6 +160,7 @@ beforeAll(() => {
   for (const file of ['rules/finding.ts', 'lab/harness/proof.ts', 'src/report/inner.ts', 'src/extract/file-facts.ts']) write(file, empty);
   for (const file of ['query/inner', 'values/inner', 'concepts/retries/index', 'concepts/retries/loops/inner']) write(`src/link/${file}.ts`, empty);
   for (const [from, to] of upwardImports) write(from, `import { t } from '${to}';`);
+  write('checklist/model/cycle.ts', "import type { own as other } from './c.ts';\nexport type T = typeof other;");
   write('src/link/cycle.ts', "import { own as other } from './c.ts';\nexport const t = other;");
   for (const { from, code, may } of Object.values(crossings)) {
     write(from, code);

@@ -1,5 +1,5 @@
 /** A failure is new or fixed only if the review that lacks it could have reported it. */
-import type { Change, Evidence, Review } from '../review.ts';
+import type { Change, Evidence, Review } from '../model/review.ts';
 import { hadOtherName, lostItsName } from './renamed-peers.ts';
 
 const RENAMED = 'The earlier review named and grouped peers differently.';

@@ -1,8 +1,8 @@
-import { countEvidence } from '../evidence-counts.ts';
-import { comparePlaces } from '../place.ts';
-import type { Change, NotCompared, Review, ReviewChanges, ReviewScope } from '../review.ts';
-import { riskKinds } from '../risk-kinds.ts';
-import { severities } from '../severity.ts';
+import { riskKinds } from '../guidelines/risk-kinds.ts';
+import { comparePlaces } from '../model/place.ts';
+import type { Change, NotCompared, Review, ReviewChanges, ReviewScope } from '../model/review.ts';
+import { severities } from '../model/severity.ts';
+import { countEvidence } from '../verdicts/evidence-counts.ts';
 import { covers, rulesOf, whyNotFixed, whyNotNew, withOtherVariant, type CurrentFiles } from './comparable.ts';
 import { compareFailures } from './failures.ts';
 import { withCurrentNames } from './renamed-services.ts';

@@ -1,7 +1,7 @@
 /** The failures of a review, and which of them two reviews share. */
 import { findingRounds, identityOf, pair, type Exists, type Identity, type Round } from '../../src/baseline/index.ts';
-import { placeOf } from '../place.ts';
-import type { Change, Review } from '../review.ts';
+import { placeOf } from '../model/place.ts';
+import type { Change, Review } from '../model/review.ts';
 
 interface FindingFailure extends Identity {
   readonly change: Change;

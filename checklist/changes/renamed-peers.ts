@@ -1,5 +1,5 @@
 /** Reports without `peerAliases` name and group peers differently, so the same code can fail under other names. */
-import type { Change, Review, ServiceDependency } from '../review.ts';
+import type { Change, Review, ServiceDependency } from '../model/review.ts';
 
 /** Whether a failure is about a peer whose calls the earlier report lists under another name. */
 export function hadOtherName(change: Change, earlier: Review, current: Review): boolean {

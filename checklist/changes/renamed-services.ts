@@ -1,5 +1,5 @@
 /** An earlier review may know a service by what is now an alias. */
-import type { Review } from '../review.ts';
+import type { Review } from '../model/review.ts';
 
 /** The earlier review, with the current names in its scope, its evidence and its reviewers' risks. */
 export function withCurrentNames(earlier: Review, { services = [] }: Review): Review {

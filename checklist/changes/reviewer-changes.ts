@@ -1,8 +1,8 @@
 /** Compares what reviewers recorded in two reviews. */
 import { pair, type Round } from '../../src/baseline/index.ts';
-import type { EntryChange, NotCompared, Review, ReviewedAnswer, ReviewedTriage, ReviewerChanges, ReviewerRisk } from '../review.ts';
-import { namesFingerprint, shortId } from '../short-id.ts';
-import { storedReviewerRisks } from '../stored-reviewer-risks.ts';
+import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
+import type { EntryChange, NotCompared, Review, ReviewedAnswer, ReviewedTriage, ReviewerChanges, ReviewerRisk } from '../model/review.ts';
+import { namesFingerprint, shortId } from '../model/short-id.ts';
 import { covers, coversFile, coversService } from './comparable.ts';
 
 const OTHER_SCOPE = "These reviewers' risks are outside the scope of the other review.";

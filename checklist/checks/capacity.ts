@@ -1,7 +1,7 @@
 /** Replicas, resource limits and disruption budgets. */
 import type { ServiceModel, Workload } from '../../src/system/index.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, homeOf, judgedServices, unknown } from './evidence.ts';
 
 /** Every workload survives the loss of one instance, and has a memory limit. */

@@ -1,7 +1,7 @@
 /** Locks, quorums, and updates that need one of them or a version. */
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, count, holds, unknown } from './evidence.ts';
 
 /** General-purpose stores. A lease on one of them is the project's own, unlike a database's built-in locks. */

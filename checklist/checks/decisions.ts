@@ -1,5 +1,5 @@
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
 
 const DAY_MS = 86_400_000;

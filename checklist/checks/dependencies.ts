@@ -1,7 +1,7 @@
 /** Checks of the rows of the dependency table, and of the graph that they form. */
 import type { DependencyModel } from '../../src/system/index.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, count, holds, homeOf, judgedServices, unknown } from './evidence.ts';
 
 /** Every connection is encrypted, by its address, its client or the mesh. */

@@ -1,10 +1,10 @@
 /** Builds the evidence of checks: verdicts that come from the system model rather than from a rule. */
 import type { Location } from '../../src/link/program-facts.ts';
 import type { Line, ServiceModel } from '../../src/system/index.ts';
-import { placeOf } from '../place.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
-import { riskKinds, type RiskId } from '../risk-kinds.ts';
+import { riskKinds, type RiskId } from '../guidelines/risk-kinds.ts';
+import { placeOf } from '../model/place.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 
 type At = Location | Line;
 

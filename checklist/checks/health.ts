@@ -1,7 +1,7 @@
 /** Health endpoints, and the probes that call them. */
 import type { ProbeModel, ServiceModel, Workload } from '../../src/system/index.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, homeOf, longRunning, unknown } from './evidence.ts';
 
 /** Every long-running service answers a health check. */

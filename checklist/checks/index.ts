@@ -1,5 +1,6 @@
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { CheckName } from '../guidelines/item.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { capacity } from './capacity.ts';
 import { callsUnderLocks, lockExpiry, provenCoordination, quorums } from './coordination.ts';
 import { decisionRecords } from './decisions.ts';
@@ -46,6 +47,4 @@ export const checks = {
   ),
   chains: withInferredRequests(chains, 'where that chain ends', ({ kind, peer }) => kind === 'sync' && peer.kind === 'unknown'),
   transport: withInferredConnections(transport),
-} satisfies Record<string, (reviewed: Reviewed) => readonly Evidence[]>;
-
-export type CheckName = keyof typeof checks;
+} satisfies Record<CheckName, (reviewed: Reviewed) => readonly Evidence[]>;

@@ -1,7 +1,7 @@
 /** An inferred edge fails no item, but a request that no dependency accounts for must not let one pass. */
 import type { DependencyModel } from '../../src/system/index.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { unknown } from './evidence.ts';
 
 type Check = (reviewed: Reviewed) => readonly Evidence[];

@@ -1,8 +1,8 @@
 /** Consumers with their queues, and writes that go with a message. */
 import { duration } from '../../rules/define-rule.ts';
 import type { ConsumerModel, ServiceModel } from '../../src/system/index.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
 
 /** A message that keeps failing is set aside, and none is lost or handled twice at once. */

@@ -2,10 +2,10 @@
 import { duration } from '../../rules/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import type { ConsumerModel, DependencyModel, ServiceModel } from '../../src/system/index.ts';
-import { placeOf, siteKey } from '../place.ts';
-import { retriesFor } from '../retries-of-dependency.ts';
-import type { Evidence, Retry } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import { retriesFor } from '../dependencies/retries-of-dependency.ts';
+import { placeOf, siteKey } from '../model/place.ts';
+import type { Evidence, Retry } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
 import { describeRedelivery, unprovenWrites } from './messaging.ts';
 import { budgetAt } from './safeguards.ts';

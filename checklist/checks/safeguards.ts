@@ -1,8 +1,8 @@
 /** Credits designs that no rule demands. */
 import type { Safeguard } from '../../src/link/program-facts.ts';
-import { comparePlaces, placeOf } from '../place.ts';
-import type { Evidence, Place } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import { comparePlaces, placeOf } from '../model/place.ts';
+import type { Evidence, Place } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { holds, unknown } from './evidence.ts';
 
 function safeguardsOf(sites: Reviewed['sites'], kind: Safeguard['kind']): readonly Safeguard[] {

@@ -1,8 +1,8 @@
 /** The shutdown code of a service, against the time that its platform allows. */
 import { duration } from '../../rules/define-rule.ts';
 import { shellOf, stopSignalOf, type ServiceModel, type Workload } from '../../src/system/index.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, homeOf, longRunning, unknown } from './evidence.ts';
 
 /** Work in progress finishes, within the grace period. */

@@ -1,9 +1,9 @@
 /** The worst case of each entry point, against the limits of whoever waits for it. */
 import { duration } from '../../rules/define-rule.ts';
 import type { EntryModel, ServiceModel, TimeLimit } from '../../src/system/index.ts';
-import { placeOf, siteKey } from '../place.ts';
-import type { Evidence } from '../review.ts';
-import type { Reviewed } from '../reviewed.ts';
+import { placeOf, siteKey } from '../model/place.ts';
+import type { Evidence } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, count, holds, homeOf, judgedServices, unknown } from './evidence.ts';
 
 /** Every handler finishes before its gateway, mesh, Lambda limit or calling service gives up. */

@@ -1,4 +1,4 @@
-import type { Guideline } from '../item.ts';
+import type { Guideline } from './item.ts';
 
 export const communicationFails: Guideline = {
   number: 1,

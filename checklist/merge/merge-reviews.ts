@@ -1,8 +1,8 @@
 /** Joins stored reviews. It judges nothing again, except whether an acceptance has expired or an action is overdue. */
-import { countEvidence } from '../evidence-counts.ts';
-import { placeOf } from '../place.ts';
-import type { GuidelineReview } from '../review.ts';
-import { rankedRisks } from '../risk-order.ts';
+import { placeOf } from '../model/place.ts';
+import type { GuidelineReview } from '../model/review.ts';
+import { rankedRisks } from '../risks/risk-order.ts';
+import { countEvidence } from '../verdicts/evidence-counts.ts';
 import type {
   Acceptance,
   Attributed,

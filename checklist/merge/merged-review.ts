@@ -9,7 +9,7 @@ import type {
   ReviewerRisk,
   ServiceDependency,
   SystemRisk,
-} from '../review.ts';
+} from '../model/review.ts';
 
 /** A review and the name of the file that held it. */
 export interface StoredReport {

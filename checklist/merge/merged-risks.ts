@@ -1,10 +1,10 @@
 /** Ranks the risks of several reports together, those of reviewers included. */
 import { compareHarm, type Priority } from '../../rules/ranking.ts';
-import { harmOf } from '../rank-risks.ts';
-import { priorityOf } from '../risk-score.ts';
-import { severities } from '../severity.ts';
-import { storedReviewerRisks } from '../stored-reviewer-risks.ts';
-import { tierOf } from '../system-risks.ts';
+import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
+import { severities } from '../model/severity.ts';
+import { harmOf } from '../risks/rank-risks.ts';
+import { priorityOf } from '../risks/risk-score.ts';
+import { tierOf } from '../risks/system-risks.ts';
 import type { MergedReport, MergedRisk } from './merged-review.ts';
 
 /** Drafts come last. Among equally bad risks, every report's first comes before any report's second. */

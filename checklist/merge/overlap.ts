@@ -1,5 +1,5 @@
 import { InputError } from '../../src/base/input-error.ts';
-import type { Review } from '../review.ts';
+import type { Review } from '../model/review.ts';
 import type { StoredReport } from './merged-review.ts';
 
 const HOW_TO_DISTINGUISH =

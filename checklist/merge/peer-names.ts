@@ -1,5 +1,5 @@
 /** Gives a peer one name across reports. */
-import type { ServiceDependency } from '../review.ts';
+import type { ServiceDependency } from '../model/review.ts';
 
 /** `slack.com` becomes `Slack` if another row has that name. An older report's `nodemailer` takes the name that lists it as an alias. */
 export function commonPeerName(row: ServiceDependency, all: readonly ServiceDependency[]): string {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { guidelines } from '../../checklist/guidelines.ts';
+import { guidelines } from '../../checklist/guidelines/index.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const section =

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { riskOfRule } from '../../checklist/risk-kinds.ts';
+import { riskOfRule } from '../../checklist/guidelines/risk-kinds.ts';
 import { rules } from '../../rules/registry.ts';
 import { analyse, buildReview, type Review } from '../../src/index.ts';
 import { runCli } from '../support/run-cli.ts';

@@ -1,0 +1,23 @@
+/** What the state of its cited code means for an entry of `design-review.yml`. */
+import type { FileEntry, ResolvedCitation } from '../model/review.ts';
+
+/** Where the cited code is today. Places that were not resolved are taken as typed. */
+export function citationsOf({ citations, places = [] }: FileEntry): readonly ResolvedCitation[] {
+  return citations ?? places.map(({ path, line, endLine }) => ({ path, line, ...(endLine && { endLine }), status: 'untracked' }));
+}
+
+/** A clause, or undefined for a current entry. One changed place is enough, since the reason may rest on any of them. */
+export function whyStale(entry: FileEntry): string | undefined {
+  const changed = citationsOf(entry).find(({ status }) => status === 'stale' || status === 'unverifiable');
+  return changed && (changed.problem ?? `the code at ${changed.path}:${changed.line} has changed`);
+}
+
+export function isStale(entry: FileEntry): boolean {
+  return whyStale(entry) !== undefined;
+}
+
+/** The warning for a place without a digest that does not exist. `subject` starts the sentence. */
+export function missingPlace(entry: FileEntry, subject: string): { readonly problem: string } | undefined {
+  const missing = citationsOf(entry).find(({ status }) => status === 'missing');
+  return missing && { problem: `${subject} cites ${missing.path}:${missing.line}, which does not exist.` };
+}

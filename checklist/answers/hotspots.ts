@@ -1,0 +1,86 @@
+/** Which hotspots are settled, and what that adds to the evidence. */
+import type { Hotspot } from '../../rules/finding.ts';
+import { rankOf } from '../../rules/hotspot-sources.ts';
+import { placeOf } from '../model/place.ts';
+import type { Evidence, HotspotAnswer, ReviewedHotspot, ReviewedHotspotAnswer } from '../model/review.ts';
+import { shortId } from '../model/short-id.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+import { attribution, whyInvalid, withExpiry } from './answer-validity.ts';
+import { isStale, missingPlace } from './cited-code.ts';
+
+const STATUS_BY_ANSWER = { yes: 'settled', 'n/a': 'settled', accepted: 'accepted', no: 'confirmed' } as const;
+
+/** The hotspots with their status on `date`, ranked. An answer takes precedence over a suppression. */
+export function settleHotspots(hotspots: readonly Hotspot[], answers: readonly HotspotAnswer[], date: string): readonly ReviewedHotspot[] {
+  const answerTo = new Map(
+    answers.map(withExpiry).flatMap((given) => fingerprintsOf(given).map((id) => [id, forMember(given, id)] as const)),
+  );
+  return hotspots
+    .toSorted((a, b) => rankOf(a.source) - rankOf(b.source))
+    .map((hotspot): ReviewedHotspot => {
+      const given = answerTo.get(hotspot.fingerprint);
+      if (given && whyInvalid(given, date) === undefined)
+        return { ...hotspot, status: STATUS_BY_ANSWER[given.answer], note: attribution(given) };
+      if (hotspot.suppression === undefined) return { ...hotspot, status: 'open', ...(given && pendingNote(given)) };
+      const { reason, until = date } = hotspot.suppression;
+      if (reason === undefined) return { ...hotspot, status: 'open', note: 'Its suppression gives no reason.' };
+      if (until < date) return { ...hotspot, status: 'open', note: `Its suppression expired on ${until}.` };
+      return { ...hotspot, status: 'settled', note: `Suppressed: ${reason}` };
+    });
+}
+
+/** The answer without the code of the group's other members. A member whose own code is not cited depends on every place. */
+function forMember(given: HotspotAnswer, member: string): HotspotAnswer {
+  const { citations = [] } = given;
+  if (!citations.some(({ hotspot }) => hotspot === member)) return given;
+  return { ...given, citations: citations.filter(({ hotspot }) => hotspot === undefined || hotspot === member) };
+}
+
+function pendingNote(given: HotspotAnswer): Pick<ReviewedHotspot, 'note'> | undefined {
+  if (given.proposed) return { note: `The answer '${given.answer}' is proposed.` };
+  return isStale(given) ? { note: `The answer '${given.answer}' is stale.` } : undefined;
+}
+
+/** The hotspots that an answer lists. */
+export function fingerprintsOf({ fingerprint, also = [] }: HotspotAnswer): readonly string[] {
+  return [fingerprint, ...also];
+}
+
+const VERDICT_BY_STATUS = { settled: 'holds', accepted: 'accepted', confirmed: 'breaks' } as const;
+
+/** What people decided about hotspots, as evidence. */
+export function hotspotEvidence(hotspots: readonly ReviewedHotspot[]): readonly Evidence[] {
+  return hotspots.flatMap(({ status, rule, location, question, note = '', services }) => {
+    if (status === 'open') return [];
+    return [{ ...placeOf(location), verdict: VERDICT_BY_STATUS[status], rule, note: `${question} ${note}`, ...(services && { services }) }];
+  });
+}
+
+/** Every answer to a hotspot with its status. */
+export function reviewHotspotAnswers(answers: readonly HotspotAnswer[], reviewed: Reviewed): readonly ReviewedHotspotAnswer[] {
+  return answers.map(withExpiry).map((given) => ({ ...given, ...statusOf(given, reviewed), ...(isStale(given) && { stale: true }) }));
+}
+
+function statusOf(
+  given: HotspotAnswer,
+  { hotspots, date, system, allServices }: Reviewed,
+): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
+  const subject = `The answer '${given.answer}' to hotspot ${shortId(given.fingerprint)}`;
+  const listed = fingerprintsOf(given);
+  const unmatched = listed.filter((id) => !hotspots.some(({ fingerprint }) => fingerprint === id));
+  // A review of one part does not see the hotspots of the others.
+  const seesAll = system.services === allServices;
+  if (unmatched.length === listed.length) {
+    return seesAll ? { status: 'orphaned', problem: `${subject} matches no hotspot; the code may have changed.` } : { status: 'unneeded' };
+  }
+  const invalid = whyInvalid(given, date);
+  if (invalid) {
+    const problem = `${subject} ${invalid.reason}.`;
+    const current = listed.filter((id) => !unmatched.includes(id) && whyInvalid(forMember(given, id), date) === undefined);
+    if (current.length === 0) return { status: invalid.status, problem };
+    return { status: 'applied', problem: `${problem} It still counts for ${current.length} of its ${listed.length} hotspots.` };
+  }
+  if (seesAll && unmatched.length > 0)
+    return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.map(shortId).join(', ')}.` };
+  return { status: 'applied', ...missingPlace(given, subject) };
+}

@@ -1,0 +1,104 @@
+import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
+import type { DependencyModel, SystemModel } from '../../src/system/index.ts';
+import { placeOf, siteKey } from '../model/place.ts';
+import type { AffectedEntryPoints, ServiceDependency } from '../model/review.ts';
+import { idempotencyOf } from './dependency-table.ts';
+import { latencyOf } from './latency.ts';
+import { retriesFor } from './retries-of-dependency.ts';
+import { timeoutsOf } from './timeouts-of-dependency.ts';
+
+const MAX_PLACES = 20;
+
+/** One row for each service and peer, with the timeouts and retries of its calls. */
+export function dependencyRows(
+  system: SystemModel,
+  sites: readonly FileSites[],
+  deadlineAt: ReadonlyMap<string, DeadlineSite>,
+): ReadonlyMap<DependencyModel, ServiceDependency> {
+  const latenciesAt = indexBy(
+    sites.flatMap(({ latencies }) => latencies),
+    ({ location, leadsTo }) => leadsTo ?? location,
+  );
+  const constructs = sites.flatMap(({ retries }) => retries);
+  const runsAt = indexBy(
+    constructs.flatMap((construct) => construct.runs.map((effect) => ({ construct, effect }))),
+    ({ effect }) => effect.location,
+  );
+
+  return new Map(
+    system.dependencies.map((dependency) => {
+      const { service, peer, kind, calls: all, publishes, consumers, meshRoute } = dependency;
+      const calls = all.filter(({ role }) => role === 'call');
+      const latencies = calls.flatMap(({ location, origin }) => {
+        // Where a wrapper leaves the timeout to its callers, theirs count.
+        const found = latenciesAt(location).filter((one) => service.files.has(one.location.path));
+        const byCallers = found.filter(
+          (one) => one.leadsTo && (siteKey(origin) === siteKey(location) || siteKey(one.location) === siteKey(origin)),
+        );
+        return byCallers.length > 0 ? byCallers : found.filter(({ leadsTo }) => leadsTo === undefined);
+      });
+      const places = [...all.map(({ location }) => location), ...latencies.flatMap(({ location, clients = [] }) => [location, ...clients])];
+      const deadlines = unique(places.flatMap((at) => deadlineAt.get(siteKey(at)) ?? []));
+      const decided = deadlines.filter(({ deadline }) => deadline.kind !== 'unknown' || deadline.elsewhere !== true);
+      const runs = all.flatMap(({ location }) => runsAt(location)).filter(({ construct }) => service.files.has(construct.location.path));
+      const payments = calls.flatMap(({ payment, ...call }) => (payment ? [{ ...call, key: payment.key }] : []));
+      const latency = latencyOf(latencies);
+      const row: ServiceDependency = {
+        service: service.name,
+        peer: peer.name,
+        peerKind: peer.kind,
+        ...(peer.type && { peerType: peer.type }),
+        ...(peer.role && { peerRole: peer.role }),
+        ...(peer.product !== undefined && { peerProduct: peer.product }),
+        peerAliases: dependency.aliases ?? [],
+        kind,
+        libraries: unique(
+          [...all, ...consumers]
+            .flatMap(({ library }) => library ?? [])
+            // Only Node implements the global fetch with undici.
+            .map(({ id, title }) => (id === 'undici' && service.platform === 'workers' ? 'fetch' : title)),
+        ),
+        at: (all.length > 0 ? all.map(({ origin }) => placeOf(origin)) : [placeOf(dependency.at)]).slice(0, MAX_PLACES),
+        calls: Math.max(calls.length, publishes.length),
+        timeouts:
+          deadlines.length === 0 && calls.length > 0
+            ? [{ state: 'unknown', text: `unknown: ${calls[0]?.binding ? 'a binding' : 'its client was not found'}`, sites: calls.length }]
+            : timeoutsOf(decided.length > 0 ? decided : deadlines),
+        retries: retriesFor(
+          deadlines,
+          runs.map(({ construct }) => construct),
+        ),
+        idempotency: idempotencyOf(calls, [...runs.map(({ effect }) => effect), ...payments]),
+        ...(latency && { latency }),
+        breaker: dependency.breaker.state,
+        transport: dependency.transport.state,
+        ...(meshRoute?.retries?.value !== undefined && { meshAttempts: meshRoute.retries.value + 1 }),
+        publishes: unique(publishes.flatMap(({ topics }) => topics)),
+        consumes: unique(consumers.flatMap(({ topics }) => topics)),
+        failsWith: affected(dependency, system),
+        ...(dependency.inferred && { inferred: true }),
+        ...(dependency.via !== undefined && { via: dependency.via }),
+      };
+      return [dependency, row];
+    }),
+  );
+}
+
+function affected({ failsWith }: DependencyModel, { services }: SystemModel): readonly AffectedEntryPoints[] {
+  return services
+    .map(({ name, entries }) => ({ service: name, entryPoints: entries.flatMap((entry, index) => (failsWith.has(entry) ? [index] : [])) }))
+    .filter(({ entryPoints }) => entryPoints.length > 0);
+}
+
+function indexBy<T>(items: readonly T[], locate: (item: T) => Location): (at: Location) => readonly T[] {
+  const index = new Map<string, readonly T[]>();
+  for (const item of items) {
+    const key = siteKey(locate(item));
+    index.set(key, [...(index.get(key) ?? []), item]);
+  }
+  return (at) => index.get(siteKey(at)) ?? [];
+}
+
+function unique<T>(items: readonly T[]): readonly T[] {
+  return [...new Set(items)];
+}

@@ -1,0 +1,106 @@
+/** The parts of a review that come from `design-review.yml`. */
+import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Place } from './place.ts';
+import type { ResolvedCitation } from './review-citations.ts';
+import type { ItemVerdict } from './review-items.ts';
+
+/** Code that an entry cites, as the file has it: `src/db.ts:40` or `src/db.ts:40-52`. */
+export interface Citation {
+  /** From the root of the repository, with forward slashes. */
+  readonly path: string;
+  readonly line: number;
+  readonly endLine?: number;
+  /** Of the code when it was cited. Without one, the citation never goes stale. */
+  readonly digest?: string;
+}
+
+/** What every entry of the file can have. Dates are YYYY-MM-DD; `by` and `on` include the file's defaults. */
+export interface FileEntry {
+  readonly by?: string;
+  readonly on?: string;
+  readonly places?: readonly Citation[];
+  /** One for each of `places`, filled in by `src/citations` before the checklist reads the entry. */
+  readonly citations?: readonly ResolvedCitation[];
+  /** The fingerprints that the file has, by today's, where a hotspot or finding was followed through a rename or reformatting. */
+  readonly recordedIds?: Readonly<Record<string, string>>;
+  /** A draft, which counts only once it is confirmed. */
+  readonly proposed?: boolean;
+  /** Where the entry is in the file. */
+  readonly at: Place;
+}
+
+/** Who acts on an entry, and by which day. */
+export interface Assignment {
+  readonly owner?: string;
+  readonly due?: string;
+}
+
+/** What a person wrote, whatever it answers. */
+export interface Answer extends FileEntry, Assignment {
+  readonly answer: 'yes' | 'no' | 'n/a' | 'accepted';
+  readonly why?: string;
+  /** The last day on which it counts. A review fills in the default. */
+  readonly expires?: string;
+  /** Links or paths, as typed. */
+  readonly evidence: readonly string[];
+}
+
+/** An answer to a checklist item. */
+export interface ItemAnswer extends Answer {
+  readonly item: string;
+}
+
+/** An answer to the question of a hotspot. */
+export interface HotspotAnswer extends Answer {
+  readonly fingerprint: string;
+  /** Further hotspots that this answer settles. No fingerprint has two answers. */
+  readonly also?: readonly string[];
+}
+
+/** A risk that a reviewer found. */
+export interface RiskEntry extends FileEntry, Assignment {
+  /** As typed, or a slug of the title. Unique in the file. */
+  readonly id: string;
+  readonly title: string;
+  readonly item: string;
+  readonly severity: Severity;
+  readonly stakes?: Stakes;
+  readonly reason?: string;
+  readonly fix?: string;
+}
+
+/** A decision on a risk or finding of the analysis, by the id that the report prints. */
+export interface TriageEntry extends FileEntry, Assignment {
+  readonly id: string;
+  /** The reason for dismissing it. */
+  readonly dismissed?: string;
+}
+
+/** The content of `design-review.yml`, without its blank entries. */
+export interface AnswersFile {
+  /** The defaults at the top of the file, which the entries already include. */
+  readonly by?: string;
+  readonly on?: string;
+  readonly items: readonly ItemAnswer[];
+  readonly hotspots?: readonly HotspotAnswer[];
+  readonly risks?: readonly RiskEntry[];
+  readonly triage?: readonly TriageEntry[];
+}
+
+/** Only an 'applied' answer decides a verdict. 'unneeded': the evidence settles the item. 'orphaned': no such item. */
+export type AnswerStatus = 'applied' | 'expired' | 'incomplete' | 'contradicted' | 'unneeded' | 'orphaned';
+
+/** An answer and what the review did with it. */
+export interface ReviewedAnswer extends ItemAnswer {
+  /** A draft is 'incomplete', and a stale answer 'expired'. A stale no remains a risk, which fails its item. */
+  readonly status: AnswerStatus;
+  /** The code that it cites has changed. */
+  readonly stale?: boolean;
+  /** One sentence for an answer that needs attention. */
+  readonly problem?: string;
+  /** The item's verdict from the evidence alone. */
+  readonly verdictWithout?: ItemVerdict;
+}
+
+/** An answer to a hotspot and what the review did with it. */
+export interface ReviewedHotspotAnswer extends HotspotAnswer, Pick<ReviewedAnswer, 'status' | 'stale' | 'problem'> {}

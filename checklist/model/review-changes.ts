@@ -1,0 +1,79 @@
+/** The parts of a review that compare it with an earlier one. */
+import type { Severity } from '../../rules/finding.ts';
+import type { Place } from './place.ts';
+import type { EvidenceCounts, ItemVerdict } from './review-items.ts';
+
+/** What a later comparison needs to know besides `Review.service` and `Review.looked`. */
+export interface ReviewScope {
+  /** The paths that were asked for; empty for the whole repository. */
+  readonly paths: readonly string[];
+  /** Ids of the kinds of system risk that were looked for. */
+  readonly risks: readonly string[];
+}
+
+/** The difference from an earlier review. */
+export interface ReviewChanges {
+  readonly since: { readonly date: string; readonly commit?: string };
+  /** The worst first. */
+  readonly new: readonly Change[];
+  /** The worst first. Their places are those of the earlier review. */
+  readonly fixed: readonly Change[];
+  readonly unchanged: number;
+  /** Failures in only one of the reviews that the other could not have reported. */
+  readonly notCompared: readonly NotCompared[];
+  readonly verdicts: readonly { readonly item: string; readonly from: ItemVerdict; readonly to: ItemVerdict }[];
+  /** The counts of each guideline in both reviews. `notes` says when their method or scope differs. */
+  readonly evidence?: readonly { readonly guideline: number; readonly from: EvidenceCounts; readonly to: EvidenceCounts }[];
+  /** What reviewers recorded, which `new`, `fixed` and `unchanged` leave out. Absent if there is nothing to compare. */
+  readonly reviewers?: ReviewerChanges;
+  /** Sentences that qualify the comparison. */
+  readonly notes: readonly string[];
+}
+
+/** A finding (with `rule` and `fingerprint`), or failing evidence from the system model (with `risk`). */
+export interface Change {
+  readonly item: string;
+  readonly severity: Severity;
+  readonly message: string;
+  readonly at: Place;
+  readonly rule?: string;
+  readonly fingerprint?: string;
+  readonly risk?: string;
+  readonly service?: string;
+}
+
+/** The difference in reviewers' risks, answers and dismissals. */
+export interface ReviewerChanges {
+  /** Risks that were recorded or confirmed, by rank. */
+  readonly new: readonly EntryChange[];
+  /** Risks that are gone, whether fixed or not. Their places are those of the earlier review. */
+  readonly closed: readonly EntryChange[];
+  /** Every risk, answer and dismissal whose code has changed since it was recorded. */
+  readonly recheck: readonly EntryChange[];
+  /** New dismissals. What they dismiss is not fixed. */
+  readonly dismissed: readonly EntryChange[];
+  /** Risks that both reviews have, and that are in none of the lists. */
+  readonly unchanged: number;
+}
+
+/** An entry of `design-review.yml` in a comparison. Its texts are untrusted. */
+export interface EntryChange {
+  /** What `fallacies answer` takes. */
+  readonly id: string;
+  readonly what: string;
+  readonly at: Place;
+  readonly severity?: Severity;
+  readonly by?: string;
+  readonly proposed?: boolean;
+  /** Why it is listed. */
+  readonly note?: string;
+}
+
+/** Failures that are neither new nor fixed, for one reason. */
+export interface NotCompared {
+  /** The review that has them. */
+  readonly in: 'earlier' | 'current';
+  /** One sentence. */
+  readonly reason: string;
+  readonly count: number;
+}

@@ -1,0 +1,84 @@
+/** What reviewers add to a review: their risks, their decisions on the risks of the analysis, and the actions. */
+import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Place } from './place.ts';
+import type { Assignment, TriageEntry } from './review-answers.ts';
+import type { ResolvedCitation } from './review-citations.ts';
+import type { SystemRisk } from './review-system.ts';
+
+/** A risk from `design-review.yml`. Its texts are untrusted. Fields that a `SystemRisk` also has mean the same. */
+export interface ReviewerRisk extends Assignment {
+  /** What `fallacies answer` takes: the id of the entry, of the item or of the hotspot. */
+  readonly id: string;
+  /** An entry of `risks`, or the answer no to an item or to a hotspot. */
+  readonly origin: 'risk' | 'item' | 'hotspot';
+  /** The title, or the `why` of an answer. */
+  readonly what: string;
+  /** The reviewer's reason. For an answer, the question that was answered no. */
+  readonly reason?: string;
+  readonly fix?: string;
+  readonly severity: Severity;
+  readonly stakes: Stakes;
+  /** Empty if its item is unknown, or its hotspot is gone. */
+  readonly items: readonly string[];
+  /** Its first place in the code, or else its entry. */
+  readonly at: Place;
+  readonly also: readonly Place[];
+  /** Number of places, `at` included. */
+  readonly count: number;
+  readonly citations: readonly ResolvedCitation[];
+  readonly services: readonly string[];
+  /** Where it is in `design-review.yml`. */
+  readonly entry: Place;
+  readonly by?: string;
+  readonly on?: string;
+  /** A draft: it changes no verdict, and ranks after the confirmed risks of the opening page. */
+  readonly proposed?: boolean;
+  /** Its code has changed. It still counts, and reports mark it "recheck". */
+  readonly stale?: boolean;
+  /** One sentence for an entry that needs attention. */
+  readonly problem?: string;
+  /** Its position among `systemRisks` and `reviewerRisks` together, from 1. */
+  readonly rank: number;
+  readonly firstPage: boolean;
+}
+
+/** A risk of either list. Only a reviewer's has `origin`. */
+export type RankedRisk = SystemRisk | ReviewerRisk;
+
+/** The risk or finding of the analysis that an id names. */
+export interface TriageTarget {
+  readonly kind: 'risk' | 'finding';
+  readonly what: string;
+  readonly severity: Severity;
+  readonly at: Place;
+  /** Number of places that the entry covers, `at` included. */
+  readonly count: number;
+  /** Of a finding. */
+  readonly fingerprint?: string;
+}
+
+/** An entry of `triage`, and what the review did with it. */
+export interface ReviewedTriage extends TriageEntry {
+  /** Only an 'applied' entry dismisses. 'out-of-scope': a review of one part does not see what it names. */
+  readonly status: 'applied' | 'proposed' | 'stale' | 'orphaned' | 'out-of-scope';
+  /** Absent if it is orphaned or out of scope. */
+  readonly target?: TriageTarget;
+  /** One sentence for an entry that needs attention. */
+  readonly problem?: string;
+}
+
+/** Work that the review calls for: a reviewer's confirmed risk, or anything open that has an owner or a due date. */
+export interface Action extends Assignment {
+  /** What `fallacies answer` takes. */
+  readonly id: string;
+  readonly kind: 'reviewer-risk' | 'risk' | 'finding' | 'answer';
+  readonly what: string;
+  readonly fix?: string;
+  /** Absent for an answer that is no risk. */
+  readonly severity?: Severity;
+  readonly at: Place;
+  /** `due` is before the date of the review. */
+  readonly overdue: boolean;
+  /** Its code has changed, so the work may be done. */
+  readonly stale?: boolean;
+}

@@ -1,0 +1,95 @@
+/** The parts of a review that give the verdicts of the checklist, with their evidence. */
+import type { Hotspot, Severity } from '../../rules/finding.ts';
+import type { Place } from './place.ts';
+
+/**
+ * fail: a site breaks and is not accepted · partial: none breaks, some are unknown or could not be looked at ·
+ * review: only a person can answer · accepted: what breaks is suppressed with who, why and until when ·
+ * pass: every site holds, and there are some · n/a: nothing of that kind. From worst to best in this order.
+ * A person's answer can also give the verdict: see `Review.answers`.
+ */
+export type ItemVerdict = 'fail' | 'partial' | 'review' | 'accepted' | 'pass' | 'n/a';
+
+export interface GuidelineReview {
+  /** 1 to 10. */
+  readonly number: number;
+  readonly title: string;
+  /** The worst of its items. */
+  readonly verdict: ItemVerdict;
+  /** Items by verdict. */
+  readonly counts: Readonly<Record<ItemVerdict, number>>;
+  /** Absent from stored reports of earlier releases. */
+  readonly evidence?: EvidenceCounts;
+  readonly items: readonly ItemReview[];
+}
+
+export interface ItemReview {
+  /** `1.1`. */
+  readonly id: string;
+  readonly title: string;
+  readonly question: string;
+  readonly verdict: ItemVerdict;
+  /** One sentence: what the verdict rests on. */
+  readonly because: string;
+  readonly sites: SiteCount;
+  /** Breaking sites first, then accepted, unknown and holding ones. */
+  readonly evidence: readonly Evidence[];
+  /** What a person has to answer. */
+  readonly open?: OpenQuestion;
+  /** What facts and artefacts suggest; never a verdict. */
+  readonly lean?: Lean;
+  /** Why the verdict is 'review': the repository could tell but this tool does not check it, or only a person knows. */
+  readonly undecided?: 'not-checked' | 'needs-person';
+  /** Ranked by source; absent if there are none. An open one prevents pass and n/a. */
+  readonly hotspots?: readonly ReviewedHotspot[];
+}
+
+export interface ReviewedHotspot extends Hotspot {
+  /** 'confirmed': a person answered no, which fails the item. */
+  readonly status: 'open' | 'settled' | 'accepted' | 'confirmed';
+  /** The answer or suppression, or why the suppression does not count. */
+  readonly note?: string;
+  readonly services?: readonly string[];
+}
+
+export interface SiteCount {
+  readonly total: number;
+  readonly breaks: number;
+  readonly accepted: number;
+  readonly unknown: number;
+  readonly holds: number;
+}
+
+/** The sites of a guideline. A site is a line, and counts once, with its worst result. */
+export interface EvidenceCounts extends SiteCount {
+  /** Items left to a person, and open hotspots. They are not part of `total`. */
+  readonly questions: number;
+}
+
+export interface Evidence extends Place {
+  readonly verdict: 'breaks' | 'accepted' | 'unknown' | 'holds';
+  /** Absent for evidence that is no rule's. */
+  readonly rule?: string;
+  readonly severity?: Severity;
+  /** What is wrong there, why it is not known, or what decided. */
+  readonly note: string;
+  readonly fingerprint?: string;
+  /** The services that it concerns. */
+  readonly services?: readonly string[];
+  /** For what breaks: the id of its entry in `Review.systemRisks`. */
+  readonly risk?: string;
+  /** For a place of a reviewer's risk, other than a confirmed hotspot: the id of its entry in `Review.reviewerRisks`. */
+  readonly reviewerRisk?: string;
+  /** For what is accepted because it was dismissed: the id of its entry in `Review.triage`. */
+  readonly dismissedBy?: string;
+}
+
+export interface OpenQuestion {
+  readonly question: string;
+  readonly lookAt: string;
+}
+
+export interface Lean {
+  readonly towards: 'yes' | 'no' | 'neither';
+  readonly because: readonly string[];
+}

@@ -1,0 +1,188 @@
+/** The parts of a review that describe the system as a whole: services, peers, risks, blind spots and questions. */
+import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Place } from './place.ts';
+import type { Dependency, EntryPoint, Latency, Retry, Timeout } from './review-tables.ts';
+
+/** A deployable unit. */
+export interface Service {
+  /** Unique among services and peers. */
+  readonly name: string;
+  /** 'unassigned' is not deployable: it collects the server code with remote calls that no service reaches. */
+  readonly kind: 'server' | 'worker' | 'function' | 'job' | 'unknown' | 'unassigned';
+  readonly language: string;
+  /** False for services in other languages. No verdict covers them. */
+  readonly analysed: boolean;
+  /** Other names that `--service` and `--since` accept for it. */
+  readonly aliases?: readonly string[];
+  /** Its code is what its entry files import, or else its whole package with what that uses. */
+  readonly tracing?: 'entry' | 'package';
+  /** The platform that hosts it. Absent for containers, and when the repository does not say. */
+  readonly platform?: 'lambda' | 'workers' | 'vercel' | 'netlify' | 'supabase' | 'firebase' | 'convex' | 'amplify' | 'fly' | 'procfile';
+  /** Relative to the root, which is ''. Absent when its source is not in the repository. */
+  readonly directory?: string;
+  /** The Dockerfiles, manifests and scripts that declare it. */
+  readonly declaredAt: readonly Place[];
+  /** Number of source files that it reaches. */
+  readonly files: number;
+  /** The lowest count among its workloads. */
+  readonly replicas?: number;
+  /** Which description of its deployment was judged, such as `k8s/overlays/prod`, and which were not. */
+  readonly variant?: { readonly judged: string; readonly others: readonly string[] };
+  readonly entryPoints: readonly ServiceEntryPoint[];
+  /** Fingerprints of the findings in its code. */
+  readonly findings: readonly string[];
+}
+
+export interface ServiceEntryPoint {
+  readonly name: string;
+  readonly by: EntryPoint['by'];
+  readonly at: Place;
+  readonly delivery?: EntryPointDelivery;
+}
+
+/** How an entry point is run. A missing field is unknown. */
+export interface EntryPointDelivery {
+  /** The senders, brokers, schedulers and platforms that decide it. */
+  readonly sources: readonly string[];
+  readonly redelivery?: 'automatic' | 'manual' | 'never';
+  readonly acknowledgedBy?: 'response' | 'return' | 'call' | 'delivery';
+  readonly runsOnEveryReplica?: boolean;
+  readonly stopsOnReturn?: boolean;
+}
+
+/** What a service talks to. 'service' is one of `Review.services`; 'unknown' has an address that was not resolved. */
+export type PeerKind = 'service' | 'database' | 'cache' | 'broker' | 'external' | 'unknown';
+
+/** Everything that one service does with one peer: a row of the dependency table, and an edge of the map. */
+export interface ServiceDependency {
+  readonly service: string;
+  /** `Stripe`, `MongoDB (orders-db)`, or a service's name. Equal names are one node of the map. Holds no credentials. */
+  readonly peer: string;
+  readonly peerKind: PeerKind;
+  /** Refines `peerKind`: a queue of jobs, a search index, or a store of files. */
+  readonly peerType?: 'queue' | 'search' | 'storage';
+  /** Set for a coordination service or a service registry, which `peerKind` has no value for. */
+  readonly peerRole?: 'coordination' | 'registry';
+  /** The product alone, without its host: `PostgreSQL`, `BullMQ`, `Slack`. */
+  readonly peerProduct?: string;
+  /** Hosts and client packages by which other reports can name this peer. */
+  readonly peerAliases?: readonly string[];
+  readonly kind: Dependency['kind'];
+  /** Titles of the client libraries. */
+  readonly libraries: readonly string[];
+  /** Client constructions first, then calls; at most 20. */
+  readonly at: readonly Place[];
+  readonly calls: number;
+  readonly timeouts: readonly Timeout[];
+  readonly retries: readonly Retry[];
+  readonly idempotency: Dependency['idempotency'];
+  readonly latency?: Latency;
+  readonly breaker: 'code' | 'mesh' | 'none' | 'unknown';
+  readonly transport: 'encrypted' | 'plaintext' | 'unknown';
+  /** Attempts that the service mesh makes for each request of the code. */
+  readonly meshAttempts?: number;
+  /** Topics and queues. */
+  readonly publishes: readonly string[];
+  readonly consumes: readonly string[];
+  /** Entry points that wait for this peer or are fed by it, including those of services that call this one. */
+  readonly failsWith: readonly AffectedEntryPoints[];
+  /** The peer was identified by a name, so no verdict rests on which service it is. */
+  readonly inferred?: true;
+  /** What joins the two services: `topic order:created`, `AUTH_URL`. */
+  readonly via?: string;
+}
+
+export interface AffectedEntryPoints {
+  readonly service: string;
+  /** Indexes into that service's `entryPoints`. */
+  readonly entryPoints: readonly number[];
+}
+
+/** A topic or queue, with the names of the services at both ends. */
+export interface TopicFlow {
+  readonly name: string;
+  /** A peer's name. */
+  readonly broker: string;
+  readonly publishers: readonly string[];
+  readonly consumers: readonly string[];
+}
+
+/** Services that wait for each other, the caller first. The last name of a cycle repeats an earlier one. */
+export interface Chain {
+  readonly services: readonly string[];
+  readonly cycle: boolean;
+}
+
+/** One kind of failure, however many places show it. Its three texts together have about 40 words. */
+export interface SystemRisk {
+  /** Names the kind of failure; stable between reviews, and unique in one. */
+  readonly id: string;
+  readonly impact: 'money' | 'messages' | 'data' | 'outage' | 'security' | 'degradation';
+  readonly severity: Severity;
+  /** What fails at `at`. */
+  readonly what: string;
+  readonly consequence: string;
+  readonly fix: string;
+  readonly at: Place;
+  /** The other places; at most 20. */
+  readonly also: readonly Place[];
+  /** Number of places, `at` included. */
+  readonly count: number;
+  readonly services: readonly string[];
+  /** Checklist items whose evidence shows it. */
+  readonly items: readonly string[];
+  /** The rule that reports `at`, if one does. */
+  readonly rule?: string;
+  /** Whether the opening page shows it. True for at most five, which come first. */
+  readonly firstPage?: boolean;
+  /** The one of `services` that `what` is about. */
+  readonly service?: string;
+  /** The peer concerned at `at`, if exactly one was identified. */
+  readonly peer?: string;
+  /** The entry points that were seen to reach `at`; at most 20 of `entryPointCount`. */
+  readonly entryPoints?: readonly { readonly service: string; readonly name: string; readonly at: Place }[];
+  readonly entryPointCount?: number;
+  readonly stakes?: Stakes;
+  readonly score?: RiskScore;
+  /** Its position among `systemRisks` and `reviewerRisks` together, from 1. */
+  readonly rank?: number;
+  /** Of the finding at `at`, if there is one. */
+  readonly fingerprint?: string;
+  readonly owner?: string;
+  /** YYYY-MM-DD. */
+  readonly due?: string;
+}
+
+/** What a risk is ranked by, after its stakes. The weights may change between releases. */
+export interface RiskScore {
+  /** The product of the next three. */
+  readonly total: number;
+  readonly consequence: number;
+  readonly certainty: number;
+  readonly reach: number;
+  /** Orders risks with the same stakes. */
+  readonly weight?: number;
+  /** What raised or lowered the consequence or the certainty. */
+  readonly reasons: readonly string[];
+}
+
+/** Something that could not be read. */
+export interface BlindSpot {
+  readonly path: string;
+  readonly line?: number;
+  /** A short label to group by: `Pulumi`, `source file`. */
+  readonly kind: string;
+  readonly reason: string;
+  /** Items that would have been pass or n/a without it. */
+  readonly blocks: readonly string[];
+}
+
+/** A question for the meeting about one place in this repository. */
+export interface Question {
+  readonly item: string;
+  readonly question: string;
+  readonly at: Place;
+  readonly service?: string;
+  /** Fingerprints of the open hotspots that ask it, that of `at` first. */
+  readonly hotspots?: readonly string[];
+}

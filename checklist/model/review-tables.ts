@@ -1,0 +1,183 @@
+/** The tables of a review: findings by cause, dependencies, entry points, locks and what was analysed. */
+import type { Fallacy, FileContext, Severity } from '../../rules/finding.ts';
+import type { Coverage, RetryConstruct } from '../../src/link/program-facts.ts';
+import type { Place } from './place.ts';
+
+export interface Risk {
+  readonly severity: Severity;
+  readonly rule: string;
+  readonly item: string;
+  readonly fallacy: Fallacy;
+  readonly message: string;
+  readonly at: Place;
+  /** The other findings of the same cause, or of the same words in its file. */
+  readonly also: readonly Place[];
+  readonly fingerprint: string;
+  readonly url: string;
+}
+
+export interface FallacyCount {
+  readonly fallacy: Fallacy;
+  readonly critical: number;
+  readonly high: number;
+  readonly medium: number;
+  readonly low: number;
+  readonly accepted: number;
+}
+
+/** A client, or the ad-hoc calls of one function. */
+export interface Dependency {
+  /** As written: `axios.create`, `fetch`. */
+  readonly name: string;
+  readonly library: { readonly id: string; readonly title: string; readonly version?: string };
+  readonly subject: 'client' | 'call' | 'wrapper';
+  readonly kind: 'sync' | 'async' | 'stream';
+  /** Where it is made, or called. */
+  readonly at: readonly Place[];
+  /** Calls that are seen. */
+  readonly calls: number;
+  readonly timeouts: readonly Timeout[];
+  readonly retries: readonly Retry[];
+  /** 'writes': whether with a key was not looked at, or not seen. */
+  readonly idempotency: 'reads only' | 'idempotent' | 'writes' | 'writes with a key' | 'writes without a key' | 'unknown';
+  /** How long one call takes at most, attempts and delays included; absent: no call of it was seen. */
+  readonly latency?: Latency;
+}
+
+export interface Latency {
+  readonly state: 'known' | 'unknown' | 'unbounded';
+  /** The worst case, or as much of it as is known. */
+  readonly ms?: number;
+  /** `15.6 s = 3 × 5 s + 600 ms`; `unbounded: fetch has no deadline`. */
+  readonly text: string;
+  /** Requests that one call may become; absent: not known. */
+  readonly amplification?: number;
+}
+
+/** A function that is run from outside: for a request, a message, a job or a tick of a schedule. */
+export interface EntryPoint {
+  /** As written, with the path as far as it is known: `app.post /orders`. */
+  readonly name: string;
+  readonly by: 'request' | 'message' | 'job' | 'cron';
+  readonly at: Place;
+  /** How long one run waits at most: all that it waits for, as its parts are nested. */
+  readonly latency: Omit<Latency, 'amplification'>;
+  /** After that the server gives up on it, while the work goes on. */
+  readonly bound?: { readonly ms: number; readonly text: string; readonly by: string; readonly at: Place };
+  /** Requests to other systems that one run may become, as far as they are seen; `more`: there may be more. */
+  readonly requests: { readonly seen: number; readonly more: boolean };
+  /** Remote calls that it waits for, the nearest first; not all where there are many. */
+  readonly calls: readonly { readonly name: string; readonly library: string; readonly at: Place }[];
+}
+
+export interface Timeout {
+  readonly state: 'set' | 'default' | 'none' | 'unknown' | 'not-applicable';
+  readonly ms?: number;
+  readonly coverage?: Coverage;
+  /** `5 s (idle)`; why it is not known; what happens without one. */
+  readonly text: string;
+  /** Sites where it is so. */
+  readonly sites: number;
+}
+
+export interface Retry {
+  /** 'library' by itself, 'code' for what is written in the repository. */
+  readonly by: 'library' | 'code';
+  readonly what: string;
+  readonly attempts: number | 'endless' | 'unknown' | 'bounded by time' | 'bounded by a signal';
+  readonly backoff: 'none' | 'constant' | 'growing' | 'server-directed' | 'unknown';
+  readonly jitter: 'yes' | 'no' | 'unknown';
+  readonly form?: RetryConstruct['form'];
+  readonly at?: Place;
+}
+
+export interface Lock {
+  readonly what: string;
+  readonly library: string;
+  readonly at: Place;
+  readonly scope: 'lease' | 'session' | 'transaction' | 'row';
+  readonly purpose: 'mutual-exclusion' | 'cooldown' | 'leadership' | 'claim' | 'for-callers';
+  readonly ttl: { readonly state: 'finite' | 'none' | 'bound' | 'unknown'; readonly ms?: number; readonly text: string };
+  readonly release: 'finally' | 'callback' | 'using' | 'transaction' | 'every-path' | 'some-paths' | 'never' | 'unknown';
+  readonly extends: boolean;
+  readonly section: {
+    readonly seen: 'here' | 'elsewhere';
+    /** False when a call inside could not be followed. */
+    readonly complete: boolean;
+    readonly effects: readonly LockedEffect[];
+    /** Calls of other services that are waited for while it is held, the first behind each statement; absent: none was seen. */
+    readonly waits?: readonly { readonly callee: string; readonly at: Place }[];
+  };
+}
+
+export interface LockedEffect {
+  readonly callee: string;
+  readonly at: Place;
+  /** What rejects it when the lease has run out. */
+  readonly fence: 'none' | 'token' | 'version' | 'unique' | 'signal-checked' | 'same-transaction' | 'earlier-check' | 'unknown';
+}
+
+/** How much was looked at, and what was not. */
+export interface LookedAt {
+  readonly contexts: readonly FileContext[];
+  readonly files: readonly ContextCount[];
+  readonly remoteCalls: {
+    readonly clients: number;
+    readonly callsOnClients: number;
+    readonly calls: number;
+    readonly wrapperCalls: number;
+  };
+  readonly sites: readonly RuleCount[];
+  readonly unknown: { readonly total: number; readonly reasons: readonly UnknownReason[] };
+  /** Judged, and counted apart: browser code. */
+  readonly apart: readonly ContextFindings[];
+  readonly imports: {
+    readonly total: number;
+    readonly unresolvedInternal: number;
+    readonly examples: readonly { readonly path: string; readonly specifier: string }[];
+  };
+  readonly warnings: readonly {
+    readonly path: string;
+    readonly line?: number;
+    readonly column?: number;
+    readonly message: string;
+    readonly about?: 'suppression';
+    /** A fault in fallacies left part of the work undone; the file itself may be sound. */
+    readonly internal?: true;
+  }[];
+  readonly notes: readonly string[];
+}
+
+export interface ContextCount {
+  readonly context: FileContext;
+  readonly files: number;
+  readonly lines: number;
+  readonly judged: number;
+  /** Nothing told their context. */
+  readonly uncertain: number;
+}
+
+export interface RuleCount {
+  readonly rule: string;
+  readonly holds: number;
+  readonly breaks: number;
+  readonly unknown: number;
+  readonly notApplicable: number;
+}
+
+export interface UnknownReason {
+  readonly reason: string;
+  readonly rules: readonly string[];
+  readonly count: number;
+  /** The first three. */
+  readonly at: readonly Place[];
+}
+
+export interface ContextFindings {
+  readonly context: FileContext;
+  readonly critical: number;
+  readonly high: number;
+  readonly medium: number;
+  readonly low: number;
+  readonly unknown: number;
+}

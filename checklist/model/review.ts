@@ -1,0 +1,85 @@
+/**
+ * The design review of one repository, as plain data: the JSON that `fallacies review --format json` writes
+ * (schema/review.schema.json) and all that a report of it needs.
+ */
+import type { Finding } from '../../rules/finding.ts';
+import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts';
+import type { ReviewChanges, ReviewScope } from './review-changes.ts';
+import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
+import type { GuidelineReview } from './review-items.ts';
+import type { BlindSpot, Chain, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
+import type { Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
+
+export type { Place } from './place.ts';
+export type * from './review-answers.ts';
+export type * from './review-changes.ts';
+export type * from './review-citations.ts';
+export type * from './review-decisions.ts';
+export type * from './review-items.ts';
+export type * from './review-system.ts';
+export type * from './review-tables.ts';
+
+/** Unless noted, the optional lists are absent only from stored reports of earlier releases. */
+export interface Review {
+  readonly $schema: string;
+  readonly version: 1;
+  readonly tool: Tool;
+  readonly repository: Repository;
+  /** YYYY-MM-DD. */
+  readonly date: string;
+  /** What a review is, and is not. */
+  readonly statement: string;
+  readonly guidelines: readonly GuidelineReview[];
+  /** Worst first; findings of one cause are one risk. */
+  readonly risks: readonly Risk[];
+  readonly fallacies: readonly FallacyCount[];
+  readonly dependencies: readonly Dependency[];
+  /** Those that wait for a remote call, the worst first. */
+  readonly entries: readonly EntryPoint[];
+  readonly locks: readonly Lock[];
+  readonly looked: LookedAt;
+  /** Sorted by path, line, column, rule; suppressed ones too. */
+  readonly findings: readonly Finding[];
+  /** The one service that was reviewed; absent: all of them. */
+  readonly service?: string;
+  /** Analysed services first, then by name. */
+  readonly services?: readonly Service[];
+  /** One row for each service and peer. */
+  readonly serviceDependencies?: readonly ServiceDependency[];
+  readonly topics?: readonly TopicFlow[];
+  /** Cycles first, then the longest chains. */
+  readonly chains?: readonly Chain[];
+  /** Distinct kinds of failure, the worst first. The opening page shows those marked `firstPage`. */
+  readonly systemRisks?: readonly SystemRisk[];
+  readonly blindSpots?: readonly BlindSpot[];
+  /** At most ten. */
+  readonly questions?: readonly Question[];
+  readonly scope?: ReviewScope;
+  /** In the order of `design-review.yml`; absent without that file. */
+  readonly answers?: readonly ReviewedAnswer[];
+  /** Absent if `design-review.yml` answers no hotspot. */
+  readonly hotspotAnswers?: readonly ReviewedHotspotAnswer[];
+  /** By `rank`; absent if there are none. */
+  readonly reviewerRisks?: readonly ReviewerRisk[];
+  /** Dismissals, owners and due dates of the analysis's risks and findings, in the order of the file; absent if there are none. */
+  readonly triage?: readonly ReviewedTriage[];
+  /** The earliest due date first, then by rank; absent if there are none. */
+  readonly actions?: readonly Action[];
+  /** Present when an earlier review was given. */
+  readonly changes?: ReviewChanges;
+}
+
+export interface Tool {
+  readonly name: string;
+  readonly version: string;
+  readonly homepage: string;
+}
+
+export interface Repository {
+  readonly name: string;
+  /** The name in the root's package.json, if `name` is only that of a directory. It tells two such repositories apart. */
+  readonly package?: string;
+  readonly commit?: string;
+  /** Address of the files at that commit on the forge; a path follows. */
+  readonly files?: string;
+}

@@ -1,0 +1,47 @@
+/** Names entry points and peers in a sentence. */
+import type { EntryModel, Peer, ServiceModel } from '../../src/system/index.ts';
+import { count } from '../checks/evidence.ts';
+import { siteKey } from '../model/place.ts';
+
+export interface ServiceEntry {
+  readonly service: ServiceModel;
+  readonly entry: EntryModel;
+}
+
+const HTTP_METHOD = /^(?:get|post|put|patch|delete|head)$/i;
+const GENERIC_NAME = /^(?:index|main|default|run|handler|lambda|route|page|src|\[.*)$/;
+const TRIGGERS = { request: 'handler', message: 'consumer', job: 'job', cron: 'schedule' } as const;
+
+/** `POST /orders`, `the order:created consumer`, `the cleanup schedule`. */
+export function entryLabel({ service, entry: { name, by, location } }: ServiceEntry): string {
+  const consumer = service.consumers.find(({ entry }) => entry?.name === name && siteKey(entry.location) === siteKey(location));
+  const [callee = '', ...rest] = name.split(' ');
+  const given = rest.join(' ');
+  if (by === 'request' && given !== '') {
+    const verb = callee.slice(callee.lastIndexOf('.') + 1).replace(/^onRequest/, '');
+    // `/` and `/:id` of a mounted router say nothing without their module.
+    const router = /^\/(?::\w+)?$/.test(given) ? ` (${moduleName(location.path)})` : '';
+    if (HTTP_METHOD.test(verb)) return `${verb.toUpperCase()} ${given}${router}`;
+    return given.startsWith('/') ? given : `the ${given} handler`;
+  }
+  const isExported = service.functions.some(({ entry }) => entry?.exportName === name) && !GENERIC_NAME.test(name);
+  const fallback = isExported ? name : moduleName(location.path);
+  const own = given === '' || given.includes('*') ? fallback : given.replace(/^\//, '');
+  return `the ${consumer?.topics[0] ?? own} ${TRIGGERS[by]}`;
+}
+
+/** The last part of a path that says something: `orders` for `orders/src/index.ts`. */
+function moduleName(path: string): string {
+  const parts = path.replace(/\.\w+$/, '').split('/');
+  return parts.findLast((part) => !GENERIC_NAME.test(part)) ?? 'main';
+}
+
+/** `POST /orders and 2 other entry points`. */
+export function entriesLabel(first: ServiceEntry, total: number): string {
+  return total > 1 ? `${entryLabel(first)} and ${count(total - 1, 'other entry point')}` : entryLabel(first);
+}
+
+/** Undefined for a peer that was not identified. */
+export function peerLabel(peer: Peer | undefined): string | undefined {
+  return peer === undefined || peer.name.endsWith('(unresolved)') ? undefined : peer.name;
+}

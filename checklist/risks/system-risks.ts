@@ -1,0 +1,98 @@
+/** Groups the failing evidence of all items into distinct risks, and scores them. */
+import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';
+import { comparePlaces, placeOf } from '../model/place.ts';
+import type { ItemReview, SystemRisk } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+import { entryLabel, peerLabel } from './entry-label.ts';
+import { compareRisks, scoreOf, stakesAt } from './risk-score.ts';
+import { placeKey, riskSites, type RiskSite } from './risk-sites.ts';
+import { consequenceAt, headline } from './risk-wording.ts';
+
+const MAX_PLACES = 20;
+
+/** In the order of `riskKinds`. */
+export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed): readonly SystemRisk[] {
+  const failing = items
+    .filter(({ verdict }) => verdict === 'fail')
+    .flatMap(({ id, evidence }) => evidence.filter(({ verdict }) => verdict === 'breaks').map((one) => ({ ...one, item: id })));
+  const siteOf = riskSites(reviewed);
+  return Object.entries<RiskKind>(riskKinds).flatMap(([id, kind]) => {
+    const own = failing.filter(({ risk }) => risk === id);
+    return riskOf(id, kind, own.map(siteOf), [...new Set(own.map(({ item }) => item))]) ?? [];
+  });
+}
+
+/** The most harmful site represents the risk. */
+function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: readonly string[]): SystemRisk | undefined {
+  const scored = sites
+    .map((site) => {
+      const repeatsPayment = id === 'duplicate-write' && site.calls.some(({ payment }) => payment);
+      const stakes = stakesAt(site, repeatsPayment ? 'money' : kind.impact);
+      const impact = stakes === 'money' ? 'money' : kind.impact;
+      return { ...site, impact, stakes, severity: site.evidence.severity ?? 'low', score: scoreOf(site, impact, site.entries.length) };
+    })
+    .sort(
+      (a, b) =>
+        compareRisks(a, b) ||
+        b.entries.length - a.entries.length ||
+        Number(peerLabel(a.peer) === undefined) - Number(peerLabel(b.peer) === undefined) ||
+        sizeOf(b) - sizeOf(a) ||
+        comparePlaces(a.evidence, b.evidence),
+    );
+  const [lead] = scored;
+  if (lead === undefined) return undefined;
+  const {
+    evidence,
+    impact,
+    service,
+    entries,
+    score: { consequence, certainty },
+  } = lead;
+  const asBad = scored.filter(
+    ({ stakes, score }) => stakes === lead.stakes && score.consequence * score.certainty >= consequence * certainty,
+  );
+  const reached = new Set(asBad.flatMap((site) => site.entries.map(({ entry }) => entry)));
+  const untraced = new Set(
+    asBad
+      .filter((site) => site.judgement && site.entries.length === 0 && site.service?.kind !== 'unassigned')
+      .map((site) => placeKey(site.evidence)),
+  );
+  const places = [...new Map(scored.map((site) => [placeKey(site.evidence), placeOf(site.evidence)])).values()];
+  const peer = peerLabel(lead.peer);
+  return {
+    id,
+    impact,
+    stakes: lead.stakes,
+    severity: lead.severity,
+    what: headline(lead),
+    consequence: consequenceAt(lead) ?? kind.consequence,
+    fix: kind.fix,
+    at: placeOf(evidence),
+    also: places.slice(1, MAX_PLACES + 1),
+    count: places.length,
+    services: [...new Set([...(service ? [service.name] : []), ...scored.flatMap((site) => site.evidence.services ?? [])])],
+    items,
+    ...(evidence.rule !== undefined && { rule: evidence.rule }),
+    ...(evidence.fingerprint !== undefined && { fingerprint: evidence.fingerprint }),
+    ...(service && { service: service.name }),
+    ...(peer !== undefined && { peer }),
+    entryPoints: entries
+      .slice(0, MAX_PLACES)
+      .map((one) => ({ service: one.service.name, name: entryLabel(one), at: placeOf(one.entry.location) })),
+    entryPointCount: entries.length,
+    score: scoreOf(lead, impact, reached.size + Math.max(0, untraced.size - 1)),
+  };
+}
+
+/** Between equal sites, the service with more entry points and calls is the better example. */
+function sizeOf({ service }: RiskSite): number {
+  return service === undefined ? 0 : service.entries.length + service.calls.length;
+}
+
+/** Lost money, then lost messages, then the rest by severity. It orders the risks of stored reports, which may have no score. */
+export function tierOf({ impact, severity }: Partial<Pick<SystemRisk, 'impact' | 'severity'>>): number {
+  if (severity === 'low') return 4;
+  if (impact === 'money') return 0;
+  if (impact === 'messages') return 1;
+  return severity === 'medium' ? 3 : 2;
+}

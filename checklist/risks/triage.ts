@@ -1,0 +1,76 @@
+/** Matches the entries of `triage` to the risks and findings of the analysis. */
+import { assignmentOf } from '../answers/assignment.ts';
+import { missingPlace, whyStale } from '../answers/cited-code.ts';
+import { coversPlace } from '../answers/dismissals.ts';
+import { placeOf } from '../model/place.ts';
+import type { Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
+import { severities } from '../model/severity.ts';
+import { namesFingerprint, printedId } from '../model/short-id.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+import { placeKey, riskSites } from './risk-sites.ts';
+import { headline } from './risk-wording.ts';
+
+type Outcome = Pick<ReviewedTriage, 'status' | 'problem'>;
+
+/** Every entry with its target and status. */
+export function reviewTriage(entries: readonly TriageEntry[], items: readonly ItemReview[], reviewed: Reviewed): readonly ReviewedTriage[] {
+  if (entries.length === 0) return [];
+  const failures = items.flatMap(({ evidence }) => evidence).filter(({ verdict }) => verdict === 'breaks' || verdict === 'accepted');
+  const siteOf = riskSites(reviewed);
+  return entries.map((entry) => {
+    const ofRisk = failures.filter(({ risk }) => risk === entry.id);
+    const target = findingTarget(entry, reviewed) ?? riskTarget(coveredBy(entry, ofRisk), (site) => headline(siteOf(site)));
+    if (target) return { ...entry, target, ...outcomeOf(entry) };
+    if (reviewed.isPartial) return { ...entry, status: 'out-of-scope' };
+    const reason = ofRisk.length > 0 ? 'cites no place of that risk' : 'matches no risk or finding of the analysis; it may be fixed';
+    return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} ${reason}.` };
+  });
+}
+
+/** An owner takes the whole risk. The lines of a stale dismissal are out of date, so they select nothing. */
+function coveredBy(entry: TriageEntry, sites: readonly Evidence[]): readonly Evidence[] {
+  const selectsPlaces = entry.dismissed !== undefined && whyStale(entry) === undefined;
+  return selectsPlaces ? sites.filter((site) => coversPlace(entry, site)) : sites;
+}
+
+function findingTarget({ id }: TriageEntry, { findings }: Reviewed): TriageTarget | undefined {
+  const finding = findings.find(({ fingerprint }) => namesFingerprint(id, fingerprint));
+  if (finding === undefined) return undefined;
+  const { message, severity, location, fingerprint } = finding;
+  return { kind: 'finding', what: firstSentence(message), severity, at: placeOf(location), count: 1, fingerprint };
+}
+
+function firstSentence(message: string): string {
+  const end = message.indexOf('. ');
+  return end < 0 ? message : message.slice(0, end + 1);
+}
+
+function riskTarget(sites: readonly Evidence[], describe: (site: Evidence) => string): TriageTarget | undefined {
+  const [worst] = sites.toSorted((a, b) => severities.indexOf(a.severity ?? 'low') - severities.indexOf(b.severity ?? 'low'));
+  if (worst === undefined) return undefined;
+  return {
+    kind: 'risk',
+    what: describe(worst),
+    severity: worst.severity ?? 'low',
+    at: placeOf(worst),
+    count: new Set(sites.map(placeKey)).size,
+  };
+}
+
+function outcomeOf(entry: TriageEntry): Outcome {
+  const subject = subjectOf(entry);
+  if (entry.proposed) return { status: 'proposed', problem: `${subject} is proposed, and does not count until it is confirmed.` };
+  const change = whyStale(entry);
+  if (change !== undefined) return { status: 'stale', problem: `${subject} is stale: ${change}.` };
+  return { status: 'applied', ...missingPlace(entry, subject) };
+}
+
+function subjectOf({ id, dismissed }: TriageEntry): string {
+  return dismissed === undefined ? `The entry for ${printedId(id)}` : `The dismissal of ${printedId(id)}`;
+}
+
+/** An owner outlasts a change of the code, since the risk is still there. */
+export function withOwner(risk: SystemRisk, triage: readonly TriageEntry[]): SystemRisk {
+  const entry = triage.find(({ id, proposed }) => id === risk.id && proposed !== true);
+  return entry ? { ...risk, ...assignmentOf(entry) } : risk;
+}

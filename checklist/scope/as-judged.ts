@@ -1,0 +1,23 @@
+import type { Judgement } from '../../rules/finding.ts';
+import { lazySites, type DeadlineSite, type FileSites } from '../../src/link/index.ts';
+import { callsOfSites } from '../dependencies/calls-of-site.ts';
+import { siteKey } from '../model/place.ts';
+
+/** A call without a deadline in code that nobody uses is left open by the items: tables and leans say the same of it. A client counts all calls that it answers for. */
+export function asJudged(files: readonly FileSites[], judgements: readonly Judgement[]): readonly FileSites[] {
+  const open = new Map(
+    judgements.flatMap((one) =>
+      one.rule === 'require-timeout' && one.verdict === 'unknown' ? [[siteKey(one.location), one.reason] as const] : [],
+    ),
+  );
+  const callsOf = callsOfSites(files);
+  const counted = (site: DeadlineSite): DeadlineSite =>
+    site.subject === 'client' ? { ...site, uses: Math.max(site.uses, callsOf(site).length) } : site;
+  const judged = (site: DeadlineSite): DeadlineSite => {
+    const reason = site.deadline.kind === 'none' ? open.get(siteKey(site.location)) : undefined;
+    return reason === undefined ? site : { ...site, deadline: { kind: 'unknown', reason } };
+  };
+  return files.map((sites) =>
+    lazySites(sites.path, (list) => (list === 'deadlines' ? sites.deadlines.map(counted).map(judged) : (sites[list] ?? []))),
+  );
+}

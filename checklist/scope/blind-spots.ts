@@ -1,0 +1,231 @@
+/** What could not be read, and the verdicts that it blocks. */
+import type { Analysis } from '../../src/engine/result.ts';
+import type { ServiceModel, SystemModel, UnreachedFile } from '../../src/system/index.ts';
+import { guidelines } from '../guidelines/index.ts';
+import type { CheckName, Item } from '../guidelines/item.ts';
+import type { BlindSpot, ItemReview } from '../model/review.ts';
+
+/** A blind spot with the kinds of evidence that it can hide. */
+export interface Gap extends Omit<BlindSpot, 'blocks'> {
+  readonly hides: readonly (NonNullable<Item['needs']>[number] | 'source' | 'locks' | 'everything')[];
+  /** Checks whose pass or n/a it blocks, besides those that need what it hides. */
+  readonly checks?: readonly CheckName[];
+  /** The package, when it is one. */
+  readonly name?: string;
+}
+
+const SOURCE = /\.[cm]?[jt]sx?$/;
+
+const LABELS: Readonly<Record<SystemModel['blindSpots'][number]['kind'], string>> = {
+  unsupported: 'unsupported format',
+  dynamic: 'dynamic template',
+  broken: 'broken file',
+  external: 'defined elsewhere',
+  unmatched: 'code not found',
+  unjoined: 'untraced messages',
+};
+
+/** Blind spots in the deployment, then in the code. With `only`, those in the code of other services are left out. */
+export function findGaps(
+  { files, warnings, imports, sites }: Analysis,
+  system: SystemModel,
+  only: ServiceModel | undefined,
+): readonly Gap[] {
+  const read = new Set(files.map(({ path }) => path));
+  const onServer = new Set(files.filter(({ context }) => context === 'server').map(({ path }) => path));
+  const inScope = warnings.filter(({ path, about }) => about === undefined && (!read.has(path) || onServer.has(path)));
+  const unread = inScope.filter(({ path, internal }) => SOURCE.test(path) && !internal);
+  const inCode = [
+    ...inScope.filter(({ internal }) => internal).map(internalFault),
+    ...unread.map(({ path, line, message }): Gap => ({
+      path,
+      ...(line !== undefined && { line }),
+      kind: 'source file',
+      reason: message,
+      hides: ['source'],
+    })),
+    ...system.abandoned.map((path): Gap => ({
+      path,
+      kind: 'source file',
+      reason: 'Its calls are too complex to trace.',
+      hides: ['source'],
+    })),
+    ...untracedClients(system),
+    ...untracedLocks(sites.filter(({ path }) => onServer.has(path))),
+    ...unresolvedImports(
+      imports.examples.filter(({ path }) => onServer.has(path)),
+      system,
+    ),
+    ...unknownPackages(system, only),
+    ...unreachedCode(system, only),
+    ...(only === undefined ? system.services : [only]).flatMap(missingRoutes),
+  ];
+  const isElsewhere = ({ path }: Gap): boolean =>
+    only !== undefined &&
+    !only.files.has(path) &&
+    system.services.some(({ directory }) => directory !== only.directory && path.startsWith(`${directory}/`));
+  return [
+    ...system.blindSpots.map(({ at, kind, reason, affects }): Gap => ({
+      path: at.path,
+      line: at.line,
+      kind: LABELS[kind],
+      reason,
+      hides: affects,
+    })),
+    ...inCode.filter((gap) => !isElsewhere(gap)),
+  ];
+}
+
+function internalFault({ path, message }: Analysis['warnings'][number]): Gap {
+  return { path, kind: 'internal fault', reason: message, hides: [path === '.' ? 'everything' : 'source'] };
+}
+
+/** A review of no code has no pass and no n/a. */
+export function nothingJudged(reason: string): Gap {
+  return { path: '.', kind: 'nothing judged', reason: `No file was judged: ${reason}`, hides: ['everything'] };
+}
+
+/** The analysis keeps only a few examples, so the first of each service is added. */
+function unresolvedImports(examples: Analysis['imports']['examples'], system: SystemModel): readonly Gap[] {
+  const ofServices = system.services
+    .flatMap((service) => missingImport(service, system) ?? [])
+    .map(({ location, name }) => ({ path: location.path, specifier: name }));
+  return [...new Map([...examples, ...ofServices].map((one) => [`${one.path} ${one.specifier}`, one])).values()].map(
+    ({ path, specifier }) => ({ path, kind: 'unresolved import', reason: `${specifier} was not found.`, hides: ['calls'] }),
+  );
+}
+
+/** The first module that a service loads and that was not found. */
+export function missingImport({ files }: ServiceModel, { unknownImports }: SystemModel): SystemModel['unknownImports'][number] | undefined {
+  return unknownImports.find(({ kind, location }) => kind === 'missing' && files.has(location.path));
+}
+
+const BEHIND_PACKAGE = {
+  queue: { what: 'publishers, consumers and retries', hides: ['queues'], checks: ['distantDualWrites', 'gracefulShutdown', 'blastRadius'] },
+  lock: { what: 'locks', hides: ['locks'], checks: ['quorums'] },
+} as const;
+
+/** One for each package, at its first import. */
+function unknownPackages({ unknownImports }: SystemModel, only: ServiceModel | undefined): readonly Gap[] {
+  const gaps = new Map<string, Gap>();
+  for (const {
+    kind,
+    name,
+    location: { path, start },
+  } of unknownImports) {
+    if (kind === 'missing' || gaps.has(name) || only?.files.has(path) === false) continue;
+    const { what, hides, checks } = BEHIND_PACKAGE[kind];
+    const reason = `${name} looks like a ${kind} package and is not in the catalog, so its ${what} may be missed.`;
+    gaps.set(name, { path, line: start.line, kind: `unknown ${kind} package`, name, reason, hides, checks });
+  }
+  return [...gaps.values()];
+}
+
+/** Rules judge unreached code like any other. These checks need to know which service runs it. */
+const NEEDS_SERVICE: Readonly<Record<UnreachedFile['holds'][number], readonly CheckName[]>> = {
+  server: ['healthEndpoints', 'probes', 'gracefulShutdown', 'deregistration', 'capacity'],
+  consumer: ['healthEndpoints', 'probes', 'gracefulShutdown', 'capacity', 'consumers'],
+  'entry point': ['timeLimits', 'blastRadius'],
+  'health route': [],
+  'signal handler': ['gracefulShutdown'],
+  'remote call': ['timeLimits', 'nestedTimeouts', 'chains', 'blastRadius', 'resiliencePolicy'],
+};
+
+/** One for each package, at the file that holds the most. */
+function unreachedCode({ unreached, services }: SystemModel, only: ServiceModel | undefined): readonly Gap[] {
+  const files = unreached
+    .filter(({ path }) => only === undefined || liesIn(path, only, services))
+    .sort((a, b) => b.holds.length - a.holds.length);
+  return [...new Set(files.map(({ directory }) => directory))].map((directory) => {
+    const own = files.filter((file) => file.directory === directory);
+    const holds = [...new Set(own.flatMap((file) => file.holds))];
+    const subject = own.length === 1 ? 'this file' : `this file and ${own.length - 1} more in its package`;
+    const contents = new Intl.ListFormat('en-GB').format(holds.map((kind) => `${kind}s`));
+    const reason = `No service was seen to import ${subject}, with ${contents}. The rules still judge the code.`;
+    const checks = holds.flatMap((kind) => NEEDS_SERVICE[kind]);
+    return { path: own[0]?.path ?? directory, kind: 'unreached code', reason, hides: [], checks };
+  });
+}
+
+/** A service creates a server in order to answer requests, so its routes exist somewhere. */
+function missingRoutes({ name, kind, servers: [server], entries }: ServiceModel): readonly Gap[] {
+  const hasRoute = entries.some(({ by, isMiddleware }) => by === 'request' && !isMiddleware);
+  if (server === undefined || hasRoute || kind === 'unassigned') return [];
+  const { path, start } = server.location;
+  const reason = `${name} creates a server with ${server.framework}, but none of its routes was found.`;
+  return [{ path, line: start.line, kind: 'routes not found', reason, hides: [], checks: NEEDS_SERVICE['entry point'] }];
+}
+
+/** Whether a path is in the directory of a service, and not in that of a service nested in it. */
+export function liesIn(path: string, service: ServiceModel, services: readonly ServiceModel[]): boolean {
+  const contains = ({ directory }: ServiceModel): boolean => directory === '' || path.startsWith(`${directory}/`);
+  return contains(service) && !services.some((other) => other.directory.length > service.directory.length && contains(other));
+}
+
+/** A service makes a client in order to use it, so its calls exist somewhere. */
+function untracedClients({ dependencies, unknownImports }: SystemModel): readonly Gap[] {
+  const besideRequests = dependencies.flatMap((one) => (one.untracedClient ? [{ ...one, at: one.untracedClient, calls: [] }] : []));
+  const gaps = [...dependencies, ...besideRequests]
+    // An unknown queue package has a blind spot of its own.
+    .filter(({ calls: [client] }) => !unknownImports.some(({ name }) => name === client?.library.id))
+    .filter(
+      ({ service, kind, calls, publishes, consumers }) =>
+        service.kind !== 'unassigned' &&
+        kind !== 'stream' &&
+        publishes.length + consumers.length === 0 &&
+        calls.every(({ role }) => role === 'client'),
+    )
+    .map(({ peer, at }): Gap => ({
+      ...at,
+      kind: 'untraced client',
+      reason: `The calls on this client of ${peer.name} were not found.`,
+      hides: ['calls'],
+    }));
+  // Several services can share one client.
+  return gaps.filter((gap, index) => gaps.findIndex(({ path, line }) => path === gap.path && line === gap.line) === index);
+}
+
+/** A lock that is released is also taken, although the inventory is empty. */
+function untracedLocks(sites: Analysis['sites']): readonly Gap[] {
+  const [release] = sites.flatMap(({ releases }) => releases);
+  if (release === undefined || sites.some(({ locks, twoStepLocks }) => locks.length + twoStepLocks.length > 0)) return [];
+  const { path, start } = release.location;
+  return [
+    {
+      path,
+      line: start.line,
+      kind: 'untraced lock',
+      reason: 'A lock is released here, but the code that takes it was not found.',
+      hides: ['locks'],
+    },
+  ];
+}
+
+/** The blind spots that could hide evidence against an item. */
+export function gapsAffecting({ needs = [], check, subject }: Item, gaps: readonly Gap[]): readonly Gap[] {
+  const readsSource = check !== 'decisionRecords' && check !== 'capacity';
+  const needed = [
+    'everything',
+    ...needs,
+    ...(readsSource ? ['source'] : []),
+    ...(subject === 'lock' || check === 'callsUnderLocks' ? ['locks'] : []),
+  ];
+  return gaps.filter(({ hides, checks = [] }) => hides.some((topic) => needed.includes(topic)) || checks.some((name) => name === check));
+}
+
+/** The blind spots of the report. */
+export function blindSpots(gaps: readonly Gap[], judged: readonly ItemReview[]): readonly BlindSpot[] {
+  // An item with no unknown evidence is partial only because of a blind spot.
+  const ids = judged.filter(({ verdict, sites }) => verdict === 'partial' && sites.unknown === 0).map(({ id }) => id);
+  const blocked = guidelines.flatMap(({ items }) => items).filter(({ id }) => ids.includes(id));
+  return gaps.map((gap) => {
+    const { path, line, kind, reason } = gap;
+    return {
+      path,
+      ...(line !== undefined && { line }),
+      kind,
+      reason,
+      blocks: blocked.filter((item) => gapsAffecting(item, [gap]).length > 0).map(({ id }) => id),
+    };
+  });
+}

@@ -1,0 +1,52 @@
+/** Narrows a review to some of the services. */
+import { InputError } from '../../src/base/input-error.ts';
+import type { ServiceModel, SystemModel } from '../../src/system/index.ts';
+
+/** Stands in where an analysis has no model. */
+export const NO_SYSTEM: SystemModel = {
+  services: [],
+  servicesAt: () => [],
+  dependencies: [],
+  edges: [],
+  topics: [],
+  chains: [],
+  requests: [],
+  stores: [],
+  blindSpots: [],
+  abandoned: [],
+  unknownImports: [],
+  unreached: [],
+  decisions: { records: [], maxAgeDays: 0 },
+};
+
+/** The analysed service of this name; throws an `InputError` that lists the choices. */
+export function serviceNamed(name: string, { services }: SystemModel): ServiceModel {
+  const service = services.find((one) => one.name === name) ?? services.find(({ aliases }) => aliases?.includes(name));
+  if (service?.analysed) return service;
+  const names = services.filter(({ analysed }) => analysed).map((one) => one.name);
+  const problem = service ? `the service "${name}" is not written in JavaScript or TypeScript` : `there is no service "${name}"`;
+  throw new InputError(`${problem}; ${names.length === 0 ? 'none that can be reviewed was found' : `choose one of: ${names.join(', ')}`}`);
+}
+
+/** These services with their dependencies, and the topics and chains that they take part in. */
+export function narrow(system: SystemModel, services: readonly ServiceModel[]): SystemModel {
+  const includesOne = (names: readonly string[]): boolean => services.some(({ name }) => names.includes(name));
+  return {
+    ...system,
+    services,
+    dependencies: system.dependencies.filter(({ service }) => services.includes(service)),
+    edges: system.edges.filter(({ service }) => services.includes(service)),
+    topics: system.topics.filter(({ publishers, consumers }) => includesOne([...publishers, ...consumers])),
+    chains: system.chains.filter((chain) => includesOne(chain.services)),
+  };
+}
+
+/**
+ * Whether a file belongs to the reviewed services, as far as imports or else directories show.
+ * A file of no service, such as a shared manifest, concerns them all.
+ */
+export function concernsServices(path: string, reviewed: readonly ServiceModel[], all: readonly ServiceModel[]): boolean {
+  const importers = all.filter(({ files }) => files.has(path));
+  const owners = importers.length > 0 ? importers : all.filter(({ directory }) => path.startsWith(`${directory}/`));
+  return owners.length === 0 || owners.some((owner) => reviewed.includes(owner));
+}

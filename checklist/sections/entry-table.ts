@@ -1,0 +1,44 @@
+import { duration } from '../../rules/define-rule.ts';
+import type { EntryLatency } from '../../src/link/program-facts.ts';
+import type { TimeLimit } from '../../src/system/index.ts';
+import { RANK, textOf } from '../dependencies/latency.ts';
+import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
+import type { EntryPoint } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+/** Every entry point that waits for a remote call, the worst first. */
+export function entryTable({ sites, system }: Reviewed): readonly EntryPoint[] {
+  const modelled = system.services.flatMap(({ entries }) => entries);
+  const limits = new Map(modelled.map((entry) => [entry.latency, entry.limits]));
+  const reviewed = new Set(sites.map(({ path }) => path));
+  const all = [...sites.flatMap((file) => file.entryLatencies), ...modelled.flatMap(({ latency }) => latency ?? [])];
+  const found = new Map(
+    all.filter(({ location }) => reviewed.has(location.path)).map((one) => [`${siteKey(one.location)}\n${one.entry.what}`, one]),
+  );
+  return [...found.values()].sort(compare).map((site) => withShortestLimit(rowOf(site), limits.get(site) ?? []));
+}
+
+function withShortestLimit(row: EntryPoint, limits: readonly TimeLimit[]): EntryPoint {
+  let { bound } = row;
+  for (const { ms, what, at } of limits) {
+    if (ms !== undefined && ms < (bound?.ms ?? Infinity)) bound = { ms, text: duration(ms), by: what, at: placeOf(at) };
+  }
+  return bound === undefined ? row : { ...row, bound };
+}
+
+function compare(a: EntryLatency, b: EntryLatency): number {
+  return RANK[b.end] - RANK[a.end] || b.ms - a.ms || b.requests - a.requests || comparePlaces(placeOf(a.location), placeOf(b.location));
+}
+
+function rowOf(site: EntryLatency): EntryPoint {
+  const { location, entry, end, ms, requests, more, calls, bound } = site;
+  return {
+    name: entry.what,
+    by: entry.by,
+    at: placeOf(location),
+    latency: { state: end, ...(end === 'known' || ms > 0 ? { ms } : {}), text: textOf(site) },
+    ...(bound && { bound: { ms: bound.ms, text: duration(bound.ms), by: bound.what, at: placeOf(bound.location) } }),
+    requests: { seen: requests, more: more === true },
+    calls: calls.map(({ callee, library, location: place }) => ({ name: callee, library: library.id, at: placeOf(place) })),
+  };
+}

@@ -1,0 +1,70 @@
+import { duration } from '../../rules/define-rule.ts';
+import type { LeaderLease, LockAcquisition } from '../../src/link/program-facts.ts';
+import { placeOf, siteKey } from '../model/place.ts';
+import type { Lock } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+/** Every acquisition and election that was seen, by file. */
+export function lockInventory({ sites }: Reviewed): readonly Lock[] {
+  return sites.flatMap(({ locks, leaderLeases }) => {
+    const elections = leaderLeases.filter((lease) => !locks.some(({ location }) => siteKey(location) === siteKey(lease.location)));
+    return [...locks.map(lockRow), ...elections.map(electionRow)];
+  });
+}
+
+function electionRow({ what, noun, location, renewal }: LeaderLease): Lock {
+  return {
+    what,
+    library: noun.replace(/^an? /, ''),
+    at: placeOf(location),
+    scope: 'lease',
+    purpose: 'leadership',
+    ttl: { state: 'unknown', text: 'not known' },
+    release: 'unknown',
+    extends: renewal.kind === 'kept',
+    section: { seen: 'here', complete: false, effects: [] },
+  };
+}
+
+function lockRow(lock: LockAcquisition): Lock {
+  return {
+    what: lock.what,
+    library: lock.library.title,
+    at: placeOf(lock.location),
+    scope: lock.scope,
+    purpose: lock.purpose,
+    ttl: ttlOf(lock),
+    // Given back on another connection is not given back on this one.
+    release: lock.release.kind === 'other-connection' ? 'some-paths' : lock.release.kind,
+    extends: lock.extends,
+    section: {
+      seen: lock.section.seen,
+      complete: lock.section.complete,
+      effects: lock.section.effects.map(({ callee, location, fence }) => ({ callee, at: placeOf(location), fence })),
+      ...waitsOf(lock),
+    },
+  };
+}
+
+/** Nobody waits for a key that is left to expire. */
+function waitsOf({ purpose, section }: LockAcquisition): Pick<Lock['section'], 'waits'> {
+  const waits = purpose === 'mutual-exclusion' ? (section.lasts?.waits ?? []) : [];
+  return waits.length === 0 ? {} : { waits: waits.map(({ reaches, location }) => ({ callee: reaches.callee, at: placeOf(location) })) };
+}
+
+function ttlOf({ ttl, scope }: LockAcquisition): Lock['ttl'] {
+  switch (ttl.kind) {
+    case 'finite':
+      return {
+        state: 'finite',
+        ...(ttl.ms !== undefined && { ms: ttl.ms }),
+        text: ttl.ms === undefined ? 'set, time not known' : duration(ttl.ms),
+      };
+    case 'none':
+      return { state: 'none', text: ttl.why === undefined ? 'none' : `none: ${ttl.why}` };
+    case 'bound':
+      return { state: 'bound', text: `ends with its ${scope}` };
+    case 'unknown':
+      return { state: 'unknown', text: `unknown: ${ttl.reason}` };
+  }
+}

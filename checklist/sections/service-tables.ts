@@ -1,0 +1,42 @@
+/** The services and their dependencies as rows of the report. */
+import { dependencyRows } from '../dependencies/dependency-rows.ts';
+import { placeOf } from '../model/place.ts';
+import type { Service, ServiceDependency } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+/** One row for each service under review. */
+export function serviceRows({ system, findings }: Reviewed): readonly Service[] {
+  return system.services.map((service) => {
+    const { name, kind, language, analysed, platform, directory, declaredAt, files, workloads, variant, entries } = service;
+    const { aliases = [], tracing } = service;
+    const replicas = workloads.flatMap((workload) => (workload.autoscaler?.minReplicas ?? workload.replicas)?.value ?? []);
+    return {
+      name,
+      kind,
+      language,
+      analysed,
+      directory,
+      ...(platform && { platform }),
+      declaredAt: declaredAt.map(placeOf),
+      files: files.size,
+      ...(aliases.length > 0 && { aliases }),
+      ...(tracing && { tracing }),
+      ...(replicas.length > 0 && { replicas: Math.min(...replicas) }),
+      ...(variant && { variant }),
+      entryPoints: entries.map((entry) => ({
+        name: entry.name,
+        by: entry.by,
+        at: placeOf(entry.location),
+        ...(entry.delivery && { delivery: entry.delivery }),
+      })),
+      findings: findings
+        .filter(({ location }) => files.has(location.path) && system.servicesAt(placeOf(location)).includes(name))
+        .map(({ fingerprint }) => fingerprint),
+    };
+  });
+}
+
+/** The rows of the report, which include the joins between services. */
+export function edgeRows({ system, sites, deadlineAt }: Reviewed): readonly ServiceDependency[] {
+  return [...dependencyRows({ ...system, dependencies: system.edges }, sites, deadlineAt).values()];
+}

@@ -1,0 +1,124 @@
+import type { Finding, Judgement, Suppression } from '../../rules/finding.ts';
+import { missingFrom } from '../answers/accepted.ts';
+import { withDismissal } from '../answers/dismissals.ts';
+import { hotspotEvidence } from '../answers/hotspots.ts';
+import { checks } from '../checks/index.ts';
+import { unplacedCalls } from '../dependencies/calls-of-site.ts';
+import type { CheckName, Item, RuleAnswer } from '../guidelines/item.ts';
+import { riskOfRule } from '../guidelines/risk-kinds.ts';
+import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
+import type { Evidence, Place } from '../model/review.ts';
+import { findingKey, type Reviewed } from '../scope/reviewed.ts';
+import { unlessHidden } from './absence.ts';
+import { isSiteOf } from './own-sites.ts';
+
+/** The sites that speak for an item, worst first, one for each place. */
+export function sitesOf(item: Item, reviewed: Reviewed): readonly Evidence[] {
+  const sites = item.suppressions
+    ? suppressionSites(item.suppressions, reviewed)
+    : (item.rules ?? []).flatMap((answer) =>
+        ruleSites(answer, reviewed).filter(({ verdict }) => !answer.againstOnly || verdict !== 'holds'),
+      );
+  const { check } = item;
+  const checked = check && reviewed.hasSystem ? runCheck(check, reviewed).map((site) => withDismissal(site, reviewed.dismissals)) : [];
+  const answered = hotspotEvidence(reviewed.hotspots.filter(({ items }) => items.includes(item.id)));
+  // The answer to a hotspot also decides what a rule left unknown at that place.
+  const unanswered = sites.filter((site) => site.verdict !== 'unknown' || !answered.some((other) => comparePlaces(site, other) === 0));
+  const worst = new Map<string, Evidence>();
+  const unjudged = item.everyCall ? [...unseenClients(reviewed), ...bindingCalls(reviewed)] : [];
+  for (const site of [...unanswered, ...answered, ...unjudged, ...checked]) {
+    // One line of a manifest can say several things, each about several services.
+    const key = [site.path, site.line, site.column, site.services ? site.note : '', site.dismissedBy].join('\n');
+    const other = worst.get(key);
+    const services = [...new Set([...(other?.services ?? []), ...(site.services ?? reviewed.servicesOf(site))])];
+    worst.set(key, { ...(other && RANK[other.verdict] <= RANK[site.verdict] ? other : site), ...(services.length > 0 && { services }) });
+  }
+  return [...worst.values()].sort((a, b) => RANK[a.verdict] - RANK[b.verdict] || comparePlaces(a, b));
+}
+
+function runCheck(check: CheckName, reviewed: Reviewed): readonly Evidence[] {
+  return reviewed.contain(`the check ${check}`, () => checks[check](reviewed).map((site) => unlessHidden(site, check, reviewed))) ?? [];
+}
+
+/** Each at the first of its calls. Where a client of the library is judged, it may be that one. */
+function unseenClients({ sites }: Reviewed): readonly Evidence[] {
+  const judged = new Set(sites.flatMap((file) => file.deadlines).map(({ library }) => library.id));
+  return unplacedCalls(sites)
+    .filter(({ library }) => !judged.has(library.id))
+    .flatMap(({ library, calls }) =>
+      calls.slice(0, 1).map(({ location }): Evidence => ({
+        ...placeOf(location),
+        verdict: 'unknown',
+        rule: 'require-timeout',
+        note: `the code that creates the client (${library.title}) was not found`,
+      })),
+    );
+}
+
+/** No rule judges the time limit of calls on a Worker's bindings. One for each peer stands for them. */
+function bindingCalls({ system }: Reviewed): readonly Evidence[] {
+  return system.dependencies.flatMap(({ service, peer, calls }): readonly Evidence[] => {
+    const call = calls.find(({ role, binding }) => role === 'call' && binding !== undefined);
+    const note = `${service.name} calls ${peer.name} through a binding, whose time limit is not known.`;
+    return call === undefined ? [] : [{ ...placeOf(call.location), verdict: 'unknown', note, services: [service.name] }];
+  });
+}
+
+const RANK: Readonly<Record<Evidence['verdict'], number>> = { breaks: 0, accepted: 1, unknown: 2, holds: 3 };
+
+function ruleSites({ rule, decides, messages, passesOn }: RuleAnswer, reviewed: Reviewed): readonly Evidence[] {
+  const isOwnSite = passesOn && isSiteOf(passesOn, reviewed.sites);
+  const judgements = reviewed.judgements
+    .filter((judgement) => judgement.rule === rule && (messages === undefined || messages.includes(judgement.messageId ?? '')))
+    .filter(({ verdict, location }) => verdict !== 'holds' || isOwnSite === undefined || isOwnSite(location));
+  if (!decides) return judgements.flatMap((judgement) => evidenceOf(judgement, reviewed));
+  const clocks = new Map(reviewed.sites.flatMap((file) => file.clocks).map((clock) => [siteKey(clock.location), clock.decides]));
+  return judgements
+    .filter(({ location }) => decides.includes(clocks.get(siteKey(location)) ?? 'none'))
+    .flatMap((judgement) => evidenceOf(judgement, reviewed));
+}
+
+function evidenceOf(judgement: Judgement, reviewed: Reviewed): readonly Evidence[] {
+  const { verdict, rule, location, reason = '' } = judgement;
+  if (verdict === 'not-applicable') return [];
+  const place = placeOf(location);
+  const risk = riskOfRule.get(rule);
+  if (verdict !== 'breaks') return [{ ...place, verdict, rule, note: reason }];
+  const site = { ...place, rule, ...(risk !== undefined && { risk }), ...broken(judgement, reviewed) };
+  return [withDismissal(site, reviewed.dismissals, findingFor(judgement, reviewed))];
+}
+
+function broken(judgement: Judgement, reviewed: Reviewed): Omit<Evidence, keyof Place | 'rule'> {
+  const { rule, message = '', severity } = judgement;
+  const finding = findingFor(judgement, reviewed);
+  const known = { ...(severity && { severity }), ...(finding?.rule === rule && { fingerprint: finding.fingerprint }) };
+  const { suppression } = finding ?? {};
+  if (!suppression) return { verdict: 'breaks', note: message, ...known };
+  const lacks = missingFrom(suppression, reviewed.date);
+  return lacks === undefined
+    ? { verdict: 'accepted', note: acceptance(suppression), ...known }
+    : { verdict: 'breaks', note: `${message} (${lacks})`, ...known };
+}
+
+/** What yielded to another rule's finding is accepted with it. */
+function findingFor({ rule, location, yieldsTo }: Judgement, { findingAt }: Reviewed): Finding | undefined {
+  const speakers = yieldsTo?.rules.flatMap((speaker) => yieldsTo.at.map((at) => findingKey(speaker, at))) ?? [];
+  return [findingKey(rule, location), ...speakers].map((key) => findingAt.get(key)).find((finding) => finding !== undefined);
+}
+
+function acceptance({ owner = '', until = '', reason = '' }: Suppression): string {
+  return `accepted by ${owner} until ${until}: ${reason}`;
+}
+
+function suppressionSites(kind: NonNullable<Item['suppressions']>, { findings, date }: Reviewed): readonly Evidence[] {
+  return findings.flatMap(({ suppression, rule }) => {
+    if (!suppression) return [];
+    const lacks = kind === 'have a reason' ? withoutReason(suppression.reason) : missingFrom(suppression, date);
+    const verdict = lacks === undefined ? 'holds' : 'breaks';
+    return [{ ...placeOf(suppression.location), verdict, rule, note: lacks ?? suppression.reason ?? '' } satisfies Evidence];
+  });
+}
+
+function withoutReason(reason: string | undefined): string | undefined {
+  return reason ? undefined : 'suppressed without a reason';
+}
