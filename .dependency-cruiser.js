@@ -98,6 +98,12 @@ const stageBorders = [
     { ...allBut('^src/contexts/', BASE), dependencyTypesNot: ['type-only'] },
   ),
   forbid(
+    'reachability-has-its-own-input',
+    'The engine calls the search for unused code. What the search needs from it is declared in input.ts, so not even a type leads back.',
+    { path: '^src/reachability/' },
+    allBut('^src/reachability/', '^src/(contexts|extract|link)/index\\.ts$', '^rules/finding\\.ts$', BASE),
+  ),
+  forbid(
     'base-needs-no-stage',
     'Any stage may import these helpers, so a stage that they imported would be loaded by all.',
     { path: BASE },

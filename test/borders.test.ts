@@ -84,6 +84,11 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   },
   'conventions-read-the-catalog': { from: 'src/conventions/a.ts', code: "import { t } from '../link/index.ts';" },
   'importers-need-no-parser': { from: 'src/contexts/by-imports/a.ts', code: "import { t } from '../../link/index.ts';" },
+  'reachability-has-its-own-input': {
+    from: 'src/reachability/a.ts',
+    code: "import type { own as other } from '../engine/analyse.ts';",
+    may: ['src/reachability/b.ts', "import type { T } from '../link/index.ts';"],
+  },
   'base-needs-no-stage': { from: 'src/base/a.ts', code: "import { t } from '../link/index.ts';" },
   'nothing-imports-a-host': {
     from: 'src/engine/analyse.ts',

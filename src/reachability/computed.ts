@@ -1,14 +1,18 @@
 /** Decides whether a method may be called through a computed name: `provider[request.method](…)`. */
-import type { World } from '../engine/world.ts';
-import type { Modules, UserFile } from './modules.ts';
 import type { Declaration } from './declarations.ts';
+import type { LinkedProgram, UserFile } from './input.ts';
+import type { Modules } from './modules.ts';
 
 const COMPUTED = /(?<![\w$])([\w$]{1,100})(?: as \w{1,60}\))?\[[a-zA-Z_`][^[\]\n]{0,100}\](?:\?\.)?\(/g;
 
-export function mayBeCalledDynamically(world: World, modules: Modules, { path, name, span: [start], nonPublic }: Declaration): boolean {
+export function mayBeCalledDynamically(
+  program: LinkedProgram,
+  modules: Modules,
+  { path, name, span: [start], nonPublic }: Declaration,
+): boolean {
   const declaringFile = modules.user(path);
   if (declaringFile !== undefined && receiversIn(declaringFile).includes('this')) return true;
-  const owner = world.sources.file(path)?.facts.classes.find(({ span }) => span[0] <= start && start < span[1])?.name;
+  const owner = program.sources.file(path)?.facts.classes.find(({ span }) => span[0] <= start && start < span[1])?.name;
   if (owner === undefined || nonPublic === true) return false;
   const { names, lastWords } = allReceivers(modules);
   if (names.has(owner.toLowerCase())) return true;

@@ -12,10 +12,9 @@ import {
   type Span,
   type ValueId,
 } from '../extract/index.ts';
-import type { SourceFile } from '../engine/facts-cache.ts';
-import type { World } from '../engine/world.ts';
 import { isAddedMethod } from './added-methods.ts';
 import { hasOnlyProjectSupertypes } from './contracts.ts';
+import type { LinkedProgram, ParsedFile } from './input.ts';
 import { memberAround } from './members.ts';
 import type { Modules } from './modules.ts';
 
@@ -37,8 +36,8 @@ const HOOK = /^(?:(?:on|before|after|handle)(?:[A-Z]|$)|constructor$)/;
 const NON_PUBLIC = /\b(?:private|protected)\b/;
 
 /** The declarations that contain the offset, innermost first. A default export is skipped, because it can be imported under any name. */
-export function declarationsAround(world: World, modules: Modules, path: string, offset: number): readonly Declaration[] {
-  const file = world.sources.file(path);
+export function declarationsAround(program: LinkedProgram, modules: Modules, path: string, offset: number): readonly Declaration[] {
+  const file = program.sources.file(path);
   if (file === undefined) return [];
   const { facts } = file;
   const isAround = ([start, end]: Span): boolean => start <= offset && offset < end;
@@ -49,7 +48,7 @@ export function declarationsAround(world: World, modules: Modules, path: string,
   const members = member === undefined || HOOK.test(member.name) ? [] : [{ path, ...member, exported: true, method: true as const }];
   return around.length === 0
     ? [...members, ...exportsAround(path, facts, isAround)]
-    : [...functionsOf(world, modules, { path, ...file }, around), ...members];
+    : [...functionsOf(program, modules, { path, ...file }, around), ...members];
 }
 
 function exportsAround(path: string, facts: FileFacts, isAround: (span: Span) => boolean): readonly Declaration[] {
@@ -63,9 +62,9 @@ function exportsAround(path: string, facts: FileFacts, isAround: (span: Span) =>
 const exportsByFile = new WeakMap<FileFacts, ReadonlyMap<string, string>>();
 
 function functionsOf(
-  world: World,
+  program: LinkedProgram,
   modules: Modules,
-  { path, text, facts }: SourceFile & { readonly path: string },
+  { path, text, facts }: ParsedFile & { readonly path: string },
   around: readonly FunctionFacts[],
 ): readonly Declaration[] {
   const exportNames = exportsByFile.get(facts) ?? exportedNames(facts);
@@ -78,7 +77,7 @@ function functionsOf(
     const names = [
       { name: exportNames.get(`function ${fn.id}`), span: fn.span, exported: true },
       {
-        name: isExported ? undefined : methodName(world, modules, path, fn, isPrivate),
+        name: isExported ? undefined : methodName(program, modules, path, fn, isPrivate),
         span: fn.span,
         exported: !isPrivate,
         method: true as const,
@@ -114,15 +113,19 @@ function declaredName({ bindings }: FileFacts, { id, value, kind }: FunctionFact
   return bindings.find(declares)?.name;
 }
 
-function methodName(world: World, modules: Modules, path: string, fn: FunctionFacts, isPrivate: boolean): string | undefined {
-  const { name, decorators, class: id } = fn.kind === 'method' ? fn : fieldOf(world, path, fn);
+function methodName(program: LinkedProgram, modules: Modules, path: string, fn: FunctionFacts, isPrivate: boolean): string | undefined {
+  const { name, decorators, class: id } = fn.kind === 'method' ? fn : fieldOf(program, path, fn);
   const isNamed = decorators?.length === 0 && name !== undefined && !HOOK.test(name);
-  return isNamed && id !== undefined && (isPrivate || isCalledOnlyByProject(world, modules, path, id, name)) ? name : undefined;
+  return isNamed && id !== undefined && (isPrivate || isCalledOnlyByProject(program, modules, path, id, name)) ? name : undefined;
 }
 
 /** A field such as `save = async () => {}` is treated as a method. */
-function fieldOf(world: World, path: string, { value }: FunctionFacts): Partial<Pick<FunctionFacts, 'name' | 'decorators' | 'class'>> {
-  for (const { id, fields } of world.sources.file(path)?.facts.classes ?? []) {
+function fieldOf(
+  program: LinkedProgram,
+  path: string,
+  { value }: FunctionFacts,
+): Partial<Pick<FunctionFacts, 'name' | 'decorators' | 'class'>> {
+  for (const { id, fields } of program.sources.file(path)?.facts.classes ?? []) {
     const field = fields.find(({ initialiser }) => initialiser === value);
     if (field !== undefined) return { name: field.name, decorators: field.decorators, class: id };
   }
@@ -130,13 +133,13 @@ function fieldOf(world: World, path: string, { value }: FunctionFacts): Partial<
 }
 
 /** Whether no library can call the method through a base class or interface. */
-function isCalledOnlyByProject(world: World, modules: Modules, path: string, id: ClassId, name: string): boolean {
-  const facts = world.sources.file(path)?.facts;
+function isCalledOnlyByProject(program: LinkedProgram, modules: Modules, path: string, id: ClassId, name: string): boolean {
+  const facts = program.sources.file(path)?.facts;
   const owner = facts?.classes[id];
   return (
     facts !== undefined &&
     owner !== undefined &&
-    (hasOnlyProjectSupertypes(world, path, owner) || isAddedMethod(modules, path, facts, owner, name))
+    (hasOnlyProjectSupertypes(program, path, owner) || isAddedMethod(modules, path, facts, owner, name))
   );
 }
 

@@ -1,16 +1,16 @@
 /** Finds the importers of a file, resolving one directory at a time. */
 import { directoryOf } from '../base/directory-of.ts';
 import { importersOf, type Importing } from '../contexts/index.ts';
-import type { Survey } from '../engine/survey.ts';
+import type { FileListing } from './input.ts';
 
 /** Depends only on paths, contexts and imports, so it outlives an edit that changes none of them. */
 export class Importers {
   readonly #users: readonly Importing[];
-  readonly #binder: Survey['project']['binder'];
+  readonly #binder: FileListing['project']['binder'];
   readonly #serviceFiles = new Map<string, Set<string>>();
   readonly #resolved = new Map<string, ReadonlyMap<string, readonly string[]>>();
 
-  constructor({ files, project }: Survey, users: readonly Importing[]) {
+  constructor({ files, project }: FileListing, users: readonly Importing[]) {
     this.#users = users;
     this.#binder = project.binder;
     for (const { path } of files.filter(({ context }) => context === 'server')) {
@@ -34,14 +34,14 @@ export class Importers {
   }
 }
 
-const kept = new WeakMap<Survey['moves'], { readonly contexts: string; readonly importers: Importers }>();
+const kept = new WeakMap<FileListing['moves'], { readonly contexts: string; readonly importers: Importers }>();
 
-/** `users` are the files of the survey that have one of these contexts. */
-export function importersIn(survey: Survey, counted: ReadonlySet<string>, users: readonly Importing[]): Importers {
+/** `users` are the files of the listing that have one of these contexts. */
+export function importersIn(listing: FileListing, counted: ReadonlySet<string>, users: readonly Importing[]): Importers {
   const contexts = [...counted].join();
-  const known = kept.get(survey.moves);
+  const known = kept.get(listing.moves);
   if (known?.contexts === contexts) return known.importers;
-  const importers = new Importers(survey, users);
-  kept.set(survey.moves, { contexts, importers });
+  const importers = new Importers(listing, users);
+  kept.set(listing.moves, { contexts, importers });
   return importers;
 }

@@ -2,7 +2,8 @@
 import { directoryOf } from '../base/directory-of.ts';
 import { nameOf } from '../contexts/index.ts';
 import { deploymentTextsFor } from './deployed.ts';
-import type { Modules, UserFile } from './modules.ts';
+import type { UserFile } from './input.ts';
+import type { Modules } from './modules.ts';
 import { escaped, namesPath, unwrapped } from './texts.ts';
 
 /** Packages that autoload a directory, often a default one that the code never names. */

@@ -1,6 +1,7 @@
 /** Treats the functions of `export const couriers = { order() {} }` like methods, unless some code uses the object as a whole. */
 import type { FileFacts, Span, ValueId } from '../extract/index.ts';
-import type { Modules, UserFile } from './modules.ts';
+import type { UserFile } from './input.ts';
+import type { Modules } from './modules.ts';
 import { importAliasesOf, usesOf } from './texts.ts';
 
 export interface Member {

@@ -1,26 +1,23 @@
-import { nameOf, type Package } from '../contexts/index.ts';
 import { directoryOf } from '../base/directory-of.ts';
-import type { ModuleBinder } from '../link/index.ts';
 import { readProjectText } from '../base/own-files.ts';
 import { remembering } from '../base/remembering.ts';
-import type { SourceHost } from '../engine/source-host.ts';
-import type { ScannedText, Survey, SurveyedFile } from '../engine/survey.ts';
+import { nameOf, type Package } from '../contexts/index.ts';
+import type { ModuleBinder } from '../link/index.ts';
 import { importersIn, type Importers } from './importers.ts';
+import type { FileListing, FileReader, ListedFile, UserFile } from './input.ts';
 import { TextIndex } from './text-index.ts';
 import { commentedImports } from './texts.ts';
-
-export type UserFile = ScannedText;
 
 /** The files of a repository, with their texts and importers. */
 export class Modules {
   readonly packageOf: (path: string) => Package;
-  readonly host: SourceHost;
-  readonly #files: readonly SurveyedFile[];
+  readonly host: FileReader;
+  readonly #files: readonly ListedFile[];
   readonly #components: readonly UserFile[];
   readonly #binder: ModuleBinder;
-  readonly #survey: Survey;
+  readonly #listing: FileListing;
   readonly #userContexts: ReadonlySet<string>;
-  #users: ReadonlyMap<string, SurveyedFile> | undefined;
+  #users: ReadonlyMap<string, ListedFile> | undefined;
   #list: readonly UserFile[] | undefined;
   #all: readonly UserFile[] | undefined;
   #clientFiles: readonly UserFile[] | undefined;
@@ -38,9 +35,9 @@ export class Modules {
   readonly #clientOnly = new Map<Package, boolean>();
 
   /** Uses count in server code, generated code and the analysed `contexts`. By default, a use in a test or tool does not count. */
-  constructor(host: SourceHost, survey: Survey, contexts: readonly string[]) {
-    const { files, components, project } = survey;
-    this.#survey = survey;
+  constructor(host: FileReader, listing: FileListing, contexts: readonly string[]) {
+    const { files, components, project } = listing;
+    this.#listing = listing;
     this.#userContexts = new Set(['server', 'generated', ...contexts]);
     this.packageOf = project.packageOf;
     this.host = host;
@@ -103,7 +100,7 @@ export class Modules {
     return file?.text !== undefined && file.source.signals.directive() === 'server';
   }
 
-  #byPath(): ReadonlyMap<string, SurveyedFile> {
+  #byPath(): ReadonlyMap<string, ListedFile> {
     return (this.#users ??= new Map(
       this.#files.filter(({ context, path }) => this.#userContexts.has(context) && !COMPILED.test(path)).map((file) => [file.path, file]),
     ));
@@ -111,7 +108,7 @@ export class Modules {
 
   /** Files that run on the end user's machine: browser code, desktop applications and CLI packages. */
   get clientFiles(): readonly UserFile[] {
-    const runsOnClient = ({ path, context }: SurveyedFile): boolean =>
+    const runsOnClient = ({ path, context }: ListedFile): boolean =>
       context === 'browser' || (context === 'tooling' && this.packageOf(path).tooling !== undefined);
     return (this.#clientFiles ??= [...this.#files.filter(runsOnClient).map(({ source }) => source), ...this.#components]);
   }
@@ -158,7 +155,7 @@ export class Modules {
   }
 
   get #importers(): Importers {
-    return (this.#knownImporters ??= importersIn(this.#survey, this.#userContexts, this.users));
+    return (this.#knownImporters ??= importersIn(this.#listing, this.#userContexts, this.users));
   }
 
   importersOf(path: string): readonly string[] {

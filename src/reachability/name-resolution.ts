@@ -1,8 +1,7 @@
 /** Decides whether an occurrence of a name refers to a given declaration, or to another with the same name. */
 import type { FieldFacts } from '../extract/index.ts';
-import type { World } from '../engine/world.ts';
-import type { UserFile } from './modules.ts';
 import type { Declaration } from './declarations.ts';
+import type { LinkedProgram, UserFile } from './input.ts';
 
 /** `canvas.toBuffer` cannot call a protected method, whose receiver is `this`, `super` or an alias of `this`. */
 const OTHER_RECEIVER = /(?<![\w$])(?!(?:this|super|self|that)[!?]?\.)[\w$]{1,100}[!?]?\.$/;
@@ -13,14 +12,19 @@ const DECLARED = /\b(?:const|let|var|function|class)\s{1,5}\*?$/;
 /** The modifiers before a field name, such as `private readonly `. */
 const MODIFIERS = /^(?:[a-z]{1,10} ){0,4}$/;
 
-export function mayReferTo(world: World, { path, text }: Pick<UserFile, 'path' | 'text'>, at: number, declaration: Declaration): boolean {
+export function mayReferTo(
+  program: LinkedProgram,
+  { path, text }: Pick<UserFile, 'path' | 'text'>,
+  at: number,
+  declaration: Declaration,
+): boolean {
   if (declaration.nonPublic === true && path !== declaration.path && OTHER_RECEIVER.test(textBefore(text, at))) return false;
-  return !world.callsAnother(path, at + declaration.name.length, declaration);
+  return !program.callsAnother(path, at + declaration.name.length, declaration);
 }
 
 /** Whether the name at this offset is being declared, and so is not a use of another file's export. */
-export function isDeclarationAt(world: World, { path, text }: UserFile, at: number): boolean {
-  return DECLARED.test(textBefore(text, at)) || declaresMember(world, path, at);
+export function isDeclarationAt(program: LinkedProgram, { path, text }: UserFile, at: number): boolean {
+  return DECLARED.test(textBefore(text, at)) || declaresMember(program, path, at);
 }
 
 function textBefore(text: string, at: number): string {
@@ -28,8 +32,8 @@ function textBefore(text: string, at: number): string {
 }
 
 /** `track() {}`, `private track = () => {}`. */
-function declaresMember(world: World, path: string, at: number): boolean {
-  const file = world.sources.file(path);
+function declaresMember(program: LinkedProgram, path: string, at: number): boolean {
+  const file = program.sources.file(path);
   if (file === undefined) return false;
   const namesField = ({ span: [start, end] }: FieldFacts): boolean => start <= at && at < end && MODIFIERS.test(file.text.slice(start, at));
   return (

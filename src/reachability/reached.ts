@@ -1,16 +1,16 @@
 /** Decides whether a declaration is reachable, by following its uses backwards to an entry point. */
 import type { Package } from '../contexts/index.ts';
 import type { Span } from '../extract/index.ts';
-import type { World } from '../engine/world.ts';
 import { mayBeCalledDynamically } from './computed.ts';
+import { declarationsAround, type Declaration } from './declarations.ts';
 import { demoIn } from './demos.ts';
-import { isUnusedFile } from './unused-files.ts';
-import type { Modules, UserFile } from './modules.ts';
+import type { LinkedProgram, UserFile } from './input.ts';
+import type { Modules } from './modules.ts';
 import { mayReferTo } from './name-resolution.ts';
 import { isPublished } from './published.ts';
 import { References } from './references.ts';
 import { reExportsAll, exportsName, hasReExports, passesNamespaceOn, usesOf } from './texts.ts';
-import { declarationsAround, type Declaration } from './declarations.ts';
+import { isUnusedFile } from './unused-files.ts';
 
 /** A search that visits more declarations than this assumes that the code is used. */
 const MAX_VISITED = 60;
@@ -20,7 +20,7 @@ const FRAMEWORK_EXPORT =
   /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|ALL|handler?|default|loader|action|middleware|proxy|config|register|load|actions|get[A-Z]\w*Props|getStaticPaths|generate[A-Z]\w*)$/;
 
 export class Reachability {
-  readonly #world: World;
+  readonly #program: LinkedProgram;
   readonly #modules: Modules;
   readonly #references: References;
   readonly #reachable = new Map<string, boolean>();
@@ -28,10 +28,10 @@ export class Reachability {
   readonly #unusedFiles = new Map<string, boolean>();
   readonly #demos = new Map<string, Span | undefined>();
 
-  constructor(world: World, modules: Modules) {
-    this.#world = world;
+  constructor(program: LinkedProgram, modules: Modules) {
+    this.#program = program;
     this.#modules = modules;
-    this.#references = new References(world, modules);
+    this.#references = new References(program, modules);
   }
 
   isFileUnused(path: string): boolean {
@@ -39,7 +39,7 @@ export class Reachability {
     if (known !== undefined) return known;
     // A provisional result ends the recursion on import cycles, whose files count as used.
     this.#unusedFiles.set(path, false);
-    const file = this.#world.sources.file(path);
+    const file = this.#program.sources.file(path);
     const isFileUnused = file !== undefined && isUnusedFile(this.#modules, path, file, (importer) => this.isFileUnused(importer));
     this.#unusedFiles.set(path, isFileUnused);
     return isFileUnused;
@@ -47,7 +47,7 @@ export class Reachability {
 
   /** Whether the offset is in a block that runs only when its file is started manually. */
   isInDemo(path: string, offset: number): boolean {
-    if (!this.#demos.has(path)) this.#demos.set(path, demoIn(this.#modules, path, this.#world.sources.file(path)?.text ?? ''));
+    if (!this.#demos.has(path)) this.#demos.set(path, demoIn(this.#modules, path, this.#program.sources.file(path)?.text ?? ''));
     const demo = this.#demos.get(path);
     return demo !== undefined && demo[0] <= offset && offset < demo[1];
   }
@@ -60,7 +60,7 @@ export class Reachability {
     const isReached =
       this.#reachesEntryPoint(seen, (visited) => this.#importersThroughReExports(visited.path)) ||
       this.#reachesEntryPoint(seen, ({ name }) => this.#modules.usersContaining(name)) ||
-      [...seen.values()].some((visited) => visited.method === true && mayBeCalledDynamically(this.#world, this.#modules, visited));
+      [...seen.values()].some((visited) => visited.method === true && mayBeCalledDynamically(this.#program, this.#modules, visited));
     if (isReached) this.#reachable.set(keyOf(declaration), true);
     else for (const key of seen.keys()) this.#reachable.set(key, false);
     return isReached;
@@ -100,7 +100,7 @@ export class Reachability {
     const { library, published } = this.#modules.packageOf(path);
     if (!published) return false;
     if (library && (method === true || this.#mayBeReExported(path, name))) return true;
-    const owners = method === true ? this.#world.sources.file(path)?.facts.classes : undefined;
+    const owners = method === true ? this.#program.sources.file(path)?.facts.classes : undefined;
     const owner = owners?.find(({ span }) => span[0] <= start && start < span[1]);
     return isPublished(this.#modules, path, owner?.name ?? name);
   }
@@ -129,26 +129,26 @@ export class Reachability {
 
   /** Yields the declaration around each use, or undefined for a use that counts as an entry point, such as top-level code. */
   *#usersOf(declaration: Declaration, filesToSearch: (declaration: Declaration) => Iterable<UserFile>): Generator<Declaration | undefined> {
-    const declaringFile = this.#modules.user(declaration.path) ?? this.#world.sources.file(declaration.path);
+    const declaringFile = this.#modules.user(declaration.path) ?? this.#program.sources.file(declaration.path);
     if (declaringFile !== undefined)
       for (const at of usesOf(declaringFile, declaration.name, declaration.method))
         if (
           !isOwnDeclaration(declaringFile.text, at, declaration) &&
-          mayReferTo(this.#world, { path: declaration.path, text: declaringFile.text }, at, declaration)
+          mayReferTo(this.#program, { path: declaration.path, text: declaringFile.text }, at, declaration)
         )
           yield* this.#userAt(declaration.path, at);
     if (!declaration.exported) return;
     for (const { file, name, at } of this.#references.to(declaration, filesToSearch)) {
       if (at === undefined) yield undefined;
-      else if (mayReferTo(this.#world, file, at, { ...declaration, name })) yield* this.#userAt(file.path, at);
+      else if (mayReferTo(this.#program, file, at, { ...declaration, name })) yield* this.#userAt(file.path, at);
     }
   }
 
   *#userAt(path: string, offset: number): Generator<Declaration | undefined> {
-    const file = this.#world.sources.file(path);
+    const file = this.#program.sources.file(path);
     if (file === undefined) yield undefined;
-    else if (!this.isFileUnused(path) && !this.#world.isUnserved(path, offset) && !this.isInDemo(path, offset))
-      yield declarationsAround(this.#world, this.#modules, path, offset)[0];
+    else if (!this.isFileUnused(path) && !this.#program.isUnserved(path, offset) && !this.isInDemo(path, offset))
+      yield declarationsAround(this.#program, this.#modules, path, offset)[0];
   }
 
   #importersThroughReExports(path: string): readonly UserFile[] {

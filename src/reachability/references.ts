@@ -1,9 +1,9 @@
 /** The places in other files that may refer to an export or a method. */
-import type { World } from '../engine/world.ts';
-import type { Modules, UserFile } from './modules.ts';
+import type { Declaration } from './declarations.ts';
+import type { LinkedProgram, UserFile } from './input.ts';
+import type { Modules } from './modules.ts';
 import { isDeclarationAt } from './name-resolution.ts';
 import { reExportsWithAlias, importAliasesOf, usesOf } from './texts.ts';
-import type { Declaration } from './declarations.ts';
 
 /** Indexing a name reads every file that contains it, which pays off once this many declarations share the name. */
 const DECLARATIONS_BEFORE_INDEXING = 64;
@@ -28,12 +28,12 @@ interface NameIndex {
 }
 
 export class References {
-  readonly #world: World;
+  readonly #program: LinkedProgram;
   readonly #modules: Modules;
   readonly #byName = new Map<string, NameIndex>();
 
-  constructor(world: World, modules: Modules) {
-    this.#world = world;
+  constructor(program: LinkedProgram, modules: Modules) {
+    this.#program = program;
     this.#modules = modules;
   }
 
@@ -65,13 +65,14 @@ export class References {
   *#in(file: UserFile, { name: declaredName, method }: Pick<Declaration, 'name' | 'method'>): Generator<Reference> {
     if (method !== true && reExportsWithAlias(file, declaredName)) yield { file, name: declaredName };
     for (const name of method === true ? [declaredName] : [declaredName, ...importAliasesOf(file, declaredName)]) {
-      for (const at of usesOf(file, name, method)) if (method === true || !isDeclarationAt(this.#world, file, at)) yield { file, name, at };
+      for (const at of usesOf(file, name, method))
+        if (method === true || !isDeclarationAt(this.#program, file, at)) yield { file, name, at };
     }
   }
 
   /** A method of a class is also reached by calls that resolve to a method it overrides. */
   #isPlainFunction({ path, span: [start, end] }: Declaration): boolean {
-    const functions = this.#world.sources.file(path)?.facts.functions;
+    const functions = this.#program.sources.file(path)?.facts.functions;
     const fn = functions?.find(({ kind, span }) => kind !== 'module' && span[0] === start && span[1] === end);
     return fn !== undefined && (fn.kind !== 'method' || fn.class === undefined);
   }
@@ -80,7 +81,7 @@ export class References {
     const byTarget = new Map<string | undefined, Reference[]>();
     for (const reference of references) {
       const { file, name, at } = reference;
-      const targets = at === undefined ? undefined : this.#world.calledFiles(file.path, at + name.length);
+      const targets = at === undefined ? undefined : this.#program.calledFiles(file.path, at + name.length);
       for (const target of targets ?? [undefined]) {
         const list = byTarget.get(target);
         if (list) list.push(reference);

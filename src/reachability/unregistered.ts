@@ -3,8 +3,8 @@
  * unused.
  */
 import { keepsRunning, nameOf } from '../contexts/index.ts';
-import { looksLikeManualScript } from './manual-scripts.ts';
 import { mayBeLoaded } from './loaded.ts';
+import { looksLikeManualScript } from './manual-scripts.ts';
 import type { Modules } from './modules.ts';
 
 /** Nest instantiates only the classes that its modules list. It scans no directories. */

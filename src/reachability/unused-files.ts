@@ -1,7 +1,7 @@
 /** Decides whether a whole file is unused. */
 import { nameOf } from '../contexts/index.ts';
 import type { FileFacts } from '../extract/index.ts';
-import type { SourceFile } from '../engine/facts-cache.ts';
+import type { ParsedFile } from './input.ts';
 import { mayBeLoaded } from './loaded.ts';
 import { isUsedOnlyByMigrator, MIGRATOR_COMMAND } from './migrators.ts';
 import type { Modules } from './modules.ts';
@@ -27,15 +27,13 @@ const STARTS_SERVICE =
 /** dotenv's `config();` reads settings, and starts nothing. */
 const READS_SETTINGS = 'config';
 
-type Source = Pick<SourceFile, 'text' | 'facts'>;
-
 /** A file is unused if nothing imports or names it and it does nothing on load, or if all its importers are unused. */
-export function isUnusedFile(modules: Modules, path: string, file: Source, isUnused: (path: string) => boolean): boolean {
+export function isUnusedFile(modules: Modules, path: string, file: ParsedFile, isUnused: (path: string) => boolean): boolean {
   if (modules.packageOf(path).library || isPublishedEntry(modules, path)) return false;
   return (isUsedOnlyByMigrator(modules, path, file.text) && !runsOnLoad(file)) || isUnimported(modules, path, file, isUnused);
 }
 
-function isUnimported(modules: Modules, path: string, file: Source, isUnused: (path: string) => boolean): boolean {
+function isUnimported(modules: Modules, path: string, file: ParsedFile, isUnused: (path: string) => boolean): boolean {
   const importers = modules.importersOf(path);
   if (importers.length > 0) return importers.every(isUnused) && !mayRunWithoutImport(modules, path, file);
   const stem = /([^/]+?)(?:\.[cm]?[jt]sx?)$/.exec(path)?.[1] ?? path;
@@ -49,7 +47,7 @@ function isUnimported(modules: Modules, path: string, file: Source, isUnused: (p
 }
 
 /** The module's import is commented out, or it starts nothing and is the exception among imported neighbours. */
-function isDisconnected(modules: Modules, path: string, file: Source): boolean {
+function isDisconnected(modules: Modules, path: string, file: ParsedFile): boolean {
   const { text } = file;
   if (!HAS_EXPORTS.test(text) || STANDALONE_PROCESS.test(text) || modules.packageOf(path).frameworks.size > 0) return false;
   return (
@@ -80,11 +78,11 @@ function hasCommentedOutImport(modules: Modules, path: string): boolean {
 /** A file with none of these cannot use a response. At most it creates a client. */
 const HAS_LOGIC = /=>|\bfunction\b|\bawait\b|\.then\(/;
 
-function runsOnLoad(file: Source): boolean {
+function runsOnLoad(file: ParsedFile): boolean {
   return (!HAS_EXPORTS.test(file.text) && HAS_LOGIC.test(file.text)) || startsWork(file);
 }
 
-function startsWork({ text, facts }: Source): boolean {
+function startsWork({ text, facts }: ParsedFile): boolean {
   return STARTS_SERVICE.test(text) || hasTopLevelCall(text, facts);
 }
 
@@ -107,12 +105,12 @@ function hasTopLevelCall(text: string, { functions, calls, values, bindings, exp
   });
 }
 
-function mayRunWithoutImport(modules: Modules, path: string, file: Source): boolean {
+function mayRunWithoutImport(modules: Modules, path: string, file: ParsedFile): boolean {
   return isCalledFromOutside(file) || ROUTED.test(path) || mayBeLoaded(modules, path, modules.users);
 }
 
 /** A platform calls an exported `handler`, which may be wrapped first. */
-function isCalledFromOutside({ text, facts: { exports: exported, bindings, functions } }: Source): boolean {
+function isCalledFromOutside({ text, facts: { exports: exported, bindings, functions } }: ParsedFile): boolean {
   const topLevel = bindings.filter((binding) => functions[binding.function]?.kind === 'module');
   const hasHandler = [...exported, ...topLevel].some((declared) => 'name' in declared && declared.name === 'handler');
   return (hasHandler && exported.length > 0) || REGISTERS.test(unwrapped(text));

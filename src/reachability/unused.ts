@@ -1,24 +1,27 @@
 /** Removes findings in unused application code, whose faults cannot occur. */
 import type { Judgement } from '../../rules/finding.ts';
-import type { JudgedFile } from '../engine/judge-files.ts';
-import type { World } from '../engine/world.ts';
+import { declarationsAround } from './declarations.ts';
+import type { FileJudgements, LinkedProgram } from './input.ts';
 import type { Modules } from './modules.ts';
 import { Reachability } from './reached.ts';
-import { declarationsAround } from './declarations.ts';
 
 /** A smaller repository is probably new, and its unused code is about to be used. */
 const MIN_FILES = 100;
 
 /** Turns `breaks` verdicts in unused code into `unknown`, and records the original judgements. */
-export function pruneUnused(judged: readonly JudgedFile[], world: World, modules: Modules): readonly JudgedFile[] {
+export function pruneUnused<File extends FileJudgements>(
+  judged: readonly File[],
+  program: LinkedProgram,
+  modules: Modules,
+): readonly File[] {
   if (modules.count < MIN_FILES) return judged;
-  const reachability = new Reachability(world, modules);
+  const reachability = new Reachability(program, modules);
   return judged.map((file) => {
     const reasons = new Map(
       file.judgements.flatMap((judgement) => {
         if (judgement.verdict !== 'breaks') return [];
-        const reason = world.faults.contain(file.path, 'the search for unused code', () =>
-          whyUnused(judgement, world, modules, reachability),
+        const reason = program.faults.contain(file.path, 'the search for unused code', () =>
+          whyUnused(judgement, program, modules, reachability),
         );
         return reason === undefined ? [] : [[judgement, reason] as const];
       }),
@@ -42,14 +45,14 @@ function asUnknown(judgement: Judgement, reason: string | undefined): Judgement 
 
 function whyUnused(
   { location: { path, start } }: Judgement,
-  world: World,
+  program: LinkedProgram,
   modules: Modules,
   reachability: Reachability,
 ): string | undefined {
-  const file = world.sources.file(path);
+  const file = program.sources.file(path);
   if (file === undefined) return undefined;
   if (reachability.isFileUnused(path)) return 'nothing here imports this file';
   if (reachability.isInDemo(path, start.offset)) return 'it runs only when this file is started manually';
-  const declaration = declarationsAround(world, modules, path, start.offset).find((candidate) => !reachability.isReached(candidate));
+  const declaration = declarationsAround(program, modules, path, start.offset).find((candidate) => !reachability.isReached(candidate));
   return declaration === undefined ? undefined : `no reachable code uses ${declaration.name}`;
 }
