@@ -278,8 +278,8 @@ const checklistBorders = [
 const outsideBorders = [
   forbid(
     'one-compiler',
-    'One module of extract imports the compiler, so that another can be put there. Discovery reads tsconfigs with ts-morph, and `fix` writes with it.',
-    { path: SHIPPED, pathNot: ['^src/extract/parse\\.ts$', '^src/discover/', '^src/cli/(commands/)?fix(/|\\.ts$)'] },
+    'One module of extract imports the compiler, so that another can be put there. `fix` writes with ts-morph.',
+    { path: SHIPPED, pathNot: ['^src/extract/parse\\.ts$', '^src/cli/(commands/)?fix(/|\\.ts$)'] },
     { path: COMPILER },
   ),
   forbid(

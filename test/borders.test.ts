@@ -80,7 +80,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'discover-finds-files': {
     from: 'src/discover/a.ts',
     code: "import { t } from '../link/index.ts';",
-    may: ['src/discover/b.ts', "import { readFileSync } from 'node:fs';\nimport { Project } from 'ts-morph';"],
+    may: ['src/discover/b.ts', "import { readFileSync } from 'node:fs';"],
   },
   'conventions-read-the-catalog': { from: 'src/conventions/a.ts', code: "import { t } from '../link/index.ts';" },
   'importers-need-no-parser': { from: 'src/contexts/by-imports/a.ts', code: "import { t } from '../../link/index.ts';" },

@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module';
-import type { ts as Compiler } from 'ts-morph';
 import type * as Yaml from 'yaml';
-import { lineAt } from './key-line.ts';
+import { parseJsonc } from './jsonc.ts';
 import { parseLimitedYaml } from './limited-yaml.ts';
 import { checkNesting, LimitError } from './limits.ts';
+import { lineAt } from './line-at.ts';
 
 export type DataFile =
   | { readonly value: unknown }
@@ -19,7 +19,7 @@ const load = createRequire(import.meta.url);
 export function parseData(name: string, text: string): DataFile {
   try {
     if (/\.ya?ml$/.test(name)) return parseYaml(text);
-    const data = parseJson(name, text);
+    const data = parseJson(text);
     if ('value' in data) checkDepth(data.value, 1);
     return data;
   } catch (error) {
@@ -34,30 +34,12 @@ function checkDepth(value: unknown, depth: number): void {
   for (const member of Object.values(value)) checkDepth(member, depth + 1);
 }
 
-function parseJson(name: string, text: string): DataFile {
+function parseJson(text: string): DataFile {
   try {
     return { value: JSON.parse(text) as unknown };
   } catch {
-    // Comments, trailing commas or a mistake: the compiler, slow to load, knows which.
-    const { ts } = load('ts-morph') as { ts: typeof Compiler };
-    const code = firstCodeToken(ts, text);
-    if (code !== undefined) return { error: `'${text.charAt(code)}' is not allowed in JSON`, line: lineAt(text, code) };
-    const parsed = ts.parseConfigFileTextToJson(name, text);
-    if (parsed.error === undefined) return { value: parsed.config as unknown };
-    const { messageText, start = 0 } = parsed.error;
-    return { error: typeof messageText === 'string' ? messageText : messageText.messageText, line: lineAt(text, start) };
+    return parseJsonc(text);
   }
-}
-
-/** The compiler parses JSON as code, and can backtrack without end once it meets one of these tokens. */
-function firstCodeToken(ts: typeof Compiler, text: string): number | undefined {
-  const { EndOfFileToken, LessThanToken, OpenParenToken, QuestionToken, SlashEqualsToken, SlashToken, TemplateHead } = ts.SyntaxKind;
-  const codeTokens = [LessThanToken, OpenParenToken, QuestionToken, SlashEqualsToken, SlashToken, TemplateHead];
-  const scanner = ts.createScanner(ts.ScriptTarget.Latest, true, ts.LanguageVariant.Standard, text);
-  for (let token = scanner.scan(); token !== EndOfFileToken; token = scanner.scan()) {
-    if (codeTokens.includes(token)) return scanner.getTokenStart();
-  }
-  return undefined;
 }
 
 /** Every document of a YAML file, those of a Helm template too: its actions are left out first. Never throws; what cannot be read is left out. */

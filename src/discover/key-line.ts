@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
-import type { ts as Compiler } from 'ts-morph';
 import type * as Yaml from 'yaml';
+import { lineInJsonc } from './jsonc.ts';
+import { lineAt } from './line-at.ts';
 
 /** Names and indexes that lead to a value. */
 export type KeyPath = readonly (string | number)[];
@@ -10,55 +11,10 @@ const load = createRequire(import.meta.url);
 /** Line of a key (or list item) in a data file that could be parsed; that of its nearest parent where it is not found. 1-based. */
 export function lineOfKey(name: string, text: string, keys: KeyPath): number {
   try {
-    return lineAt(text, /\.ya?ml$/.test(name) ? offsetInYaml(text, keys) : offsetInJson(name, text, keys));
+    return /\.ya?ml$/.test(name) ? lineAt(text, offsetInYaml(text, keys)) : lineInJsonc(text, keys);
   } catch {
     return 1;
   }
-}
-
-/** 1-based. */
-export function lineAt(text: string, offset: number): number {
-  return text.slice(0, offset).split('\n').length;
-}
-
-function offsetInJson(name: string, text: string, keys: KeyPath): number {
-  const { ts } = load('ts-morph') as { ts: typeof Compiler };
-  const file = ts.parseJsonText(name, text);
-  let node: Compiler.Expression | undefined = file.statements[0]?.expression;
-  let offset = 0;
-  for (const key of keys) {
-    if (node === undefined) break;
-    const child: { at: Compiler.Node; value: Compiler.Expression } | undefined = childInJson(ts, node, key);
-    if (child === undefined) break;
-    offset = tokenStart(text, child.at.pos);
-    node = child.value;
-  }
-  return offset;
-}
-
-/** Nodes begin at the white space and the comments before them. */
-function tokenStart(text: string, position: number): number {
-  const trivia = /(?:\s|\/\/[^\n]*|\/\*[^]*?\*\/)*/y;
-  trivia.lastIndex = position;
-  trivia.exec(text);
-  return trivia.lastIndex;
-}
-
-function childInJson(
-  ts: typeof Compiler,
-  node: Compiler.Expression,
-  key: string | number,
-): { at: Compiler.Node; value: Compiler.Expression } | undefined {
-  if (ts.isArrayLiteralExpression(node) && typeof key === 'number') {
-    const item = node.elements[key];
-    return item && { at: item, value: item };
-  }
-  if (!ts.isObjectLiteralExpression(node)) return undefined;
-  // Of keys that are there twice the last one holds.
-  const property = node.properties.findLast(
-    (member) => ts.isPropertyAssignment(member) && ts.isStringLiteral(member.name) && member.name.text === String(key),
-  );
-  return property !== undefined && ts.isPropertyAssignment(property) ? { at: property.name, value: property.initializer } : undefined;
 }
 
 function offsetInYaml(text: string, keys: KeyPath): number {

@@ -1,6 +1,6 @@
 /** Tells a broken manifest from a template, which is not YAML until it is rendered. */
 import { parseData } from './data-file.ts';
-import { lineAt } from './key-line.ts';
+import { lineAt } from './line-at.ts';
 import { parseLimitedYaml } from './limited-yaml.ts';
 import { LimitError } from './limits.ts';
 
