@@ -279,7 +279,7 @@ const outsideBorders = [
   forbid(
     'one-compiler',
     'One module of extract imports the compiler, so that another can be put there. `fix` writes with ts-morph.',
-    { path: SHIPPED, pathNot: ['^src/extract/parse\\.ts$', '^src/cli/(commands/)?fix(/|\\.ts$)'] },
+    { path: SHIPPED, pathNot: ['^src/extract/compiler\\.(mjs|d\\.mts)$', '^src/cli/(commands/)?fix(/|\\.ts$)'] },
     { path: COMPILER },
   ),
   forbid(

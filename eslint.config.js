@@ -70,6 +70,8 @@ export default defineConfig(
       ],
     },
   },
+  // Its declaration file hides it from the type checker.
+  { files: ['src/extract/compiler.mjs'], extends: [tseslint.configs.disableTypeChecked] },
   {
     files: TOOLING,
     extends: [tseslint.configs.disableTypeChecked],

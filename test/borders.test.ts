@@ -104,7 +104,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'one-compiler': {
     from: 'src/extract/walk.ts',
     code: "import { ts } from 'ts-morph';",
-    may: ['src/extract/parse.ts', "import { ts } from 'ts-morph';"],
+    may: ['src/extract/compiler.mjs', "import { ts } from 'ts-morph';"],
   },
   'no-machine-in-pure-stages': {
     from: 'src/report/d.ts',

@@ -1,3 +1,4 @@
 export { Recorder } from './recorder.ts';
 export { ResultCache } from './result-cache.ts';
 export { cacheDirectory, userCacheDirectory } from './location.ts';
+export { prepareCompileCache } from './compiled-code.ts';

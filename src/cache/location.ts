@@ -28,9 +28,13 @@ export function cacheDirectory({ root, cwd, env, given, fallback }: LocationRequ
   if (named !== '') return path.resolve(cwd, named);
   if (fallback === undefined) return undefined;
   const directory = path.resolve(cwd, fallback);
+  return isInCheckout(directory, root) ? undefined : directory;
+}
+
+/** Whether a directory lies in the git checkout around `root`, or is reached through it or through a link into it. */
+export function isInCheckout(directory: string, root: string): boolean {
   const checkout = realPath(ancestors(root).find((one) => existsSync(path.join(one, '.git'))) ?? root);
-  const isInCheckout = ancestors(directory).some((one) => ancestors(realPath(one)).includes(checkout));
-  return isInCheckout ? undefined : directory;
+  return ancestors(directory).some((one) => ancestors(realPath(one)).includes(checkout));
 }
 
 /** The directory itself, then each one above it. */

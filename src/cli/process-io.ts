@@ -1,3 +1,4 @@
+import nodeModule from 'node:module';
 import { userCacheDirectory } from '../cache/index.ts';
 import { InputError } from '../base/input-error.ts';
 import type { Io, Output } from './io.ts';
@@ -8,6 +9,7 @@ export function processIo(): Io {
     cwd: process.cwd(),
     env: process.env,
     cacheDirectory: userCacheDirectory(),
+    enableCompileCache: (nodeModule as Pick<Io, 'enableCompileCache'>).enableCompileCache,
     stdout: output(process.stdout),
     stderr: output(process.stderr),
     readStdin,

@@ -9,6 +9,7 @@ import { addInit } from './commands/init.ts';
 import { addMerge } from './commands/merge.ts';
 import { addReview } from './commands/review.ts';
 import { addRules } from './commands/rules.ts';
+import { useCompileCache } from './compile-cache.ts';
 import { addConfigOption } from './config-option.ts';
 import type { Session } from './session.ts';
 
@@ -30,6 +31,7 @@ export function createProgram(session: Session): Command {
       getOutHasColors: () => false,
       getErrHasColors: () => false,
     })
+    .hook('preAction', (_program, command) => useCompileCache(command, io))
     .showSuggestionAfterError();
   for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules]) add(program, session);
   addConfigOption(program, session);

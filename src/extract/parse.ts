@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from './compiler.mjs';
 import type { FileFacts, Language } from './file-facts.ts';
 
 export { ts };

@@ -22,7 +22,7 @@ it('concurrent runs leave a cache that answers without the engine or the compile
   const { stdout, stderr: loaded } = runDist(argv, { cwd, env: { ...env, NODE_DEBUG: 'esm,module' } });
   expect(stdout).toBe(first.stdout);
   expect(loaded).toContain('chunks/run-check-');
-  expect(loaded.match(/chunks\/engine-|ts-morph\.js/g)).toBeNull();
+  expect(loaded.match(/chunks\/engine-|typescript\.js/g)).toBeNull();
 });
 
 it('configs.project reuses the analysis of an earlier process', async () => {

@@ -35,7 +35,7 @@ export function addReview(program: Command, session: Session): void {
     .addOption(failOnEmptyOption())
     .addOption(strictInputOption())
     .addOption(outputOption())
-    .addOption(new Option('--no-cache', 'accepted as in check; a review is never cached'))
+    .addOption(new Option('--no-cache', 'read and write no cache; the review itself is never cached'))
     .addOption(workersOption())
     .addHelpText('after', HELP)
     .action(async (path: string, options: ReviewOptions) => {
