@@ -19,7 +19,7 @@ const load = createRequire(import.meta.url);
 export function parseData(name: string, text: string): DataFile {
   try {
     if (/\.ya?ml$/.test(name)) return parseYaml(text);
-    const data = parseJson(text);
+    const data = parseStrictJson(text) ?? parseJsonc(text);
     if ('value' in data) checkDepth(data.value, 1);
     return data;
   } catch (error) {
@@ -34,18 +34,25 @@ function checkDepth(value: unknown, depth: number): void {
   for (const member of Object.values(value)) checkDepth(member, depth + 1);
 }
 
-function parseJson(text: string): DataFile {
+function parseStrictJson(text: string): { readonly value: unknown } | undefined {
   try {
     return { value: JSON.parse(text) as unknown };
   } catch {
-    return parseJsonc(text);
+    return undefined;
   }
 }
 
 /** Every document of a YAML file, those of a Helm template too: its actions are left out first. Never throws; what cannot be read is left out. */
 export function parseDocuments(text: string): readonly unknown[] {
   try {
-    const { documents } = parseLimitedYaml(withoutActions(text.replace(/\r\n?/g, '\n')));
+    const rendered = withoutActions(text.replace(/\r\n?/g, '\n'));
+    // Every check reads a package.json here, which is no reason to load the YAML parser.
+    const json = parseStrictJson(rendered);
+    if (json !== undefined) {
+      checkDepth(json.value, 1);
+      return [json.value];
+    }
+    const { documents } = parseLimitedYaml(rendered);
     return documents.filter(({ errors }) => errors.length === 0).map((document) => document.toJS(ANY_ALIASES) as unknown);
   } catch {
     return [];

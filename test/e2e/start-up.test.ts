@@ -53,9 +53,9 @@ function definedIn({ scripts }: Loaded, names: readonly string[]): readonly stri
 
 const STAGES = ['runCheck', 'extract', 'buildReview', 'htmlDocument', 'runFix'];
 
-it('--help loads only the argument parser', () => {
+it('--help loads only what parses arguments', () => {
   const help = loadedBy(['--help'], scratch());
-  expect(help.packages).toEqual(['commander']);
+  expect(help.packages).toEqual(['commander', 'fastest-levenshtein']);
   expect(definedIn(help, STAGES)).toEqual([]);
 });
 
