@@ -4,7 +4,7 @@ import { selectHeuristics } from './heuristics.ts';
 import { measureHotspots } from './hotspots.ts';
 import type { LabelSet } from './label.ts';
 import { readOptions, USAGE, type Options } from './options.ts';
-import { readDisputes, readLabelSets } from './read-labels.ts';
+import { readDisputes, readLabelSets, readRepositoryNames } from './read-labels.ts';
 import { reportFigures } from './report-figures.ts';
 import { reportLists, reportSample } from './report-lists.ts';
 import { summarise, type Summary } from './summarise.ts';
@@ -64,9 +64,12 @@ function passes({ judged }: Summary, { absent }: Collected): boolean {
 }
 
 function select(sets: LabelSet[], names: string[]): LabelSet[] {
-  const isNamed = ({ repository }: LabelSet, name: string): boolean =>
+  const isNamed = ({ repository }: Pick<LabelSet, 'repository'>, name: string): boolean =>
     [repository, repository.replace('/', '+'), repository.split('/')[1]].includes(name);
   const unknown = names.find((name) => !sets.some((set) => isNamed(set, name)));
+  if (unknown && readRepositoryNames('archived').some((repository) => isNamed({ repository }, unknown))) {
+    throw new Error(`no labels for ${unknown} in this set; bench/accuracy/archived-set.txt says how to restore them for --more`);
+  }
   if (unknown) throw new Error(`no labels for ${unknown}; there are ${sets.map((set) => set.repository).join(', ')}`);
   return names.length === 0 ? sets : sets.filter((set) => names.some((name) => isNamed(set, name)));
 }

@@ -27,7 +27,7 @@ console.log(`${written} files in ${folder}; ${files.length - written} are not in
 
 function labelledCommit() {
   const [file] = ['labels', 'labels/more', 'labels/held-out'].map((place) => new URL(`${place}/${name}.jsonl`, import.meta.url)).filter((one) => existsSync(one));
-  if (file === undefined) throw new Error(`no labels for ${repository}: name a commit`);
+  if (file === undefined) throw new Error(`no labels for ${repository}: name a commit, or see bench/accuracy/archived-set.txt`);
   const labels = readFileSync(file, 'utf8');
   return JSON.parse(labels.slice(0, labels.indexOf('\n'))).commit;
 }

@@ -6,8 +6,8 @@ export const USAGE = `npm run accuracy -- --corpus DIR | --sarif DIR   holds fin
   --corpus DIR       run the built command line over DIR/<owner>+<name>
   --sarif DIR        score DIR/<owner>+<name>.sarif instead of running anything
   --out DIR          keep the SARIF files there (default: a new temporary folder)
-  --more             the repositories of labels/more instead, which do not decide whether a version is accepted
-  --held-out         those of labels/held-out, on which nothing is developed: figures and samples, no lists
+  --more             the development set (labels/more) instead, which does not decide whether a version is accepted
+  --held-out         the repositories of labels/held-out, on which nothing is developed: figures and samples, no lists
   --repo NAME        only this repository (owner/name or name); may be repeated
   --rule RULE        only this rule
   --disable ID       run the sources without this name heuristic (TOPIC/NAME) or topic; may be repeated

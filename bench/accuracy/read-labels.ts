@@ -16,6 +16,12 @@ export function readLabelSets(below: LabelFolder = ''): LabelSet[] {
   return names.sort().map((name) => readLabelSet(path.join(folder, name)));
 }
 
+/** The repositories of labels/more, or those whose labels are only in git history. */
+export function readRepositoryNames(set: 'development' | 'archived'): string[] {
+  const lines = readFileSync(new URL(`${set}-set.txt`, import.meta.url), 'utf8').split(/\r?\n/);
+  return lines.filter((line) => line !== '' && !line.startsWith('#'));
+}
+
 export function readDisputes(file = disputesFile): Dispute[] {
   return parseLines(readFileSync(file, 'utf8'), file) as Dispute[];
 }

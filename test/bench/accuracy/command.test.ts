@@ -86,6 +86,12 @@ describe('npm run accuracy', () => {
     expect(stderr).toContain('unknown heuristic clock:');
   });
 
+  it('says where the labels of an archived repository are', () => {
+    const { status, stderr } = accuracy('--sarif', '.', '--more', '--repo', '0x-api');
+    expect(status).toBe(2);
+    expect(stderr).toContain('archived-set.txt says how to restore them');
+  });
+
   it('refuses a repository without labels', () => {
     const { status, stderr } = accuracy('--sarif', '.', '--repo', 'nobody/nothing');
     expect(status).toBe(2);

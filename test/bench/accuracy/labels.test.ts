@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { applyDisputes, indexDisputes } from '../../../bench/accuracy/disputes.ts';
-import { readDisputes, readLabelSets } from '../../../bench/accuracy/read-labels.ts';
+import { readDisputes, readLabelSets, readRepositoryNames } from '../../../bench/accuracy/read-labels.ts';
 import { label, labelSet } from './made-up.ts';
 
 const FIELDS = ['repository', 'commit', 'path', 'line', 'endLine', 'rule', 'verdict', 'confidence', 'why'];
@@ -33,8 +33,15 @@ describe.each([
 
 });
 
+it('labels/more holds the development set and no archived repository', () => {
+  const labelled = readLabelSets('more').map(({ repository }) => repository);
+  expect(labelled.sort()).toEqual(readRepositoryNames('development').sort());
+  expect(readRepositoryNames('archived').filter((repository) => labelled.includes(repository))).toEqual([]);
+});
+
 it('no repository that is held out is developed on', () => {
-  const developed = new Set([...readLabelSets(), ...readLabelSets('more')].map(({ repository }) => repository));
+  const main = readLabelSets().map(({ repository }) => repository);
+  const developed = new Set([...main, ...readRepositoryNames('development'), ...readRepositoryNames('archived')]);
   expect(readLabelSets('held-out').map(({ repository }) => repository).filter((repository) => developed.has(repository))).toEqual([]);
 });
 
