@@ -10,12 +10,15 @@ function pagesIn(folder: string) {
   return names.filter((name) => name.endsWith('.md')).map((name) => `${folder}/${name}`);
 }
 
-it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'bench/README.md', ...pagesIn('docs'), ...pagesIn('src')])(
-  '%s has no dead link',
-  (page) => {
-    expect(deadLinks(path.join(root, page))).toEqual([]);
-  },
-);
+// lab/.packages holds installed packages, with pages of their own.
+const labFolders = readdirSync(path.join(root, 'lab'), { withFileTypes: true })
+  .filter((entry) => entry.isDirectory() && entry.name !== '.packages')
+  .map(({ name }) => `lab/${name}`);
+const pages = ['docs', 'src', 'checklist', 'bench', ...labFolders].flatMap(pagesIn);
+
+it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/README.md', ...pages])('%s has no dead link', (page) => {
+  expect(deadLinks(path.join(root, page))).toEqual([]);
+});
 
 it('the README links to every page', () => {
   expect(relativeLinks(path.join(root, 'README.md'))).toEqual(expect.arrayContaining(pagesIn('docs')));
