@@ -71,9 +71,14 @@ export class Recorder {
     return [...this.#inputs.values()];
   }
 
+  /** Whether the host still gives these answers. */
+  areCurrent(inputs: readonly Input[]): boolean {
+    return inputs.every(([method, path, summary]) => this.#current(method, path) === summary);
+  }
+
   /** Whether the inputs of a stored result are unchanged. If so, they become inputs of this computation. */
   adopt(inputs: readonly Input[]): boolean {
-    if (!inputs.every(([method, path, summary]) => this.#current(method, path) === summary)) return false;
+    if (!this.areCurrent(inputs)) return false;
     for (const input of inputs) this.#inputs.set(keyOf(input[0], input[1]), input);
     return true;
   }

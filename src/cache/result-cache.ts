@@ -1,19 +1,13 @@
 import { inspect } from 'node:util';
 import type { DiskHost } from '../discover/index.ts';
 import type { Stage, StageCache } from '../engine/stages.ts';
+import type { LayoutEntry } from '../engine/stored-survey.ts';
 import { buildId } from './build-id.ts';
 import { digest } from './digest.ts';
-import { Recorder, type Input } from './recorder.ts';
+import { Recorder } from './recorder.ts';
+import { adoptInputs, toEntry, valueOf, type Computed, type ResultEntry } from './result-entry.ts';
 import { Store, type StoreOptions } from './store.ts';
 import { StoredFacts } from './stored-facts.ts';
-
-/** A result and what it was computed from. */
-interface Entry {
-  /** A digest of the request. Several states of a repository, such as its branches, share one. */
-  readonly key: string;
-  readonly inputs: readonly Input[];
-  readonly value: unknown;
-}
 
 const STORE: StoreOptions = { folder: 'fallacies-results', maxBytes: 200_000_000, maxEntries: 500, maxEntriesPerKey: 4, compression: 1 };
 
@@ -22,16 +16,16 @@ export class ResultCache<Result> implements StageCache {
   readonly host: DiskHost;
   readonly storedFacts: StoredFacts | undefined;
   readonly #recorder: Recorder;
-  readonly #store: Store<Entry> | undefined;
+  readonly #store: Store<ResultEntry> | undefined;
   readonly #repository: string;
   readonly #key: string;
-  readonly #unwritten: Entry[] = [];
+  readonly #unwritten: Computed[] = [];
   #problem: string | undefined;
 
   /** `disk` must watch for changes. `request` is all that the result depends on besides files, without absolute paths. */
   constructor(directory: string, disk: DiskHost, request: object) {
     // First, because creating the directory may change a listing of the repository.
-    this.#store = this.#attempt(() => new Store<Entry>(directory, STORE));
+    this.#store = this.#attempt(() => new Store<ResultEntry>(directory, STORE));
     this.storedFacts = this.#attempt(() => new StoredFacts(directory, disk, (path, text) => this.#recorder.digestOf(path, text)));
     this.#recorder = new Recorder(disk);
     this.host = this.#recorder.host;
@@ -49,7 +43,8 @@ export class ResultCache<Result> implements StageCache {
 
   /** The stored result, if none of its inputs has changed. */
   load(): Result | undefined {
-    return this.#find(this.#key)?.value as Result | undefined;
+    const stored = this.#find(this.#key);
+    return stored && (valueOf(stored) as Result);
   }
 
   /** Stores the result, which must be plain data, and the stages that were computed for it. */
@@ -61,7 +56,7 @@ export class ResultCache<Result> implements StageCache {
   flush(): void {
     const entries = this.#unwritten.splice(0);
     this.#attempt(() => {
-      if (entries.length > 0 && this.#recorder.isConsistent()) this.#store?.add(entries);
+      if (entries.length > 0 && this.#recorder.isConsistent()) this.#store?.add(entries.map(toEntry));
     });
     // Facts depend on their own text alone, so they are valid even if files changed during the run.
     this.#attempt(() => this.storedFacts?.flush());
@@ -74,24 +69,39 @@ export class ResultCache<Result> implements StageCache {
   stage<T>({ given, compute, sources, isComplete }: Stage<T>): T {
     const key = this.#stageKey(given);
     const stored = this.#find(key);
-    if (stored !== undefined) return stored.value as T;
+    if (stored !== undefined) return valueOf(stored) as T;
     const value = compute();
     if (isComplete?.(value) === false) return value;
-    const used = new Set(sources());
+    this.#addStage(key, value, new Set(sources()));
+    return value;
+  }
+
+  layoutEntry<T>(given: object): LayoutEntry<T> {
+    const key = this.#stageKey(given);
+    const stored = this.#find(key);
+    return {
+      value: stored && (valueOf(stored) as T),
+      digestOf: (path, text) => this.#recorder.digestOf(path, text),
+      save: (value) => {
+        this.#addStage(key, value, new Set());
+      },
+    };
+  }
+
+  #addStage(key: string, value: unknown, sources: ReadonlySet<string>): void {
     // Settings and module resolution are memoised, so the stage may depend on any earlier read of a data file.
     const inputs = this.#recorder.inputs().filter(([method, path]) => {
-      return method === 'readSource' ? used.has(path) : method !== 'directory';
+      return method === 'readSource' ? sources.has(path) : method !== 'directory';
     });
     this.#unwritten.push({ key, inputs, value });
-    return value;
   }
 
   #stageKey(given: object): string {
     return digest(this.#repository + JSON.stringify(given));
   }
 
-  #find(key: string): Entry | undefined {
-    return this.#store?.find(key, ({ inputs }) => this.#recorder.adopt(inputs));
+  #find(key: string): ResultEntry | undefined {
+    return this.#store?.find(key, (entry) => adoptInputs(entry, this.#recorder));
   }
 
   #attempt<T>(action: () => T): T | undefined {

@@ -7,7 +7,7 @@ export { readText } from './text-signals.ts';
 export type { TextSignals } from './text-signals.ts';
 export { readPackages } from './packages.ts';
 export type { Package } from './packages.ts';
-export { ImportFacts, type Importing } from './by-imports/import-facts.ts';
+export { ImportFacts, type Importing, type KnownImportFacts } from './by-imports/import-facts.ts';
 export { importersOf, nameOf } from './by-imports/importers.ts';
 export { reclassifiesAlike, movesOf } from './by-imports/reclassify.ts';
 export { MOVES, type Move } from './by-imports/moves.ts';

@@ -15,6 +15,7 @@ import { findHotspots } from './hotspots.ts';
 import { judgeFiles, type FileToJudge, type JudgedFile } from './judge-files.ts';
 import { mapWithProgress } from './progress.ts';
 import { onServer } from './server-side.ts';
+import type { LayoutEntry } from './stored-survey.ts';
 import type { Survey } from './survey.ts';
 import type { World } from './world.ts';
 
@@ -38,6 +39,7 @@ export interface StageCache {
   readonly settings?: SettingsTree;
   readonly storedFacts?: FactsStore | undefined;
   stage<T>(stage: Stage<T>): T;
+  layoutEntry?<T>(given: object): LayoutEntry<T>;
   /** Whether `stage` would not have to compute. */
   has?(given: object): boolean;
   /** Writes the stages and facts that were computed. */

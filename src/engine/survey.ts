@@ -18,6 +18,7 @@ import type { FoundFiles } from './find-files.ts';
 import { readWarning } from './input-warnings.ts';
 import type { Repository } from './repository.ts';
 import { serverManifestWarnings } from './server-manifests.ts';
+import type { StoredSurvey } from './stored-survey.ts';
 
 /** One file, as far as it is known without being parsed. */
 export interface SurveyedFile {
@@ -62,6 +63,7 @@ interface Project {
 }
 
 interface Classified extends Classification, Pick<ScannedText, 'path' | 'importFacts'> {
+  readonly classification: Classification;
   readonly source: ScannedText;
 }
 
@@ -70,6 +72,7 @@ interface Classified extends Classification, Pick<ScannedText, 'path' | 'importF
  *
  * Texts that equal those of `previous` are not scanned again. Their contexts are reused too if the classifier, the binder and the paths
  * are the same: open a new repository and binder when settings, project files or directory listings change.
+ * `stored` does the same for the survey of an earlier process.
  */
 export function surveyFiles(
   repository: Repository,
@@ -77,6 +80,7 @@ export function surveyFiles(
   wanted: ReadonlySet<FileContext>,
   binder: ModuleBinder,
   previous?: Survey,
+  stored?: StoredSurvey,
 ): Survey {
   const { host, classify } = repository;
   const reusable = previous && isCurrent(previous.project, classify, binder, found) ? previous : undefined;
@@ -88,16 +92,17 @@ export function surveyFiles(
     if (warning !== undefined) warnings.push(readWarning(warning));
     if (text === undefined) continue;
     const before = previous?.classified.get(path);
-    const source = scan(path, text, before?.source);
-    classified.set(path, reusable && before?.source === source ? before : classifyText(classify, source));
+    const source = scan(path, text, before?.source, stored);
+    classified.set(path, reusable && before?.source === source ? before : classifyText(classify, source, stored));
   }
   const oldComponents = new Map(previous?.components.map((source) => [source.path, source]));
-  const components = found.components.map((path) => scan(path, host.readSource(path).text ?? '', oldComponents.get(path)));
+  const components = found.components.map((path) => scan(path, host.readSource(path).text ?? '', oldComponents.get(path), stored));
   const read = [...classified.values()];
+  const computeMoves = (): Survey['moves'] => movesOf({ host, binder, packageOf: project.packageOf }, read, components);
   const moves =
     reusable && allEqual([...reusable.classified.values(), ...reusable.components], [...read, ...components], reclassifiesAlike)
       ? reusable.moves
-      : movesOf({ host, binder, packageOf: project.packageOf }, read, components);
+      : (stored?.moves([...read, ...components.map((source) => ({ source }))], computeMoves) ?? computeMoves());
   const files = read.map((file) => surveyed(file, moves.get(file.path), wanted));
   const browserFiles = files.filter(({ context }) => context === 'browser').map(({ path }) => path);
   warnings.push(...serverManifestWarnings(repository, browserFiles));
@@ -117,15 +122,23 @@ function allEqual<T>(a: readonly T[], b: readonly T[], equals: (a: T, b: T) => b
   return a.length === b.length && a.every((one, at) => b[at] !== undefined && equals(one, b[at]));
 }
 
-function scan(path: string, text: string, before: ScannedText | undefined): ScannedText {
+function scan(path: string, text: string, before: ScannedText | undefined, stored: StoredSurvey | undefined): ScannedText {
   if (before?.text === text) return before;
   const signals = readText(text);
-  return { path, text, lines: countLines(text), signals, importFacts: new ImportFacts(path, signals) };
+  const record = stored?.file(path, text);
+  return {
+    path,
+    text,
+    lines: record?.lines ?? countLines(text),
+    signals,
+    importFacts: new ImportFacts(path, signals, record?.importFacts),
+  };
 }
 
-function classifyText(classify: Classifier, source: ScannedText): Classified {
+function classifyText(classify: Classifier, source: ScannedText, stored: StoredSurvey | undefined): Classified {
   const { path, text, signals, importFacts } = source;
-  return { path, source, importFacts, ...classify(path, text, signals) };
+  const classification = stored?.file(path, text)?.classification ?? classify(path, text, signals);
+  return { path, source, importFacts, classification, ...classification };
 }
 
 function surveyed(file: Classified, move: Move | undefined, wanted: ReadonlySet<FileContext>): SurveyedFile {

@@ -10,6 +10,7 @@ import type { Analysis, AnalysisOptions } from './result.ts';
 import { Revision, type Layout } from './revision.ts';
 import { withBuffers, type Buffer } from './source-host.ts';
 import type { StageCache } from './stages.ts';
+import { StoredSurvey, type SurveyRecord } from './stored-survey.ts';
 import { surveyFiles, type Survey } from './survey.ts';
 
 /** What a host may supply besides the options. */
@@ -111,7 +112,8 @@ export class Workspace {
     const options = { ...this.#options, buffers: new Map([...this.#overlays].map(([path, { text }]) => [path, text])) };
     const layout = (this.#layout ??= this.#openLayout(options));
     // Any server file may use, construct or implement another's declarations, so all are linked even if only some are judged.
-    this.#survey = surveyFiles(layout.repository, layout.found, new Set([...options.contexts, 'server']), layout.binder, this.#survey);
+    const linked = new Set([...options.contexts, 'server'] as const);
+    this.#survey = surveyFiles(layout.repository, layout.found, linked, layout.binder, this.#survey, this.#storedSurvey(layout));
     return new Revision({
       ...layout,
       options,
@@ -122,6 +124,13 @@ export class Workspace {
       cache: this.#cache,
       overrides: this.#environment.overrides?.value,
     });
+  }
+
+  /** Only for the first survey: later ones start from the one in memory. The cache does not see overlays. */
+  #storedSurvey({ repository, binder }: Layout): StoredSurvey | undefined {
+    if (this.#survey !== undefined || this.#overlays.size > 0 || this.#cache?.layoutEntry === undefined) return undefined;
+    const given = ['survey', this.#options.config, this.#environment.overrides?.value, repository.applications.directories];
+    return new StoredSurvey(this.#cache.layoutEntry<SurveyRecord>(given), binder);
   }
 
   #openLayout(options: AnalysisOptions): Layout {

@@ -2,19 +2,26 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
+import type { StageCache } from '../../src/engine/stages.ts';
+import { GIT_ENV } from '../support/git-repository.ts';
 import { runCli } from '../support/run-cli.ts';
 
 export interface Checked {
   /** What came from the cache. */
   readonly reused: 'everything' | 'verdicts' | 'nothing';
+  /** The files whose facts came from the cache, and those that it lacked. Both are sorted. */
+  readonly loaded: readonly string[];
+  readonly parsed: readonly string[];
   readonly output: { readonly code: number; readonly stdout: string; readonly stderr: string };
 }
 
 /** Runs `check` with the real engine. Progress is reported only while files are parsed and judged. */
 export async function check(cwd: string, ...flags: readonly string[]): Promise<Checked> {
   let steps = 0;
+  const lookups: Lookups = { loaded: [], parsed: [] };
   const { asked, ...output } = await runCli(['check', '--format', 'json', '--show', 'unknown', ...flags], {
     cwd,
+    env: GIT_ENV,
     analyse: (options, cache) =>
       analyse(
         {
@@ -23,11 +30,26 @@ export async function check(cwd: string, ...flags: readonly string[]): Promise<C
             steps += 1;
           },
         },
-        cache,
+        observed(cache, lookups),
       ),
   });
-  if (asked === undefined) return { reused: 'everything', output };
-  return { reused: steps === 0 ? 'verdicts' : 'nothing', output };
+  const files = { loaded: lookups.loaded.sort(), parsed: lookups.parsed.sort() };
+  if (asked === undefined) return { reused: 'everything', ...files, output };
+  return { reused: steps === 0 ? 'verdicts' : 'nothing', ...files, output };
+}
+
+type Lookups = Record<'loaded' | 'parsed', string[]>;
+
+function observed(cache: StageCache | undefined, lookups: Lookups): StageCache | undefined {
+  const store = cache?.storedFacts;
+  if (store === undefined) return cache;
+  const get = store.get.bind(store);
+  store.get = (file, text) => {
+    const facts = get(file, text);
+    lookups[facts === undefined ? 'parsed' : 'loaded'].push(file);
+    return facts;
+  };
+  return cache;
 }
 
 /** Runs `check` with the cache, and expects the output of a run without it. */

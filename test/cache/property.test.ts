@@ -8,13 +8,16 @@ import { checkBoth, type Checked } from './cached-check.ts';
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 15);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 
-/** Compares a cached and a fresh run at the start and after each change. */
-async function replay(sequence: readonly Change[]): Promise<readonly Checked[]> {
+type Run = Checked & { readonly isNamed?: true };
+
+/** Compares a cached and a fresh run at the start and after each change. With `named`, a run on that file comes first. */
+async function replay(sequence: readonly Change[], named?: string): Promise<readonly Run[]> {
   const [root, cache] = [layOut(new Map([...START, ['.git/HEAD', '']])), layOut({})];
   try {
-    const runs = [await checkBoth(root, cache)];
+    const runs: Run[] = [await checkBoth(root, cache)];
     for (const change of sequence) {
       apply(root, change);
+      if (named !== undefined) runs.push({ ...(await checkBoth(root, cache, named)), isNamed: true });
       runs.push(await checkBoth(root, cache));
     }
     return runs;
@@ -34,12 +37,17 @@ it('reused verdicts give a new finding when generated code starts to use a funct
 
 it('a cached run equals a fresh one after any edits, additions, renames and deletions', { timeout: 20_000 + numRuns * 5_000 }, async () => {
   const seen = new Set<Checked['reused']>();
-  const property = fc.asyncProperty(fc.array(changes, { minLength: 2, maxLength: 8 }), async (sequence) => {
-    for (const { reused, output } of await replay(sequence)) {
+  const mixedFacts = new Set<string>();
+  const namedFile = fc.constantFrom(undefined, undefined, 'api/src/main.ts', 'lib/src/client.ts');
+  const property = fc.asyncProperty(fc.array(changes, { minLength: 2, maxLength: 8 }), namedFile, async (sequence, named) => {
+    for (const { reused, loaded, parsed, isNamed, output } of await replay(sequence, named)) {
       expect(output.stderr).not.toContain('internal error');
       if (output.code !== 2) seen.add(reused);
+      if (loaded.length > 0 && parsed.length > 0) mixedFacts.add(isNamed ? 'named' : 'full');
     }
   });
   await fc.assert(property, { numRuns, seed });
   expect([...seen].sort()).toEqual(['everything', 'nothing', 'verdicts']);
+  // Both kinds of run have linked stored facts with new ones.
+  expect([...mixedFacts].sort()).toEqual(['full', 'named']);
 });

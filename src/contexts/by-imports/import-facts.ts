@@ -6,63 +6,73 @@ import { mayBeCommand } from '../run-directly.ts';
 import { usesBrowser, type TextSignals } from '../text-signals.ts';
 import { namedImports, typeOnlyImports, typesBesideValues, type NamedImport } from '../type-only-imports.ts';
 
+type FactName = Exclude<keyof ImportFacts, 'equals' | 'known' | 'agreesWith'>;
+
+/** Some of the facts, as plain data. */
+export type KnownImportFacts = { [Name in FactName]?: ImportFacts[Name] };
+
 /** All that reclassification reads from the text of a file. Each fact is computed once, on demand. */
 export class ImportFacts {
   readonly #path: string;
   readonly #signals: TextSignals;
-  #renderOnlyImports: readonly string[] | undefined;
-  #typeOnlyImports: readonly string[] | undefined;
-  #namedImports: readonly NamedImport[] | undefined;
-  #typesBesideValues: readonly string[] | undefined;
-  #isClientOnly: boolean | undefined;
-  #mayBeCommand: boolean | undefined;
-  #keepsRunning: boolean | undefined;
-  #usesPage: boolean | undefined;
+  readonly #known: KnownImportFacts;
 
-  constructor(path: string, signals: TextSignals) {
+  /** `known` must come from the same path and text. */
+  constructor(path: string, signals: TextSignals, known: KnownImportFacts = {}) {
+    this.#known = { ...known };
     this.#path = path;
     this.#signals = signals;
   }
 
   /** Specifiers of the run-time imports. */
   get imports(): readonly string[] {
-    return this.#signals.imports();
+    return (this.#known.imports ??= this.#signals.imports());
   }
 
   /** The imports that a page uses only for rendering. */
   get renderOnlyImports(): readonly string[] {
-    return (this.#renderOnlyImports ??= importsForRendering(this.#path, this.#signals));
+    return (this.#known.renderOnlyImports ??= importsForRendering(this.#path, this.#signals));
   }
 
   /** The imports that TypeScript drops although they are not written as `import type`. */
   get typeOnlyImports(): readonly string[] {
-    return (this.#typeOnlyImports ??= typeOnlyImports(this.#signals.text));
+    return (this.#known.typeOnlyImports ??= typeOnlyImports(this.#signals.text));
   }
 
   get namedImports(): readonly NamedImport[] {
-    return (this.#namedImports ??= namedImports(this.#signals.text));
+    return (this.#known.namedImports ??= namedImports(this.#signals.text));
   }
 
   get typesBesideValues(): readonly string[] {
-    return (this.#typesBesideValues ??= typesBesideValues(this.#signals.text));
+    return (this.#known.typesBesideValues ??= typesBesideValues(this.#signals.text));
   }
 
   get isClientOnly(): boolean {
-    return (this.#isClientOnly ??= isClientOnly(this.#path, this.#signals));
+    return (this.#known.isClientOnly ??= isClientOnly(this.#path, this.#signals));
   }
 
   get mayBeCommand(): boolean {
-    return (this.#mayBeCommand ??= mayBeCommand(this.#path, this.#signals.text));
+    return (this.#known.mayBeCommand ??= mayBeCommand(this.#path, this.#signals.text));
   }
 
   get keepsRunning(): boolean {
-    return (this.#keepsRunning ??= keepsRunning(this.#signals.text, this.#signals));
+    return (this.#known.keepsRunning ??= keepsRunning(this.#signals.text, this.#signals));
   }
 
   /** Whether it uses `window` or `document` unconditionally. */
   get usesPage(): boolean {
     const { text } = this.#signals;
-    return (this.#usesPage ??= (text.includes('window.') || text.includes('document.')) && usesBrowser(this.#signals));
+    return (this.#known.usesPage ??= (text.includes('window.') || text.includes('document.')) && usesBrowser(this.#signals));
+  }
+
+  /** The facts that were computed so far. */
+  known(): KnownImportFacts {
+    return { ...this.#known };
+  }
+
+  /** Whether this text has the same values for those facts. */
+  agreesWith(known: KnownImportFacts): boolean {
+    return Object.entries(known).every(([name, value]) => JSON.stringify(this[name as FactName]) === JSON.stringify(value));
   }
 
   equals(other: ImportFacts): boolean {
@@ -70,7 +80,7 @@ export class ImportFacts {
   }
 
   /** The return type keeps a new fact from being left out of the comparison. */
-  #all(): Omit<ImportFacts, 'equals'> {
+  #all(): Pick<ImportFacts, FactName> {
     const { imports, renderOnlyImports, usesPage } = this;
     return {
       imports,
