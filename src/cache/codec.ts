@@ -1,6 +1,6 @@
 /**
- * A compact encoding of acyclic plain data. Unlike JSON it keeps shared objects shared, which facts rely on. It is a fifth of the size
- * of `v8.serialize`, so it needs no compression, and it decodes twice as fast.
+ * A compact encoding of acyclic plain data. Unlike JSON it keeps shared objects shared, which facts rely on. It is small enough
+ * to need no compression, and decodes in half the time of `v8.deserialize`.
  *
  * Layout: the length of the tables (4 bytes), the tables as JSON, then one token for each value, depth first.
  * A token is a variable-length integer: a tag in its low bits, and an operand.

@@ -55,7 +55,9 @@ export class Store<Entry extends { readonly key: string }> {
   add(entries: readonly Entry[]): void {
     for (const entry of entries) {
       const name = this.#newName(entry.key);
-      this.#publish(`${name}.gz`, gzipSync(serialize(entry), { level: this.#options.compression }), name);
+      // The only entry of a key has a fixed name, so the rename replaces it whatever the file times say.
+      const target = this.#options.maxEntriesPerKey === 1 ? path.join(this.#directory, `${entry.key}-${'0'.repeat(16)}`) : name;
+      this.#publish(`${target}.gz`, gzipSync(serialize(entry), { level: this.#options.compression }), name);
     }
     if (entries.length > 0) this.#evict();
   }
@@ -83,11 +85,13 @@ export class Store<Entry extends { readonly key: string }> {
     let count = 0;
     for (const { file, key, size } of this.#list()) {
       const sameKey = perKey.get(key) ?? 0;
-      if (sameKey >= maxEntriesPerKey || count >= maxEntries || bytes + size > maxBytes) {
+      // Another run may be about to rename it.
+      const isTemporary = file.endsWith('.tmp');
+      if ((sameKey >= maxEntriesPerKey && !isTemporary) || count >= maxEntries || bytes + size > maxBytes) {
         rmSync(file, { force: true });
         continue;
       }
-      perKey.set(key, sameKey + 1);
+      if (!isTemporary) perKey.set(key, sameKey + 1);
       bytes += size;
       count += 1;
     }

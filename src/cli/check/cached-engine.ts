@@ -2,6 +2,7 @@ import { cacheDirectory, ResultCache } from '../../cache/index.ts';
 import { createFileHost, portablePath, type FileSystem } from '../../discover/index.ts';
 import type { Analysis, AnalysisOptions } from '../../engine/result.ts';
 import { visible } from '../../report/index.ts';
+import type { Engine } from '../load-engine.ts';
 import type { Session } from '../session.ts';
 
 export interface CacheFlags {
@@ -40,4 +41,19 @@ async function analyseCached(
     await io.stderr.write(`fallacies: results are not cached: cannot write to ${visible(directory)} (${cache.problem})\n`);
   }
   return analysis;
+}
+
+/** A session that gives the engine a cache for its facts, and neither loads nor stores the result. */
+export function withStoredFacts(session: Session, { cache = true, cacheLocation }: CacheFlags, fileSystem: FileSystem): Session {
+  if (!cache) return session;
+  const { io, engine } = session;
+  const analyse: Engine['analyse'] = async (options) => {
+    const { root } = options;
+    const directory = cacheDirectory({ root, cwd: io.cwd, env: io.env, given: cacheLocation, fallback: io.cacheDirectory });
+    const opened = directory === undefined ? undefined : new ResultCache(directory, createFileHost(root, { fileSystem }), {});
+    const analysis = await (await engine()).analyse(options, opened);
+    opened?.flush();
+    return analysis;
+  };
+  return { ...session, engine: () => Promise.resolve({ analyse }) };
 }
