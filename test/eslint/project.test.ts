@@ -193,7 +193,11 @@ describe('the work of a lint', () => {
       const sources = Object.keys(service('a')).filter((file) => file.endsWith('.ts'));
       expect(workOf(() => sources.map((file) => lint(file))).programs).toBe(1);
       const { output } = await check(root, '--no-cache', ...flags);
-      expect(await check(root, '--cache-location', userCacheDirectory(), ...flags)).toEqual({ reused: 'verdicts', output });
+      expect(await check(root, '--cache-location', userCacheDirectory(), ...flags)).toMatchObject({
+        parsed: [],
+        reused: 'verdicts',
+        output,
+      });
     });
 
     it('the verdicts of check are reused until a file changes', async () => {
