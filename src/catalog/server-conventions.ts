@@ -147,6 +147,7 @@ export const serverConventions: readonly ServerConvention[] = [
     calls: [
       {
         names: ['onRequest', 'onCall', 'onSchedule'],
+        specifierPart: 'firebase-functions',
         from: /^firebase-functions(?:\/|$)/,
         registers: /^(?:on(?!Init)|before)[A-Z]/,
         scope: 'file',
@@ -164,6 +165,7 @@ export const serverConventions: readonly ServerConvention[] = [
     calls: [
       {
         names: ['query', 'mutation', 'action', 'internalQuery', 'internalMutation', 'internalAction', 'httpAction'],
+        specifierPart: '/_generated/server',
         from: /\/_generated\/server(?:\.js)?$/,
         registers: /(?:query|mutation|action)$/i,
         scope: 'file',

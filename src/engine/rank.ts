@@ -19,10 +19,21 @@ function assessFinding(finding: Finding, world: World): Priority & { readonly fi
   const { location, related, severity } = finding;
   const harm = harmOf(finding);
   const evidence = related.map((one) => one.location);
-  const { calls, callers } = world.exposure({ location, evidence, scope: harm.scope });
+  const request = { location, evidence, scope: harm.scope };
+  const { calls } = world.exposure(request);
   const { stakes, certainty, reason } = assess(harm, calls);
   const weight = SEVERITY_WEIGHT[severity] * certainty;
-  return { finding: { ...finding, stakes, rankReason: reason }, stakes, severity, weight, reach: callers };
+  let callers: number | undefined;
+  return {
+    finding: { ...finding, stakes, rankReason: reason },
+    stakes,
+    severity,
+    weight,
+    // Callers only break ties, and counting them needs the whole program.
+    get reach() {
+      return (callers ??= world.callerCount(request));
+    },
+  };
 }
 
 /** What would be at stake if the hotspot were a finding. */

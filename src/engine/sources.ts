@@ -13,6 +13,7 @@ export class Sources {
   readonly #stored: FactsStore | undefined;
   readonly #buffers: ReadonlyMap<string, Buffer>;
   readonly #files = new Map<string, SourceFile | undefined>();
+  readonly #searched = new Set<string>();
   readonly #warnings = new Map<string, FileWarning>();
   #size = 0;
 
@@ -33,6 +34,19 @@ export class Sources {
     return file;
   }
 
+  /** Whether `file` was asked for this path. */
+  has(path: string): boolean {
+    return this.#files.has(path);
+  }
+
+  /** The text of a file whose facts are not in memory, for a search that may rule it out. */
+  unparsedText(path: string): string | undefined {
+    if (this.has(path) || this.#buffers.has(path)) return undefined;
+    this.#searched.add(path);
+    const { text } = this.#host.readSource(path);
+    return text === undefined || this.#cache?.get(path, text) !== undefined ? undefined : text;
+  }
+
   /** Characters of text that are held. */
   get size(): number {
     return this.#size;
@@ -43,9 +57,9 @@ export class Sources {
     return this.#warnings;
   }
 
-  /** Every requested path, whether or not the file exists. */
+  /** Every requested path, whether or not the file exists. Results also depend on a text that was only searched. */
   get requestedPaths(): Iterable<string> {
-    return this.#files.keys();
+    return new Set([...this.#files.keys(), ...this.#searched]);
   }
 
   #open(path: string): SourceFile | undefined {

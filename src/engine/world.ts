@@ -1,6 +1,7 @@
 import {
   calledFiles,
   callsAnother,
+  countCallers,
   createBinder,
   createProgram,
   exposureOf,
@@ -36,6 +37,7 @@ import type { Repository } from './repository.ts';
 import { withBuffers, type Buffer, type SourceHost } from './source-host.ts';
 import { Sources } from './sources.ts';
 import type { Survey } from './survey.ts';
+import { TextSearch } from './text-search.ts';
 
 export interface WorldOptions {
   readonly host: SourceHost;
@@ -75,11 +77,13 @@ export class World {
     this.#manifests = manifests;
     this.sources = new Sources(host, this.faults, buffers, cache, stored);
     this.binder = binder ?? createBinder(withBuffers(host, buffers));
+    const search = files && new TextSearch(files, this.sources);
     this.#program = createProgram({
       facts: (path) => this.sources.file(path)?.facts,
       binder: this.binder,
       catalog,
       files,
+      ...(search && { filesMentioning: (wanted) => search.filesMentioning(wanted) }),
       steps,
       services,
       manifests: manifests ?? host,
@@ -182,13 +186,21 @@ export class World {
 
   /** What a fault can affect. A search that cannot finish gives a warning. */
   exposure(request: ExposureRequest): Exposure {
+    return this.#searchStakes(request, exposureOf) ?? { calls: [] };
+  }
+
+  /** How often the code of a fault is called. This resolves every call of the program. */
+  callerCount(request: ExposureRequest): number {
+    return this.#searchStakes(request, countCallers) ?? 0;
+  }
+
+  #searchStakes<T>(request: ExposureRequest, search: (program: Program, request: ExposureRequest) => T | undefined): T | undefined {
     const { path } = request.location;
-    const search = (): Exposure | undefined => {
-      const found = exposureOf(this.#program, request);
+    return this.faults.contain(path, 'the search for stakes', () => {
+      const found = search(this.#program, request);
       if (found === undefined) this.#abandon('stakes', path);
       return found;
-    };
-    return this.faults.contain(path, 'the search for stakes', search) ?? { calls: [], callers: 0 };
+    });
   }
 
   /** The peers, entry points and shutdown code of these files, for a review. */

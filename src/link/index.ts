@@ -22,4 +22,4 @@ export { traceInfrastructure } from './concepts/infrastructure/trace.ts';
 export type * from './concepts/infrastructure/facts.ts';
 export { findSource } from './bind/sources.ts';
 export { hotspotSitesOf } from './concepts/hotspots/index.ts';
-export { exposureOf } from './summaries/side-effects/exposure.ts';
+export { countCallers, exposureOf } from './summaries/side-effects/exposure.ts';

@@ -64,6 +64,8 @@ export interface ServerCall {
   readonly names: readonly string[];
   /** The module that exports it. Absent for a global. */
   readonly from?: RegExp;
+  /** A text that every match of `from` contains, so that a search need not parse files without it. */
+  readonly specifierPart?: string;
   /** The option or chained method that holds the server code, if the others may run in a browser. */
   readonly part?: string;
   /** The module's functions or chained methods whose arguments are entry points. */

@@ -6,6 +6,7 @@ import { defineLocalQuery, defineQuery, programOrFile } from '../query/query.ts'
 import { exceeds } from '../query/truncation.ts';
 import type { CallRef, FunctionValue } from '../values/abstract.ts';
 import { callees } from '../values/callee.ts';
+import { filesMentioning, unitsOf } from '../values/mentions.ts';
 import type { Program } from '../values/program.ts';
 import { isFileLocal } from './file-local.ts';
 import { callsTo } from './search.ts';
@@ -37,6 +38,12 @@ export function factsOf({ unit, function: id }: FunctionRef): FunctionFacts | un
 /** Every file of a closed world, or only the given one in an open world. */
 export function unitsInScope(program: Program, unit: FileUnit): readonly FileUnit[] {
   return program.files === undefined ? [unit] : allUnits(program);
+}
+
+/** Like `unitsInScope`, but it may leave out files that lack this word. */
+export function unitsMentioning(program: Program, unit: FileUnit, word: string): readonly FileUnit[] {
+  const files = filesMentioning(program, word);
+  return program.files === undefined || files === program.files ? unitsInScope(program, unit) : unitsOf(program, files);
 }
 
 /** Every readable file of a closed world; none in an open world. */
@@ -138,7 +145,7 @@ export function isNameTooCommon(program: Program, fn: FunctionRef): boolean {
 const callsWithName = defineQuery(
   (program: Program, seenFrom: FileUnit, name: string): readonly CallRef[] => {
     const found: CallRef[] = [];
-    for (const unit of unitsInScope(program, seenFrom)) {
+    for (const unit of unitsMentioning(program, seenFrom, name)) {
       unit.index.callsNamed.get(name)?.forEach((call) => found.push({ unit, call }));
     }
     return found;

@@ -15,8 +15,6 @@ export interface ExposureRequest {
 export interface Exposure {
   /** Nearest first. It may be incomplete. */
   readonly calls: readonly ExposedCall[];
-  /** The number of calls to the functions that contain the location and the evidence. */
-  readonly callers: number;
 }
 
 export interface ExposedCall {

@@ -5,7 +5,6 @@
 import { handedIn, type ClientFamily, type HandedClient, type Operation } from '../../catalog/index.ts';
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { allUnits } from '../callgraph/callers.ts';
 import { methodCalls } from '../ir/calls.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
@@ -17,6 +16,7 @@ import { meetsCatalogCondition, type Callee } from '../values/callee.ts';
 import { instanceKind } from '../values/catalog-index.ts';
 import { sqlText } from '../values/effect.ts';
 import { valueName } from '../values/name.ts';
+import { filesMentioning, unitsOf } from '../values/mentions.ts';
 import type { Program } from '../values/program.ts';
 import { calledName, wordOf } from '../values/words.ts';
 import type { ReachedCall } from './reach.ts';
@@ -60,11 +60,13 @@ function extendedRepository(program: Program, unit: FileUnit): LibraryValue | un
   return extending(program).has(unit) ? clientOf(program, unit, extended.client) : undefined;
 }
 
+const EXTEND_METHOD = new RegExp(`\\b${extended.method}\\b`);
+
 /** The files whose objects are passed to `.extend(…)` of a repository. */
 const extending = defineQuery(
   (program: Program): ReadonlySet<FileUnit> => {
     return new Set(
-      allUnits(program).flatMap((unit) =>
+      unitsOf(program, filesMentioning(program, EXTEND_METHOD)).flatMap((unit) =>
         methodCalls(unit, extended.method).flatMap(({ call, object }) => {
           const given = extended.word.test(valueName(unit, object)) ? argument(program, { unit, call }, 0) : undefined;
           return given?.is === 'object' ? given.ref.unit : [];

@@ -8,6 +8,7 @@ import { hasBuiltinType } from './builtin-type.ts';
 import { exportNamed } from './imported-name.ts';
 import { instanceOf } from './instances.ts';
 import { classAt } from './parent.ts';
+import { filesMentioning } from './mentions.ts';
 import type { Program } from './program.ts';
 import { sortOf } from './telling.ts';
 
@@ -20,7 +21,7 @@ interface Registration {
 /** `payments` of `constructor({ payments })`, in a class or factory that is registered beside it; undefined: it is none. */
 export function injectedByName(program: Program, parameter: ParameterValue, name: string): Abstract | undefined {
   if (program.files === undefined || parameter.index !== 0 || parameter.path.length > 0 || hasBuiltinType(parameter)) return undefined;
-  const all = registrations(program, program.files);
+  const all = registrations(program, filesMentioning(program, resolvers.package));
   const named = all.filter((one) => one.name === name);
   if (named.length === 0) return undefined;
   const homes = new Set(

@@ -5,8 +5,11 @@ import { limits } from '../query/limits.ts';
 import { defineQuery } from '../query/query.ts';
 import type { InstanceValue } from './abstract.ts';
 import { instanceOf } from './instances.ts';
+import { filesMentioning } from './mentions.ts';
 import type { Program } from './program.ts';
 import { localName, typeAt } from './typed.ts';
+
+const HERITAGE = /\b(?:extends|implements)\b/;
 
 /** An instance of each concrete class that extends or implements this class. Empty in an open world, or if a limit ends the search. */
 export function implementations(program: Program, unit: FileUnit, classValue: ValueId): readonly InstanceValue[] {
@@ -16,10 +19,11 @@ export function implementations(program: Program, unit: FileUnit, classValue: Va
 
 /** Not kept: within another question the answer may come short. */
 export function implementationsByName(program: Program, unit: FileUnit, name: string): readonly InstanceValue[] {
-  const { files } = program;
-  if (files === undefined) return [];
-  const heirs = heirsByName(program, files);
-  const found = new Set(withSubinterfaces(program, files, { unit, name }).flatMap((one) => heirsOf(program, heirs, one.unit, one.name)));
+  if (program.files === undefined) return [];
+  const types = withSubinterfaces(program, { unit, name });
+  if (!types.some((type) => mayHaveHeirs(program, type))) return [];
+  const heirs = heirsByName(program, filesMentioning(program, HERITAGE));
+  const found = new Set(types.flatMap((one) => heirsOf(program, heirs, one.unit, one.name)));
   // The heirs of those are others of their kind: a base class often has nothing but errors for its methods.
   for (const heir of found) {
     const own = heir.unit.facts.classes[heir.class]?.name;
@@ -35,6 +39,19 @@ export function implementationsByName(program: Program, unit: FileUnit, name: st
   return [...new Set(made.map((heir) => instanceOf(program, heir.unit, heir.class)))];
 }
 
+/** Most interfaces describe data. To see that no class has one as its parent, the files that name it or implement anything suffice. */
+function mayHaveHeirs(program: Program, type: Declared): boolean {
+  if (isClass(type)) return true;
+  return ['implements', type.name].some((word) => {
+    const files = filesMentioning(program, word);
+    return files === program.files || heirsOf(program, heirsByName(program, files), type.unit, type.name).length > 0;
+  });
+}
+
+function isClass({ unit, name }: Declared): boolean {
+  return unit.facts.classes.some((one) => one.name === name);
+}
+
 function heirsOf(program: Program, heirs: ReadonlyMap<string, readonly Heir[]>, unit: FileUnit, name: string): readonly Heir[] {
   return [...(heirs.get(name) ?? []), ...(heirs.get(ANY) ?? [])].filter((heir) => names(program, heir, unit, name));
 }
@@ -45,10 +62,13 @@ interface Declared {
 }
 
 /** Who implements `interface Inspectable extends Strategy` implements `Strategy`. */
-function withSubinterfaces(program: Program, files: readonly string[], base: Declared): readonly Declared[] {
-  const extending = subinterfacesByName(program, files);
+function withSubinterfaces(program: Program, base: Declared): readonly Declared[] {
   const all = new Set([base]);
-  for (const { unit, name } of all) for (const one of extending.get(name) ?? []) if (names(program, one, unit, name)) all.add(one);
+  for (const type of all) {
+    // A class that is a default export is imported under any name.
+    const files = isClass(type) ? (program.files ?? []) : filesMentioning(program, type.name);
+    for (const one of subinterfacesByName(program, files).get(type.name) ?? []) if (names(program, one, type.unit, type.name)) all.add(one);
+  }
   return [...all];
 }
 

@@ -7,6 +7,7 @@ import { choose, possibleValuesOf, unknown, type Abstract } from './abstract.ts'
 import { annotationsIn } from './annotations.ts';
 import { instanceKind } from './catalog-index.ts';
 import { implementationsByName } from './implementations.ts';
+import { filesMentioning, unitsOf } from './mentions.ts';
 import type { Program } from './program.ts';
 import { sortOf } from './telling.ts';
 import { declarationOf, typedValue } from './typed.ts';
@@ -82,7 +83,7 @@ interface Literal {
 
 /** The object literals that are declared to be of this interface; none where there are many. */
 function literalsOf(program: Program, wanted: Extract<Abstract, { is: 'interface' }>): readonly Abstract[] {
-  const found = (byTypeName(program).get(wanted.name) ?? []).filter(({ unit, type }) => {
+  const found = (byTypeName(program, filesMentioning(program, wanted.name)).get(wanted.name) ?? []).filter(({ unit, type }) => {
     const named = typedValue(program, unit, type);
     return named?.is === 'interface' && named.unit === wanted.unit;
   });
@@ -90,9 +91,9 @@ function literalsOf(program: Program, wanted: Extract<Abstract, { is: 'interface
 }
 
 const byTypeName = defineQuery(
-  (program: Program): ReadonlyMap<string, readonly Literal[]> => {
+  (program: Program, files: readonly string[]): ReadonlyMap<string, readonly Literal[]> => {
     const found = new Map<string, Literal[]>();
-    for (const literal of (program.files ?? []).flatMap((path) => program.unit(path) ?? []).flatMap(literalsIn)) {
+    for (const literal of unitsOf(program, files).flatMap(literalsIn)) {
       const name = /^(?:Promise<)?(\w*)/.exec(literal.type.text)?.[1] ?? '';
       const list = found.get(name);
       if (list) list.push(literal);

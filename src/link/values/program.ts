@@ -28,6 +28,8 @@ export interface ProgramSource {
   readonly wranglerBindings?: (directory: string) => readonly DeclaredBinding[];
   /** Every source file of the repository, sorted, in a closed world; undefined in an open one. */
   readonly files: readonly string[] | undefined;
+  /** At least those of `files` whose text has this word or pattern. Absent: texts are not known. */
+  readonly filesMentioning?: (wanted: string | RegExp) => readonly string[];
   /** Steps that one list of one file may take; absent: far more than any known repository needs. */
   readonly steps?: number | undefined;
   /** Answers in the evaluator's place, for a caller that tracks the state of one execution. */

@@ -1,8 +1,10 @@
 /** Deadlines around calls and retries that have times of their own. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { allUnits, factsOf } from '../../callgraph/callers.ts';
+import { isFileLocal } from '../../callgraph/file-local.ts';
 import { callsTo } from '../../callgraph/search.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { usesIn } from '../../ir/uses.ts';
 import type { TimeoutBound } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
 import { sitesAt, traced, Truncated } from '../../query/truncation.ts';
@@ -73,6 +75,7 @@ function hasOwnTime(program: Program, ref: CallRef): boolean {
 /** Only such a function is timed again with the arguments of a call, which may bring a client or a timeout. */
 function isTimedByCaller(program: Program, fn: FunctionValue): boolean {
   const { unit } = fn;
+  if (isOnlyRunByLibrary(program, fn)) return false;
   const mayBeRemote = (call: CallEvent): boolean =>
     dependsOnCaller(unit, call.callee) || callees(program, { unit, call }).some((callee) => callee.is === 'operation');
   // A closure may wait for a call of the function around it.
@@ -81,6 +84,16 @@ function isTimedByCaller(program: Program, fn: FunctionValue): boolean {
     unit.index.callsOf.get(fn.function)?.some((call) => isClosure || mayBeRemote(call)) === true &&
     [false, true].some((atOnce) => bodyTime(program, fn, atOnce).byCaller === true)
   );
+}
+
+/** `router.post('/', async (ctx) => { … });`: no call of the program resolves to the handler, so none brings it arguments. */
+function isOnlyRunByLibrary(program: Program, fn: FunctionValue): boolean {
+  const { unit } = fn;
+  const isLibraryCall = (call: CallEvent): boolean =>
+    (unit.facts.functions[call.function]?.kind === 'module' || !dependsOnCaller(unit, call.callee)) &&
+    callees(program, { unit, call }).every(({ is }) => is === 'operation' || is === 'external');
+  const uses = usesIn(unit).get(factsOf(fn)?.value ?? -1) ?? [];
+  return isFileLocal(unit, fn.function) && uses.every((use) => use.as === 'argument' && isLibraryCall(use.call));
 }
 
 function boundsByFile(program: Program, units: readonly FileUnit[]): BoundsByFile {

@@ -1,7 +1,7 @@
 /** Sends and writes that a serverless function leaves running when it answers. */
 import { bufferingLibraries, mutableBuilders } from '../../../catalog/index.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf, unitsInScope } from '../../callgraph/callers.ts';
+import { callersOf, factsOf } from '../../callgraph/callers.ts';
 import { someCall } from '../../callgraph/traverse.ts';
 import { LOGGING_FUNCTION } from '../../heuristics/serverless.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
@@ -9,7 +9,7 @@ import type { Location, UnfinishedWork } from '../../program-facts.ts';
 import { defineQuery, programOrFile } from '../../query/query.ts';
 import { withLimitsAttributedTo, sitesAt, traced } from '../../query/truncation.ts';
 import { describeCallPath } from '../../summaries/describe-path.ts';
-import { serverlessEntriesIn, type ServerlessEntry } from '../../summaries/entries/serverless.ts';
+import { possibleServerlessFiles, serverlessEntriesIn, type ServerlessEntry } from '../../summaries/entries/serverless.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
 import { isWrite, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
@@ -86,7 +86,7 @@ function groupedByLogger(program: Program, ref: CallRef, site: UnfinishedWork): 
 const serverlessFunctions = defineQuery(
   (program: Program, seenFrom: FileUnit): ReadonlyMap<FunctionFacts | undefined, LocatedEntry> => {
     const reached = new Map<FunctionFacts | undefined, LocatedEntry>();
-    for (const unit of unitsInScope(program, seenFrom)) {
+    for (const unit of possibleServerlessFiles(program, seenFrom)) {
       withLimitsAttributedTo(unit, [0, 0], () => {
         for (const entry of serverlessEntriesIn(program, unit)) {
           const located = { ...entry, location: locate(unit, entry.span) };

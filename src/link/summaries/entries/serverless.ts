@@ -5,7 +5,10 @@ import { factsOf } from '../../callgraph/callers.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
+import { traced } from '../../query/truncation.ts';
+import { filesMentioning, unitsOf } from '../../values/mentions.ts';
 import type { Program } from '../../values/program.ts';
+import { serverPlacesOf } from '../../values/server-places.ts';
 import { conventionCalls } from './convention-calls.ts';
 import { conventionExports } from './convention-exports.ts';
 import type { DeliveredEntry } from './delivery.ts';
@@ -31,6 +34,34 @@ export const serverlessEntriesIn = defineQuery((program: Program, unit: FileUnit
   const all = [...platformFunctions(program, unit), ...lambdaFunctions(program, unit), ...frameworkEntries(program, unit)];
   return all.filter((entry, index) => all.findIndex((other) => isSameHandler(entry, other)) === index);
 });
+
+/** Texts by which a file can have an entry wherever it is: `aws-lambda`, `firebase-functions`. An empty one matches every file. */
+const ENTRY_IMPORTS = [
+  ...lambdaPackages,
+  ...serverConventions
+    .filter((convention) => platformOf(convention)?.isBackend)
+    .flatMap(({ calls = [] }) => calls.map(({ specifierPart = '' }) => specifierPart)),
+];
+
+/** The files that may have a serverless entry, by their place and text. In an open world, only `seenFrom`. */
+export function possibleServerlessFiles(program: Program, seenFrom: FileUnit): readonly FileUnit[] {
+  if (program.files === undefined) return [seenFrom];
+  const importing = new Set(ENTRY_IMPORTS.flatMap((text) => filesMentioning(program, text)));
+  return unitsOf(
+    program,
+    program.files.filter((path) => importing.has(path) || traced(() => mayBeDeployed(program, path)) !== false),
+  );
+}
+
+function mayBeDeployed(program: Program, path: string): boolean {
+  const { platforms, dependsOnLambda } = serverlessHostOf(program, path);
+  return (
+    platforms.length > 0 ||
+    dependsOnLambda ||
+    functionsDeployedFrom(program, path).length > 0 ||
+    serverPlacesOf(program, path).some(({ convention }) => platformOf(convention) !== undefined)
+  );
+}
 
 /** The handlers of one route table or re-export share a span. */
 function isSameHandler(a: Handlers, b: Handlers): boolean {

@@ -31,16 +31,25 @@ const EFFECTS_BY_SCOPE = { evidence: effectsShown, function: effectsOfFunction, 
 export function exposureOf(program: Program, { location, evidence, scope }: ExposureRequest): Exposure | undefined {
   return program.effort.within('stakes', () => {
     const own = codeAt(program, location);
-    if (own === undefined) return { calls: [], callers: 0 };
+    if (own === undefined) return { calls: [] };
     const related = evidence.flatMap((at) => codeAt(program, at) ?? []);
     const effects = EFFECTS_BY_SCOPE[scope ?? 'evidence'](program, own, related);
     const described = effects.map((effect): ExposedCall => {
       const call = describe(program, effect);
       return scope === 'write-back' && isRefresh(program, own, effect, call) ? { ...call, target: 'cache' } : call;
     });
-    const calls = described.length > 0 ? described : clientsCreated(program, own);
+    return { calls: described.length > 0 ? described : clientsCreated(program, own) };
+  });
+}
+
+/** The number of calls to the functions that contain the location and the evidence. Undefined if the search does not end. */
+export function countCallers(program: Program, { location, evidence }: ExposureRequest): number | undefined {
+  return program.effort.within('stakes', () => {
+    const own = codeAt(program, location);
+    if (own === undefined) return 0;
+    const related = evidence.flatMap((at) => codeAt(program, at) ?? []);
     const callers = [own, ...related].flatMap(({ unit, fn }) => callersOf(program, { unit, function: fn.id }));
-    return { calls, callers: new Set(callers.map(({ call }) => call)).size };
+    return new Set(callers.map(({ call }) => call)).size;
   });
 }
 

@@ -4,11 +4,11 @@
  */
 import type { DeadlineFacts, LibraryFacts } from '../../../../catalog/schema.ts';
 import type { ValueId } from '../../../../extract/file-facts.ts';
-import { unitsInScope } from '../../../callgraph/callers.ts';
+import { unitsInScope, unitsMentioning } from '../../../callgraph/callers.ts';
 import { operationsPerClient, type FoundCall } from '../../../callgraph/search.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { literalProperty } from '../../../ir/literals.ts';
-import { append, type FileUnit, type MemberWrite } from '../../../ir/unit.ts';
+import { type FileUnit, type MemberWrite } from '../../../ir/unit.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../query/query.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
@@ -109,7 +109,7 @@ function assignmentOutcomes(program: Program, target: LibraryValue, facts: Deadl
 /** The values that are assigned to a path such as `defaults.timeout`. An entry is undefined if a write has no known value. */
 export function assignedDefaults(program: Program, target: LibraryValue, path: string, call: CallRef): readonly (Abstract | undefined)[] {
   const keys = path.split('.');
-  return (writesByName(program, call.unit).get(keys.at(-1) ?? '') ?? [])
+  return writesNamed(program, call.unit, keys.at(-1) ?? '')
     .filter(
       ({ unit, object }) => appliesToCall(program, unit, target, call) && isMemberPath(program, unit, object, keys.slice(0, -1), target),
     )
@@ -139,19 +139,17 @@ interface FoundWrite {
 }
 
 /** Every `object.name = value` in scope, indexed by `name`. */
-const writesByName = defineQuery(
-  (program: Program, from: FileUnit): ReadonlyMap<string, readonly FoundWrite[]> => {
-    const found = new Map<string, FoundWrite[]>();
-    for (const unit of unitsInScope(program, from)) {
+const writesNamed = defineQuery(
+  (program: Program, from: FileUnit, name: string): readonly FoundWrite[] => {
+    const found: FoundWrite[] = [];
+    for (const unit of unitsMentioning(program, from, name)) {
       for (const [object, writes] of unit.index.memberWrites) {
-        for (const write of writes) {
-          if (typeof write.property === 'string') append(found, write.property, { unit, object, write });
-        }
+        for (const write of writes) if (write.property === name) found.push({ unit, object, write });
       }
     }
     return found;
   },
-  { initial: new Map(), key: programOrFile },
+  { initial: [], key: programOrFile, variant: (_program, _from, name) => name },
 );
 
 /** Whether `object` is `target` followed by these keys, as `client.defaults` is for `['defaults']`. */

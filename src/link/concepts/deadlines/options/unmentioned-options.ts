@@ -1,11 +1,11 @@
 /** Concludes that unresolved options set no timeout if the option's name appears nowhere in the code or the settings files. */
 import { readProjectText } from '../../../../base/own-files.ts';
-import { allUnits } from '../../../callgraph/callers.ts';
 import { SETTINGS_DIRECTORY, SETTINGS_FILE } from '../../../heuristics/settings-files.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { possibleValuesOf, type Abstract } from '../../../values/abstract.ts';
+import { filesMentioning, unitsOf } from '../../../values/mentions.ts';
 import type { ManifestHost, Program } from '../../../values/program.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
 
@@ -36,7 +36,7 @@ function isNeverMentioned(program: Program, unit: FileUnit, path: string): boole
 
 const isInCode = defineQuery(
   (program: Program, name: string): boolean => {
-    return allUnits(program).some((unit) => fileMentionsOption(unit, name));
+    return unitsOf(program, filesMentioning(program, name)).some((unit) => fileMentionsOption(unit, name));
   },
   { initial: true },
 );

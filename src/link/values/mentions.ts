@@ -1,0 +1,20 @@
+/** Narrows a search of the whole program to the files whose text can match, so that the others need not be parsed. */
+import type { FileUnit } from '../ir/unit.ts';
+import type { Program } from './program.ts';
+
+const NO_FILES: readonly string[] = [];
+
+/**
+ * The files of a closed world with this text, in order. Others may be included, so the search must still test the facts.
+ * The list can key an index: once every file is parsed, all texts give the same one.
+ */
+export function filesMentioning(program: Program, wanted: string | RegExp): readonly string[] {
+  // The facts give `import load from './load'` this name, which its text lacks.
+  const found = wanted === 'default' ? undefined : program.filesMentioning?.(wanted);
+  return found ?? program.files ?? NO_FILES;
+}
+
+/** The readable ones of these files. */
+export function unitsOf(program: Program, files: readonly string[]): readonly FileUnit[] {
+  return files.flatMap((path) => program.unit(path) ?? []);
+}

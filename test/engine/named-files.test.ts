@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { Workspace } from '../../src/engine/index.ts';
+import { CountingFacts } from '../support/counting-facts.ts';
+import { write } from '../support/git-repository.ts';
+import { reported } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const UNRELATED = { 'other.ts': `export class Refused extends Error {}\nexport const total = (a: number, b: number) => a + b;` };
+const POST = `fetch('https://audit.example/', { method: 'POST' })`;
+const DETACHED = `export async function audit() { void ${POST}; }`;
+const CHARGES = `import { PrismaClient } from '@prisma/client';
+export interface Gateway { charge(): Promise<void> }
+export const pay = (cards: Gateway) => new PrismaClient().$transaction(async () => { await cards.charge(); });`;
+const CHARGE = `async charge() { await ${POST}; }`;
+const USES_GLOBAL = `export const load = () => billing.get('https://billing.example/');`;
+const SETS_GLOBAL = `import axios from 'axios'; globalThis.billing = axios;`;
+
+function judge(files: Record<string, string>, paths: readonly string[]) {
+  const facts = new CountingFacts();
+  const root = scratch({ ...UNRELATED, ...files });
+  const { judgements } = new Workspace({ root, paths, contexts: ['server'], preset: 'all', hotspots: true }, { facts }).judge();
+  return { parsed: facts.taken(), judgements: judgements.filter(({ location }) => location.path === 'main.ts') };
+}
+
+describe('a check of one file', () => {
+  it.each([
+    ['a dropped call', `export function greet() { console.log('hello'); }`],
+    ['an unknown global', `export const mode = () => BUILD_MODE.trim();`],
+    ['a member of an untyped parameter', `const name = (user) => user.name.trim(); name({ name: 'a' });`],
+    ['a member of an interface', `interface Label { print(): string }\nconst show = (label: Label) => label.print(); show(current);`],
+  ])('parses no other file for %s', (_, text) => {
+    expect(judge({ 'main.ts': text }, ['main.ts']).parsed).toEqual(['main.ts']);
+  });
+
+  it.each<[string, string, Record<string, string>]>([
+    [
+      'a Lambda handler',
+      DETACHED,
+      { 'b.ts': `import 'aws-lambda'; import { audit } from './main'; export const handler = async () => audit();` },
+    ],
+    [
+      'a Firebase function',
+      DETACHED,
+      {
+        'b.ts': `import { onCall } from 'firebase-functions/v2/https'; import { audit } from './main'; export const b = onCall(() => audit());`,
+      },
+    ],
+    [
+      'a function folder',
+      DETACHED,
+      { 'netlify.toml': '', 'netlify/functions/b.ts': `import { audit } from '../../main'; export default async () => audit();` },
+    ],
+    [
+      'an implementing class',
+      CHARGES,
+      { 'b.ts': `import type { Gateway } from './main'; export class Cards implements Gateway { ${CHARGE} }` },
+    ],
+    [
+      'a subinterface',
+      CHARGES,
+      {
+        'b.ts': `import type { Gateway } from './main'; export interface Bank extends Gateway { id: string }`,
+        'c.ts': `import type { Bank } from './b'; export abstract class Base implements Bank {}`,
+        'd.ts': `import { Base } from './c'; export class Cards extends Base { ${CHARGE} }`,
+      },
+    ],
+    ['a typed literal', CHARGES, { 'b.ts': `import type { Gateway } from './main'; export const cards: Gateway = { ${CHARGE} };` }],
+    ['a global client', USES_GLOBAL, { 'b.ts': SETS_GLOBAL }],
+    ['an escaped name', USES_GLOBAL, { 'b.ts': SETS_GLOBAL.replace('.billing', String.raw`['\x62illing']`) }],
+  ])('sees %s in a file that it does not import', (_, main, others) => {
+    const files = { 'main.ts': main, ...others };
+    const { judgements } = judge(files, ['main.ts']);
+    expect(judgements).toEqual(judge(files, []).judgements);
+    expect(judgements).not.toEqual(judge({ 'main.ts': main }, []).judgements);
+  });
+
+  it('is not served from the cache after an edit of a file that it only searched', async () => {
+    const root = scratch({ 'main.ts': USES_GLOBAL, ...UNRELATED });
+    const flags = ['main.ts', '--cache-location', scratch()];
+    expect(await reported(root, ...flags)).toEqual([]);
+    write(root, 'other.ts', SETS_GLOBAL);
+    expect(await reported(root, ...flags)).toEqual(['main.ts:1']);
+  });
+});
