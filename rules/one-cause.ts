@@ -10,6 +10,21 @@ export const YIELDING_FROM_ELSEWHERE: Readonly<Partial<Record<string, readonly s
   'require-lock-ttl': ['require-lock-ttl'],
 };
 
+/** A judgement yields only to a rule of its own group. */
+const SHARING_CAUSES: readonly (readonly string[])[] = [
+  ['no-homegrown-leader-election', 'require-fencing', 'require-lock-owner-check', 'require-lock-ttl'],
+  ['no-ineffective-timeout', 'require-timeout'],
+  ['no-wall-clock-id', 'no-wall-clock-lease', 'no-wall-clock-ordering'],
+  ['no-early-ack', 'no-floating-publish', 'no-swallowed-remote-error'],
+  ['no-dual-write', 'no-remote-call-in-transaction'],
+  ['no-nested-retry', 'require-backoff', 'require-retry-limit'],
+];
+
+/** The rules that must run for this one to have the same findings as when all run. */
+export function rulesSharingCauses(rule: string): readonly string[] {
+  return SHARING_CAUSES.find((group) => group.includes(rule)) ?? [rule];
+}
+
 /**
  * Reports each cause once. A judgement that yields to another rule's finding becomes a related note of that finding. The input is not
  * modified, so the checklist items of both rules still fail.

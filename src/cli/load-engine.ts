@@ -1,8 +1,10 @@
-import type { Analysis, AnalysisOptions } from '../engine/result.ts';
+import type { FactsCache } from '../engine/facts-cache.ts';
+import type { AnalysisRequest } from '../engine/request.ts';
+import type { Analysis } from '../engine/result.ts';
 import type { StageCache } from '../engine/stages.ts';
 
 export interface Engine {
-  readonly analyse: (options: AnalysisOptions, cache?: StageCache) => Promise<Analysis>;
+  readonly analyse: (options: AnalysisRequest, cache?: StageCache, facts?: FactsCache) => Promise<Analysis>;
 }
 
 /** Loaded when a command needs it: help, rules and explain do not. */

@@ -8,7 +8,6 @@ import { hotspotsIn } from './hotspots.ts';
 import { byPathAndLine, suppressionWarning, syntaxWarning } from './input-warnings.ts';
 import type { JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
-import { rankFindings } from './rank.ts';
 import { suppressionsIn } from './suppressions.ts';
 import type { World } from './world.ts';
 
@@ -19,7 +18,7 @@ export interface Conclusion {
   readonly warnings: readonly InputWarning[];
 }
 
-/** Turns judgements into findings and warnings: merges shared causes, applies suppressions, and adds suggestions and ranks. */
+/** Turns judgements into findings and warnings: merges shared causes, applies suppressions, and adds suggestions. */
 export function conclude(
   judged: readonly JudgedFile[],
   contextOf: (path: string) => FileContext,
@@ -33,7 +32,7 @@ export function conclude(
     return concludeFile(one, file, shown.get(one.path) ?? [], contextOf(one.path), settingsOf(one.path), world);
   });
   const findings = files.flatMap((file) => file.findings);
-  return { findings: rankFindings(findings, world), warnings: files.flatMap(({ warnings }) => warnings).sort(byPathAndLine) };
+  return { findings, warnings: files.flatMap(({ warnings }) => warnings).sort(byPathAndLine) };
 }
 
 function concludeFile(

@@ -1,4 +1,5 @@
 import type { Hotspot, Judgement } from '../../rules/finding.ts';
+import { rulesSharingCauses } from '../../rules/one-cause.ts';
 import { renumbered } from '../../rules/ranking.ts';
 import type { DiskHost } from '../discover/index.ts';
 import type { CatalogIndex, createBinder } from '../link/index.ts';
@@ -15,6 +16,7 @@ import { countNotJudged } from './not-judged.ts';
 import { compare } from './order.ts';
 import { withProvenance } from './provenance.ts';
 import type { Repository } from './repository.ts';
+import type { FileSubset } from './request.ts';
 import type { Analysis, AnalysisOptions, ImportCount, InputWarning } from './result.ts';
 import { Stages, type StageCache } from './stages.ts';
 import { hotspotsOfSubset, reportingIn, withSharedCauses, type FullRun } from './subset.ts';
@@ -99,19 +101,32 @@ export class Revision {
 
   /** The part of the full run that concerns these files, directories or globs. */
   analyseSubset(paths: readonly string[]): Analysis {
-    const options = { ...this.#parts.options, paths };
-    const found = this.#select(paths);
+    return this.#analyseSelected({ ...this.#parts.options, paths }, this.#select(paths), { hotspotsAnsweredBy: 'all-files' });
+  }
+
+  /** The same for a list of files that need not exist. */
+  analyseFiles({ files, ...needs }: FileSubset): Analysis {
+    const { options, found } = this.#parts;
+    const named = new Set(files);
+    const isSelected = (path: string): boolean => named.has(path) && found.isSelected(path);
+    const skipped = found.skipped.filter(({ path }) => named.has(path));
+    return this.#analyseSelected(options, { ...found, skipped, isSelected }, needs);
+  }
+
+  #analyseSelected(options: AnalysisOptions, found: FoundFiles, needs: Omit<FileSubset, 'files'>): Analysis {
+    const { hotspotsAnsweredBy, rules, isForPairing = false } = needs;
+    const choice = rules === undefined ? this.#ownRules : onlyRules(this.#ownRules, rules.flatMap(rulesSharingCauses));
     const world = this.#world;
     const stages = this.#stages(undefined);
     const selected = [...this.paths].filter(found.isSelected);
-    const { judged, imports } = this.#judge(stages, selected, this.#ownRules);
+    const { judged, imports } = this.#judge(stages, selected, choice);
     const run: FullRun = {
-      ofFiles: (others) => this.#judgeQuietly(others, this.#ownRules),
-      ofRules: (ids) => this.#judgeQuietly([...this.paths], (one) => this.#ownRules(one).filter(({ rule }) => ids.includes(rule.id))),
+      ofFiles: (others) => this.#judgeQuietly(others, choice),
+      ofRules: (ids) => this.#judgeQuietly([...this.paths], onlyRules(choice, ids)),
     };
-    const reporters = [...judged, ...run.ofFiles(this.#reportingIn(selected, this.#ownRules))];
+    const reporters = [...judged, ...run.ofFiles(this.#reportingIn(selected, choice))];
     const involved = withSharedCauses(reporters, run).toSorted((a, b) => compare(a.path, b.path));
-    const { findings, warnings } = stages.conclude(involved);
+    const { findings, warnings } = stages.conclude(involved, { ranked: !isForPairing });
     return this.#assemble({
       options,
       found,
@@ -120,7 +135,10 @@ export class Revision {
       judgements: involved.flatMap(({ judgements }) => judgements).filter(({ location }) => found.isSelected(location.path)),
       findings: renumbered(findings.filter(({ location }) => found.isSelected(location.path))),
       warnings: warnings.filter(({ path }) => found.isSelected(path)),
-      hotspots: () => hotspotsOfSubset(judged, world, run),
+      hotspots: () => {
+        if (rules !== undefined) return [];
+        return hotspotsAnsweredBy === 'all-files' ? hotspotsOfSubset(judged, world, run) : findHotspots(judged, world);
+      },
     });
   }
 
@@ -275,6 +293,10 @@ export class Revision {
       imports,
     };
   }
+}
+
+function onlyRules(choice: RuleChoice, ids: readonly string[]): RuleChoice {
+  return (settings) => choice(settings).filter(({ rule }) => ids.includes(rule.id));
 }
 
 /** The judgements that break, for each of these files. */

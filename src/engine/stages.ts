@@ -14,6 +14,7 @@ import type { FactsStore } from './facts-cache.ts';
 import { findHotspots } from './hotspots.ts';
 import { judgeFiles, type FileToJudge, type JudgedFile } from './judge-files.ts';
 import { mapWithProgress } from './progress.ts';
+import { rankFindings } from './rank.ts';
 import { onServer } from './server-side.ts';
 import type { LayoutEntry } from './stored-survey.ts';
 import type { Survey } from './survey.ts';
@@ -117,18 +118,20 @@ export class Stages {
   }
 
   /** Turns judgements into findings, which needs the comments of every judged file. */
-  conclude(judged: readonly JudgedFile[]): Conclusion {
+  conclude(judged: readonly JudgedFile[], { ranked = true } = {}): Conclusion {
     const { world, settings } = this.#surveyed;
     const contexts = new Map(this.#linked);
     return this.#run({
-      given: ['conclude', judged.map(asData)],
-      compute: () =>
-        conclude(
+      given: ['conclude', judged.map(asData), ranked],
+      compute: () => {
+        const { findings, warnings } = conclude(
           judged,
           (path) => contexts.get(path) ?? 'server',
           world,
           (path) => settings.for(path),
-        ),
+        );
+        return { findings: ranked ? rankFindings(findings, world) : findings, warnings };
+      },
     });
   }
 

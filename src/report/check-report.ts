@@ -56,6 +56,8 @@ export interface Summary {
   readonly baselined?: number;
   /** Findings left out by `--new-since`; absent without that flag. */
   readonly preexisting?: number;
+  /** With `--staged-only`: no other files were judged. */
+  readonly stagedOnly?: boolean;
   /** Findings left out by `--changed`; absent without that flag. */
   readonly unchanged?: number;
   readonly filesWithFindings: number;

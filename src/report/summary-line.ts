@@ -20,9 +20,11 @@ export function summaryLine(report: CheckReport): string {
 function totals({ summary, unknown, hotspots, contexts }: CheckReport): string {
   const { filesRead, filesJudged, suppressed, baselined = 0, preexisting = 0, unchanged = 0, internalFaults = 0 } = summary;
   if (filesRead === 0) return 'no source files';
+  if (filesJudged === 0 && summary.stagedOnly) return `nothing to judge: no staged file of context ${contexts.join(' or ')}`;
   if (filesJudged === 0) return `nothing to judge: no file of context ${contexts.join(' or ')} among ${count(filesRead, 'file')}`;
   return [
     foundText(summary),
+    summary.stagedOnly ? 'only staged files judged' : '',
     internalFaults > 0 ? `${count(internalFaults, 'internal fault')}: findings may be missing` : '',
     suppressed > 0 ? `${suppressed} suppressed` : '',
     baselined > 0 ? `${baselined} in the baseline` : '',

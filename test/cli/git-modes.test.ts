@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
 import { commitAll, fetching, git, GIT_ENV, SUPPRESSED, write } from '../support/git-repository.ts';
 import { checkJson, fallacies, reported } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
@@ -85,6 +86,35 @@ describe('check --new-since', () => {
     expect(await reported(root, '--new-since', 'main')).toEqual(['a.ts:2', 'accepted.ts:2']);
     const report = await checkJson(root, '--new-since', 'main');
     expect([report.summary.preexisting, violations('findings', report)]).toEqual([1, []]);
+  });
+
+  it('judges the merge base only where a finding may have a partner, with the facts of the current tree', async () => {
+    const root = commitAll(scratch({ ...OLD, 'clean.ts': 'export {};', 'fixed.ts': fetching('f'), 'gone.ts': fetching('g') }));
+    write(root, 'fixed.ts', 'export {};');
+    git(root, 'rm', 'gone.ts');
+    const runs: object[] = [];
+    const recording: typeof analyse = async (request, cache, facts) => {
+      const wasParsed = facts?.get('a.ts', OLD['a.ts']) !== undefined;
+      const analysis = await analyse(request, cache, facts);
+      runs.push({ wasParsed, judged: analysis.files.filter(({ judged }) => judged).map((file) => file.path) });
+      return analysis;
+    };
+    const check = (...flags: readonly string[]) => runCli(['check', ...flags], { cwd: root, env: GIT_ENV, analyse: recording });
+    await check(...SINCE_HEAD);
+    expect(runs.splice(0)).toEqual([
+      { wasParsed: false, judged: ['a.ts', 'clean.ts', 'fixed.ts'] },
+      { wasParsed: true, judged: ['a.ts', 'gone.ts'] },
+    ]);
+    await check(...SINCE_HEAD, 'clean.ts');
+    expect(runs.splice(0)).toHaveLength(1);
+
+    // The index of one commit is the merge base of the next.
+    const cache = ['--cache-location', scratch()];
+    await check('--staged', ...cache);
+    git(root, 'commit', '-m', 'checked');
+    git(root, 'add', 'fixed.ts');
+    expect((await check(...BOTH, ...cache)).code).toBe(0);
+    expect(runs).toHaveLength(2);
   });
 
   it('reports a finding that a change to another file causes', async () => {

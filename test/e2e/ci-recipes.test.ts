@@ -121,14 +121,15 @@ describe('the documented recipe', () => {
     ]);
   });
 
-  it('for pre-commit stops a commit for the finding that it adds', () => {
+  it.each(['--staged-only', '--staged'])('for pre-commit with %s stops a commit for the finding that it adds', (flag) => {
     const {
       repos: [
         {
-          hooks: [{ entry }],
+          hooks: [{ entry: documented }],
         },
       ],
     } = parse(preCommitRecipe) as { repos: [{ hooks: [{ entry: string }] }] };
+    const entry = documented.replace('--staged-only', flag);
     const root = installed();
     write(root, '.git/hooks/pre-commit', `#!/bin/sh\n${entry}\n`, 0o755);
     write(root, 'b.ts', fetching('b'));

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { rulesSharingCauses } from '../../rules/one-cause.ts';
 import { hasRow } from '../safeguards/table/index.ts';
 import { readCases } from '../support/cases.ts';
 import { differences } from '../support/compare.ts';
@@ -20,6 +21,8 @@ describe('fixtures of the rules', () => {
     expect(fixture.marks.length).toBeGreaterThan(0);
     const { judgements, findings } = await runCase(fixture);
     expect(differences(fixture, judgements, findings)).toEqual([]);
+    const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
+    expect(ungrouped, 'yields to a rule outside its group in rules/one-cause.ts').toEqual([]);
     const withoutTwin = judgements.filter(({ verdict, rule, reason }) => verdict === 'holds' && !hasRow(rule, reason));
     expect(
       withoutTwin.map(({ rule, reason = '' }) => `${rule}: ${reason}`),

@@ -43,9 +43,9 @@ export async function runCli(
     readStdin: () => Promise.resolve(stdin),
     today: () => '2026-03-01',
   };
-  const analyse: Engine['analyse'] = (options, cache) => {
+  const analyse: Engine['analyse'] = (options, ...rest) => {
     asked = options;
-    return world.analyse ? world.analyse(options, cache) : Promise.resolve(world.analysis ?? analysis());
+    return world.analyse ? world.analyse(options, ...rest) : Promise.resolve(world.analysis ?? analysis());
   };
   const code = await run(argv, io, () => Promise.resolve({ analyse }));
   return { code, ...written, asked };

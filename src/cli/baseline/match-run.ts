@@ -2,7 +2,8 @@
 import type { Finding } from '../../../rules/finding.ts';
 import { matchBaseline, type Baseline, type Matches } from '../../baseline/index.ts';
 import { existsIn, type FileSystem } from '../../discover/index.ts';
-import type { Analysis, AnalysisOptions } from '../../engine/result.ts';
+import type { AnalysisRequest } from '../../engine/request.ts';
+import type { Analysis } from '../../engine/result.ts';
 import { analyseSelection, type RuleSelection } from '../check/analyse-selection.ts';
 import type { SourcedAnalysis } from '../check/snapshot-engine.ts';
 import type { Session } from '../session.ts';
@@ -10,7 +11,7 @@ import type { Session } from '../session.ts';
 /** The analysis of all paths, where a run of some paths needs it: the file of an entry is gone, and may have moved anywhere. */
 export async function analyseForMoves(
   baseline: Baseline | undefined,
-  input: Omit<AnalysisOptions, 'contexts'>,
+  input: Omit<AnalysisRequest, 'contexts'>,
   options: RuleSelection,
   session: Session,
   fileSystem?: FileSystem,

@@ -1,5 +1,6 @@
 import type { FileContext } from '../../../rules/finding.ts';
-import type { Analysis, AnalysisOptions, Preset } from '../../engine/result.ts';
+import type { AnalysisRequest } from '../../engine/request.ts';
+import type { Analysis, Preset } from '../../engine/result.ts';
 import { progressTo } from '../progress.ts';
 import { parseRuleIds } from '../rule-info.ts';
 import type { Session } from '../session.ts';
@@ -13,7 +14,7 @@ export interface RuleSelection {
 
 /** Runs the engine as these flags ask, with progress on standard error. */
 export async function analyseSelection(
-  input: Omit<AnalysisOptions, 'contexts'>,
+  input: Omit<AnalysisRequest, 'contexts'>,
   { preset, rule, context }: RuleSelection,
   { io, engine }: Session,
 ): Promise<Analysis> {

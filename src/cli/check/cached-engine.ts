@@ -1,8 +1,10 @@
 import { cacheDirectory, ResultCache } from '../../cache/index.ts';
-import { createFileHost, portablePath, type FileSystem } from '../../discover/index.ts';
-import type { Analysis, AnalysisOptions } from '../../engine/result.ts';
+import { createFileHost, portablePath, type DiskHost, type FileSystem } from '../../discover/index.ts';
+import type { AnalysisRequest } from '../../engine/request.ts';
+import type { Analysis } from '../../engine/result.ts';
+import type { StageCache } from '../../engine/stages.ts';
 import { visible } from '../../report/index.ts';
-import type { Engine } from '../load-engine.ts';
+import type { SettingsTree } from '../../settings/index.ts';
 import type { Session } from '../session.ts';
 
 export interface CacheFlags {
@@ -10,32 +12,44 @@ export interface CacheFlags {
   readonly cacheLocation?: string;
 }
 
+/** What is analysed in place of the work tree. */
+interface Tree {
+  readonly fileSystem?: FileSystem;
+  /** The cache cannot watch settings from another tree, so with them it serves only the facts of files. */
+  readonly settings?: SettingsTree | undefined;
+}
+
 /** A session that loads the engine only on a cache miss. A cached analysis has no `sites`, so it cannot serve a review. */
-export function withCache(session: Session, { cache = true, cacheLocation }: CacheFlags, fileSystem?: FileSystem): Session {
+export function withCache(session: Session, { cache = true, cacheLocation }: CacheFlags, tree: Tree = {}): Session {
   if (!cache) return session;
-  const analyse = (options: AnalysisOptions): Promise<Analysis> => analyseCached(options, cacheLocation, session, fileSystem);
+  const analyse = (options: AnalysisRequest): Promise<Analysis> => analyseCached(options, cacheLocation, session, tree);
   return { ...session, engine: () => Promise.resolve({ analyse }) };
 }
 
 async function analyseCached(
-  options: AnalysisOptions,
+  options: AnalysisRequest,
   given: string | undefined,
   { io, engine, config }: Session,
-  fileSystem: FileSystem | undefined,
+  { fileSystem, settings }: Tree,
 ): Promise<Analysis> {
   const { root } = options;
   const directory = cacheDirectory({ root, cwd: io.cwd, env: io.env, given, fallback: io.cacheDirectory });
   // Unsaved text is seldom checked twice.
   if (directory === undefined || options.buffers !== undefined) return (await engine()).analyse(options);
 
-  const request = Object.entries(options).filter(([name]) => !['root', 'onProgress', 'workers'].includes(name));
-  if (config !== undefined) request.push(['config', portablePath(root, config)]);
-  const cache = new ResultCache<Analysis>(directory, createFileHost(root, { watch: fileSystem === undefined, fileSystem }), request);
-  const stored = cache.load();
+  const host = createFileHost(root, { watch: fileSystem === undefined, fileSystem });
+  const open = (request: AnalysisRequest): ResultCache<Analysis> => new ResultCache(directory, host, keyOf(request, config));
+  const cache = open(options);
+  // The merge base is often what the previous run checked in full.
+  const { subset, ...wholeRun } = options;
+  const acceptsWholeRun = subset?.isForPairing === true && subset.hotspotsAnsweredBy === 'all-files';
+  const stored = settings ? undefined : (cache.load() ?? (acceptsWholeRun ? open(wholeRun).load() : undefined));
   if (stored !== undefined) return { ...stored, root };
 
-  const analysis = await (await engine()).analyse(options, cache);
-  cache.save({ ...analysis, root: '', sites: [] });
+  const stages = settings ? { ...withoutStages(host, settings), storedFacts: cache.storedFacts } : cache;
+  const analysis = await (await engine()).analyse(options, stages);
+  if (settings) cache.flush();
+  else cache.save({ ...analysis, root: '', sites: [] });
   // A read-only home directory is normal in containers; a directory that the user named should work.
   if (cache.problem !== undefined && directory !== io.cacheDirectory) {
     await io.stderr.write(`fallacies: results are not cached: cannot write to ${visible(directory)} (${cache.problem})\n`);
@@ -43,17 +57,12 @@ async function analyseCached(
   return analysis;
 }
 
-/** A session that gives the engine a cache for its facts, and neither loads nor stores the result. */
-export function withStoredFacts(session: Session, { cache = true, cacheLocation }: CacheFlags, fileSystem: FileSystem): Session {
-  if (!cache) return session;
-  const { io, engine } = session;
-  const analyse: Engine['analyse'] = async (options) => {
-    const { root } = options;
-    const directory = cacheDirectory({ root, cwd: io.cwd, env: io.env, given: cacheLocation, fallback: io.cacheDirectory });
-    const opened = directory === undefined ? undefined : new ResultCache(directory, createFileHost(root, { fileSystem }), {});
-    const analysis = await (await engine()).analyse(options, opened);
-    opened?.flush();
-    return analysis;
-  };
-  return { ...session, engine: () => Promise.resolve({ analyse }) };
+/** Gives the engine its files and settings, and stores nothing. */
+export function withoutStages(host: DiskHost, settings: SettingsTree | undefined): StageCache {
+  return { host, ...(settings && { settings }), stage: ({ compute }) => compute() };
+}
+
+function keyOf(request: AnalysisRequest, config: string | undefined): object {
+  const entries = Object.entries(request).filter(([name]) => !['root', 'onProgress', 'workers'].includes(name));
+  return config === undefined ? entries : [...entries, ['config', portablePath(request.root, config)]];
 }

@@ -12,6 +12,8 @@ export interface Filters {
   readonly baseline: Baseline | undefined;
   readonly preexisting?: Preexisting | undefined;
   readonly isChanged: ((path: string) => boolean) | undefined;
+  /** Such a run cannot tell that a baseline entry is stale: its finding may have moved to a file that is not staged. */
+  readonly stagedOnly?: boolean;
   /** Explains the answers that `isChanged` has given. */
   readonly notes?: () => readonly string[];
 }
@@ -23,9 +25,9 @@ export interface Filtered {
 
 /** Leaves out, and counts, the findings that the baseline accepts, that the merge base has, or that involve no changed file. */
 export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: Analysis): Filtered {
-  const { baseline, preexisting, isChanged, notes: explain } = filters;
+  const { baseline, preexisting, isChanged, stagedOnly, notes: explain } = filters;
   const matches = baseline && matchRun(baseline, analysis, allPaths, isChanged);
-  const stale = baseline && matches ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
+  const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
   const unaccepted = matches ? withoutMatched(analysis.findings, matches) : analysis.findings;
   // Accepted findings are paired too, or their partners in the merge base would be free to hide new ones.
   const old = preexisting && matchRun(preexisting.baseline, analysis, allPaths, isChanged);

@@ -9,11 +9,11 @@ import { listCommit } from '../git/list-files.ts';
 import { baseCommits, type GitContext } from '../git/merge-base.ts';
 import { Snapshot } from '../git/snapshot.ts';
 import type { Io } from '../io.ts';
-import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
 import type { CacheFlags } from './cached-engine.ts';
+import { filesWithPartners, type CurrentRequest } from './partner-files.ts';
 import { withSnapshot, type SourcedAnalysis } from './snapshot-engine.ts';
 
 /** What the merge base has. */
@@ -26,29 +26,32 @@ export interface Preexisting {
 }
 
 /** The commits to compare with. Throws an `InputError` if the clone lacks them. */
-export function openBases(ref: string, root: string, env: Io['env']): readonly Snapshot[] {
+export function openBases(ref: string, root: string, env: Io['env'], index?: Snapshot): readonly Snapshot[] {
   const context: GitContext = { root, env, flag: '--new-since' };
-  return baseCommits(ref, context).map((commit) => new Snapshot(listCommit(commit, context), context));
+  return baseCommits(ref, context).map((commit) => new Snapshot(listCommit(commit, context), context, { similar: index }));
 }
 
 /** Analyses the bases with the current settings, so that turning on a rule makes no old code new. */
 export async function findPreexisting(
   bases: readonly Snapshot[],
   current: SourcedAnalysis,
-  { examples }: Selection,
+  request: CurrentRequest,
   options: RuleSelection & CacheFlags,
   session: Session,
 ): Promise<Preexisting> {
   const { root, fileSystem, config } = current;
+  const { examples } = request;
   const analyses: Analysis[] = [];
   for (const base of bases) {
+    const subset = filesWithPartners(base, current, request);
+    if (subset?.files.length === 0) continue;
     const settings = hasSameSettings(base, current)
       ? undefined
       : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
     analyses.push(
       await analyseSelection(
-        { root, paths: [], ...(examples && { examples }), hotspots: true },
+        { root, paths: [], ...(examples && { examples }), hotspots: true, ...(subset && { subset }) },
         options,
         withSnapshot(session, options, base, settings),
       ),

@@ -35,9 +35,9 @@ import { filterFindings, type Filters } from './filter-findings.ts';
 import { gitPrefix } from './git.ts';
 import { hotspotLister, hotspotsToCount } from './list-hotspots.ts';
 import { findPreexisting, openBases } from './new-since.ts';
-import { withSnapshot } from './snapshot-engine.ts';
+import { withSharedFacts, withSnapshot } from './snapshot-engine.ts';
 import { sourceReader } from './source-reader.ts';
-import { openIndex, stagedChangesSince } from './staged.ts';
+import { openIndex, STAGED_ONLY_NOTE, stagedChangesSince, stagedFiles } from './staged.ts';
 import { failsStrictSuppressions } from './strict-suppressions.ts';
 
 export interface CheckOptions extends RuleSelection, CacheFlags {
@@ -46,6 +46,7 @@ export interface CheckOptions extends RuleSelection, CacheFlags {
   readonly changed?: string;
   readonly newSince?: string;
   readonly staged?: boolean;
+  readonly stagedOnly?: boolean;
   readonly sarifCategory?: string;
   readonly sarifOmitSuppressed?: boolean;
   readonly sarifGitRoot?: boolean;
@@ -71,17 +72,23 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   const { index, notes: indexNotes = [] } = options.staged ? openIndex(input, session) : {};
   // Before the analysis, so that a corrupt baseline or an unknown ref fails at once.
   const chosen = withChangedSettings(chooseFilters(input, options, io, index), input.root, session.config, index);
-  const bases = options.newSince === undefined ? undefined : openBases(options.newSince, input.root, io.env);
+  const bases = options.newSince === undefined ? undefined : openBases(options.newSince, input.root, io.env, index);
   const { show = [], workers } = options;
   const listHotspots = show.includes('hotspots') ? await hotspotLister(input.root, io, index) : undefined;
-  const request = { ...input, ...(workers !== undefined && { workers }), hotspots: true };
-  const current = index ? withSnapshot(session, options, index) : withCache(session, options);
+  const subset = index && options.stagedOnly ? stagedFiles(index, input.root, io.env) : undefined;
+  const request = { ...input, ...(workers !== undefined && { workers }), hotspots: true, ...(subset && { subset }) };
+  const sharing = withSharedFacts(session);
+  const current = index ? withSnapshot(sharing, options, index) : withCache(sharing, options);
   const whole = await analyseSelection(request, options, current);
-  const filters = { ...chosen, preexisting: bases && (await findPreexisting(bases, whole, input, options, session)) };
+  const filters = { ...chosen, preexisting: bases && (await findPreexisting(bases, whole, request, options, sharing)) };
   const allPaths =
     (await analyseForMoves(filters.baseline, request, options, current, index)) ??
     (await analyseForMoves(filters.preexisting?.baseline, request, options, current, index));
-  const { analysis, leftOut } = filterFindings({ ...whole, notes: [...whole.notes, ...indexNotes] }, filters, allPaths);
+  const { analysis, leftOut } = filterFindings(
+    { ...whole, notes: [...whole.notes, ...indexNotes, ...(subset ? [STAGED_ONLY_NOTE] : [])] },
+    filters,
+    allPaths,
+  );
   const { hotspots, notes } = listHotspots
     ? { hotspots: listHotspots(analysis, filters), notes: [] }
     : await hotspotsToCount(analysis, filters, io);
@@ -92,7 +99,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ),
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
   };
-  const summary = { ...report.summary, ...leftOut, hotspots: hotspots.length };
+  const summary = { ...report.summary, ...leftOut, hotspots: hotspots.length, ...(subset && { stagedOnly: true }) };
   await deliver(
     render({ ...report, summary }, options, { ...input, index, openHotspots: hotspots }, io),
     options.output,
@@ -101,7 +108,9 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   if (options.summaryFile !== undefined) await deliver(toJobSummary({ ...report, summary }), options.summaryFile, io);
   if (!options.quiet) await io.stderr.write(toWarnings(report.warnings, [...report.notes, ...eslintNote(input.root)]));
   else await io.stderr.write(toWarnings(essentialWarnings(analysis, options), []));
-  const isEmpty = await warnIfEmpty(analysis, options.context, input.paths, io);
+  // A commit without server code is no sign of a wrong setup, as long as the repository has some.
+  const mayJudgeNothing = subset !== undefined && analysis.files.some(({ context }) => options.context.includes(context));
+  const isEmpty = !mayJudgeNothing && (await warnIfEmpty(analysis, options.context, input.paths, io));
   if (isEmpty && options.failOnEmpty) return 2;
   const hasFaultyComments = await failsStrictSuppressions(analysis, options, io);
   return exitCode(analysis, options) || (hasFaultyComments ? 1 : 0);
@@ -125,12 +134,18 @@ function validateShow({ format, show = [] }: CheckOptions): void {
   }
 }
 
-function chooseFilters({ root }: Input, { baseline, changed }: CheckOptions, { env }: Io, index: Snapshot | undefined): Filters {
+function chooseFilters(
+  { root }: Input,
+  { baseline, changed, stagedOnly = false }: CheckOptions,
+  { env }: Io,
+  index: Snapshot | undefined,
+): Filters {
   const changesSince = (ref: string): Filters['isChanged'] =>
-    index ? stagedChangesSince(ref, index, root, env) : changedSince(ref, root, env);
+    index ? stagedChangesSince(ref, index, { root, env, flag: '--changed' }) : changedSince(ref, root, env);
   return {
     baseline: baseline ? baselineAt(root, index) : undefined,
     isChanged: changed === undefined ? undefined : changesSince(changed),
+    stagedOnly,
   };
 }
 

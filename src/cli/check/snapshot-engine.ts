@@ -1,39 +1,37 @@
 import { createFileHost, type FileSystem } from '../../discover/index.ts';
-import type { Analysis, AnalysisOptions } from '../../engine/result.ts';
+import { FactsCache } from '../../engine/facts-cache.ts';
+import type { AnalysisRequest } from '../../engine/request.ts';
+import type { Analysis } from '../../engine/result.ts';
 import type { SettingsTree } from '../../settings/index.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import type { Engine } from '../load-engine.ts';
 import type { Session } from '../session.ts';
-import { withCache, withStoredFacts, type CacheFlags } from './cached-engine.ts';
+import { withCache, withoutStages, type CacheFlags } from './cached-engine.ts';
 
 /** An analysis that says where its files are, if they are not on disk. */
 export interface SourcedAnalysis extends Analysis {
   readonly fileSystem?: FileSystem;
 }
 
-/** A session that analyses a snapshot. The cache cannot watch separate `settings`, so with them it supplies only facts. */
+/** A session that analyses a snapshot. `settings` replace its own. */
 export function withSnapshot(session: Session, flags: CacheFlags, snapshot: Snapshot, settings?: SettingsTree): Session {
   const uncached = withEngine(session, async (options, cache) =>
-    (await session.engine()).analyse(
-      options,
-      cache && !settings
-        ? cache
-        : {
-            host: createFileHost(options.root, { fileSystem: snapshot }),
-            ...(settings && { settings }),
-            storedFacts: cache?.storedFacts,
-            stage: ({ compute }) => compute(),
-          },
-    ),
+    (await session.engine()).analyse(options, cache ?? withoutStages(createFileHost(options.root, { fileSystem: snapshot }), settings)),
   );
-  const { engine } = settings ? withStoredFacts(uncached, flags, snapshot) : withCache(uncached, flags, snapshot);
-  return withEngine(session, async (options: AnalysisOptions): Promise<SourcedAnalysis> => {
+  const { engine } = withCache(uncached, flags, { fileSystem: snapshot, settings });
+  return withEngine(session, async (options: AnalysisRequest): Promise<SourcedAnalysis> => {
     try {
       return { ...(await (await engine()).analyse(options)), fileSystem: snapshot };
     } finally {
       snapshot.assertComplete();
     }
   });
+}
+
+/** A session whose analyses parse a file once, however many trees have it. */
+export function withSharedFacts(session: Session): Session {
+  const facts = new FactsCache();
+  return withEngine(session, async (options, cache) => (await session.engine()).analyse(options, cache, facts));
 }
 
 function withEngine(session: Session, analyse: Engine['analyse']): Session {

@@ -14,6 +14,7 @@ Examples:
   fallacies check services/orders "packages/*/src/**"
   fallacies check --changed origin/main --format github
   fallacies check --staged --new-since HEAD
+  fallacies check --staged-only --new-since HEAD
   fallacies check --format sarif --output fallacies.sarif --fail-on never`;
 
 const FORMATS = ['terminal', 'json', 'sarif', 'github', 'gitlab', 'compact'] as const;
@@ -38,6 +39,11 @@ export function addCheck(program: Command, session: Session): void {
     .addOption(new Option('--changed <ref>', 'report only findings that involve a file changed since this git ref').conflicts(STDIN))
     .addOption(new Option('--new-since <ref>', 'report only findings that the merge base with this git ref lacks').conflicts(STDIN))
     .addOption(new Option('--staged', 'check the files in the git index instead of those on disk').conflicts(STDIN))
+    .addOption(
+      new Option('--staged-only', 'like --staged, but judge only the files that the commit changes')
+        .implies({ staged: true })
+        .conflicts([...STDIN, 'watch']),
+    )
     .addOption(new Option('--watch', 'check again whenever a file changes').conflicts([...STDIN, 'staged', 'newSince']))
     .addOption(new Option('--no-baseline', 'also report the findings that the baseline accepts'))
     .addOption(presetOption())

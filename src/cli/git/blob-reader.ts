@@ -11,10 +11,13 @@ const PREFETCH_BYTES = 256 * 1024;
 export class BlobReader {
   readonly #env: Io['env'];
   readonly #unread = new Map<string, Set<string>>();
-  readonly #sizes = new Map<string, number>();
-  readonly #contents = new Map<string, Buffer>();
+  readonly #sizes: Map<string, number>;
+  readonly #contents: Map<string, Buffer>;
 
-  constructor(files: readonly StoredFile[], env: Io['env']) {
+  /** What `shared` has read is not read again. */
+  constructor(files: readonly StoredFile[], env: Io['env'], shared?: BlobReader) {
+    this.#sizes = shared ? shared.#sizes : new Map<string, number>();
+    this.#contents = shared ? shared.#contents : new Map<string, Buffer>();
     this.#env = { ...env, GIT_INDEX_FILE: undefined };
     for (const file of files) this.#unread.set(batchOf(file), (this.#unread.get(batchOf(file)) ?? new Set<string>()).add(file.id));
   }
@@ -22,7 +25,7 @@ export class BlobReader {
   /** Undefined if the clone lacks the content. Throws a `LimitError` for a file that is too large. */
   read(file: StoredFile): Buffer | undefined {
     const { id, repository } = file;
-    const batch = [...(this.#unread.get(batchOf(file)) ?? [])];
+    const batch = [...(this.#unread.get(batchOf(file)) ?? [])].filter((other) => !this.#sizes.has(other));
     this.#unread.delete(batchOf(file));
     this.#load(repository, '--batch-check', batch);
     this.#load(

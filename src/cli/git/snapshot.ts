@@ -7,6 +7,13 @@ import type { GitContext } from './merge-base.ts';
 
 type Tree = Map<string, Tree | StoredFile>;
 
+interface SnapshotOptions {
+  /** Untracked files that can be read all the same. */
+  readonly fromDisk?: readonly string[];
+  /** Another snapshot of the repository. Content that both have is read once. */
+  readonly similar?: Snapshot | undefined;
+}
+
 /** As many links as Linux follows in one path. */
 const MAX_LINKS = 40;
 
@@ -19,11 +26,10 @@ export class Snapshot implements FileSystem {
   readonly #fromDisk: ReadonlySet<string>;
   #missing: string | undefined;
 
-  /** `fromDisk` names untracked files that can be read all the same. */
-  constructor(files: readonly StoredFile[], context: GitContext, fromDisk: readonly string[] = []) {
+  constructor(files: readonly StoredFile[], context: GitContext, { fromDisk = [], similar }: SnapshotOptions = {}) {
     this.files = files;
     this.#context = context;
-    this.#blobs = new BlobReader(files, context.env);
+    this.#blobs = new BlobReader(files, context.env, similar ? similar.#blobs : undefined);
     this.#fromDisk = new Set(fromDisk.map((name) => path.resolve(context.root, name)));
     for (const file of files) insert(this.#tree, file);
   }

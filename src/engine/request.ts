@@ -1,0 +1,18 @@
+import type { AnalysisOptions } from './result.ts';
+
+/** The public options, and those that only the command line uses. */
+export interface AnalysisRequest extends AnalysisOptions {
+  readonly subset?: FileSubset;
+}
+
+/** Narrows a run to some of its files, which get the same findings as in the whole run. */
+export interface FileSubset {
+  /** Literal paths. Those that the whole run would not judge are left out, and the list may be empty. */
+  readonly files: readonly string[];
+  /** Whose findings can answer a hotspot. With `all-files`, the rules that a hotspot asks about run everywhere. */
+  readonly hotspotsAnsweredBy: 'these-files' | 'all-files';
+  /** Only the findings of these rules are needed, and no hotspots. */
+  readonly rules?: readonly string[];
+  /** The findings are only paired with others. They need no rank, and the result of the whole run would do too. */
+  readonly isForPairing?: boolean;
+}
