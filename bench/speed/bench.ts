@@ -9,7 +9,8 @@ import { reportRace } from './report-race.ts';
 const USAGE = `npm run bench -- DIR    compares the speed of fallacies with that of parsing and of ESLint
   --runs N         rounds after the warm-up (default: 5)
   --only A,B       of ${GROUPS.join(', ')} (default: all)
-  --edit FILE      also a cached check after an edit of FILE, in a copy of DIR; repeatable
+  --edit FILE      also check, check FILE and both commit hooks, with a warm cache and a new edit of FILE in a copy of DIR; repeatable
+  --base PATH      also the cold check of the built checkout in PATH
   --sonarjs PATH   also ESLint with the eslint-plugin-sonarjs that is installed in PATH
   --json           figures as JSON`;
 
@@ -27,6 +28,7 @@ async function main(): Promise<void> {
       runs: { type: 'string', default: '5' },
       only: { type: 'string', default: GROUPS.join(',') },
       edit: { type: 'string', multiple: true },
+      base: { type: 'string' },
       sonarjs: { type: 'string' },
       json: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
@@ -40,7 +42,7 @@ async function main(): Promise<void> {
   const scratch = mkdtempSync(path.join(os.tmpdir(), 'fallacies-bench-'));
   try {
     const folder = path.resolve(directory);
-    const entrants = contestants(folder, readGroups(values.only), scratch, { edits: values.edit, sonarjs: values.sonarjs });
+    const entrants = contestants(folder, readGroups(values.only), scratch, { edits: values.edit, base: values.base, sonarjs: values.sonarjs });
     const result = await race(folder, entrants, runs, scratch);
     console.log(values.json ? JSON.stringify(result, null, 1) : reportRace(result).join('\n'));
   } finally {

@@ -1,17 +1,21 @@
-import { appendFileSync, cpSync, existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { EditedCopy } from './edited-copy.ts';
 import { eslintConfig } from './eslint-config.ts';
 
 export const GROUPS = ['parse', 'check', 'eslint', 'eslint-rules', 'eslint-project'] as const;
 export type Group = (typeof GROUPS)[number];
-export type ContestantId = Group | 'check-warm' | `check-edit-${number}` | 'eslint-project-warm' | 'eslint-sonarjs';
+type EditKind = 'check-edit' | 'check-file' | 'fast-hook' | 'complete-hook';
+export type ContestantId = Group | 'check-warm' | 'check-base' | `${EditKind}-${number}` | 'eslint-project-warm' | 'eslint-sonarjs';
 
 /** Contestants that run only on request. */
 export interface Extras {
-  /** Files to edit before a cached check, relative to the directory; one contestant each. */
+  /** Files to edit before a cached check, relative to the directory. */
   edits?: readonly string[] | undefined;
+  /** Another built checkout of this project. */
+  base?: string | undefined;
   /** A directory where eslint-plugin-sonarjs is installed. */
   sonarjs?: string | undefined;
 }
@@ -30,6 +34,8 @@ export interface Contestant {
   counts: boolean;
   /** Runs before each measurement, and is not timed. */
   prepare?: () => void;
+  /** Its time is also shown as a share of the cold check's. */
+  shareOfCold?: { limit: number | undefined };
 }
 
 const cli = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
@@ -38,12 +44,13 @@ const parseBare = fileURLToPath(new URL('parse-bare.mjs', import.meta.url));
 const formatter = fileURLToPath(new URL('count-formatter.mjs', import.meta.url));
 
 /** @param scratch a folder for generated files */
-export function contestants(directory: string, groups: readonly Group[], scratch: string, { edits = [], sonarjs }: Extras = {}): Contestant[] {
+export function contestants(directory: string, groups: readonly Group[], scratch: string, { edits = [], base, sonarjs }: Extras = {}): Contestant[] {
   const makers: Record<Group, () => Contestant[]> = {
     parse: () => [{ id: 'parse', title: 'bare parse', args: [parseBare, directory], accepted: [0], counts: true, cache: path.join(scratch, 'none') }],
     check: () => [
       ...coldAndWarm(check('check', 'fallacies check', directory, scratch), 'check-warm'),
-      ...edits.map((file, index) => afterEdit(`check-edit-${index + 1}`, file, directory, scratch)),
+      ...(base === undefined ? [] : [otherCheckout(base, directory, scratch)]),
+      ...edits.flatMap((file, index) => afterEdit(index + 1, file, directory, scratch)),
     ],
     eslint: () => [eslint('eslint', 'ESLint, TypeScript parser, no rules', scratch, undefined)],
     'eslint-rules': () => [eslint('eslint-rules', 'ESLint, our recommended rules', scratch, plugin)],
@@ -63,19 +70,39 @@ export function check(id: ContestantId, title: string, directory: string, scratc
 
 /** A run that fills an empty cache, then one that uses it. */
 function coldAndWarm(contestant: Contestant, warmId: ContestantId): Contestant[] {
+  return [cold(contestant), { ...contestant, title: `${contestant.title}, unchanged`, id: warmId }];
+}
+
+function cold(contestant: Contestant): Contestant {
+  return { ...contestant, title: `${contestant.title}, cold`, prepare: () => rmSync(contestant.cache, { recursive: true, force: true }) };
+}
+
+/** Cached checks of a copy of the directory, each after a new edit of the file. The warm-up fills their caches. */
+function afterEdit(number: number, file: string, directory: string, scratch: string): Contestant[] {
+  const copy = new EditedCopy(directory, file, path.join(realpathSync(scratch), `copy-${number}`));
+  const edited = (kind: EditKind, title: string, target: string, limit: number | undefined): Contestant => ({
+    ...check(`${kind}-${number}`, `${title}, edited ${file}`, target, scratch),
+    prepare: () => copy.edit(),
+    shareOfCold: { limit },
+  });
+  const hook = (kind: EditKind, title: string, flag: string, limit?: number): Contestant => {
+    const contestant = edited(kind, title, copy.root, limit);
+    return { ...contestant, args: [...contestant.args, flag, '--new-since', 'HEAD'], prepare: () => copy.stageEdit() };
+  };
   return [
-    { ...contestant, title: `${contestant.title}, cold`, prepare: () => rmSync(contestant.cache, { recursive: true, force: true }) },
-    { ...contestant, title: `${contestant.title}, unchanged`, id: warmId },
+    edited('check-edit', 'fallacies check', copy.root, 0.35),
+    edited('check-file', 'fallacies check FILE', copy.file, 0.45),
+    hook('fast-hook', 'fast hook', '--staged-only', 0.6),
+    hook('complete-hook', 'complete hook', '--staged'),
   ];
 }
 
-/** Adds a statement to a file before each run, in a copy of the directory. The warm-up fills the cache. */
-function afterEdit(id: ContestantId, file: string, directory: string, scratch: string): Contestant {
-  const copy = path.join(realpathSync(scratch), `${id}-copy`);
-  cpSync(realpathSync(directory), copy, { recursive: true, verbatimSymlinks: true, filter: (one) => path.basename(one) !== 'node_modules' });
-  const edited = path.join(copy, file);
-  if (!existsSync(edited) || !realpathSync(edited).startsWith(copy + path.sep)) throw new Error(`--edit: no file ${file} in ${directory}`);
-  return { ...check(id, `fallacies check, edited ${file}`, copy, scratch), prepare: () => appendFileSync(edited, "\nconsole.log('edited');\n") };
+/** A cold check by another built checkout of this project. */
+function otherCheckout(checkout: string, directory: string, scratch: string): Contestant {
+  const program = path.resolve(checkout, 'dist/cli.js');
+  if (!existsSync(program)) throw new Error(`--base: there is no ${program}; build that checkout first`);
+  const own = check('check-base', `fallacies check of ${checkout}`, directory, scratch);
+  return cold({ ...own, args: own.args.with(0, program) });
 }
 
 function eslint(id: ContestantId, title: string, scratch: string, rules: URL | undefined): Contestant {

@@ -8,7 +8,7 @@ import type { Contestant } from './contestants.ts';
 export interface Measurement {
   /** Wall time of the whole process, from start to end. */
   seconds: number;
-  /** User and system time of all its threads. */
+  /** User and system time of all its threads, without that of git. */
   cpuSeconds: number;
   /** Peak memory of the process, and of those that it forked, in MB (10^6 bytes). */
   megabytes: number;

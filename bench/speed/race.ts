@@ -15,8 +15,9 @@ export interface Ratio {
   of: ContestantId;
   to: ContestantId;
   seconds: Spread;
+  cpuSeconds: Spread;
   /** The greatest that is accepted, where the project has set one. */
-  limit: number;
+  limit: number | undefined;
 }
 
 export interface Race {
@@ -26,8 +27,9 @@ export interface Race {
   ratios: Ratio[];
 }
 
-const COMPARED: readonly Omit<Ratio, 'seconds'>[] = [
+const COMPARED: readonly Omit<Ratio, 'seconds' | 'cpuSeconds'>[] = [
   { of: 'check', to: 'parse', limit: 1.5 },
+  { of: 'check', to: 'check-base', limit: 1 },
   { of: 'check-warm', to: 'check', limit: 0.2 },
   { of: 'eslint-rules', to: 'eslint', limit: 1.4 },
   { of: 'eslint-project', to: 'eslint', limit: 1.4 },
@@ -43,7 +45,8 @@ export async function race(directory: string, entrants: Contestant[], runs: numb
     }
   }
   const secondsOf = (id: ContestantId): number[] => (measured.get(id) ?? []).map(({ seconds }) => seconds);
-  const edits = entrants.filter(({ id }) => id.startsWith('check-edit')).map(({ id }) => ({ of: id, to: 'check' as const, limit: 0.35 }));
+  const cpuOf = (id: ContestantId): number[] => (measured.get(id) ?? []).map(({ cpuSeconds }) => cpuSeconds);
+  const edits = entrants.flatMap(({ id, shareOfCold }) => (shareOfCold ? [{ of: id, to: 'check' as const, ...shareOfCold }] : []));
   return {
     directory,
     runs,
@@ -51,6 +54,7 @@ export async function race(directory: string, entrants: Contestant[], runs: numb
     ratios: [...COMPARED, ...edits].filter(({ of, to }) => measured.has(of) && measured.has(to)).map((pair) => ({
       ...pair,
       seconds: ratioSpread(secondsOf(pair.of), secondsOf(pair.to)),
+      cpuSeconds: ratioSpread(cpuOf(pair.of), cpuOf(pair.to)),
     })),
   };
 }

@@ -15,7 +15,8 @@ export function reportRace({ directory, runs, laps, ratios }: Race): string[] {
     ...laps.map(({ title, seconds, cpuSeconds, megabytes, files }) =>
       row(title, range(seconds, 2, ' s'), range(cpuSeconds, 2, ' s'), range(megabytes, 0, ' MB'), String(files ?? ''))),
     '',
-    ...ratios.map(({ of, to, seconds, limit }) => row(`${of} / ${to}`, range(seconds, 2, ''), `at most ${limit}`)),
+    ...ratios.map(({ of, to, seconds, cpuSeconds, limit }) =>
+      row(`${of} / ${to}`, range(seconds, 2, ''), range(cpuSeconds, 2, ''), limit === undefined ? '' : `at most ${limit}`)),
     ...(counts.size > 1 ? [`warning: not the same files were read: ${[...counts].join(', ')}`] : []),
   ];
 }
