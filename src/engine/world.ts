@@ -214,6 +214,11 @@ export class World {
     return trace ?? { calls: [], files: [], complete: false };
   }
 
+  /** The query steps that linking has taken so far. */
+  get steps(): Program['effort']['spent'] {
+    return this.#program.effort.spent;
+  }
+
   /** One warning for each list whose search was abandoned so far, at the first affected file, and one for each fault and broken manifest. */
   get warnings(): readonly InputWarning[] {
     const abandoned = [...this.#abandonedSearches].map(([list, [path = '', ...more]]) => {

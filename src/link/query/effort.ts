@@ -9,13 +9,21 @@ class Exhausted extends Error {}
 export class Effort {
   readonly #budget: number;
   readonly #exhausted = new Map<string, number>();
+  readonly #spentByKind = new Map<string, number>();
+  #spent = 0;
   #left = Infinity;
 
   constructor(budget: number = limits.query.steps) {
     this.#budget = budget;
   }
 
+  /** The steps so far. A memoised result counts for the kind of search that needed it first. */
+  get spent(): { readonly total: number; readonly byKind: ReadonlyMap<string, number> } {
+    return { total: this.#spent, byKind: this.#spentByKind };
+  }
+
   step(steps = 1): void {
+    this.#spent += steps;
     if ((this.#left -= steps) < 0) throw new Exhausted();
   }
 
@@ -23,6 +31,7 @@ export class Effort {
   within<T>(kind: string, work: () => T): T | undefined {
     const before = this.#exhausted.get(kind) ?? 0;
     if (before >= limits.query.exhaustedFiles) return undefined;
+    const spentBefore = this.#spent;
     this.#left = this.#budget;
     try {
       return work();
@@ -32,6 +41,7 @@ export class Effort {
       return undefined;
     } finally {
       this.#left = Infinity;
+      this.#spentByKind.set(kind, (this.#spentByKind.get(kind) ?? 0) + this.#spent - spentBefore);
     }
   }
 }
