@@ -85,6 +85,13 @@ export function createFileHost(root: string, { watch = false, fileSystem = DISK 
     return typeof bytes === 'string' ? { error: bytes, line: 1 } : parseData(file, decodeText(bytes));
   }
 
+  function readDocuments(file: string): readonly unknown[] {
+    const text = readText(file) ?? '';
+    // Every run reads a package.json, and most need no YAML parser, which is slow to load.
+    const data = /(?:^|\/)package\.json$/.test(file) && text !== '' ? parseData(file, text) : undefined;
+    return data !== undefined && 'value' in data ? [data.value] : parseDocuments(text);
+  }
+
   /** What a file says, read once. */
   function remember<T>(parse: (file: string) => T): (file: string) => T {
     const known = new Map<string, { readonly value: T }>();
@@ -108,7 +115,7 @@ export function createFileHost(root: string, { watch = false, fileSystem = DISK 
     root: directories.root,
     readText,
     readData: remember(readData),
-    readDocuments: remember((file) => parseDocuments(readText(file) ?? '')),
+    readDocuments: remember(readDocuments),
     isFile: (file) => directories.file(file) !== undefined,
     listDirectory: (directory) => directories.names(directory),
     findManifests: () =>

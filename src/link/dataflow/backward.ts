@@ -10,9 +10,9 @@ import { search, startsOf, type Bound, type FlowResult, type SearchResult, type 
 export interface BackwardFlow<N = ValueId> {
   readonly edges: Edges;
   /** The search does not continue past such a value. The value itself may still match. */
-  readonly barrier?: (value: Value, at: N) => boolean;
+  readonly barrier?: ((value: Value, at: N) => boolean) | undefined;
   /** Replaces the edges of one value; undefined leaves it to `edges`. */
-  readonly follow?: (value: Value, at: N) => Iterable<N> | undefined;
+  readonly follow?: ((value: Value, at: N) => Iterable<N> | undefined) | undefined;
   /** The most edges between the start and a tested value. Default: no limit. */
   readonly maxDepth?: Bound;
 }
@@ -53,10 +53,14 @@ export interface Sources {
 export function sourcesOf(unit: Facts, start: Start, query: BackwardFlow & Partial<BackwardQuery>): Sources {
   const ids: ValueId[] = [];
   const values: Value[] = [];
+  const { edges, matches, barrier, follow, maxDepth } = query;
   const { truncated } = flowsFrom(unit, start, {
-    ...query,
+    edges,
+    barrier,
+    follow,
+    maxDepth,
     matches: (value, id) => {
-      if (query.matches?.(value, id) ?? true) {
+      if (matches?.(value, id) ?? true) {
         ids.push(id);
         values.push(value);
       }

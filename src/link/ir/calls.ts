@@ -1,5 +1,6 @@
 /** The calls of a file or function, found by syntax alone. */
-import type { Block, CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionFacts, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { defineLocalQuery } from '../query/query.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { callsInPlace } from './called-in-place.ts';
 import { nodesIn } from './nodes.ts';
@@ -33,20 +34,28 @@ export function functionsWithin(unit: FileUnit, id: FunctionId): readonly Functi
  * callbacks that run later, such as listeners.
  */
 export function callsIncludingCallbacks(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  if (!unit.index.childrenOf.has(id)) return unit.index.callsOf.get(id) ?? [];
+  const fn = unit.facts.functions[id];
+  return fn !== undefined && unit.index.childrenOf.has(id) ? ownAndCallbackCalls(fn, unit) : directCalls(unit, id);
+}
+
+const ownAndCallbackCalls = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): readonly CallEvent[] => {
   const found: FunctionId[] = [id];
   for (const at of found)
     found.push(
       ...(unit.index.childrenOf.get(at) ?? []).filter((child) => unit.index.passedTo.has(child) || callsInPlace(unit, child).length > 0),
     );
-  return found.flatMap((at) => unit.index.callsOf.get(at) ?? []);
-}
+  return found.flatMap((at) => directCalls(unit, at));
+});
 
 /** Every call made in the function or in functions nested in it. */
 export function callsWithin(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  if (!unit.index.childrenOf.has(id)) return unit.index.callsOf.get(id) ?? [];
-  return functionsWithin(unit, id).flatMap((at) => unit.index.callsOf.get(at) ?? []);
+  const fn = unit.facts.functions[id];
+  return fn !== undefined && unit.index.childrenOf.has(id) ? ownAndNestedCalls(fn, unit) : directCalls(unit, id);
 }
+
+const ownAndNestedCalls = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): readonly CallEvent[] =>
+  functionsWithin(unit, id).flatMap((at) => directCalls(unit, at)),
+);
 
 /**
  * The calls whose callbacks contain `call`, innermost first, up to the function `root`: `ids.map(…)` for `send` in

@@ -23,12 +23,14 @@ interface Assignment extends EnvironmentValue {
  * Every value that the variable may have in a source file, from the directories above it and their deployment directories.
  * A manifest outside the file's package counts if it names the package. Other manifests only count beside a dotenv file.
  */
-export function environmentValues(program: Program, path: string, name: string): readonly EnvironmentValue[] {
+export const environmentValues = defineQuery(findValues, { variant: (_program, _path, name) => name });
+
+function findValues(program: Program, path: string, name: string): readonly EnvironmentValue[] {
   const { manifests: host } = program;
   if (host === undefined) return [];
   const parts = path.split('/');
   const files = new Set(parts.flatMap((_, length) => filesAt(program, parts.slice(0, length).join('/'), host)));
-  const all = [...files].flatMap((file) => assignmentsIn(host, file, name));
+  const all = [...files].flatMap((file) => assignmentsIn(program, file, name, host));
   const home = program.binder.packageOf(path);
   const isOwn = ({ file, owners = [] }: Assignment): boolean =>
     home === '' || file.startsWith(`${home}/`) || [file, ...owners].some((owner) => delimited(owner).includes(delimited(baseName(home))));
@@ -50,7 +52,14 @@ const filesAt = defineQuery((_program: Program, directory: string, host: Manifes
   return visited.filter((file) => DOTENV_FILE.test(baseName(file)) || MANIFEST_FILE.test(baseName(file)));
 });
 
-function assignmentsIn(host: ManifestHost, file: string, name: string): readonly Assignment[] {
+const assignmentsIn = defineQuery(
+  (_program: Program, file: string, name: string, host: ManifestHost) => readAssignments(host, file, name),
+  {
+    variant: (_program, _file, name) => name,
+  },
+);
+
+function readAssignments(host: ManifestHost, file: string, name: string): readonly Assignment[] {
   const source = host.readText(file);
   if (source?.includes(name) !== true) return [];
   if (DOTENV_FILE.test(baseName(file))) {

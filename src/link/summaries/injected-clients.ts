@@ -31,7 +31,7 @@ const { names, methods, tables, withModels, extended } = handedIn;
  */
 export function injectedClientCall(program: Program, ref: CallRef, callee: Callee): ReachedCall | undefined {
   if (!isUnresolvedCallee(callee)) return undefined;
-  const called = meant(program, ref.unit, ref.call.callee, 0) ?? byMethod(program, ref) ?? byModel(program, ref) ?? byShape(program, ref);
+  const called = byReceiver(program, ref) ?? byMethod(program, ref) ?? byModel(program, ref) ?? byShape(program, ref);
   if (called?.is !== 'operation') return undefined;
   const operation = called.operations.find((one) => one.is === 'remote-call' && applies(program, ref, one));
   return operation === undefined
@@ -42,6 +42,11 @@ export function injectedClientCall(program: Program, ref: CallRef, callee: Calle
 function applies(program: Program, ref: CallRef, operation: Operation): boolean {
   return operation.when === undefined || meetsCatalogCondition(program, ref, operation, operation.when);
 }
+
+/** The names in the callee decide, so the result is the same for every caller. */
+const byReceiver = defineQuery((program: Program, { unit, call }: CallRef) => meant(program, unit, call.callee, 0), {
+  key: (_program, { call }) => call,
+});
 
 function meant(program: Program, unit: FileUnit, id: ValueId, depth: number): Abstract | undefined {
   const value = unit.facts.values[id];
@@ -88,8 +93,10 @@ function givenBy(program: Program, unit: FileUnit, call: CallEvent | undefined, 
   return kind === undefined ? undefined : { is: 'library', library: callee.library, kind, from: callee.on, injected: true };
 }
 
+const clientsNamed = defineQuery((_program: Program, word: string) => names.find((one) => one.word.test(word)));
+
 function byName(program: Program, unit: FileUnit, word: string | undefined): LibraryValue | undefined {
-  const named = word === undefined ? undefined : names.find((one) => one.word.test(word));
+  const named = word === undefined ? undefined : clientsNamed(program, word);
   return named?.clients.map((client) => clientOf(program, unit, client)).find((one) => one !== undefined);
 }
 

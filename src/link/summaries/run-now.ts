@@ -5,13 +5,19 @@ import { callsInPlace } from '../ir/called-in-place.ts';
 import { callsIncludingCallbacks } from '../ir/calls.ts';
 import { returnsOf } from '../ir/exits.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { defineLocalQuery } from '../query/query.ts';
 import { calledName } from '../values/words.ts';
 import { isInBackground } from './waited.ts';
 
 /** The calls of a function and its callbacks, except callbacks that are registered for later or run in the background. */
 export function callsRunNow(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  return callsIncludingCallbacks(unit, id).filter((call) => !isLater(unit, call.function, id));
+  const fn = unit.facts.functions[id];
+  return fn === undefined ? [] : callsRunBy(fn, unit);
 }
+
+const callsRunBy = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): readonly CallEvent[] =>
+  callsIncludingCallbacks(unit, id).filter((call) => !isLater(unit, call.function, id)),
+);
 
 /** The function, or one around it up to the root, is passed to something that runs it another time, or that lets it run on. */
 function isLater(unit: FileUnit, fn: FunctionId, root: FunctionId): boolean {

@@ -1,5 +1,6 @@
 /** Calls whose method and arguments identify the kind of client, whatever the receiver is and wherever it comes from. */
 import { handedIn, type ClientFamily, type CallShape } from '../../catalog/index.ts';
+import { defineQuery } from '../query/query.ts';
 import { isSqlStatement } from '../sql/statement-start.ts';
 import type { Abstract, CallRef } from '../values/abstract.ts';
 import { argument, argumentsFrom } from '../values/arguments.ts';
@@ -11,8 +12,10 @@ import { calledName, receiverOf, wordOf } from '../values/words.ts';
 export function unmistakableFamily(program: Program, ref: CallRef): ClientFamily | undefined {
   const name = calledName(ref.unit, ref.call);
   if (name === undefined || ref.call.construct) return undefined;
-  return handedIn.unmistakable.find((shape) => shape.method.test(name) && hasShape(program, ref, shape))?.family;
+  return shapesOfMethod(program, name).find((shape) => hasShape(program, ref, shape))?.family;
 }
+
+const shapesOfMethod = defineQuery((_program: Program, name: string) => handedIn.unmistakable.filter(({ method }) => method.test(name)));
 
 function hasShape(program: Program, ref: CallRef, { receiver, statement, address, flag, option }: CallShape): boolean {
   if (statement === true) return isSqlStatement(statementOf(program, argument(program, ref, 0)) ?? '');

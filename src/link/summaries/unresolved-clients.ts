@@ -126,11 +126,12 @@ const adapter: LibraryFacts = {
 /** `email.sendEmail(message)` of an adapter that is chosen elsewhere: nobody sends a mail without asking another machine. */
 export function sentByMailAdapter({ unit, call }: CallRef, called: readonly Callee[]): OperationCallee | undefined {
   const name = calledName(unit, call) ?? '';
+  if (!SEND_MAIL_METHOD.test(name)) return undefined;
   const isUnseen =
     call.used !== 'kept' &&
     !DEFERRED_DELIVERY.test(calleeName(unit, call)) &&
     called.some(({ is }) => is === 'builtin' || is === 'unknown' || is === 'parameter' || is === 'external');
-  return isUnseen && SEND_MAIL_METHOD.test(name)
+  return isUnseen
     ? { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write', delivers: 'mail' }, library: adapter, name }
     : undefined;
 }

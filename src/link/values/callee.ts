@@ -72,7 +72,9 @@ function sharedOperation(found: readonly Callee[]): Callee | undefined {
 function find(program: Program, ref: CallRef): readonly Callee[] {
   const parent = parentOfLibrary(program, ref);
   if (parent !== undefined) return [parent];
-  const value = program.evaluate({ unit: ref.unit, id: ref.call.callee, frame: ref.frame });
+  // Within another evaluation, leaving the frame would cost a jump.
+  const isShared = ref.frame !== undefined && program.evaluation.depth === 0 && isSameInEveryFrame(ref);
+  const value = program.evaluate({ unit: ref.unit, id: ref.call.callee, frame: isShared ? undefined : ref.frame });
   const entries = isOpen(value) ? entriesCalled(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame }) : [];
   if (entries.length > 0) {
     return entries.map((entry) =>
@@ -81,6 +83,14 @@ function find(program: Program, ref: CallRef): readonly Callee[] {
   }
   const found = value.is === 'choice' ? value.options.map((option) => calleeFrom(program, ref, option)) : [calleeFrom(program, ref, value)];
   return ref.call.construct ? found.map((callee) => markedByArgument(program, ref, callee) ?? callee) : found;
+}
+
+/** `JSON.parse(…)`, or `logger.info(…)` on an import: no caller can change what is called, so it is evaluated once. */
+function isSameInEveryFrame({ unit, call }: CallRef): boolean {
+  const { values } = unit.facts;
+  let root = values[call.callee];
+  while (root?.kind === 'member' && typeof root.property === 'string') root = values[root.object];
+  return root?.kind === 'import' || root?.kind === 'module' || root?.kind === 'global';
 }
 
 function isOpen(value: Abstract): boolean {

@@ -27,9 +27,9 @@ export function oneOfWritten(program: Program, { unit, id, frame }: Ref): Abstra
 
 /** In an object that another place holds, `const state = globalThis.state`: what this file writes to it by that name. */
 export function keptByName(program: Program, unit: FileUnit, object: ValueId, name: string): Abstract | undefined {
-  const writes = (unit.index.memberWrites.get(object) ?? []).flatMap(({ property, event }) =>
-    property === name && event.value !== undefined ? [event.value] : [],
-  );
+  const assignments = unit.index.memberWrites.get(object);
+  if (assignments === undefined) return undefined;
+  const writes = assignments.flatMap(({ property, event }) => (property === name && event.value !== undefined ? [event.value] : []));
   const kept = writes.flatMap((id) => possibleValuesOf(program.evaluate({ unit, id }))).filter((one) => !isNullish(one));
   return hasIdentity(kept) ? choose(kept) : undefined;
 }

@@ -80,6 +80,22 @@ export function textOf(value: Value | undefined): string | undefined {
   return value?.kind === 'constant' && typeof value.value === 'string' ? value.value : undefined;
 }
 
+interface WrittenText {
+  readonly id: ValueId;
+  readonly value: Value;
+  readonly text: string;
+}
+
+/** The string literals and templates of a file, with their {@link textOf}. */
+export const stringsIn = defineLocalQuery((unit: FileUnit): readonly WrittenText[] => {
+  const found: WrittenText[] = [];
+  unit.facts.values.forEach((value, id) => {
+    const text = textOf(value);
+    if (text !== undefined) found.push({ id, value, text });
+  });
+  return found;
+});
+
 /** The name of the called function or method, or an empty string. */
 export function callName(unit: FileUnit, call: CallEvent | undefined): string {
   return (call && calledName(unit, call)) ?? '';

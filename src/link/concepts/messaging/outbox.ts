@@ -9,6 +9,7 @@ import { literalProperty } from '../../ir/literals.ts';
 import { rootOf } from '../../ir/operands.ts';
 import type { DualWrite } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
+import { defineQuery } from '../../query/query.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
 import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { isWrite } from '../../summaries/side-effects/side-effect.ts';
@@ -27,10 +28,14 @@ type Path = readonly CallRef[];
 const pathOf = ({ hops, effect }: ReachedEffect): Path => [...hops, effect.ref];
 const namesOutbox = ({ unit, call }: CallRef): boolean => OUTBOX_WORD.test(calleeName(unit, call));
 
-export function databaseWritesOf(program: Program, from: CallRef): readonly ReachedEffect[] {
-  const { effects } = sideEffectsOfCalls(program, [from], limits.messaging.writeCalls);
-  return effects.filter(({ effect }) => effect.callee.library.category === 'database' && isWrite(effect));
-}
+/** The writes behind a call, whoever calls its function. Each publish in that function asks for them. */
+export const databaseWritesOf = defineQuery(
+  (program: Program, { unit, call }: CallRef): readonly ReachedEffect[] => {
+    const { effects } = sideEffectsOfCalls(program, [{ unit, call }], limits.messaging.writeCalls);
+    return effects.filter(({ effect }) => effect.callee.library.category === 'database' && isWrite(effect));
+  },
+  { key: (_program, { call }) => call },
+);
 
 /** Undefined if the function has no outbox, or commits it apart from the change. */
 export function outboxProtection(program: Program, { unit, call }: CallRef, writes: readonly CallRef[]): DualWrite['protection'] {

@@ -12,7 +12,7 @@ import { usesOf } from '../../ir/uses.ts';
 import type { TransportSite } from '../../program-facts.ts';
 import { valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName, textOf, wordsWithin } from '../../values/words.ts';
+import { calledName, stringsIn, textOf, wordsWithin } from '../../values/words.ts';
 import { hostScope, inProduction } from '../addresses/index.ts';
 
 const contains = (outer: Span | undefined, inner: Span): boolean => outer !== undefined && outer[0] <= inner[0] && inner[1] <= outer[1];
@@ -61,7 +61,7 @@ function isForClient(program: Program, unit: FileUnit, options: ValueId): boolea
 
 /** `${url}?sslmode=no-verify`, and not a text that is only searched for, as in `url.includes('?sslmode=no-verify')`. */
 function unverifiedUrlsIn(program: Program, unit: FileUnit): readonly TransportSite[] {
-  return unit.facts.values.flatMap((value, id): readonly TransportSite[] => {
+  return stringsIn(unit).flatMap(({ id, value }): readonly TransportSite[] => {
     const text = value.kind === 'template' ? value.quasis.join('&') : (textOf(value) ?? '');
     const setting = text.includes('=')
       ? text

@@ -159,13 +159,13 @@ function made(program: Program, ref: CallRef, depth: number): KeyText {
   const { unit, call, frame } = ref;
   const into = (id: ValueId) => keyText(program, { unit, id, frame }, depth);
   const name = calledName(unit, call) ?? '';
-  const given = call.arguments.map(({ value }) => into(value));
   const on = receiverOf(unit, call);
   const list = name === 'join' ? unit.facts.values[on ?? -1] : undefined;
+  const answer = list?.kind === 'array' ? undefined : answerOf(program, ref);
+  if (answer !== undefined) return keyText(program, answer, depth);
+  const given = call.arguments.map(({ value }) => into(value));
   if (list?.kind === 'array')
     return joined(list.elements.flatMap(({ value }, index) => (index === 0 ? [into(value)] : [...given, into(value)])));
-  const answer = answerOf(program, ref);
-  if (answer !== undefined) return keyText(program, answer, depth);
   const parts = on === undefined ? given : [into(on), ...given];
   return open(`${name}(${parts.map(({ exact }) => exact).join()})`, `${name} ${joined(given).words}`);
 }

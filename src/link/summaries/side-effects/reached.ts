@@ -58,7 +58,10 @@ export function sideEffectsOfCalls(
         continue;
       }
       const functions = functionsRunBy(program, ref, callee);
-      if (functions.length === 0 && isUnresolvedCallee(callee) && awaitsUnresolved(program, ref)) complete = false;
+      if (functions.length === 0) {
+        if (isUnresolvedCallee(callee) && awaitsUnresolved(program, ref)) complete = false;
+        continue;
+      }
       const path = [...hops, ref];
       for (const { unit, function: id, frame } of functions) {
         const key = [unit.path, id, ...path.slice(-2).map((hop) => `${hop.unit.path}#${hop.call.id}`)].join(' ');

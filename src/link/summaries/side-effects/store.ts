@@ -30,10 +30,15 @@ export function storeOf(
 ): Store {
   const table = firstTable(sql ?? '') ?? item?.table ?? modelOf(program, ref, callee.on) ?? chainedTable(program, ref);
   const key = keyArgument(program, ref, callee);
+  const store = { library: callee.library.id, ...(table !== undefined && { table }) };
+  if (key === undefined) return store;
+  let text: KeyText | undefined;
   return {
-    library: callee.library.id,
-    ...(table !== undefined && { table }),
-    ...(key !== undefined && { key: keyText(program, key) }),
+    ...store,
+    // Reconstructing a key is expensive, and most readers need only the library or the table.
+    get key(): KeyText {
+      return (text ??= keyText(program, key));
+    },
   };
 }
 

@@ -63,7 +63,11 @@ export function isValueWithin(unit: FileUnit, id: ValueId, span: Span): boolean 
 }
 
 export function findValues(unit: FileUnit, matches: (value: Value, id: ValueId) => boolean): readonly ValueId[] {
-  return unit.facts.values.flatMap((value, id) => (matches(value, id) ? [id] : []));
+  const found: ValueId[] = [];
+  unit.facts.values.forEach((value, id) => {
+    if (matches(value, id)) found.push(id);
+  });
+  return found;
 }
 
 /** Whether two expressions are written alike. Unlike `isSameSyntax`, it also accepts two reads of `rows[key]`. */

@@ -8,7 +8,7 @@ import { exceeds } from '../../../query/truncation.ts';
 import { placeholderIndexAt } from '../../../sql/placeholders.ts';
 import { COLUMN_COMPARISONS, HAS_COMPARISON } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
-import { textOf, wordOf } from '../../../values/words.ts';
+import { stringsIn, textOf, wordOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -17,7 +17,7 @@ import type { QueryCondition } from './in-filters.ts';
 
 export function stringConditionsIn(program: Program, unit: FileUnit): readonly QueryCondition[] {
   if (!unit.index.texts.some(mayContainComparison)) return [];
-  return unit.facts.values.flatMap((query, id) => conditionsOfString(program, unit, query, id));
+  return stringsIn(unit).flatMap(({ id, value }) => conditionsOfString(program, unit, value, id));
 }
 
 /** A cheap test. A trailing dot may be the end of a PostgREST operator: `` `locked_at.lt.${now}` ``. */

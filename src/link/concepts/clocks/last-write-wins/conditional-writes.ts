@@ -17,7 +17,7 @@ import { growingColumns } from '../../../sql/newer-wins.ts';
 import { placeholderIndexAt } from '../../../sql/placeholders.ts';
 import { USING_TIMESTAMP } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf, textOf } from '../../../values/words.ts';
+import { callName, callOf, stringsIn } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -62,8 +62,7 @@ export function conditionalWritesIn(program: Program, unit: FileUnit, existing: 
 
 /** Matches `UPDATE docs SET body = $1, ts = $2 WHERE id = $3 AND ts < $2`, and upserts with `WHERE excluded.ts > docs.ts`. */
 function inSqlStrings(program: Program, unit: FileUnit): readonly ConditionalWrite[] {
-  return unit.facts.values.flatMap((value, id) => {
-    const sql = textOf(value) ?? '';
+  return stringsIn(unit).flatMap(({ id, value, text: sql }) => {
     if (sql === '' || sql.length > limits.clocks.statementLength) return [];
     if (!/[<>]/.test(sql)) return inCqlTimestampClause(program, unit, id, sql);
     // A growing column is one that the statement overwrites only with a greater value.

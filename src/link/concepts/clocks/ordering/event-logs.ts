@@ -15,7 +15,7 @@ import { orderColumn } from '../../../sql/newer-wins.ts';
 import { boundColumns, placeholderIndexAt } from '../../../sql/placeholders.ts';
 import { lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf, previousCallInChain, receiverOf, textOf, wordOf } from '../../../values/words.ts';
+import { callName, callOf, previousCallInChain, receiverOf, stringsIn, wordOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -63,8 +63,7 @@ function logColumnIds(tables: readonly string[], column: string): readonly strin
 
 /** Matches `query('INSERT INTO events (body, ts) VALUES ($1, $2)', [body, Date.now()])`. */
 function sqlInserts(program: Program, unit: FileUnit): readonly TimestampedInsert[] {
-  return unit.facts.values.flatMap((value, id) => {
-    const sql = textOf(value) ?? '';
+  return stringsIn(unit).flatMap(({ id, text: sql }) => {
     const call = /^\s*insert\s/i.test(sql) ? receivingCall(program, unit, id) : undefined;
     if (call === undefined) return [];
     const parameters = statementParameters(program, unit, call);
@@ -146,8 +145,7 @@ function ormSortsIn(program: Program, unit: FileUnit): readonly SortedRead[] {
 }
 
 const sqlSortsIn = defineLocalQuery((unit: FileUnit) =>
-  unit.facts.values.flatMap((value, statement) => {
-    const sql = textOf(value) ?? '';
+  stringsIn(unit).flatMap(({ id: statement, text: sql }) => {
     const column = orderColumn(sql);
     if (column === undefined) return [];
     const columnIds = logColumnIds([firstTable(sql) ?? ''], column);

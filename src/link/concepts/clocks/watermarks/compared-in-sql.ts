@@ -5,14 +5,16 @@ import { defineLocalQuery } from '../../../query/query.ts';
 import { firstTable } from '../../../sql/clauses.ts';
 import { columnsComparedWith, columnsSetToNow } from '../../../sql/newer-wins.ts';
 import type { Program } from '../../../values/program.ts';
-import { textOf } from '../../../values/words.ts';
+import { stringsIn } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { someFile } from '../code/scopes.ts';
 import { stringAt } from '../code/values.ts';
 import { isDeclaredAsDatabaseTime } from '../storage/timestamp-fields.ts';
 
 const statementsIn = defineLocalQuery((unit: FileUnit): readonly string[] =>
-  unit.facts.values.flatMap((value) => textOf(value) ?? []).filter((text) => firstTable(text) !== undefined),
+  stringsIn(unit)
+    .map(({ text }) => text)
+    .filter((text) => firstTable(text) !== undefined),
 );
 
 export function isComparedWithDatabaseTime(program: Program, unit: FileUnit, field: string): boolean {

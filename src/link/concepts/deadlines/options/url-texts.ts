@@ -1,6 +1,7 @@
 /** Finds the texts that a client's connection URL may have, in the code and in the repository's environment files. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { VARIABLE_GETTER, VARIABLE_HOLDER, VARIABLE_NAME } from '../../../heuristics/environment-files.ts';
+import { defineQuery } from '../../../query/query.ts';
 import { environmentValues, HOLE } from '../../../summaries/environment-values.ts';
 import { prismaSchemasOf } from '../../../summaries/schema-files.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../values/abstract.ts';
@@ -81,10 +82,17 @@ export function datasourceTexts(program: Program, creation: CallRef): readonly U
   if (isGiven('adapter')) return UNRESOLVED;
   if (isGiven('datasourceUrl')) return urlTexts(program, creation, optionAt(program, options, 'datasourceUrl'));
   if (isGiven('datasources')) return urlTexts(program, creation, optionAt(program, options, 'datasources.db.url'));
-  const texts = prismaSchemasOf(program, creation.unit.path).flatMap((file) => {
-    const [, name, literal] = /^[ \t]*url[ \t]*=[ \t]*(?:env\("(\w+)"\)|"([^"\n]*)")/m.exec(program.manifests?.readText(file) ?? '') ?? [];
+  const texts = datasourcesOf(program, creation.unit.path).flatMap(({ file, name, literal }) => {
     if (literal !== undefined) return [{ text: literal, origin: `the URL in ${file}` }];
     return name === undefined ? [] : variableTexts(program, creation, name);
   });
   return texts.length > 0 ? texts : UNRESOLVED;
 }
+
+/** `url = env("NAME")` or `url = "literal"` in each Prisma schema of a source file. Every call on the client asks for them. */
+const datasourcesOf = defineQuery((program: Program, path: string) =>
+  prismaSchemasOf(program, path).map((file) => {
+    const [, name, literal] = /^[ \t]*url[ \t]*=[ \t]*(?:env\("(\w+)"\)|"([^"\n]*)")/m.exec(program.manifests?.readText(file) ?? '') ?? [];
+    return { file, name, literal };
+  }),
+);

@@ -55,13 +55,13 @@ export function effectsInHandler(program: Program, ref: CallRef, attempt: Attemp
 
 /** The effects of a retried callback or job handler. If `job` is given, the branches for other job names are skipped. */
 export function effectsOfFunction(program: Program, fn: FunctionValue, job?: string): Effects {
-  const isContextFree = factsOf(fn) !== undefined && fn.frame === undefined && job === undefined;
-  return isContextFree ? contextFreeEffects(program, fn) : searchFunction(program, fn, job);
+  return factsOf(fn) === undefined ? UNKNOWN_EFFECTS : effectsOfHandler(program, fn, job);
 }
 
 /** Memoised, because all the producers of a queue share its handlers. */
-const contextFreeEffects = defineFunctionQuery((program: Program, fn: FunctionValue): Effects => searchFunction(program, fn), {
+const effectsOfHandler = defineFunctionQuery(searchFunction, {
   initial: NO_EFFECTS,
+  variant: (_program, _fn, job) => (job === undefined ? 'any job' : `job ${job}`),
 });
 
 function searchFunction(program: Program, fn: FunctionValue, job?: string): Effects {

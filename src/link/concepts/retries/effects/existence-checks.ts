@@ -13,6 +13,7 @@ import type { Atom } from '../../../ir/atoms.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { conditionsKnownAt } from '../../../ir/guards.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { defineQuery } from '../../../query/query.ts';
 import { INSERT_STATEMENT } from '../../../sql/repeated-writes.ts';
 import { addsFixedStep } from '../../../summaries/side-effects/additive-writes.ts';
 import { sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
@@ -78,11 +79,15 @@ function searchesFetchedList(program: Program, unit: FileUnit, lookup: CallEvent
 
 /** Whether the call depends on a stored status, or on a claim that only the first attempt can win. */
 export function isGuardedByStoredState(program: Program, { unit, call }: CallRef): boolean {
-  return conditionsKnownAt(unit, call).some(
-    (guard) =>
-      testsFetchedStatus(program, unit, guard) || testsKeyClaim(program, unit, guard) || testsConditionalWrite(program, unit, guard),
-  );
+  return conditionsKnownAt(unit, call).some((guard) => testsStoredState(program, unit, guard));
 }
+
+/** Memoised, because an early return guards every call after it. */
+const testsStoredState = defineQuery(
+  (program: Program, unit: FileUnit, guard: Atom): boolean =>
+    testsFetchedStatus(program, unit, guard) || testsKeyClaim(program, unit, guard) || testsConditionalWrite(program, unit, guard),
+  { key: (_program, unit, { value }) => unit.facts.values[value] ?? unit, variant: (_program, _unit, { truth }) => truth },
+);
 
 /** Matches `if (mail.sentAt) return;` and `if (mail.status !== 'pending') return;`, where the attempt has fetched `mail`. */
 function testsFetchedStatus(program: Program, unit: FileUnit, { value: test, truth }: Atom): boolean {

@@ -5,6 +5,7 @@ import { nodesIn } from '../../../ir/nodes.ts';
 import { sameValue, variableReadBy } from '../../../ir/same-value.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { walk } from '../../../ir/walk.ts';
+import { defineLocalQuery } from '../../../query/query.ts';
 import type { Program } from '../../../values/program.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { withPresumedFailures } from '../attempts/presumed-failures.ts';
@@ -34,7 +35,7 @@ export interface LoopPaths {
   readonly exitsOnSuccess: boolean;
 }
 
-export function loopsIn(unit: FileUnit): readonly Loop[] {
+export const loopsIn = defineLocalQuery((unit: FileUnit): readonly Loop[] => {
   const loops: Loop[] = [];
   for (const fn of unit.facts.functions) {
     walk(fn.body, (node) => {
@@ -42,7 +43,7 @@ export function loopsIn(unit: FileUnit): readonly Loop[] {
     });
   }
   return loops;
-}
+});
 
 /** A cheap filter. A retry loop awaits or catches something, and if it iterates over a collection it can exit early. */
 function mayRetry(region: LoopRegion): boolean {
