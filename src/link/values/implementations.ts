@@ -66,7 +66,7 @@ function withSubinterfaces(program: Program, base: Declared): readonly Declared[
   const all = new Set([base]);
   for (const type of all) {
     // A class that is a default export is imported under any name.
-    const files = isClass(type) ? (program.files ?? []) : filesMentioning(program, type.name);
+    const files = defaultClassOf(type.unit) === type.name ? (program.files ?? []) : filesMentioning(program, type.name);
     for (const one of subinterfacesByName(program, files).get(type.name) ?? []) if (names(program, one, type.unit, type.name)) all.add(one);
   }
   return [...all];
@@ -150,8 +150,12 @@ function classNameOf({ facts: { values, classes } }: FileUnit, id: ValueId): str
 function defaultClass(program: Program, { path }: FileUnit, specifier: string): string {
   const resolution = program.binder.resolve(path, specifier);
   const unit = resolution.kind === 'file' ? program.unit(resolution.path) : undefined;
-  const given = unit?.facts.exports.find((one) => one.kind === 'value' && one.name === 'default');
-  return unit !== undefined && given?.kind === 'value' ? classNameOf(unit, given.value) : ANY;
+  return unit === undefined ? ANY : defaultClassOf(unit);
+}
+
+function defaultClassOf(unit: FileUnit): string {
+  const given = unit.facts.exports.find((one) => one.kind === 'value' && one.name === 'default');
+  return given?.kind === 'value' ? classNameOf(unit, given.value) : ANY;
 }
 
 function append<T>(heirs: Map<string, T[]>, name: string, heir: T): void {
