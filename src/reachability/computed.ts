@@ -1,7 +1,9 @@
 /** Decides whether a method may be called through a computed name: `provider[request.method](…)`. */
 import type { Declaration } from './declarations.ts';
-import type { LinkedProgram, UserFile } from './input.ts';
+import type { LinkedProgram } from './input.ts';
 import type { Modules } from './modules.ts';
+import { perFile, type Source } from './syntax/source.ts';
+import { isCodeAt } from './syntax/views.ts';
 
 const COMPUTED = /(?<![\w$])([\w$]{1,100})(?: as \w{1,60}\))?\[[a-zA-Z_`][^[\]\n]{0,100}\](?:\?\.)?\(/g;
 
@@ -11,17 +13,36 @@ export function mayBeCalledDynamically(
   { path, name, span: [start], nonPublic }: Declaration,
 ): boolean {
   const declaringFile = modules.user(path);
-  if (declaringFile !== undefined && receiversIn(declaringFile).includes('this')) return true;
+  if (declaringFile !== undefined && receiversIn(declaringFile).some((receiver) => receiver.name === 'this' && isInCode(receiver)))
+    return true;
   const owner = program.sources.file(path)?.facts.classes.find(({ span }) => span[0] <= start && start < span[1])?.name;
   if (owner === undefined || nonPublic === true) return false;
   const { names, lastWords } = allReceivers(modules);
-  if (names.has(owner.toLowerCase())) return true;
+  if (names.get(owner.toLowerCase())?.some(isInCode) === true) return true;
   // A generic receiver, such as `provider` for `MailProvider`, counts only if client code has the method name as a string.
   const quoted = ["'", '"', '`'].map((quote) => `${quote}${name}${quote}`);
-  return lastWords.has(lastWord(owner)) && modules.clientFiles.some(({ text }) => quoted.some((literal) => text.includes(literal)));
+  return (
+    lastWords.get(lastWord(owner))?.some(isInCode) === true &&
+    modules.clientFiles.some(({ text }) => quoted.some((literal) => text.includes(literal)))
+  );
 }
 
-type Receivers = Readonly<Record<'names' | 'lastWords', ReadonlySet<string>>>;
+/** A match in the raw text. Its file is tokenised only if the name fits. */
+interface Receiver {
+  readonly file: Source;
+  readonly name: string;
+  readonly at: number;
+}
+
+function isInCode({ file, at }: Receiver): boolean {
+  return isCodeAt(file, at);
+}
+
+const receiversIn = perFile((file): readonly Receiver[] =>
+  /\](?:\?\.)?\(/.test(file.text) ? [...file.text.matchAll(COMPUTED)].map(({ 1: name = '', index: at }) => ({ file, name, at })) : [],
+);
+
+type Receivers = Readonly<Record<'names' | 'lastWords', ReadonlyMap<string, readonly Receiver[]>>>;
 
 const byModules = new WeakMap<Modules, Receivers>();
 
@@ -29,22 +50,21 @@ function allReceivers(modules: Modules): Receivers {
   let found = byModules.get(modules);
   if (found === undefined) {
     const all = modules.users.flatMap(receiversIn);
-    found = { names: new Set(all.map((receiver) => receiver.replace(/^_/, '').toLowerCase())), lastWords: new Set(all.map(lastWord)) };
+    found = { names: groupBy(all, (name) => name.replace(/^_/, '').toLowerCase()), lastWords: groupBy(all, lastWord) };
     byModules.set(modules, found);
   }
   return found;
 }
 
-const known = new WeakMap<UserFile, readonly string[]>();
-
-function receiversIn(file: UserFile): readonly string[] {
-  let receivers = known.get(file);
-  if (receivers === undefined)
-    known.set(
-      file,
-      (receivers = /\](?:\?\.)?\(/.test(file.text) ? [...file.text.matchAll(COMPUTED)].flatMap(([, receiver]) => receiver ?? []) : []),
-    );
-  return receivers;
+function groupBy(receivers: readonly Receiver[], keyOf: (name: string) => string): ReadonlyMap<string, readonly Receiver[]> {
+  const groups = new Map<string, Receiver[]>();
+  for (const receiver of receivers) {
+    const key = keyOf(receiver.name);
+    const group = groups.get(key);
+    if (group) group.push(receiver);
+    else groups.set(key, [receiver]);
+  }
+  return groups;
 }
 
 function lastWord(name: string): string {

@@ -4,22 +4,23 @@ import { nameOf } from '../contexts/index.ts';
 import { deploymentTextsFor } from './deployed.ts';
 import type { UserFile } from './input.ts';
 import type { Modules } from './modules.ts';
-import { escaped, namesPath, unwrapped } from './texts.ts';
+import { namesPath } from './syntax/mentions.ts';
+import { escaped, perFile, unwrapped } from './syntax/source.ts';
+import { isCodeAt, withoutComments, withoutCommentsAndImports } from './syntax/views.ts';
 
 /** Packages that autoload a directory, often a default one that the code never names. */
 const LOADERS = /auto-?(?:load|rout)|enrouten|file-rout|^(?:consign|express-load|require-(?:all|dir|directory)|bree|hubot)$/;
 
 /** `require(file)`, ``import(`./jobs/${name}`)``, `require('./' + name)`. */
 const DYNAMIC_IMPORT =
-  /\b(?:require|import)\(\s{0,80}(?:[^\s'"`)]|`[^`\n]{0,200}\$\{|['"][^'"\n]{0,200}['"]\s{0,5}\+)|\brequire\.context\(|\bimport\.meta\.glob\b/;
+  /\b(?:require|import)\(\s{0,80}(?:[^\s'"`)]|`[^`\n]{0,200}\$\{|['"][^'"\n]{0,200}['"]\s{0,5}\+)|\brequire\.context\(|\bimport\.meta\.glob\b/g;
 const LISTS_DIRECTORY = /\breaddir|\bglob(?:by|Sync)?\b|\brequire\.context\(|[`'"]\.\/(?:\$\{|['"]\s{0,5}\+)/;
 
 /** `candidates` are the files that may load it by its location. The default is every file except tests. */
 export function mayBeLoaded(modules: Modules, path: string, candidates: readonly UserFile[] = modules.all): boolean {
   if (modules.packageOf(path).dependencies.some((name) => LOADERS.test(name)) || modules.hasUnreadEntry(path)) return true;
   const stem = nameOf(path);
-  if (modules.someOtherContains(path, stem, (file) => modules.mayHaveUntrackedImport(file, path) || namesPath(file.text, path)))
-    return true;
+  if (modules.someOtherContains(path, stem, (file) => modules.mayHaveUntrackedImport(file, path) || namesPath(file, path))) return true;
   return isLoadedByLocation(modules, path, candidates) || isDeployed(modules, path, stem);
 }
 
@@ -39,48 +40,34 @@ function isLoadedByLocation(modules: Modules, path: string, candidates: readonly
   const globOrDirectory = new RegExp(
     `${oneOf(parts.slice(0, -1))}/\\*[*.]|\\*${ending}[.{]|(?:__dirname|import\\.meta\\.\\w{1,10})[^\\n]{0,60}${oneOf(parts.slice(-3, -1))}/?['"\`]`,
   );
-  return loadersAmong(candidates).some(({ file, pathLines, hasDynamicImport }) => {
-    if (pathLines !== '' && globOrDirectory.test(pathLines)) return true;
-    return (
-      hasDynamicImport &&
-      (named.test(file.text.replace(STATIC_IMPORT, '')) || (isAbove(file.path, path) && LISTS_DIRECTORY.test(file.text)))
-    );
+  const namesLocation = (file: UserFile): boolean => named.test(file.text) && named.test(withoutCommentsAndImports(file));
+  const listsDirectory = (file: UserFile): boolean => isAbove(file.path, path) && LISTS_DIRECTORY.test(file.text);
+  return loadersAmong(candidates).some((file) => {
+    if (globOrDirectory.test(possiblePathLines(file)) && globOrDirectory.test(pathLines(file))) return true;
+    const imports = possibleDynamicImports(file);
+    return imports.length > 0 && (listsDirectory(file) || namesLocation(file)) && imports.some((at) => isCodeAt(file, at));
   });
 }
 
-const STATIC_IMPORT = /\bfrom\s{0,5}['"][^'"\n]{1,500}['"]|\b(?:require|import)\(\s{0,80}['"][^'"\n]{1,500}['"],?\s{0,80}\)/g;
-const PATH_EXPRESSION = /(?:\/\*[*.]|['"`]\*\.|__dirname|import\.meta\.)/;
+/** A glob, `__dirname` or `import.meta`. After white space, a slash and a star start a comment. */
+const PATH_EXPRESSION = /\/(?<=\S\/)\*[*.]|['"`]\*\.|__dirname|import\.meta\./;
 
-interface LoaderFacts {
-  readonly file: UserFile;
-  /** The lines that contain a glob, `__dirname` or `import.meta`. */
-  readonly pathLines: string;
-  readonly hasDynamicImport: boolean;
+function linesWithPaths(text: string): string {
+  const lines = PATH_EXPRESSION.test(text) ? unwrapped(text).split('\n') : [];
+  return lines.filter((line) => PATH_EXPRESSION.test(line)).join('\n');
 }
 
-/** Cached because the same files are searched for every module. */
-const factsByFile = new WeakMap<UserFile, LoaderFacts>();
-const loaders = new WeakMap<readonly UserFile[], readonly LoaderFacts[]>();
+// Every file is searched for every module, so tokens only confirm what was found in the raw text.
+const possiblePathLines = perFile(({ text }) => linesWithPaths(text));
+const possibleDynamicImports = perFile(({ text }) => [...text.matchAll(DYNAMIC_IMPORT)].map(({ index }) => index));
+const pathLines = perFile((file) => linesWithPaths(withoutComments(file)));
 
-function loadersAmong(files: readonly UserFile[]): readonly LoaderFacts[] {
-  const found =
-    loaders.get(files) ?? files.map(loaderFactsOf).filter(({ pathLines, hasDynamicImport }) => pathLines !== '' || hasDynamicImport);
+const loaders = new WeakMap<readonly UserFile[], readonly UserFile[]>();
+
+function loadersAmong(files: readonly UserFile[]): readonly UserFile[] {
+  const found = loaders.get(files) ?? files.filter((file) => possiblePathLines(file) !== '' || possibleDynamicImports(file).length > 0);
   loaders.set(files, found);
   return found;
-}
-
-function loaderFactsOf(file: UserFile): LoaderFacts {
-  let known = factsByFile.get(file);
-  if (known === undefined) {
-    const pathLines = PATH_EXPRESSION.test(file.text)
-      ? unwrapped(file.text)
-          .split('\n')
-          .filter((line) => PATH_EXPRESSION.test(line))
-          .join('\n')
-      : '';
-    factsByFile.set(file, (known = { file, pathLines, hasDynamicImport: DYNAMIC_IMPORT.test(file.text) }));
-  }
-  return known;
 }
 
 /** Whether the loader is in the file's directory or its parent. */

@@ -1,6 +1,7 @@
 /** Recognises one-off scripts in any directory. If nothing imports, names or deploys such a script, it is only run manually. */
 import { keepsRunning, nameOf, readText } from '../contexts/index.ts';
-import { HAS_EXPORTS } from './texts.ts';
+import { hasExports } from './syntax/module-links.ts';
+import { unwrapped, type Source } from './syntax/source.ts';
 
 /** Tools and platforms start files with these names by default. */
 const ENTRY = /^(?:main|app|server|start|bootstrap)$/;
@@ -14,8 +15,10 @@ const EXITS_ON_SUCCESS = /\bprocess\.exit\((?!1\))/;
 const PROJECT_SPECIFIER = /^(?:[.~#]|@\/|src\/)/;
 
 /** The file exports nothing. It either exits when done, or prints results and imports no project code. */
-export function looksLikeManualScript(path: string, text: string): boolean {
-  if (HAS_EXPORTS.test(text) || LONG_RUNNING.test(text) || ENTRY.test(nameOf(path)) || SCHEDULED.test(path)) return false;
+export function looksLikeManualScript(file: Source): boolean {
+  const { path } = file;
+  const text = unwrapped(file.text);
+  if (hasExports(file) || LONG_RUNNING.test(text) || ENTRY.test(nameOf(path)) || SCHEDULED.test(path)) return false;
   return (
     EXITS_ON_SUCCESS.test(text) ||
     (text.includes('console.log') &&

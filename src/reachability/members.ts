@@ -2,7 +2,8 @@
 import type { FileFacts, Span, ValueId } from '../extract/index.ts';
 import type { UserFile } from './input.ts';
 import type { Modules } from './modules.ts';
-import { importAliasesOf, usesOf } from './texts.ts';
+import { importAliasesOf } from './syntax/module-links.ts';
+import { usesOf } from './syntax/uses.ts';
 
 export interface Member {
   readonly name: string;

@@ -1,6 +1,10 @@
 /** Recognises database connections that only a migration CLI uses. */
 import type { Modules } from './modules.ts';
-import { reExportsAll, namesPath } from './texts.ts';
+import { importsOf } from './syntax/imports.ts';
+import { namesPath } from './syntax/mentions.ts';
+import { reExportsAll } from './syntax/module-links.ts';
+import type { Source } from './syntax/source.ts';
+import { codeOf } from './syntax/views.ts';
 
 /** `typeorm migration:run -d src/data-source.ts`. */
 export const MIGRATOR_COMMAND =
@@ -10,12 +14,13 @@ export const MIGRATOR_COMMAND =
 const NAMED_EXPORT = /^[ \t]*export\s(?!default\b)|\bexports\b/m;
 
 /** A script passes the file's path to the tool, and the service cannot reach the file's exports. */
-export function isUsedOnlyByMigrator(modules: Modules, path: string, text: string): boolean {
+export function isUsedOnlyByMigrator(modules: Modules, source: Source): boolean {
+  const { path, text } = source;
   if (!text.includes('DataSource(') || !isPassedToMigrator(modules, path)) return false;
-  const getsNothing = (importer: string): boolean => !NAMED_EXPORT.test(text) && onlyReExports(modules.user(importer)?.text ?? '', path);
+  const getsNothing = (importer: string): boolean => !NAMED_EXPORT.test(codeOf(source)) && onlyReExports(modules.user(importer), path);
   return (
     modules.importersOf(path).every(getsNothing) &&
-    !modules.users.some((file) => file.path !== path && (modules.mayHaveUntrackedImport(file, path) || namesPath(file.text, path)))
+    !modules.users.some((file) => file.path !== path && (modules.mayHaveUntrackedImport(file, path) || namesPath(file, path)))
   );
 }
 
@@ -26,6 +31,9 @@ function isPassedToMigrator(modules: Modules, path: string): boolean {
     .some((text) => text.includes(inPackage) && text.match(MIGRATOR_COMMAND)?.some((command) => command.endsWith(inPackage)));
 }
 
-function onlyReExports(text: string, path: string): boolean {
-  return reExportsAll({ text }, path) && !/\*\s{1,5}as\b|\bdefault\b|^import\b/m.test(text);
+function onlyReExports(file: Source | undefined, path: string): boolean {
+  if (file === undefined || !reExportsAll(file, path)) return false;
+  return importsOf(file).every(
+    ({ kind, namespace, clause }) => kind === 're-export' && namespace === undefined && !clause.includes('default'),
+  );
 }

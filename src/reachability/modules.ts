@@ -5,8 +5,8 @@ import { nameOf, type Package } from '../contexts/index.ts';
 import type { ModuleBinder } from '../link/index.ts';
 import { importersIn, type Importers } from './importers.ts';
 import type { FileListing, FileReader, ListedFile, UserFile } from './input.ts';
+import { mayHaveCommentedImport } from './syntax/module-links.ts';
 import { TextIndex } from './text-index.ts';
-import { commentedImports } from './texts.ts';
 
 /** The files of a repository, with their texts and importers. */
 export class Modules {
@@ -21,7 +21,7 @@ export class Modules {
   #list: readonly UserFile[] | undefined;
   #all: readonly UserFile[] | undefined;
   #clientFiles: readonly UserFile[] | undefined;
-  #commentedImports: readonly string[] | undefined;
+  #withCommentedImports: readonly UserFile[] | undefined;
   #allIndex: TextIndex<UserFile> | undefined;
   #userIndex: TextIndex<UserFile> | undefined;
   #knownImporters: Importers | undefined;
@@ -60,9 +60,9 @@ export class Modules {
     return (this.#all ??= this.#files.filter(({ context }) => context !== 'test').map(({ source }) => source));
   }
 
-  /** The lines of users that may hold a commented-out import. */
-  get commentedImports(): readonly string[] {
-    return (this.#commentedImports ??= this.users.flatMap(commentedImports));
+  /** The users that may have a commented-out import. */
+  get withCommentedImports(): readonly UserFile[] {
+    return (this.#withCommentedImports ??= this.users.filter(mayHaveCommentedImport));
   }
 
   /**

@@ -1,6 +1,6 @@
 /** The public API of a publishable package, which code outside the repository uses. */
 import type { Modules } from './modules.ts';
-import { reExportsAll, exportsName } from './texts.ts';
+import { exportsName, reExportsAll } from './syntax/module-links.ts';
 
 const OUTPUT_OR_SOURCE = /^(?:\.\/)?(?:(?:dist|build|lib|out|esm|cjs|src)(?:\/|$))*/;
 

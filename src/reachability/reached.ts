@@ -1,4 +1,5 @@
 /** Decides whether a declaration is reachable, by following its uses backwards to an entry point. */
+import { remembering } from '../base/remembering.ts';
 import type { Package } from '../contexts/index.ts';
 import type { Span } from '../extract/index.ts';
 import { mayBeCalledDynamically } from './computed.ts';
@@ -9,7 +10,9 @@ import type { Modules } from './modules.ts';
 import { mayReferTo } from './name-resolution.ts';
 import { isPublished } from './published.ts';
 import { References } from './references.ts';
-import { reExportsAll, exportsName, hasReExports, passesNamespaceOn, usesOf } from './texts.ts';
+import { exportsName, hasReExports, passesNamespaceOn, reExportsAll } from './syntax/module-links.ts';
+import type { Source } from './syntax/source.ts';
+import { isUseAt, occurrencesOf, usesOf } from './syntax/uses.ts';
 import { isUnusedFile } from './unused-files.ts';
 
 /** A search that visits more declarations than this assumes that the code is used. */
@@ -27,6 +30,10 @@ export class Reachability {
   readonly #escaping = new Map<string, boolean>();
   readonly #unusedFiles = new Map<string, boolean>();
   readonly #demos = new Map<string, Span | undefined>();
+  /** One object for each file, so that the file is tokenised once. */
+  readonly #sourceOf = remembering(
+    (path): Source => this.#modules.user(path) ?? { path, text: this.#program.sources.file(path)?.text ?? '' },
+  );
 
   constructor(program: LinkedProgram, modules: Modules) {
     this.#program = program;
@@ -40,14 +47,16 @@ export class Reachability {
     // A provisional result ends the recursion on import cycles, whose files count as used.
     this.#unusedFiles.set(path, false);
     const file = this.#program.sources.file(path);
-    const isFileUnused = file !== undefined && isUnusedFile(this.#modules, path, file, (importer) => this.isFileUnused(importer));
+    const isFileUnused =
+      file !== undefined &&
+      isUnusedFile(this.#modules, path, { ...file, source: this.#sourceOf(path) }, (importer) => this.isFileUnused(importer));
     this.#unusedFiles.set(path, isFileUnused);
     return isFileUnused;
   }
 
   /** Whether the offset is in a block that runs only when its file is started manually. */
   isInDemo(path: string, offset: number): boolean {
-    if (!this.#demos.has(path)) this.#demos.set(path, demoIn(this.#modules, path, this.#program.sources.file(path)?.text ?? ''));
+    if (!this.#demos.has(path)) this.#demos.set(path, demoIn(this.#modules, this.#sourceOf(path)));
     const demo = this.#demos.get(path);
     return demo !== undefined && demo[0] <= offset && offset < demo[1];
   }
@@ -129,14 +138,12 @@ export class Reachability {
 
   /** Yields the declaration around each use, or undefined for a use that counts as an entry point, such as top-level code. */
   *#usersOf(declaration: Declaration, filesToSearch: (declaration: Declaration) => Iterable<UserFile>): Generator<Declaration | undefined> {
-    const declaringFile = this.#modules.user(declaration.path) ?? this.#program.sources.file(declaration.path);
-    if (declaringFile !== undefined)
-      for (const at of usesOf(declaringFile, declaration.name, declaration.method))
-        if (
-          !isOwnDeclaration(declaringFile.text, at, declaration) &&
-          mayReferTo(this.#program, { path: declaration.path, text: declaringFile.text }, at, declaration)
-        )
-          yield* this.#userAt(declaration.path, at);
+    const declaringFile = this.#sourceOf(declaration.path);
+    for (const at of occurrencesOf(declaringFile, declaration.name)) {
+      const isUse =
+        !isOwnDeclaration(declaringFile.text, at, declaration) && isUseAt(declaringFile, at, declaration.name, declaration.method);
+      if (isUse && mayReferTo(this.#program, declaringFile, at, declaration)) yield* this.#userAt(declaration.path, at);
+    }
     if (!declaration.exported) return;
     for (const { file, name, at } of this.#references.to(declaration, filesToSearch)) {
       if (at === undefined) yield undefined;
@@ -154,8 +161,7 @@ export class Reachability {
   #importersThroughReExports(path: string): readonly UserFile[] {
     const paths = new Set(this.#modules.importersOf(path));
     for (const importer of paths)
-      if (hasReExports(this.#modules.user(importer) ?? { text: '' }))
-        for (const other of this.#modules.importersOf(importer)) paths.add(other);
+      if (hasReExports(this.#sourceOf(importer))) for (const other of this.#modules.importersOf(importer)) paths.add(other);
     return [...paths].flatMap((other) => this.#modules.user(other) ?? []);
   }
 

@@ -3,7 +3,8 @@ import type { Declaration } from './declarations.ts';
 import type { LinkedProgram, UserFile } from './input.ts';
 import type { Modules } from './modules.ts';
 import { isDeclarationAt } from './name-resolution.ts';
-import { reExportsWithAlias, importAliasesOf, usesOf } from './texts.ts';
+import { importAliasesOf, reExportsWithAlias } from './syntax/module-links.ts';
+import { usesOf } from './syntax/uses.ts';
 
 /** Indexing a name reads every file that contains it, which pays off once this many declarations share the name. */
 const DECLARATIONS_BEFORE_INDEXING = 64;

@@ -6,6 +6,7 @@ import { keepsRunning, nameOf } from '../contexts/index.ts';
 import { mayBeLoaded } from './loaded.ts';
 import { looksLikeManualScript } from './manual-scripts.ts';
 import type { Modules } from './modules.ts';
+import { unwrapped, type Source } from './syntax/source.ts';
 
 /** Nest instantiates only the classes that its modules list. It scans no directories. */
 const NEST_DECORATOR = /^@(?:Module|Controller|Injectable)\(/m;
@@ -23,9 +24,11 @@ export const STANDALONE_PROCESS = /^#!|\.listen\(|\bdotenv\b|\brequire\.main\b|\
 /** If this many neighbouring workers are registered explicitly, the directory is not autoloaded. */
 const MIN_REGISTERED_WORKERS = 3;
 
-/** The caller has established that no service file imports `path`. */
-export function isUnregistered(modules: Modules, path: string, text: string): boolean {
-  if (isScript(modules, path, text) || (looksLikeManualScript(path, text) && !STARTS_WORKER.test(text)))
+/** The caller has established that no service file imports the file. */
+export function isUnregistered(modules: Modules, file: Source): boolean {
+  const { path } = file;
+  const text = unwrapped(file.text);
+  if (isScript(modules, path, text) || (looksLikeManualScript(file) && !STARTS_WORKER.test(text)))
     return !mayBeLoaded(modules, path, modules.users);
   if (STANDALONE_PROCESS.test(text)) return false;
   return (needsRegistration(text) || COPY.test(path) || isForgottenWorker(modules, path, text)) && !mayBeLoaded(modules, path);

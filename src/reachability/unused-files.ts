@@ -6,7 +6,11 @@ import { mayBeLoaded } from './loaded.ts';
 import { isUsedOnlyByMigrator, MIGRATOR_COMMAND } from './migrators.ts';
 import type { Modules } from './modules.ts';
 import { isPublishedEntry } from './published.ts';
-import { escaped, HAS_EXPORTS, namesModule, namesPath, startsModule, unwrapped, withoutImports } from './texts.ts';
+import { importsOf } from './syntax/imports.ts';
+import { manifestNamesPath, namesModule, namesModuleOutsideImports, namesPath, startsModule } from './syntax/mentions.ts';
+import { commentsOutImport, hasExports } from './syntax/module-links.ts';
+import { unwrapped, type Source } from './syntax/source.ts';
+import { codeOf } from './syntax/views.ts';
 import { isUnregistered, STANDALONE_PROCESS } from './unregistered.ts';
 
 /** A missing import is evidence only if this number and share of neighbours are imported. Otherwise the directory may be autoloaded. */
@@ -27,29 +31,32 @@ const STARTS_SERVICE =
 /** dotenv's `config();` reads settings, and starts nothing. */
 const READS_SETTINGS = 'config';
 
-/** A file is unused if nothing imports or names it and it does nothing on load, or if all its importers are unused. */
-export function isUnusedFile(modules: Modules, path: string, file: ParsedFile, isUnused: (path: string) => boolean): boolean {
-  if (modules.packageOf(path).library || isPublishedEntry(modules, path)) return false;
-  return (isUsedOnlyByMigrator(modules, path, file.text) && !runsOnLoad(file)) || isUnimported(modules, path, file, isUnused);
+interface Candidate extends ParsedFile {
+  readonly source: Source;
 }
 
-function isUnimported(modules: Modules, path: string, file: ParsedFile, isUnused: (path: string) => boolean): boolean {
+/** A file is unused if nothing imports or names it and it does nothing on load, or if all its importers are unused. */
+export function isUnusedFile(modules: Modules, path: string, file: Candidate, isUnused: (path: string) => boolean): boolean {
+  if (modules.packageOf(path).library || isPublishedEntry(modules, path)) return false;
+  return (isUsedOnlyByMigrator(modules, file.source) && !runsOnLoad(file)) || isUnimported(modules, path, file, isUnused);
+}
+
+function isUnimported(modules: Modules, path: string, file: Candidate, isUnused: (path: string) => boolean): boolean {
   const importers = modules.importersOf(path);
   if (importers.length > 0) return importers.every(isUnused) && !mayRunWithoutImport(modules, path, file);
   const stem = /([^/]+?)(?:\.[cm]?[jt]sx?)$/.exec(path)?.[1] ?? path;
   if (stem === 'index' || isCalledFromOutside(file)) return false;
-  const text = unwrapped(file.text);
   return (
-    (!runsOnLoad(file) && isUnreferenced(modules, path, stem, text)) ||
-    isUnregistered(modules, path, text) ||
+    (!runsOnLoad(file) && isUnreferenced(modules, file.source, stem)) ||
+    isUnregistered(modules, file.source) ||
     isDisconnected(modules, path, file)
   );
 }
 
 /** The module's import is commented out, or it starts nothing and is the exception among imported neighbours. */
-function isDisconnected(modules: Modules, path: string, file: ParsedFile): boolean {
+function isDisconnected(modules: Modules, path: string, file: Candidate): boolean {
   const { text } = file;
-  if (!HAS_EXPORTS.test(text) || STANDALONE_PROCESS.test(text) || modules.packageOf(path).frameworks.size > 0) return false;
+  if (!hasExports(file.source) || STANDALONE_PROCESS.test(text) || modules.packageOf(path).frameworks.size > 0) return false;
   return (
     (hasCommentedOutImport(modules, path) ||
       (!startsWork(file) && hasImportedNeighbours(modules, path) && isNamedOnlyInImports(modules, path))) &&
@@ -62,27 +69,23 @@ function isNamedOnlyInImports(modules: Modules, path: string): boolean {
   const stem = nameOf(path);
   return (
     !modules.manifests(path).some((manifest) => startsModule(manifest, stem)) &&
-    !modules.someOtherContains(path, stem, ({ text }) => namesModule(withoutImports(text), stem))
+    !modules.someOtherContains(path, stem, (file) => namesModuleOutsideImports(file, stem))
   );
 }
 
 function hasCommentedOutImport(modules: Modules, path: string): boolean {
   const stem = nameOf(path);
-  const commentedImport = new RegExp(
-    `^[ \\t]*//[^\\n]{0,300}(?:\\bfrom |\\bimport |\\brequire\\()['"][^'"\\n]{1,200}/${escaped(stem)}(?:\\.[cm]?[jt]s)?['"]`,
-    'm',
-  );
-  return modules.commentedImports.some((line) => line.includes(stem) && commentedImport.test(line));
+  return modules.withCommentedImports.some((file) => commentsOutImport(file, stem));
 }
 
 /** A file with none of these cannot use a response. At most it creates a client. */
 const HAS_LOGIC = /=>|\bfunction\b|\bawait\b|\.then\(/;
 
-function runsOnLoad(file: ParsedFile): boolean {
-  return (!HAS_EXPORTS.test(file.text) && HAS_LOGIC.test(file.text)) || startsWork(file);
+function runsOnLoad(file: Candidate): boolean {
+  return (!hasExports(file.source) && HAS_LOGIC.test(file.text)) || startsWork(file);
 }
 
-function startsWork({ text, facts }: ParsedFile): boolean {
+function startsWork({ text, facts }: Candidate): boolean {
   return STARTS_SERVICE.test(text) || hasTopLevelCall(text, facts);
 }
 
@@ -105,32 +108,33 @@ function hasTopLevelCall(text: string, { functions, calls, values, bindings, exp
   });
 }
 
-function mayRunWithoutImport(modules: Modules, path: string, file: ParsedFile): boolean {
+function mayRunWithoutImport(modules: Modules, path: string, file: Candidate): boolean {
   return isCalledFromOutside(file) || ROUTED.test(path) || mayBeLoaded(modules, path, modules.users);
 }
 
 /** A platform calls an exported `handler`, which may be wrapped first. */
-function isCalledFromOutside({ text, facts: { exports: exported, bindings, functions } }: ParsedFile): boolean {
+function isCalledFromOutside({ text, facts: { exports: exported, bindings, functions } }: Candidate): boolean {
   const topLevel = bindings.filter((binding) => functions[binding.function]?.kind === 'module');
   const hasHandler = [...exported, ...topLevel].some((declared) => 'name' in declared && declared.name === 'handler');
   return (hasHandler && exported.length > 0) || REGISTERS.test(unwrapped(text));
 }
 
-function isUnreferenced(modules: Modules, path: string, stem: string, text: string): boolean {
+function isUnreferenced(modules: Modules, source: Source, stem: string): boolean {
+  const { path } = source;
   const manifests = modules.manifests(path);
   const withoutMigrators = manifests.map((manifest) => manifest.replace(MIGRATOR_COMMAND, ''));
   const isForTools = withoutMigrators.some((manifest, at) => manifest !== manifests[at] && startsModule(manifests[at] ?? '', stem));
   const isPathNamed = (): boolean =>
-    withoutMigrators.some((manifest) => namesPath(manifest, path)) ||
-    modules.someOtherContains(path, stem, (file) => namesPath(file.text, path));
+    withoutMigrators.some((manifest) => manifestNamesPath(manifest, path)) ||
+    modules.someOtherContains(path, stem, (file) => namesPath(file, path));
   // If no export is referenced, the file could only be loaded by its path, which would appear somewhere.
-  if (hasOnlyUnreferencedExports(modules, path, text) && !isPathNamed()) return true;
+  if (hasOnlyUnreferencedExports(modules, source) && !isPathNamed()) return true;
   // A framework loads files by their location, even if their neighbours are imported.
   const isLoaded = modules.packageOf(path).frameworks.size > 0;
   return (
     (isForTools || (!isLoaded && hasImportedNeighbours(modules, path))) &&
     !withoutMigrators.some((manifest) => startsModule(manifest, stem)) &&
-    !modules.someOtherContains(path, stem, (file) => namesModule(file.text, stem))
+    !modules.someOtherContains(path, stem, (file) => namesModule(file, stem))
   );
 }
 
@@ -144,18 +148,19 @@ const NAMED_EXPORT = /^export\s{1,5}(?:abstract\s{1,5}|async\s{1,5})?(?:class|co
 const AUTOLOADABLE = /\bexport\s{1,5}(?:default\b|=|\*|\{)|\bexports\b|^@\w/m;
 
 /** `export class Stock extends Initializer`: the library of the base class may discover its subclasses. */
-function extendsLibraryClass(text: string): boolean {
-  const [, parent] = /^export class [\w$]{1,100} extends ([\w$]{1,100})/m.exec(text) ?? [];
+function extendsLibraryClass(file: Source): boolean {
+  const [, parent] = /^export class [\w$]+\s+extends\s+([\w$]+)/m.exec(codeOf(file)) ?? [];
   return (
-    parent !== undefined &&
-    [...text.matchAll(/^import\s([^;'"]{1,2000})['"](?:[a-z]|@\w)/gm)].some(([, names = '']) => names.split(/[^\w$]+/).includes(parent))
+    parent !== undefined && importsOf(file).some(({ specifier, clause }) => /^(?:[a-z]|@\w)/.test(specifier) && clause.includes(parent))
   );
 }
 
 /** No other file of the package mentions any of the exports, and an autoloader would not know which one to use. */
-function hasOnlyUnreferencedExports(modules: Modules, path: string, text: string): boolean {
-  if (AUTOLOADABLE.test(text) || extendsLibraryClass(text)) return false;
-  const names = [...text.matchAll(NAMED_EXPORT)].flatMap(([, name]) => name ?? []);
+function hasOnlyUnreferencedExports(modules: Modules, source: Source): boolean {
+  const { path } = source;
+  const code = codeOf(source);
+  if (AUTOLOADABLE.test(code) || extendsLibraryClass(source)) return false;
+  const names = [...code.matchAll(NAMED_EXPORT)].flatMap(([, name]) => name ?? []);
   const pkg = modules.packageOf(path);
   const isNamed = (name: string): boolean => modules.someOtherContains(path, name, (file) => modules.packageOf(file.path) === pkg);
   return names.length > 0 && !names.some(isNamed);

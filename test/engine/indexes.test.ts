@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { spansAround } from '../../src/extract/spans-around.ts';
 import { TextIndex } from '../../src/reachability/text-index.ts';
-import { usesOf } from '../../src/reachability/texts.ts';
+import { usesOf } from '../../src/reachability/syntax/uses.ts';
 
 it('finds the same spans around an offset as a scan', () => {
   const item = fc.tuple(fc.nat(20), fc.nat(10)).map(([start, length]) => ({ span: [start, start + length] as const }));
@@ -29,5 +29,7 @@ it('finds the same files as a scan, before and after the texts are indexed', () 
 
 it.each([0, 20_000])('finds the uses of a name before %i further lines', (lines) => {
   const text = `import { pay } from './pay';\nrepay($pay, pays); // pay\npay();\n${'other();\n'.repeat(lines)}`;
-  expect(usesOf({ text }, 'pay')).toEqual([text.indexOf('pay();')]);
+  const file = { path: 'a.ts', text };
+  // Enough searches for a long text to be indexed.
+  for (let search = 0; search < 60; search += 1) expect(usesOf(file, 'pay')).toEqual([text.indexOf('pay();')]);
 });

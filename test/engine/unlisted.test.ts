@@ -138,3 +138,19 @@ describe('a member that no call names', () => {
     expect(await reported({ ...archive, 'src/main.ts': using('.history') })).toEqual(['src/archive.ts']);
   });
 });
+
+it('tells code from comments and literals when it looks for uses', async () => {
+  const uses = {
+    marker: "log('a // b', marker());",
+    pattern: "text.replace(/from '/, pattern('x'));",
+    template: 'log(`${rows.map((row) => `\n * ${template(row)}`)}`);',
+    commented: '/*\ncommented();\n*/',
+  };
+  const files = Object.fromEntries(Object.keys(uses).map((name) => [`src/${name}.ts`, `export const ${name} = () => ${ASK};\n`]));
+  const code = Object.entries(uses).map(([name, use]) => `import { ${name} } from './${name}';\n${use}`);
+  expect(await reported({ ...files, 'src/main.ts': main(code.join('\n')) })).toEqual([
+    'src/marker.ts',
+    'src/pattern.ts',
+    'src/template.ts',
+  ]);
+});

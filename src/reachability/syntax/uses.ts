@@ -1,0 +1,60 @@
+/** Finds the uses of a name in one file. The file is tokenised only if its raw text has the name as a whole word. */
+import { perFile, type Source } from './source.ts';
+import { withoutNonUses } from './views.ts';
+
+/** From this length on, a text is searched through an index of its words. */
+const LONG_TEXT = 50_000;
+
+const wordOffsets = perFile(({ text }) => {
+  const byWord = new Map<string, number[]>();
+  for (const { 0: word, index } of text.matchAll(/[\w$]+/g)) {
+    const offsets = byWord.get(word);
+    if (offsets) offsets.push(index);
+    else byWord.set(word, [index]);
+  }
+  return byWord;
+});
+
+/** The searches of each long text so far. Its index costs about as much as this many. */
+const searchesOf = perFile(() => ({ count: 0 }));
+const SEARCHES_BEFORE_INDEXING = 50;
+
+/** The offsets of a whole word in the raw text, comments and imports included. */
+export function occurrencesOf(file: Source, name: string): readonly number[] {
+  const { text } = file;
+  if (name === '') return [];
+  const isIndexed = text.length >= LONG_TEXT && (searchesOf(file).count += 1) > SEARCHES_BEFORE_INDEXING;
+  if (isIndexed && /^[\w$]+$/.test(name)) return wordOffsets(file).get(name) ?? [];
+  const offsets: number[] = [];
+  // `indexOf` with a check of the neighbouring characters is about ten times faster than a pattern with a lookbehind.
+  for (let at = text.indexOf(name); at !== -1; at = text.indexOf(name, at + name.length)) {
+    if (!isWordAt(text, at - 1) && !isWordAt(text, at + name.length)) offsets.push(at);
+  }
+  return offsets;
+}
+
+/**
+ * The offsets at which a file uses a name. A method must appear as a member: `client.stream`, `client['stream']`,
+ * `const { stream } = client`.
+ */
+export function usesOf(file: Source, name: string, method?: true): readonly number[] {
+  return occurrencesOf(file, name).filter((at) => isUseAt(file, at, name, method));
+}
+
+/** Whether an occurrence of the name is a use. */
+export function isUseAt(file: Source, at: number, name: string, method?: true): boolean {
+  if (method === true && !isMember(file, at, at + name.length)) return false;
+  return withoutNonUses(file).startsWith(name, at);
+}
+
+function isWordAt(text: string, at: number): boolean {
+  return /[\w$]/.test(text.charAt(at));
+}
+
+function isMember(file: Source, start: number, end: number): boolean {
+  if (/[.'"`]/.test(file.text.charAt(start - 1))) return true;
+  const mayBeDestructured = /^\s*[,}/]/.test(file.text.slice(end, end + 100));
+  if (!mayBeDestructured) return false;
+  const text = withoutNonUses(file);
+  return /[{,]\s*$/.test(text.slice(Math.max(0, start - 100), start)) && /^\s*[,}]/.test(text.slice(end, end + 100));
+}
