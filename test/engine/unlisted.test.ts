@@ -144,7 +144,7 @@ it('tells code from comments and literals when it looks for uses', async () => {
     marker: "log('a // b', marker());",
     pattern: "text.replace(/from '/, pattern('x'));",
     template: 'log(`${rows.map((row) => `\n * ${template(row)}`)}`);',
-    commented: '/*\ncommented();\n*/',
+    commented: 'run(/* commented() */);',
   };
   const files = Object.fromEntries(Object.keys(uses).map((name) => [`src/${name}.ts`, `export const ${name} = () => ${ASK};\n`]));
   const code = Object.entries(uses).map(([name, use]) => `import { ${name} } from './${name}';\n${use}`);

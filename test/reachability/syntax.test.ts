@@ -29,15 +29,19 @@ describe('a name', () => {
     ['as an argument in an export', 'js', 'module.exports = { pay: task(1, pay) };'],
     ['in an export that continues', 'js', 'exports.run = pay\n  .bind(null);'],
     ['in a call whose type is tested', 'js', "if (typeof pay() === 'string') stop();"],
+    ['in a block of code that is switched off', 'ts', '/*\npay();\n*/'],
     ['in a string', 'ts', "register('billing.pay');"],
     ['in the markup of a component', 'vue', "<script>\nimport { pay } from './a';\n</script>\n<p>https://a.dev {{ pay() }}</p>"],
     ['after a comment that never closes', 'ts', '/* \npay();'],
   ])('is used %s', (_, extension, text) => {
     expect(usesOf(file(text, extension), 'pay')).toEqual([text.lastIndexOf('pay')]);
+    // A long text takes none of the shortcuts that avoid the tokeniser.
+    expect(usesOf(file(text.padEnd(50_000), extension), 'pay')).toEqual([text.lastIndexOf('pay')]);
   });
 
   it.each([
-    ['ts', '/*\npay();\n*/'],
+    ['ts', '/* pay\n * pay()\nrun(); */'],
+    ['ts', "/*\nimport { pay } from './pay';\n*/"],
     ['ts', 'run()// pay()'],
     ['ts', "const quote = /'/; /* pay() */"],
     ['ts', 'const half = total! / 2; // pay()'],

@@ -1,6 +1,6 @@
 /** Reads the imports and re-exports of a file from its tokens. */
 import type { Span } from '../../extract/index.ts';
-import { perFile } from './source.ts';
+import { perFile, type Source } from './source.ts';
 import { TokenList } from './token-list.ts';
 import { tokenise } from './tokenise.ts';
 
@@ -25,9 +25,20 @@ const SPECIFIER_ROOM = 300;
 export const importsOf = perFile(({ path, text }): readonly Import[] => {
   const last = [...text.matchAll(POSSIBLE_SPECIFIER)].at(-1);
   if (last === undefined) return [];
-  const tokens = new TokenList(tokenise({ path, text: text.slice(0, last.index + SPECIFIER_ROOM) }));
+  const tokens = new TokenList(tokenise({ path, text: prefix(text, last.index + SPECIFIER_ROOM) }));
   return readImports(tokens);
 });
+
+/** At least `length` characters, and the rest of a block comment that they may end in. */
+function prefix(text: string, length: number): string {
+  const opening = text.lastIndexOf('/*', length);
+  const commentEnd = opening === -1 ? 0 : text.indexOf('*/', opening + 2) + 2;
+  return text.slice(0, Math.max(length, commentEnd));
+}
+
+export function importAt(file: Source, offset: number): Import | undefined {
+  return importsOf(file).find(({ span }) => span[0] <= offset && offset < span[1]);
+}
 
 export function readImports(tokens: TokenList): readonly Import[] {
   return [

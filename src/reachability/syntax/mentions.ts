@@ -1,6 +1,6 @@
 /** Finds the name or path of a module in code and in manifests. A mention in a comment loads nothing. */
 import { nameOf } from '../../contexts/index.ts';
-import { importsOf, type Import } from './imports.ts';
+import { importAt, type Import } from './imports.ts';
 import { escaped, type Source } from './source.ts';
 import { withoutComments } from './views.ts';
 
@@ -30,7 +30,7 @@ export function manifestNamesPath(text: string, path: string): boolean {
 
 function mentions(file: Source, pattern: RegExp, importCounts: (found: Import) => boolean): boolean {
   for (const { index } of file.text.matchAll(pattern)) {
-    const found = importsOf(file).find(({ span }) => span[0] <= index && index < span[1]);
+    const found = importAt(file, index);
     if (found === undefined ? withoutComments(file).charAt(index) !== ' ' : importCounts(found)) return true;
   }
   return false;

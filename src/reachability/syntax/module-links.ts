@@ -61,29 +61,37 @@ const exportingCodeOf = perFile((file) => {
   return [...lists.filter((list) => !list.startsWith('export type')), ...assigned].join('\n');
 });
 
-/** The names in `import * as orders from './orders'` and `const orders = require('./orders')`, by module. */
-const namespacesOf = perFile((file) => {
+/** `import * as orders from './orders'`, `const orders = require('./orders')`. */
+const POSSIBLE_NAMESPACE = /(?<![\w$])([\w$]+)(?:\s+from|\s*=\s*(?:await\s+)?(?:import|require)\s*\()\s*['"]([^'"\n]{1,500})/g;
+
+/** Candidates from the raw text, by module. */
+const possibleNamespacesOf = perFile(({ text }) => {
   const byModule = new Map<string, Set<string>>();
-  const mayBindNamespace = /\*\s*as\b|\b(?:require|import)\s*\(/.test(file.text);
-  for (const { specifier, namespace } of mayBindNamespace ? importsOf(file) : []) {
+  if (!/\*\s*as\b|\b(?:require|import)\s*\(/.test(text)) return byModule;
+  for (const [, name = '', specifier = ''] of text.matchAll(POSSIBLE_NAMESPACE)) {
     const module = nameOf(specifier);
-    if (namespace !== undefined) byModule.set(module, (byModule.get(module) ?? new Set<string>()).add(namespace));
+    byModule.set(module, (byModule.get(module) ?? new Set<string>()).add(name));
   }
   return byModule;
 });
 
 /** Whether the file uses the module's namespace as a value, as in `register(orders)`, so that any export may be used. */
 export function passesNamespaceOn(file: Source, module: string): boolean {
-  const names = [...(namespacesOf(file).get(nameOf(module)) ?? [])];
-  return names.some((name) => occurrencesOf(file, name).some((at) => isWholeValue(file, at, at + name.length)));
+  const stem = nameOf(module);
+  const isNamespace = (name: string): boolean =>
+    importsOf(file).some(({ namespace, specifier }) => namespace === name && nameOf(specifier) === stem);
+  return [...(possibleNamespacesOf(file).get(stem) ?? [])].some((name) => {
+    const candidates = occurrencesOf(file, name).filter((at) => AFTER_VALUE.test(textAfter(file.text, at + name.length)));
+    return candidates.length > 0 && isNamespace(name) && candidates.some((at) => startsValue(file, at));
+  });
 }
 
 const BEFORE_VALUE = /(?:[(,=:[{?]|\.\.\.|\breturn)$/;
 /** A slash may start a comment. */
 const AFTER_VALUE = /^[ \t]*(?:[,)}\];:\r\n]|\/[/*]|$)/;
 
-function isWholeValue(file: Source, start: number, end: number): boolean {
-  if (!AFTER_VALUE.test(textAfter(file.text, end)) || !isCodeAt(file, start)) return false;
+function startsValue(file: Source, start: number): boolean {
+  if (!isCodeAt(file, start)) return false;
   // After `export { orders }`, importers still have to name the members that they use.
   const isExported = regionsOf(file).exportLists.some((list) => list[0] <= start && start < list[1]);
   return !isExported && BEFORE_VALUE.test(withoutComments(file).slice(0, start).trimEnd().slice(-NEARBY));

@@ -2,6 +2,9 @@
 import type { Span } from '../../extract/index.ts';
 import type { TokenList } from './token-list.ts';
 
+/** Matches raw text at least where one of these forms starts. A new form must be added here. */
+export const POSSIBLE_NON_USE = /\b(?:exports\b|typeof\b|interface[\s/]|export\s*(?:type\s*)?[{/])/;
+
 /** `export { orders }`, `export type { Order }`. */
 export function exportLists(tokens: TokenList): readonly Span[] {
   return tokens.keywords('export').flatMap((at) => {

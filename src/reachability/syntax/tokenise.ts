@@ -46,7 +46,8 @@ function scan(text: string, offset: number, jsx: boolean): readonly Token[] {
       const start = end;
       end += token.value.length;
       const kind = kindOf(token);
-      if (kind !== undefined) tokens.push({ kind, value: kind === 'text' || kind === 'unread' ? '' : token.value, start, end });
+      if (kind === 'comment' && UNSTARRED_LINE.test(token.value)) for (const inner of disabledCode(token.value, start)) tokens.push(inner);
+      else if (kind !== undefined) tokens.push({ kind, value: kind === 'text' || kind === 'unread' ? '' : token.value, start, end });
     }
   } catch (error) {
     // A literal of several megabytes overflows the tokeniser's regular expressions.
@@ -54,6 +55,20 @@ function scan(text: string, offset: number, jsx: boolean): readonly Token[] {
     tokens.push({ kind: 'unread', value: '', start: end, end: offset + text.length });
   }
   return tokens;
+}
+
+const UNSTARRED_LINE = /\n[ \t]*[^\s*]/;
+/** The opening line, a line with a leading star, or the closing marker. */
+const COMMENT_PROSE = /^[ \t]*\/?\*.*|\*\/$/gm;
+
+/** The unstarred lines of a block comment are usually code that is switched off. They count as code, which errs towards "used". */
+function disabledCode(comment: string, offset: number): readonly Token[] {
+  const prose = [...comment.matchAll(COMMENT_PROSE)].map(({ 0: value, index }): Token => {
+    const start = offset + index;
+    return { kind: 'comment', value, start, end: start + value.length };
+  });
+  const code = comment.replace(COMMENT_PROSE, (line) => ' '.repeat(line.length));
+  return [...prose, ...scan(code, offset, false)].sort((a, b) => a.start - b.start);
 }
 
 function kindOf(token: JsToken | JSXToken): Token['kind'] | undefined {

@@ -1,4 +1,6 @@
-/** Finds the uses of a name in one file. The file is tokenised only if its raw text has the name as a whole word. */
+/** Finds the uses of a name in one file. The file is tokenised only where its raw text leaves a doubt. */
+import { importAt } from './imports.ts';
+import { POSSIBLE_NON_USE } from './non-uses.ts';
 import { perFile, type Source } from './source.ts';
 import { withoutNonUses } from './views.ts';
 
@@ -44,8 +46,25 @@ export function usesOf(file: Source, name: string, method?: true): readonly numb
 /** Whether an occurrence of the name is a use. */
 export function isUseAt(file: Source, at: number, name: string, method?: true): boolean {
   if (method === true && !isMember(file, at, at + name.length)) return false;
+  if (file.text.length < LONG_TEXT && !mayBeInComment(file.text, at)) {
+    if (isPlainCall(file.text, at, at + name.length)) return true;
+    if (at < firstPossibleNonUse(file)) return importAt(file, at) === undefined;
+  }
   return withoutNonUses(file).startsWith(name, at);
 }
+
+function mayBeInComment(text: string, at: number): boolean {
+  const opening = text.lastIndexOf('/*', at);
+  if (opening !== -1 && !text.slice(opening + 2, at).includes('*/')) return true;
+  return text.slice(text.lastIndexOf('\n', at) + 1, at).includes('//');
+}
+
+/** `billing.pay(` or `await pay(`, which cannot be an import, an export or a signature in an interface. */
+function isPlainCall(text: string, start: number, end: number): boolean {
+  return text.charAt(end) === '(' && ['.', '= ', 'await ', 'return ', 'new '].some((before) => text.endsWith(before, start));
+}
+
+const firstPossibleNonUse = perFile(({ text }) => POSSIBLE_NON_USE.exec(text)?.index ?? text.length);
 
 function isWordAt(text: string, at: number): boolean {
   return /[\w$]/.test(text.charAt(at));
