@@ -41,3 +41,15 @@ export function functionLiteral(unit: FileUnit, id: ValueId | undefined): Functi
   const value = unit.facts.values[id ?? -1];
   return value?.kind === 'function' ? unit.facts.functions[value.function] : undefined;
 }
+
+/** The kinds of expression that neither are nor hold a function, whatever their operands are. */
+export const PRIMITIVE_KINDS: ReadonlySet<Value['kind'] | undefined> = new Set([
+  undefined,
+  'constant',
+  'undefined',
+  'bigint',
+  'regexp',
+  'template',
+  'binary',
+  'unary',
+]);

@@ -13,9 +13,9 @@ export function deadCodeSpans(unit: FileUnit): readonly Span[] {
 function behindEnd(unit: FileUnit, block: Block): readonly Span[] {
   const end = block.findIndex((node) => alwaysLeaves(node) || leavesWhenDeployed(unit, node));
   const run = end === -1 ? block : block.slice(0, end + 1);
-  const inside = run.flatMap((node) =>
-    isRegion(node) ? [...innerBlocks(node).flatMap((inner) => behindEnd(unit, inner)), ...forDevelopers(unit, node)] : [],
-  );
+  const inside = run
+    .filter(isRegion)
+    .flatMap((node) => [...innerBlocks(node).flatMap((inner) => behindEnd(unit, inner)), ...forDevelopers(unit, node)]);
   return end === -1 ? inside : [...inside, ...block.slice(end + 1).map(({ span }) => span)];
 }
 

@@ -23,14 +23,16 @@ import { methodChain } from './promise-use.ts';
 /** A linear test by syntax. If it is false, neither {@link isAbandoned} nor {@link followsResponse} holds in any function of the file. */
 export function mayLeaveWork(program: Program, unit: FileUnit): boolean {
   const { calls } = unit.facts;
+  if (!calls.some((call) => functionsAround({ unit, call }).length > 0)) return false;
+  const nameOf = (call: CallEvent): string => calledName(unit, call) ?? '';
+  const unawaited = calls.filter(
+    (call) => call.used !== 'awaited' && call.used !== 'returned' && (!call.construct || FORWARDS_PROMISE.test(nameOf(call))),
+  );
   return (
-    calls.some((call) => functionsAround({ unit, call }).length > 0) &&
-    calls.some((call) => {
-      const name = calledName(unit, call) ?? '';
-      if (DETACHES_CALLBACK.test(name) || ENDS_RESPONSE.test(name)) return true;
-      if (call.used === 'awaited' || call.used === 'returned' || (call.construct && !FORWARDS_PROMISE.test(name))) return false;
-      return call.used === 'dropped' || !usesOf(program, unit).has(call.result);
-    })
+    unawaited.some(({ used }) => used === 'dropped') ||
+    calls.map(nameOf).some((name) => DETACHES_CALLBACK.test(name) || ENDS_RESPONSE.test(name)) ||
+    // Last, because it indexes the uses of every value in the file.
+    unawaited.some(({ result }) => !usesOf(program, unit).has(result))
   );
 }
 

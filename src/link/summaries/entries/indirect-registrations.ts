@@ -2,6 +2,7 @@
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { callsTo, operationsIn } from '../../callgraph/search.ts';
+import { PRIMITIVE_KINDS } from '../../ir/literals.ts';
 import { rootOf } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -72,7 +73,7 @@ function passesFunction(program: Program, { unit, call, frame }: CallRef): boole
       const value = unit.facts.values[id];
       return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' ? [member.value] : [])) : [id];
     })
-    .some((id) => program.evaluate({ unit, id, frame }).is === 'function');
+    .some((id) => !PRIMITIVE_KINDS.has(unit.facts.values[id]?.kind) && program.evaluate({ unit, id, frame }).is === 'function');
 }
 
 /** The registrations in the base classes of an instance and, where its construction is known, in its own class. */

@@ -26,7 +26,7 @@ export const webhooksIn = defineQuery((program: Program, unit: FileUnit): readon
     const middleware = middlewareOf(program, unit, entry);
     const calls = [...middleware, ...entry.handlers].flatMap((fn) => nearbyCalls(program, fn));
     const verified = calls.map(senderVerifiedBy).find((one) => one !== undefined);
-    if (verified === undefined && !calls.some((ref) => HMAC_CALLEE.test(calleeName(ref.unit, ref.call)))) return [];
+    if (verified === undefined && !calls.some((ref) => computesHmac(ref.call, ref.unit))) return [];
     const words = [...namesRead(calls), ...entry.paths.flatMap((path) => path.split('/'))];
     const sender = verified ?? senderByHeader(calls, words);
     if (sender === undefined) return [];
@@ -47,6 +47,9 @@ export const hasWebhookHint = defineLocalQuery(({ path, facts, index }: FileUnit
   return [[path], imported, [...index.callsNamed.keys()], index.texts].some((names) => names.some((name) => WEBHOOK_HINT.test(name)));
 });
 
+/** Memoised, because routes share their middleware. */
+const computesHmac = defineLocalQuery((call: CallRef['call'], unit: FileUnit): boolean => HMAC_CALLEE.test(calleeName(unit, call)));
+
 const verifierNames = new Set(webhookSenders.flatMap(({ verifiers }) => verifiers.map(({ call }) => call.split('.').at(-1))));
 
 /** `stripe.webhooks.constructEvent(…)`, `new Webhook(secret).verify(…)`. */
@@ -66,7 +69,7 @@ function senderByHeader(calls: readonly CallRef[], words: readonly string[]): We
   const isMentioned = (word: string): boolean => words.includes(word);
   const known = webhookSenders.find(({ headers, recognisedBy }) => headers.some(isMentioned) && (recognisedBy?.some(isMentioned) ?? true));
   if (known !== undefined || !words.some((word) => SIGNATURE_HEADER.test(word))) return known;
-  const signers = calls.filter(({ unit, call }) => HMAC_CALLEE.test(calleeName(unit, call)));
+  const signers = calls.filter(({ unit, call }) => computesHmac(call, unit));
   const signsBody = signers.some(({ unit, call }) =>
     (unit.index.callsOf.get(call.function) ?? [])
       .flatMap((one) => one.arguments.flatMap(({ value }) => wordsWithin(unit, value)))

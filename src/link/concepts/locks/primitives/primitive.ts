@@ -1,6 +1,7 @@
 /** Does a call acquire a distributed lock directly? Each `from…` function recognises one form. */
 import { ephemeralNodeLock } from '../../../../catalog/index.ts';
 import { ACQUIRE_CANDIDATE } from '../../../heuristics/lock-names.ts';
+import { chainOf } from '../../../ir/chain.ts';
 import { sqlLocks } from '../../../sql/locks.ts';
 import { isCustomCommand, lockFacts, lockScript } from '../../../summaries/scripts.ts';
 import { calleesOrQuery } from '../../../summaries/side-effects/query-wrappers.ts';
@@ -85,9 +86,14 @@ function fromScript(program: Program, fields: CallFields | undefined): Primitive
 
 /** `UPDATE jobs SET locked_until = $1 WHERE locked_until < now()`. */
 function fromRowLease(program: Program, fields: CallFields): Primitive | undefined {
-  const statement = rowStatementAt(program, fields.ref);
+  const statement = isPlainRead(program, fields) ? undefined : rowStatementAt(program, fields.ref);
   const row = statement && leaseAcquiredBy(program, statement);
   return row && { ...fields, facts: ROW_LEASE_FACTS, row, ttl: row.ttl };
+}
+
+/** `Job.findOne({ where })` sets no column, so its statement need not be read. Another call of a chain could make it a write. */
+function isPlainRead(program: Program, { ref, operation }: CallFields): boolean {
+  return operation.is === 'remote-call' && operation.effect === 'read' && chainOf(program, ref.unit, ref.call).length === 1;
 }
 
 /** `client.query('SELECT pg_advisory_lock($1)')`. A query wrapper does not count, since it hides which connection holds the lock. */

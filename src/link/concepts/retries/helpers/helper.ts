@@ -6,6 +6,7 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../../extract/
 import { factsOf } from '../../../callgraph/callers.ts';
 import { callsTo } from '../../../callgraph/search.ts';
 import { callsWithin } from '../../../ir/calls.ts';
+import { PRIMITIVE_KINDS } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { getOrCreate } from '../../../query/get-or-create.ts';
 import { defineQuery } from '../../../query/query.ts';
@@ -27,7 +28,6 @@ export interface Helper extends HelperPolicy {
 }
 
 type ValueKinds = ReadonlySet<Value['kind'] | undefined>;
-const PRIMITIVE_KINDS: ValueKinds = new Set([undefined, 'constant', 'undefined', 'bigint', 'regexp', 'template', 'binary', 'unary']);
 const REFERENCE_KINDS: ValueKinds = new Set([
   'parameter',
   'member',
