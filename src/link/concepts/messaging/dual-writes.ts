@@ -27,7 +27,11 @@ import { publishesIn, type Publish } from './publishes.ts';
 export function dualWritesOf(program: Program, unit: FileUnit): readonly DualWrite[] {
   return sitesAt(unit, publishesIn(program, unit), (publish) => {
     const { ref, broker, outgoing } = publish;
-    if (isExpendable(publish) || isInCatch(unit, ref.call) || usesDatabase(program, ref)) return [];
+    // A callee that uses the database is more than a publisher, and is judged in its own body.
+    const usesDatabase =
+      outgoingOfCall(program, ref, 'any').some(isOnDatabase) ||
+      sideEffectsOfCalls(program, [ref], limits.messaging.writeCalls).effects.some(({ effect }) => isOnDatabase(effect));
+    if (isExpendable(publish) || isInCatch(unit, ref.call) || usesDatabase) return [];
     const writes = callsRunNow(unit, ref.call.function)
       .map((call) => ({ unit, call }))
       .filter((one) => precedes(unit, one.call, ref.call) && !isInCatch(unit, one.call) && databaseWritesOf(program, one).length > 0);
@@ -56,14 +60,6 @@ export function dualWritesOf(program: Program, unit: FileUnit): readonly DualWri
 function isExpendable({ broker, outgoing }: Publish): boolean {
   const names = [...outgoing.hops, outgoing.ref].map(({ unit, call }) => calleeName(unit, call));
   return broker.publish?.ephemeral === true || names.some((name) => EXPENDABLE_MESSAGE.test(name) || LOG_MESSAGE.test(name));
-}
-
-/** A callee that uses the database is more than a publisher, and is judged in its own body. */
-function usesDatabase(program: Program, ref: CallRef): boolean {
-  return (
-    outgoingOfCall(program, ref, 'any').some(isOnDatabase) ||
-    sideEffectsOfCalls(program, [ref], limits.messaging.writeCalls).effects.some(({ effect }) => isOnDatabase(effect))
-  );
 }
 
 function isOnDatabase({ callee }: Pick<Outgoing, 'callee'>): boolean {
