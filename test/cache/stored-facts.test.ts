@@ -34,7 +34,7 @@ function forgetResults(cache: string): void {
 }
 
 describe('stored facts', () => {
-  it.each([['.'], ['src/main.ts'], ['--changed', 'main'], ['--staged'], ['--new-since', 'main']])(
+  it.each([['.'], ['src/main.ts'], ['--changed', 'main'], ['--staged'], ['--staged-only', '--new-since', 'HEAD'], ['--new-since', 'main']])(
     'leave only the edited file to parse: check %s',
     async (...flags) => {
       const { root, cache } = await warmed();
