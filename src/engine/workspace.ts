@@ -13,6 +13,9 @@ import type { StageCache } from './stages.ts';
 import { StoredSurvey, type SurveyRecord } from './stored-survey.ts';
 import { surveyFiles, type Survey } from './survey.ts';
 
+/** Shared by all workspaces, so that what queries derive from the catalog alone is computed once in a process. */
+const catalogIndex = createCatalogIndex(catalog);
+
 /** What a host may supply besides the options. */
 export interface Environment {
   /** Where the files come from. Absent: the disk. */
@@ -34,7 +37,6 @@ export class Workspace {
   readonly #environment: Environment;
   readonly #files: NonNullable<Environment['files']>;
   readonly #facts: FactsCache;
-  readonly #catalog = createCatalogIndex(catalog);
   readonly #overlays: Map<string, Buffer>;
   /** Files such as `vite.config.ts`, whose text the layout may depend on. */
   readonly #readAsData = new Set<string>();
@@ -89,7 +91,7 @@ export class Workspace {
 
   /** Single files with their imports, as of the last `refresh`. */
   get local(): LocalView {
-    return (this.#local ??= new LocalView(this.#openRepository(this.#disk), this.#catalog, this.#facts));
+    return (this.#local ??= new LocalView(this.#openRepository(this.#disk), catalogIndex, this.#facts));
   }
 
   #invalidate(change: DiskChange): void {
@@ -119,7 +121,7 @@ export class Workspace {
       options,
       disk: this.#disk,
       survey: this.#survey,
-      catalog: this.#catalog,
+      catalog: catalogIndex,
       facts: this.#facts,
       cache: this.#cache,
       overrides: this.#environment.overrides?.value,
