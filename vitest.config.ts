@@ -2,31 +2,33 @@ import { mkdtempSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { V8_FLAGS } from './scripts/v8-flags.mjs';
 
 // What a check leaves behind stays out of the user's cache.
 const env = { XDG_CACHE_HOME: mkdtempSync(path.join(os.tmpdir(), 'fallacies-cache-')) };
 
-// Syntax trees die young, if there is room to wait for it.
-const execArgv = ['--max-semi-space-size=128'];
+const workers = {
+  env,
+  // Loading the sources takes seconds, so a worker keeps them for all of its files. No module holds state that a test could see.
+  isolate: false,
+  // Node's own loader needs a fraction of the processor time of Vite's runner, and loads dist as it does for a user.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: [...V8_FLAGS, '--import', new URL('test/support/register-hooks.mjs', import.meta.url).href],
+};
 
 const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**'];
 
 export default defineConfig({
   test: {
-    // By itself it leaves one core to its own process, which is idle once the sources are transformed.
+    // By itself it leaves one core to its own process, which is mostly idle.
     maxWorkers: os.availableParallelism(),
     projects: [
       {
         test: {
           name: 'unit',
-          env,
+          ...workers,
           include: ['test/**/*.test.ts'],
           exclude: [...never, 'test/e2e/**', 'test/lint/**'],
-          // Loading the sources anew for each of 150 files took three quarters of the time: no module of them keeps what a test could see.
-          isolate: false,
-          // Vite's runner took half again as much processor time over the fixtures as Node's own loader.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-          execArgv: [...execArgv, '--import', new URL('test/support/register-hooks.mjs', import.meta.url).href],
           testTimeout: 60_000,
           // Cruising the whole tree takes seconds, and more on a busy machine.
           hookTimeout: 60_000,
@@ -36,10 +38,7 @@ export default defineConfig({
         test: {
           // Drives the built hosts in dist: run `npm run build` first.
           name: 'e2e',
-          env,
-          execArgv,
-          // Node loads the build, as at a user's; Vite would transform it first.
-          server: { deps: { external: [/\/dist\//] } },
+          ...workers,
           include: ['test/e2e/**/*.test.ts'],
           exclude: never,
           testTimeout: 120_000,

@@ -1,4 +1,4 @@
-// Loaded before the unit tests: Node runs the sources itself, without their types.
+// Loaded before the tests: Node runs the sources itself, without their types.
 import { register } from 'node:module';
 
 register('../../bench/strip-types.mjs', import.meta.url);
