@@ -347,6 +347,7 @@ export default {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '^(dist|fixtures|lab/\\.packages)/|^bench/.*corpus/' },
     tsPreCompilationDeps: true,
+    skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },
     enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['import', 'node', 'default', 'types'], extensions: ['.ts', '.mjs', '.js', '.json', '.d.ts'] },
   },

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startVitest } from 'vitest/node';
 import { provideBrowser } from './browser.mjs';
+import { V8_FLAGS } from './v8-flags.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const tally = { passed: 0, failed: 0 };
@@ -14,19 +15,20 @@ const withLint = process.argv.includes('--lint');
 const maySkip = !process.argv.includes('--no-skip');
 const filters = process.argv.slice(2).filter((word) => word !== '--lint' && word !== '--no-skip');
 
-// Compiler and linter make many objects that die young: with more room for those, the type check took a sixth less processor time.
-const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --max-semi-space-size=128`;
+/** The command for a script in node_modules. NODE_OPTIONS does not accept these flags. */
+function tool(script, ...args) {
+  return [process.execPath, ...V8_FLAGS, path.join(root, 'node_modules', script), ...args];
+}
 
 function count(passed) {
   tally[passed ? 'passed' : 'failed'] += 1;
 }
 
 // Output is held back until the step ends, so that two at a time can be read.
-function run([title, command, ...args]) {
+function run(title, [command, ...args]) {
   const started = performance.now();
-  const PATH = `${path.join(root, 'node_modules/.bin')}${path.delimiter}${process.env.PATH}`;
   return new Promise((resolve) => {
-    const child = spawn(command, args, { cwd: root, env: { ...process.env, PATH, NODE_OPTIONS }, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
     const output = [];
     child.stdout.on('data', (chunk) => output.push(chunk));
     child.stderr.on('data', (chunk) => output.push(chunk));
@@ -69,19 +71,20 @@ async function runTests() {
 }
 
 async function checkSources() {
-  await run(['types', 'tsc', '--noEmit']);
-  await run(['borders', 'depcruise', '--config', '.dependency-cruiser.js', 'src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab']);
+  await run('types', ['npm', 'run', '--silent', 'typecheck']);
+  const folders = ['src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab'];
+  await run('borders', tool('dependency-cruiser/bin/dependency-cruise.mjs', '--config', '.dependency-cruiser.js', ...folders));
   if (!withLint) return;
-  await run(['unused code', 'knip']);
-  await run(['format', 'prettier', '--check', '.']);
+  await run('unused code', tool('knip/bin/knip.js'));
+  await run('format', tool('prettier/bin/prettier.cjs', '--check', '.'));
 }
 
 async function checkBuild() {
-  if (!(await run(['build', process.execPath, 'scripts/build.mjs']))) return;
+  if (!(await run('build', [process.execPath, 'scripts/build.mjs']))) return;
   // Linting with types takes one core for as long as the tests take two.
-  const linted = withLint ? run(['lint', process.execPath, 'node_modules/eslint/bin/eslint.js', '.']) : undefined;
+  const linted = withLint ? run('lint', tool('eslint/bin/eslint.js', '.')) : undefined;
   // Without --ignore-scripts, packing would run `prepare` and build again.
-  await run(['package', 'npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
+  await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
   await runTests();
   await linted;
 }
