@@ -72,7 +72,7 @@ function makeCommandExecutable() {
 }
 
 function emitDeclarations() {
-  const tsc = fileURLToPath(import.meta.resolve('typescript/bin/tsc'));
+  const tsc = fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescript7/package.json')));
   const outDir = path.join(staging, 'types');
   const args = [tsc, '-p', 'tsconfig.build.json', '--outDir', outDir];
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
