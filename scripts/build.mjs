@@ -7,6 +7,7 @@ import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
+import { V8_FLAGS } from './v8-flags.mjs';
 import { pruneDeclarations } from './prune-declarations.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
@@ -72,9 +73,9 @@ function makeCommandExecutable() {
 }
 
 function emitDeclarations() {
-  const tsc = fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescript7/package.json')));
+  const tsc = fileURLToPath(import.meta.resolve('typescript/bin/tsc'));
   const outDir = path.join(staging, 'types');
-  const args = [tsc, '-p', 'tsconfig.build.json', '--outDir', outDir];
+  const args = [...V8_FLAGS, tsc, '-p', 'tsconfig.build.json', '--outDir', outDir];
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
   if (status !== 0) throw new Error('tsc could not emit the declarations');
   const doors = Object.values(manifest.exports)

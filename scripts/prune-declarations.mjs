@@ -1,9 +1,6 @@
 import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
-
-// `import` would first scan all of the compiler's text for its exports.
-const ts = createRequire(import.meta.url)('typescript');
+import ts from 'typescript';
 
 /**
  * Keeps the declarations that are reached from the doors, and gives their relative imports the `.js` ending

@@ -71,7 +71,7 @@ async function runTests() {
 }
 
 async function checkSources() {
-  await run('types', ['npm', 'run', '--silent', 'typecheck']);
+  await run('types', tool('typescript/bin/tsc', '--noEmit'));
   const folders = ['src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab'];
   await run('borders', tool('dependency-cruiser/bin/dependency-cruise.mjs', '--config', '.dependency-cruiser.js', ...folders));
   if (!withLint) return;

@@ -19,7 +19,6 @@ const BUILD_TOOLS = [
   'env-paths',
   'rolldown',
   'typescript',
-  'typescript7',
 ];
 const CALL = 'export const load = (url: string): Promise<Response> => fetch(url);\n';
 let directory = '';
