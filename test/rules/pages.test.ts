@@ -52,7 +52,7 @@ const BESIDE: Readonly<Record<string, readonly (readonly [string, string])[]>> =
 };
 
 describe('a program on a page', () => {
-  it.each(programs)('$id: $heading $number', async ({ id, heading, number, text }) => {
+  it.each(programs)('$id: $heading $number', async ({ id, heading, text }) => {
     const { findings } = await runCase({ rule: id, files: new Map([['service.ts', text], ...(BESIDE[id] ?? [])]), marks: [] });
     expect(findings.length > 0).toBe(heading === 'Wrong');
   });
