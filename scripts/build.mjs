@@ -1,14 +1,11 @@
 // Builds dist: ES modules with shared chunks, and the declarations of the public entry points.
 // `--no-types` leaves the declarations out, for quick local runs.
-import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { chmodSync, copyFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
-import { V8_FLAGS } from './v8-flags.mjs';
-import { pruneDeclarations } from './prune-declarations.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
@@ -72,17 +69,10 @@ function makeCommandExecutable() {
   chmodSync(file, 0o755);
 }
 
-function emitDeclarations() {
-  const tsc = fileURLToPath(import.meta.resolve('typescript/bin/tsc'));
-  const outDir = path.join(staging, 'types');
-  const args = [...V8_FLAGS, tsc, '-p', 'tsconfig.build.json', '--outDir', outDir];
-  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
-  if (status !== 0) throw new Error('tsc could not emit the declarations');
-  const doors = Object.values(manifest.exports)
-    .map((target) => target.types)
-    .filter(Boolean)
-    .map((file) => path.join(staging, path.relative('dist', file)));
-  pruneDeclarations(outDir, doors, isProvided);
+async function emitDeclarations() {
+  const { writeDeclarations } = await import('./declarations.mjs');
+  const entryFiles = [entries.index, entries.eslint].map((file) => path.join(root, file));
+  writeDeclarations(path.join(root, 'tsconfig.build.json'), entryFiles, path.join(staging, 'types'), isProvided);
 }
 
 function swapIn() {
@@ -101,7 +91,7 @@ try {
   addHclParser();
   addLicences();
   makeCommandExecutable();
-  if (!process.argv.includes('--no-types')) emitDeclarations();
+  if (!process.argv.includes('--no-types')) await emitDeclarations();
   swapIn();
 } finally {
   rmSync(staging, { recursive: true, force: true });
