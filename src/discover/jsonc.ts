@@ -6,6 +6,7 @@ import { lineAt } from './line-at.ts';
 
 const load = createRequire(import.meta.url);
 const OPTIONS: Jsonc.ParseOptions = { allowTrailingComma: true, allowEmptyContent: true };
+const CONFLICT_MARKERS = ['<<<<<<<', '|||||||', '=======', '>>>>>>>'];
 
 const MESSAGES: Partial<Record<ReturnType<typeof Jsonc.printParseErrorCode>, string>> = {
   CloseBraceExpected: "'}' expected.",
@@ -31,7 +32,9 @@ export function parseJsonc(text: string): { readonly value: unknown } | { readon
   const value: unknown = parse(json, errors, OPTIONS);
   const [first] = errors;
   if (first === undefined) return value === undefined ? { value: {} } : { value };
-  return { error: MESSAGES[printParseErrorCode(first.error)] ?? 'Invalid JSON.', line: lineAt(json, first.offset) };
+  const isConflict = CONFLICT_MARKERS.some((marker) => json.startsWith(marker, first.offset));
+  const error = isConflict ? 'Merge conflict marker encountered.' : MESSAGES[printParseErrorCode(first.error)];
+  return { error: error ?? 'Invalid JSON.', line: lineAt(json, first.offset) };
 }
 
 /** The 1-based line of a key or list item, or of its nearest parent that exists. */
