@@ -9,7 +9,7 @@ export const retriedCharge: Scenario = {
     const provider = await serve(await start({ file: 'provider.ts' }));
     const shop = await start({ environment: { PAYMENTS_URL: `http://127.0.0.1:${provider.port}` } });
     const responding = provider.hold('response', /POST/);
-    const charge = shop.call('charge', 'order-1', 50);
+    const charge = shop.call('charge', 'payment-1', 50);
     const response = await responding;
     await record('The shop requests a charge of 50, and the provider books it');
 
