@@ -1,5 +1,5 @@
 import type { FileSites, Location, DelayChange, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
-import type { Fallacy, Judgement, Severity, YieldsTo } from './finding.ts';
+import type { Fallacy, Judgement, Severity, TimeoutGroup, YieldsTo } from './finding.ts';
 import { isMigration } from './low-severity.ts';
 import { judgeWithinLimits } from './truncated.ts';
 
@@ -53,6 +53,8 @@ export type SiteVerdict<MessageId extends string> =
       readonly changes?: readonly OptionChange[] | undefined;
 readonly delayChanges?: readonly DelayChange[] | undefined;
       readonly sharedFix?: string | undefined;
+      readonly editNote?: string;
+      readonly timeoutGroup?: TimeoutGroup;
       readonly cause?: Location | undefined;
       /** Where one of these rules reports at one of these places, it speaks and this becomes a related note of it. */
       readonly yieldsTo?: YieldsTo;
@@ -96,6 +98,8 @@ function judgement<Options extends object, MessageId extends string>(
 ...(site.delayChanges && { delayChanges: site.delayChanges }),
     ...(site.cause && { cause: site.cause }),
     ...(site.sharedFix !== undefined && { sharedFix: site.sharedFix }),
+    ...(site.editNote !== undefined && { editNote: site.editNote }),
+    ...(site.timeoutGroup && { timeoutGroup: site.timeoutGroup }),
     ...(yieldsTo && { yieldsTo }),
   };
 }

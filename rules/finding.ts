@@ -34,6 +34,9 @@ export interface Judgement {
 readonly delayChanges?: readonly DelayChange[];
   /** For 'breaks': a key shared by the findings of this rule that one set-once option clears together. */
   readonly sharedFix?: string;
+  /** For 'breaks': what the edit leaves to do, as a sentence for its title. */
+  readonly editNote?: string;
+  readonly timeoutGroup?: TimeoutGroup;
   /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
   readonly cause?: Location;
   /** For 'breaks': who speaks instead of it; settled by `one-cause.ts`. */
@@ -42,6 +45,18 @@ readonly delayChanges?: readonly DelayChange[];
   readonly reason?: string;
   /** For 'unknown': why a host may see less than another. */
   readonly seen?: 'injected' | 'only-from-importers' | 'process-wide' | 'importer-exempts';
+}
+
+/** How a missing timeout can be fixed together with the others of its library and package. */
+export interface TimeoutGroup {
+  readonly library: string;
+  readonly packageDirectory: string;
+  /** The shared fix. Absent if it must not cover this call, which then needs the fix in its own message. */
+  readonly fix?: string;
+  /** How the shared fix could fail healthy traffic here. */
+  readonly caution?: string;
+  /** The kind of call that needs its own duration, such as `payments`. */
+  readonly kind?: string;
 }
 
 /** One cause, one finding: the rules that speak first, and the places that they would have to report. */

@@ -22,7 +22,10 @@ export function breaks<MessageId extends string>(
   location: Location,
   messageId: MessageId,
   data: Break<MessageId>['data'],
-  more: Pick<Break<MessageId>, 'related' | 'severity' | 'edits' | 'changes' | 'delayChanges' | 'sharedFix' | 'cause' | 'yieldsTo'> = {},
+  more: Pick<
+    Break<MessageId>,
+    'related' | 'severity' | 'edits' | 'changes' | 'delayChanges' | 'editNote' | 'sharedFix' | 'timeoutGroup' | 'cause' | 'yieldsTo'
+  > = {},
 ): SiteVerdict<MessageId> {
   return { verdict: 'breaks', location, messageId, data, ...more };
 }

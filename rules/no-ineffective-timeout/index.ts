@@ -58,7 +58,7 @@ const MESSAGE_OF: Readonly<Record<IneffectiveOption['does'], MessageId>> = {
 
 function judgeOption(site: IneffectiveOption, { suggestedTimeout }: Options): SiteVerdict<MessageId> {
   const { location, option, callee, library, why, does, changes } = site;
-  const fix = withCaution(withSuggestedTimeout(site.fix, suggestedTimeout), site.warning);
+  const fix = withCaution(withSuggestedTimeout(site.fix, suggestedTimeout, site.written), site.warning);
   const data = { option, callee, library: library.title, why: why.replace(/\.$/, ''), fix };
   const callsStillWork = does === 'stays-limited' || does === 'cuts-streams';
   return breaks(location, MESSAGE_OF[does], data, { changes, ...(callsStillWork && { severity: 'medium' }) });

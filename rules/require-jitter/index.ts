@@ -89,6 +89,8 @@ function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | un
     related: branch ? [{ location: branch, message: 'this delay has no jitter' }, ...related] : related,
     changes: jitterChanges,
     delayChanges,
+    ...(retry.delay.kind === 'constant' &&
+      purpose !== 'contention' && { editNote: 'This mends only the jitter: the delay still has no backoff.' }),
     ...lowIfPerProcess(retry),
   });
 }

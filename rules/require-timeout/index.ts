@@ -2,6 +2,7 @@ import { breaks, defineRule, duration, holds, notApplicable, unknown, withCautio
 import { advisedMs, withDuration, withSuggestedTimeout } from '../../src/link/index.ts';
 import type { Coverage, Deadline, DeadlineSite, Location, Related, UnseenClient } from '../../src/link/program-facts.ts';
 import { messages, type MessageId } from './messages.ts';
+import { timeoutGroupOf } from './timeout-group.ts';
 
 export interface Options {
   /** How much a deadline must bound: any wait for the peer, or the whole attempt. */
@@ -54,7 +55,7 @@ type Limit = Extract<Deadline, { kind: 'set' | 'default' }>;
 
 /** The message names the duration that the edit writes. */
 function withAdvisedDuration(site: DeadlineSite, { suggestedTimeout }: Options): DeadlineSite {
-  return { ...site, remedy: { ...site.remedy, fix: withSuggestedTimeout(site.remedy.fix, suggestedTimeout) } };
+  return { ...site, remedy: { ...site.remedy, fix: withSuggestedTimeout(site.remedy.fix, suggestedTimeout, site.remedy.written) } };
 }
 
 function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {
@@ -91,6 +92,7 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<Messag
       ...((site.letGo === true || site.inLambda === true) && { severity: 'medium' }),
       ...(site.unawaitedTelemetry === true && { severity: 'low' }),
       sharedFix: site.sharedFix,
+      timeoutGroup: timeoutGroupOf(site, messageOf(site, deadline)),
       changes: remedy.changes,
       ...(remedy.edit && { edits: [remedy.edit] }),
       ...(ineffectiveAt.length > 0 && { yieldsTo: { rules: ['no-ineffective-timeout'], at: ineffectiveAt } }),

@@ -1,7 +1,7 @@
 /** The durations in advice. They are written once, in its text; messages, edits and the lab all read them here. */
 
 /** The duration advised for an ordinary call, and the default of the setting `suggestedTimeout`. */
-const ORDINARY_MS = 5000;
+export const ORDINARY_MS = 5000;
 
 /** Advice of this duration or more is for calls that are slow when healthy, so no setting shortens it. */
 const SLOW_MS = 30_000;
@@ -24,18 +24,25 @@ export function suggestedMs(advised: number, suggestedTimeout: number = ORDINARY
   return suggestedTimeout === ORDINARY_MS ? advised : suggestedTimeout;
 }
 
-/** The same advice for another duration. A client-side limit keeps its margin over the server's. */
-export function withDuration(fix: string, ms: number): string {
-  if (isInSeconds(fix)) return fix.replace(SECONDS, String(ms / 1000));
+/** The same advice for another duration, or for a placeholder. A client-side limit keeps its margin over the server's. */
+export function withDuration(fix: string, ms: number | string): string {
+  if (isInSeconds(fix)) return fix.replace(SECONDS, () => (typeof ms === 'string' ? ms : String(ms / 1000)));
   const advised = advisedMs(fix);
   return fix.replace(MILLISECONDS, (written) => {
     const margin = Number(written) - advised;
-    return margin === 0 || margin === SERVER_MARGIN_MS ? String(ms + margin) : written;
+    if (margin !== 0 && margin !== SERVER_MARGIN_MS) return written;
+    if (typeof ms === 'number') return String(ms + margin);
+    return margin === 0 ? ms : `${ms} + ${margin}`;
   });
 }
 
-/** The text of advice as a user with this `suggestedTimeout` reads it. */
-export function withSuggestedTimeout(fix: string, suggestedTimeout?: number): string {
+/** The text of advice as a user with this `suggestedTimeout` reads it. A duration that is written in the code comes first. */
+export function withSuggestedTimeout(
+  fix: string,
+  suggestedTimeout?: number,
+  written?: { readonly option: string; readonly ms?: number },
+): string {
+  if (written !== undefined) return withDuration(fix, written.ms ?? `<your ${written.option} value>`);
   return withDuration(fix, suggestedMs(advisedMs(fix), suggestedTimeout));
 }
 

@@ -18,6 +18,7 @@ export const preconditionWarnings: Readonly<Record<Precondition, string>> = {
   'no-repeated-write': `a write that timed out may still complete, and is sent again; ${UNKNOWN_OUTCOME}`,
   'no-created-id': `a write that timed out may still complete, losing the id of what it created; ${UNKNOWN_OUTCOME}`,
   'no-keyless-write': `a write that timed out may still complete; ${UNKNOWN_OUTCOME}`,
+  'no-keyless-payment': `a payment that timed out may still complete, so raise the duration above the provider's own limit; ${UNKNOWN_OUTCOME}`,
   'no-compensation': `a write that timed out may still complete, while its failure may trigger another write; ${UNKNOWN_OUTCOME}`,
   'known-requests': `this client's requests are unresolved, and a write that timed out may still complete; ${UNKNOWN_OUTCOME}`,
   'proven-form': 'this form of the edit has not been run against the library; check that the timeout fires',

@@ -1,4 +1,4 @@
-import { suggestedMs } from '../catalog/index.ts';
+import { ORDINARY_MS, suggestedMs } from '../catalog/index.ts';
 import type {
   ChangeTarget,
   DelayChange,
@@ -15,8 +15,8 @@ import { splitOptionPath, writeValue } from './option.ts';
 import { valueOfProperty, writeProperties, type WrittenOption } from './properties.ts';
 
 export interface EditSettings {
-  /** Milliseconds. */
-  readonly suggestedTimeout: number;
+  /** Milliseconds, if the user has set it. */
+  readonly suggestedTimeout?: number | undefined;
 }
 
 /** The part of a judgement that describes its fix. `changes` takes precedence over `edits`. */
@@ -24,14 +24,23 @@ export interface Fixable {
   readonly changes?: readonly OptionChange[];
   readonly delayChanges?: readonly DelayChange[];
   readonly edits?: readonly OptionEdit[];
+  readonly editNote?: string;
 }
 
 /** The text edit for a judgement. Undefined when it has no fix, or when any part of the fix cannot be written. */
 export function suggestionFor(judgement: Fixable, text: string, settings: EditSettings): Suggestion | UnsafeSuggestion | undefined {
+  const suggestion = writeEdit(judgement, text, settings);
+  return suggestion && judgement.editNote !== undefined
+    ? { ...suggestion, title: `${suggestion.title} ${judgement.editNote}` }
+    : suggestion;
+}
+
+function writeEdit(judgement: Fixable, text: string, settings: EditSettings): Suggestion | UnsafeSuggestion | undefined {
   if (judgement.delayChanges !== undefined) return jitterSuggestion(judgement.delayChanges, text);
   const replacements: Replacement[] = [];
   const described = new Set<string>();
   for (const change of judgement.changes ?? judgement.edits?.map(asChange) ?? []) {
+    if (change.needsDuration === true && settings.suggestedTimeout === undefined) return undefined;
     const options = writeOptions(change, text, settings);
     const placed = options && place(options, change.target, text);
     if (options === undefined || placed === undefined) return undefined;
@@ -62,8 +71,8 @@ function writeOptions({ options, target }: OptionChange, text: string, settings:
 function codeOf(value: NewValue, target: ChangeTarget, text: string, settings: EditSettings): string | undefined {
   switch (value.kind) {
     case 'timeout': {
-      const { form, advisedMs = settings.suggestedTimeout, plusMs = 0 } = value;
-      return writeValue(form, suggestedMs(advisedMs, settings.suggestedTimeout) + plusMs);
+      const { form, advisedMs = settings.suggestedTimeout ?? ORDINARY_MS, writtenMs, plusMs = 0 } = value;
+      return writeValue(form, (writtenMs ?? suggestedMs(advisedMs, settings.suggestedTimeout)) + plusMs);
     }
     case 'literal':
       return typeof value.value === 'string' ? `${quoteOf(text)}${value.value}${quoteOf(text)}` : String(value.value);

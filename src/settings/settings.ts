@@ -15,8 +15,8 @@ export interface Settings {
   readonly extended?: readonly string[];
   readonly preset?: (typeof PRESETS)[number];
   readonly rules: ReadonlyMap<string, RuleSetting>;
-  /** What suggestions write, ms. */
-  readonly suggestedTimeout: number;
+  /** What suggestions write, in ms, if the user has set it. */
+  readonly suggestedTimeout?: number | undefined;
   readonly clients: readonly ClientSetting[];
   /** The context that is chosen for a path. */
   readonly contextOf: (path: string) => FileContext | undefined;
@@ -40,7 +40,6 @@ export interface RuleSetting {
 /** The settings of a repository that has none. */
 export const DEFAULT_SETTINGS: Settings = {
   rules: new Map(),
-  suggestedTimeout: 5000,
   clients: [],
   contextOf: () => undefined,
   isIgnored: () => false,

@@ -37,7 +37,7 @@ describe('settings', () => {
       'apps/web/package.json': '{ "name": "web", "fallacies": { "suggestedTimeout": 3000 } }',
       'apps/job/package.json': '{ "name": "job" }',
     });
-    expect(tree.for('x.ts')).toMatchObject({ file: 'fallacies.config.json', preset: 'strict', suggestedTimeout: 5000 });
+    expect(tree.for('x.ts')).toMatchObject({ file: 'fallacies.config.json', preset: 'strict', suggestedTimeout: undefined });
     expect(tree.for('apps/api/src/deep/x.ts')).toMatchObject({ file: 'apps/api/fallacies.config.yaml', preset: 'all' });
     expect(tree.for('apps/web/x.ts')).toMatchObject({ file: 'apps/web/package.json', suggestedTimeout: 3000 });
     expect(tree.for('apps/web/x.ts').preset).toBeUndefined();

@@ -38,6 +38,7 @@ export type Precondition =
   | 'no-repeated-write'
   | 'no-created-id'
   | 'no-keyless-write'
+  | 'no-keyless-payment'
   | 'no-compensation'
   | 'known-requests'
   | 'proven-form'

@@ -26,12 +26,22 @@ export function describeFixes(plan: FixPlan, files: SourceFiles, dryRun: boolean
   const lines = [
     ...fixed.map(({ finding, version }) => line(outcome, finding, editOf(finding)?.title.replace(/^Write/, verb) ?? '', version)),
     ...remaining.flatMap(({ finding, rejected }) => (rejected === undefined ? [] : [line('skipped', finding, rejected)])),
+    ...withoutDuration(plan).map((finding) => line('skipped', finding, NEEDS_DURATION)),
     ...remaining.filter(({ isNew }) => isNew).map(({ finding }) => line('new', finding, finding.message)),
   ];
   const done = `${dryRun ? 'Would fix' : 'Fixed'} ${count(fixed.length, 'finding')} in ${count(texts.size, 'file')}.`;
   const summary = `${fixed.length === 0 ? 'No file was changed.' : done} ${describeRemaining(plan)}`;
   const reminder = fixed.length === 0 ? [] : ['Review the diff: each timeout must be longer than the slowest healthy call.'];
   return [...lines, ...(lines.length === 0 ? [] : ['']), summary, ...reminder, ''].join('\n');
+}
+
+const NEEDS_DURATION = 'no duration is guessed for a payment without an idempotency key: write one, or set suggestedTimeout';
+
+/** The findings whose edit is withheld until the user chooses a duration. */
+function withoutDuration({ remaining, after }: FixPlan): readonly Finding[] {
+  const keyOf = ({ rule, location }: Pick<Finding, 'rule' | 'location'>): string => `${rule} ${location.path} ${location.start.offset}`;
+  const withheld = new Set(after.judgements.filter(({ changes }) => changes?.some(({ needsDuration }) => needsDuration)).map(keyOf));
+  return remaining.map(({ finding }) => finding).filter((finding) => editOf(finding) === undefined && withheld.has(keyOf(finding)));
 }
 
 /** The root that paths are relative to, and how many of the edited files are outside the current directory. */

@@ -8,6 +8,8 @@ export interface OptionChange {
   readonly options: readonly NewOption[];
   /** How the change could fail healthy traffic. It makes the whole edit unsafe. */
   readonly warning?: string;
+  /** The duration must not be guessed, so the change is only written if `suggestedTimeout` is set. */
+  readonly needsDuration?: true;
 }
 
 export type ChangeTarget =
@@ -29,8 +31,14 @@ export interface NewOption {
 }
 
 export type NewValue =
-  /** The catalog's `advisedMs` as the `suggestedTimeout` setting adjusts it, plus `plusMs`. */
-  | { readonly kind: 'timeout'; readonly form: OptionEdit['value'] | 'call-options'; readonly advisedMs?: number; readonly plusMs?: number }
+  /** The author's `writtenMs`, or else the catalog's `advisedMs` as the `suggestedTimeout` setting adjusts it, plus `plusMs`. */
+  | {
+      readonly kind: 'timeout';
+      readonly form: OptionEdit['value'] | 'call-options';
+      readonly advisedMs?: number;
+      readonly writtenMs?: number;
+      readonly plusMs?: number;
+    }
   | { readonly kind: 'literal'; readonly value: string | number | boolean }
   /** An expression made of fixed text and spans of the source. */
   | { readonly kind: 'code'; readonly parts: readonly (string | Span)[] }

@@ -41,6 +41,8 @@ export interface DeadlineSite {
   readonly inLambda?: true;
   /** Sites with the same key are fixed by one process-wide setting. */
   readonly sharedFix?: string;
+  /** The directory of the nearest manifest. */
+  readonly packageDirectory?: string;
   /** The limit that still applies when the timeout is disabled, if there is one. */
   readonly whenOff?: string;
   readonly retry?: ImplicitRetry;
@@ -98,6 +100,15 @@ export type Deadline =
   /** `open`: only the connection URL, or a NestJS module that was not found, could still set a timeout. */
   | (Unknown & { readonly open?: 'url' | 'module' });
 
+/** A call that needs a duration of its own. A `transfer` is an upload, a download or a stream. */
+export type SpecialCall = 'payment' | 'keyless-payment' | 'transfer' | 'slow';
+
+/** The duration that the author wrote in an ignored or misspelt option. Without `ms`, it is only known at run time. */
+export interface WrittenDuration {
+  readonly option: string;
+  readonly ms?: number;
+}
+
 export interface Remedy {
   /** `timeout: 5000 in the config`. */
   readonly fix: string;
@@ -105,6 +116,9 @@ export interface Remedy {
   readonly noSafeOption?: string;
   /** How `fix` could fail healthy traffic here. */
   readonly warning?: string;
+  readonly special?: SpecialCall;
+  /** Replaces the duration in `fix`. */
+  readonly written?: WrittenDuration;
   /** The edit, when there is one. */
   readonly changes?: readonly OptionChange[];
   /** The edit's name in the catalog's `provenEdits`. */
@@ -144,6 +158,8 @@ export interface IneffectiveOption {
   readonly fix: string;
   /** How `fix` could fail healthy traffic here. */
   readonly warning?: string;
+  /** Replaces the duration in `fix`. */
+  readonly written?: WrittenDuration;
   /** Replaces it with a timeout that works. */
   readonly changes?: readonly OptionChange[];
 }

@@ -103,3 +103,4 @@ export const COMPENSATING_CALL = heuristic(
   ['refund', 'markFailed'],
   ['send', 'markdown'],
 );
+export const AMOUNT_OPTION = heuristic(/(?:^|\.)amount(?:_?(?:in_?)?cents)?=/i, ['amount=', 'body.amount_cents=50'], ['amountOfRows=']);

@@ -9,12 +9,15 @@ import type { CallRef } from '../../../values/abstract.ts';
 import { libraryCalleeOf } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import type { Plan } from '../../changes/index.ts';
-import { usesOfClient } from '../clients/uses.ts';
+import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
 import { isPassedToPackage, staysInFile } from './client-escapes.ts';
 import { isProvenEdit } from './edit-form.ts';
 import { violatedByCall } from './long-calls.ts';
+import { withChanges } from './remedy.ts';
+import { specialCallAt } from './special-calls.ts';
+import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
 
 /** These depend on the deployment or the traffic, so source code never proves them. */
 const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-connection', 'small-payloads']);
@@ -38,8 +41,7 @@ export function warningAt(
   if (unprovable !== undefined) return preconditionWarnings[unprovable];
   if (preconditions.length === 0 || scope === 'advice-only') return undefined;
 
-  const files = callee.operation.is === 'remote-call' ? [] : [ref.unit, judged];
-  const uses = [...new Set(files.flatMap((unit) => usesOfClient(program, unit, ref.call)))].filter(({ local }) => !local);
+  const uses = remoteUses(program, ref, judged);
   if (preconditions.includes('no-blocking-command')) {
     const blocks =
       uses.some(({ blocksConnection }) => blocksConnection) || isPassedToPackage(program, ref, (name) => QUEUE_PACKAGE.test(name));
@@ -61,27 +63,36 @@ export function warningAt(
     : undefined;
 }
 
-/** Adds the warning to a remedy. The `edit` field is then dropped, because its consumers would apply it without showing the warning. */
+/** The requests on the client that `ref` creates, if it creates one. */
+function remoteUses(program: Program, ref: CallRef, judged: FileUnit): readonly ClientUse[] {
+  const files = libraryCalleeOf(program, ref)?.operation.is === 'remote-call' ? [] : [ref.unit, judged];
+  return [...new Set(files.flatMap((unit) => usesOfClient(program, unit, ref.call)))].filter(({ local }) => !local);
+}
+
+/** Adds to a remedy what makes an ordinary timeout unsuitable here. */
 export function withWarning(
   program: Program,
   facts: DeadlineFacts,
   ref: CallRef,
-  remedy: Remedy,
+  advised: Remedy,
   { kind }: Deadline,
-  judged?: FileUnit,
+  judged: FileUnit = ref.unit,
 ): Remedy {
   // Only a missing timeout is reported, so the calls of other sites are not inspected.
-  const warning = warningAt(program, facts, ref, kind === 'none' ? undefined : 'advice-only', judged);
-  const editWarning = warning ?? (kind === 'none' && remedy.changes ? editOnlyWarning(program, facts, ref) : undefined);
+  if (kind !== 'none') return warned(advised, warningAt(program, facts, ref, 'advice-only', judged));
+  const special = specialCallAt(program, facts, ref, [ref, ...remoteUses(program, ref, judged).map((use) => use.ref)]);
+  const remedy = withWrittenDuration({ ...advised, ...(special && { special }) }, misspeltDuration(program, facts, ref));
+  if (special === 'keyless-payment' && remedy.written === undefined) {
+    const changes = remedy.changes?.map((change) => ({ ...change, needsDuration: true }) as const);
+    return warned(withChanges(remedy, changes), preconditionWarnings['no-keyless-payment']);
+  }
+  const warning = warningAt(program, facts, ref, undefined, judged);
+  return warned(remedy, warning, warning ?? (remedy.changes && editOnlyWarning(program, facts, ref)));
+}
+
+function warned(remedy: Remedy, warning: string | undefined, editWarning = warning): Remedy {
   if (editWarning === undefined) return remedy;
-  const { fix, noSafeOption, editForm } = remedy;
-  const changes = markUnsafe(remedy.changes, editWarning);
-  return {
-    fix,
-    ...(warning !== undefined && { warning }),
-    ...(noSafeOption !== undefined && { noSafeOption }),
-    ...(changes && { changes, editForm }),
-  };
+  return withChanges({ ...remedy, ...(warning !== undefined && { warning }) }, markUnsafe(remedy.changes, editWarning));
 }
 
 /** Why the edit needs `--unsafe` although the code shows no hazard. The finding's message does not repeat it. */

@@ -28,6 +28,14 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
   };
 }
 
+/** Replaces the edit. The `edit` field is dropped, because its consumers would write their own duration and show no warning. */
+export function withChanges(remedy: Remedy, changes: Plan): Remedy {
+  const advice = { ...remedy };
+  delete advice.changes;
+  delete advice.edit;
+  return { ...advice, ...(changes && { changes }) };
+}
+
 /** Whether `AbortSignal.timeout(…)` can be written here without displacing another signal. */
 export function acceptsTimeoutSignal(program: Program, ref: CallRef, operation: Operation): boolean {
   // On a client the timer would start once and then abort every later call.

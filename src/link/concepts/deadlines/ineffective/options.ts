@@ -3,7 +3,7 @@ import type { DeadlineFacts, Operation } from '../../../../catalog/schema.ts';
 import type { Span, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { locate } from '../../../ir/unit.ts';
-import type { IneffectiveOption } from '../../../program-facts.ts';
+import type { IneffectiveOption, WrittenDuration } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from '../../../values/abstract.ts';
 import { argumentRef, optionsIncludingUnresolved } from '../../../values/arguments.ts';
@@ -15,6 +15,7 @@ import type { Program } from '../../../values/program.ts';
 import type { Plan } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import { editOnlyWarning, markUnsafe, warningAt } from '../advice/preconditions.ts';
+import { durationOfOption } from '../advice/written-duration.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '../options/options.ts';
@@ -25,6 +26,7 @@ import { wrongValue } from './wrong-values.ts';
 interface Mistake extends Pick<IneffectiveOption, 'option' | 'why' | 'does'> {
   /** The object that contains the option. */
   readonly object: Abstract;
+  readonly written: WrittenDuration | undefined;
   /** Plans the fix, given the span of the property that sets the option. */
   readonly plan?: (span: Span) => Plan;
 }
@@ -44,7 +46,8 @@ export function ineffectiveAt(program: Program, ref: CallRef, callee: OperationC
   };
   const ignored = ineffectiveRows(program, facts, passed).map(({ row, why }): Mistake => {
     const plan = (span: Span): Plan => planMove(program, { row, span, passed }, operation, adviceAt(program, facts, ref));
-    return { option: row.path, why, does: 'nothing', object: passed.options, plan };
+    const written = row.form === 'duration' ? durationOfOption(program, passed.options, row.path) : undefined;
+    return { option: row.path, why, does: 'nothing', object: passed.options, written, plan };
   });
   const mistakes = [...ignored, ...wrongValues(program, facts, passed), ...timeoutInBody(program, ref, operation, facts)];
   return mistakes.map((mistake) => toIneffectiveOption(program, ref, callee, facts, mistake));
@@ -64,7 +67,8 @@ function wrongValues(program: Program, facts: DeadlineFacts, passed: PassedOptio
     const [row] = rows;
     const plan = (span: Span): Plan =>
       row && wrong.converted !== undefined ? planConversion({ row, span, passed }, wrong.converted) : undefined;
-    return [{ option, object: passed.options, plan, ...wrong }];
+    const written = wrong.converted === undefined ? undefined : { option, ms: wrong.converted * (row?.unit === 's' ? 1000 : 1) };
+    return [{ option, object: passed.options, written, plan, ...wrong }];
   });
 }
 
@@ -82,7 +86,9 @@ function timeoutInBody(program: Program, ref: CallRef, operation: Operation, fac
   const isMeantAsConfig = literal.members.length === 1 || (!hasConfigArgument && keys.some((key) => CONFIG_KEYS.has(key)));
   const row = facts.options.find(({ path, form }) => form === 'duration' && keys.includes(path));
   if (!isMeantAsConfig || row === undefined) return [];
-  return [{ option: row.path, why: 'it is in the request body, so it is sent as data', does: 'nothing', object: program.evaluate(body) }];
+  const object = program.evaluate(body);
+  const written = durationOfOption(program, object, row.path);
+  return [{ option: row.path, why: 'it is in the request body, so it is sent as data', does: 'nothing', object, written }];
 }
 
 function toIneffectiveOption(
@@ -106,6 +112,7 @@ function toIneffectiveOption(
     does: mistake.does,
     fix: adviceAt(program, facts, ref).fix,
     ...(warning !== undefined && { warning }),
+    ...(mistake.written && { written: mistake.written }),
     ...(changes && { changes }),
   };
 }

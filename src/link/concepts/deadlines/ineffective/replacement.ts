@@ -7,6 +7,7 @@ import { optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { changeAt, type Plan } from '../../changes/index.ts';
 import { acceptsTimeoutSignal } from '../advice/remedy.ts';
+import { SHORTEST_PLAUSIBLE_MS } from '../advice/written-duration.ts';
 import type { PassedOptions } from '../options/options.ts';
 
 /** An ineffective option and the property that sets it. */
@@ -57,8 +58,6 @@ function valueIdOf({ row, span, passed }: IneffectiveProperty): number | undefin
 function keyOf({ path }: DeadlineOption): string {
   return path.slice(path.lastIndexOf('.') + 1);
 }
-
-const SHORTEST_PLAUSIBLE_MS = 100;
 
 /** The value has never taken effect, so it may be zero, a string or a number of seconds without anyone noticing. */
 function isPlausibleMs(value: Abstract): boolean {

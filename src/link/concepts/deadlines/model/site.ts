@@ -18,11 +18,12 @@ export function describeLibraryCall(
   ref: CallRef,
   library: LibraryFacts,
   libraryCall = ref,
-): Pick<DeadlineSite, 'location' | 'callee' | 'library'> {
+): Pick<DeadlineSite, 'location' | 'callee' | 'library' | 'packageDirectory'> {
   return {
     location: locate(ref.unit, ref.call.span),
     callee: calleeName(ref.unit, ref.call),
     library: libraryRef(program, library, libraryCall.unit.path, libraryCall.call.callee),
+    packageDirectory: program.binder.packageOf(ref.unit.path),
   };
 }
 

@@ -32,6 +32,7 @@ export function moduleImportSites(program: Program, unit: FileUnit): readonly De
         location: locate(unit, span),
         subject: 'client',
         callee: kind,
+        packageDirectory: program.binder.packageOf(unit.path),
         library: libraryRef(program, library, unit.path),
         deadline: unknownDeadline ?? deadlineFromRequests(program, operation, uses) ?? defaultDeadline(facts),
         related: relatedCalls(

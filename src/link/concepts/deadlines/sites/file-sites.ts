@@ -6,6 +6,7 @@ import type { CallRef } from '../../../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
+import { withWrittenDuration } from '../advice/written-duration.ts';
 import { ineffectiveAt } from '../ineffective/options.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
 import { moduleImportSites } from '../nest/sites.ts';
@@ -81,6 +82,7 @@ function librarySite(
   const retry = retryAt(program, ref);
   return {
     ...site,
+    remedy: withWrittenDuration(site.remedy, ineffective.find(({ written }) => written !== undefined)?.written),
     ineffective: ineffective.map(({ option }) => option),
     ineffectiveAt: ineffective.map(({ location }) => location),
     ...(retry && { retry }),

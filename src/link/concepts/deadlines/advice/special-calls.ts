@@ -1,0 +1,48 @@
+/** Recognises the calls that an ordinary timeout must not cover blindly: payments, streams and slow calls. */
+import { advisedMs } from '../../../../catalog/index.ts';
+import type { DeadlineFacts, Precondition } from '../../../../catalog/schema.ts';
+import { AMOUNT_OPTION } from '../../../heuristics/long-calls.ts';
+import type { SpecialCall } from '../../../program-facts.ts';
+import { operationsByCallers } from '../../../summaries/parameter-callees.ts';
+import { purposeOf } from '../../../summaries/side-effects/purpose.ts';
+import { sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
+import { isPayment } from '../../../summaries/side-effects/value-movement.ts';
+import type { CallRef } from '../../../values/abstract.ts';
+import { callees, libraryCalleeOf } from '../../../values/callee.ts';
+import type { Program } from '../../../values/program.ts';
+import { isRemote } from '../model/callees.ts';
+import { adviceAt } from './advice.ts';
+import { violatedByCall } from './long-calls.ts';
+import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
+import { traitsOf } from './request-traits.ts';
+
+const TRANSFERS: readonly Precondition[] = ['no-upload', 'no-download', 'no-stream'];
+const LONG_WAITS: readonly Precondition[] = ['no-long-poll', 'no-remote-job', 'no-long-statement'];
+
+/** `ref` is a request or a client's construction. `calls` are `ref` and the requests on that client. */
+export function specialCallAt(program: Program, facts: DeadlineFacts, ref: CallRef, calls: readonly CallRef[]): SpecialCall | undefined {
+  const category = libraryCalleeOf(program, ref)?.library.category;
+  if (category === undefined || category === 'cache' || category === 'queue' || category === 'broker') return undefined;
+  const payments = category === 'http' || category === 'vendor' ? calls.flatMap((call) => paymentsAt(program, call)) : [];
+  if (payments.length > 0) return payments.includes('keyless-payment') ? 'keyless-payment' : 'payment';
+  const { fix } = adviceAt(program, facts, ref);
+  if (fix === facts.streamed) return 'transfer';
+  for (const call of calls) {
+    const violated = violatedByCall(program, call, category, [...TRANSFERS, ...LONG_WAITS]);
+    if (violated !== undefined) return TRANSFERS.includes(violated) ? 'transfer' : 'slow';
+  }
+  return advisedMs(fix) > advisedMs(facts.fix) ? 'slow' : undefined;
+}
+
+/** This only withholds a guess, so any write to a payment provider or of an amount counts. */
+function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
+  const callee = callees(program, ref).find(isRemote) ?? operationsByCallers(program, ref).find(isRemote);
+  if (callee === undefined) return [];
+  const mayPay = (write: CallRef): boolean =>
+    isPayment(program, sideEffectOf(program, write, callee)) ||
+    purposeOf(program, write, callee) === 'payments' ||
+    traitsOf(program, write).options.some((option) => AMOUNT_OPTION.test(option));
+  return possibleWrites(program, ref, callee)
+    .filter((write) => mayPay(write) && !isIdempotent(program, write, callee))
+    .map((write) => (hasStableKey(program, write, callee, undefined) ? 'payment' : 'keyless-payment'));
+}
