@@ -70,6 +70,15 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
+    .command('shared')
+    .description('run the shared timeout fixes that `explain` prints')
+    .argument('[node...]', 'paths of other Node executables to run them on too')
+    .action(async (nodes: string[]) => {
+      const { main } = await import('./shared/run.ts');
+      finish(await main(nodes));
+    });
+
+  program
     .command('edits')
     .description('run the code that `fix` writes; needs a build')
     .argument('[library...]', 'libraries in lab/edits/cases, such as axios')

@@ -3,7 +3,7 @@ import type { Finding } from '../../rules/finding.ts';
 import type { CauseGroup, CheckReport } from './check-report.ts';
 
 /** A report of up to this many findings is read whole. */
-const SHORT_REPORT = 5;
+export const SHORT_REPORT = 5;
 const ENTRIES = 3;
 
 export interface FirstFix {

@@ -1,5 +1,5 @@
 import { countSeverities, groupByFix } from '../../../checklist/index.ts';
-import type { FileContext, Finding } from '../../../rules/finding.ts';
+import type { FileContext, Finding, Judgement, TimeoutGroup } from '../../../rules/finding.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { CauseGroup, CheckReport, UnknownSite } from '../../report/index.ts';
 import { homepage, name, version } from '../../base/tool.ts';
@@ -52,4 +52,17 @@ function causesOf({ findings, judgements }: Analysis, open: readonly Finding[]):
     findings: group.flatMap((finding) => positions.get(finding) ?? []),
     ...(shared && { shared: { path: shared.path, line: shared.start.line, column: shared.start.column } }),
   }));
+}
+
+/** The unsuppressed findings of a missing timeout, each with how it can be fixed together with others. */
+export function timeoutGroupsOf({ findings, judgements }: Analysis): ReadonlyMap<Finding, TimeoutGroup> {
+  const keyOf = ({ rule, location: { path, start, end } }: Finding | Judgement): string =>
+    [rule, path, start.offset, end.offset].join('\n');
+  const groups = new Map(judgements.flatMap((one) => (one.timeoutGroup ? [[keyOf(one), one.timeoutGroup] as const] : [])));
+  return new Map(
+    findings.flatMap((finding) => {
+      const group = finding.suppression ? undefined : groups.get(keyOf(finding));
+      return group ? [[finding, group] as const] : [];
+    }),
+  );
 }

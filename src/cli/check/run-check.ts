@@ -27,7 +27,7 @@ import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { fails, failsStrictInput, strictInputFailures, type Threshold } from '../threshold.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
-import { buildCheckReport } from './build-check-report.ts';
+import { buildCheckReport, timeoutGroupsOf } from './build-check-report.ts';
 import { withCache, type CacheFlags } from './cached-engine.ts';
 import { changedSince } from './changed-files.ts';
 import { withChangedSettings } from './changed-settings.ts';
@@ -54,6 +54,7 @@ export interface CheckOptions extends RuleSelection, CacheFlags {
   readonly failOn: Threshold;
   readonly failOnEmpty?: boolean;
   readonly quiet?: boolean;
+  readonly long?: boolean;
   readonly stdin?: boolean;
   readonly stdinFilename?: string;
   readonly strictInput?: boolean;
@@ -101,7 +102,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   };
   const summary = { ...report.summary, ...leftOut, hotspots: hotspots.length, ...(subset && { stagedOnly: true }) };
   await deliver(
-    render({ ...report, summary }, options, { ...input, index, openHotspots: hotspots }, io),
+    render({ ...report, summary }, options, { ...input, index, analysis, openHotspots: hotspots }, io),
     options.output,
     forFormat(io, options.format),
   );
@@ -165,10 +166,16 @@ async function chooseInput(given: readonly string[], { stdin, stdinFilename, sta
 
 interface RenderContext extends Input {
   readonly index: Snapshot | undefined;
+  readonly analysis: Analysis;
   readonly openHotspots: NonNullable<CheckReport['hotspots']>;
 }
 
-function render(report: CheckReport, options: CheckOptions, { root, buffers, index, openHotspots }: RenderContext, io: Io): string {
+function render(
+  report: CheckReport,
+  options: CheckOptions,
+  { root, buffers, index, analysis, openHotspots }: RenderContext,
+  io: Io,
+): string {
   const { format, quiet = false, output } = options;
   if (format === 'json') return toJson(report);
   if (format === 'compact') return toCompact(report);
@@ -183,6 +190,8 @@ function render(report: CheckReport, options: CheckOptions, { root, buffers, ind
   return toTerminal(report, {
     colours: output === undefined && wantsColours(io),
     quiet,
+    long: options.long,
+    timeoutGroups: timeoutGroupsOf(analysis),
     width,
     source,
     openHotspots: openHotspots.toSorted(compareStakes),

@@ -56,6 +56,7 @@ export function addCheck(program: Command, session: Session): void {
     )
     .addOption(failOnOption().default('medium'))
     .addOption(new Option('--quiet', 'print only one line per finding'))
+    .addOption(new Option('--long', 'print every entry in full, without joining timeouts by library').conflicts('quiet'))
     .addOption(new Option('--stdin', 'check the text on standard input; needs --stdin-filename'))
     .addOption(new Option('--stdin-filename <path>', 'the path to check standard input as').implies({ stdin: true }))
     .addOption(failOnEmptyOption())

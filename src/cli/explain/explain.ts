@@ -1,19 +1,25 @@
 import { rules } from '../../../rules/registry.ts';
-import { catalog } from '../../catalog/index.ts';
+import { catalog, sharedTimeouts, type SharedTimeout } from '../../catalog/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import { rulePage } from '../rule-page.ts';
 import { describeLibrary } from './describe-library.ts';
+import { withOverview } from './rule-overview.ts';
 
 /** The page of a rule, or what the catalog knows of a library; of each range of versions when there are several. */
 export function explain(name: string): string {
   const id = name.replace(/^fallacies\//, '');
-  if (rules.some((rule) => rule.id === id)) return rulePage(id);
+  if (rules.some((rule) => rule.id === id)) return withOverview(rulePage(id));
   const found = catalog.filter(
     ({ id, packages, globals = {} }) => id === name || name in globals || packages.some((pattern) => stands(pattern, name)),
   );
   if (found.length === 0) throw new InputError(`there is no rule and no library '${name}'${didYouMean(name, known())}`);
-  return found.map(describeLibrary).join('\n');
+  const shared = sharedTimeouts.filter((one) => one.name === name);
+  return [...shared.map(describeSharedTimeout), ...found.map(describeLibrary)].join('\n');
+}
+
+function describeSharedTimeout({ name, code, notes }: SharedTimeout): string {
+  return [`One timeout for every ${name} call`, '', code.replace(/^(?=.)/gm, '    '), ...notes.map((note) => `  ${note}`), ''].join('\n');
 }
 
 /** `@aws-sdk/client-*` stands for `@aws-sdk/client-s3`. */

@@ -1,0 +1,44 @@
+/** Opens a rule's page with one screen: why the rule exists, a wrong example and a right one. */
+import { diffArrays } from 'diff';
+
+/** An example gets unchanged lines up to the first length, and is cut at the second. */
+const PREFERRED_LINES = 9;
+const MAX_LINES = 13;
+const GAP = '// …';
+
+/** The title and the overview, then the rest of the page. */
+export function withOverview(page: string): string {
+  const [title = '', ...sections] = page.replaceAll('\r\n', '\n').split(/^(?=## )/m);
+  const body = (heading: string): string => sections.find((one) => one.startsWith(`## ${heading}\n`))?.replace(/^.*\n+/, '') ?? '';
+  const [name = '', description = '', ...facts] = title.trim().split('\n\n');
+  const [why = '', ...moreWhy] = body('Why').trim().split('\n\n');
+  const [wrong, right] = [firstExample(body('Wrong')), firstExample(body('Right'))];
+  const rest = sections.filter((section) => !section.startsWith('## Why\n')).map((section) => section.trim());
+  const overview = [`Why: ${why}`, `Wrong:\n${excerpt(wrong, right)}`, `Right:\n${excerpt(right, wrong)}`];
+  return `${[name, description, ...overview, '---', ...facts, ...moreWhy, ...rest].join('\n\n')}\n`;
+}
+
+function firstExample(section: string): readonly string[] {
+  const code = /^```[jt]s.*\n([\s\S]*?)^```/m.exec(section)?.[1] ?? '';
+  return code.split('\n').filter((line) => line.trim() !== '' && !/^import .*;$/.test(line));
+}
+
+/** A long example is cut to the lines that differ from its counterpart, and as many of their neighbours as fit. */
+function excerpt(lines: readonly string[], other: readonly string[]): string {
+  const trimmed = (code: readonly string[]): string[] => code.map((line) => line.trim());
+  const changed: number[] = [];
+  let position = 0;
+  for (const { added, removed, count } of diffArrays(trimmed(lines), trimmed(other))) {
+    if (added) changed.push(position - 0.5);
+    if (removed) changed.push(...Array.from({ length: count }, (_, offset) => position + offset));
+    if (!added) position += count;
+  }
+  const within = (distance: number): readonly string[] =>
+    lines
+      .map((line, index) => (changed.some((change) => Math.abs(change - index) <= distance) ? line : GAP))
+      .filter((line, index, all) => line !== GAP || all[index - 1] !== GAP);
+  const fitting = [lines, ...[4, 3, 2, 1].map(within)].find(({ length }) => length <= PREFERRED_LINES);
+  const shortest = fitting ?? within(0.5);
+  const shown = shortest.length <= MAX_LINES ? shortest : [...shortest.slice(0, MAX_LINES - 1), `${GAP} the whole example is below`];
+  return shown.map((line) => `    ${line}`).join('\n');
+}

@@ -1,0 +1,142 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { rules } from '../../rules/registry.ts';
+import { analyse } from '../../src/engine/analyse.ts';
+import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const dependencies = { axios: '1.7.0', got: '14.4.0', ioredis: '5.4.1', pg: '8.13.0', 'node-fetch': '3.3.2' };
+const MANIFEST = JSON.stringify({ engines: { node: '20.x' }, dependencies });
+const LOAD = 'export const load = (id) => fetch(`https://stock.acme.dev/items/${id}`);\n';
+const PAY = "export const pay = (order) => fetch('https://bank.acme.dev/v1/charges', { method: 'POST', body: order });\n";
+const THREE = { 'a.js': LOAD, 'b.js': LOAD, 'c.js': LOAD };
+
+const service = (files: Record<string, string>) => scratch({ 'package.json': MANIFEST, ...files });
+const run = async (cwd: string, ...argv: string[]) => (await runCli(argv, { cwd, analyse })).stdout;
+const times = (text: string, part: string) => text.split(part).length - 1;
+
+describe('missing timeouts in the terminal', () => {
+  it('are one entry with one frame, the shared fix first, and every place', async () => {
+    const output = await run(service(THREE), 'check');
+    expect(output.split('\n')[1]).toMatch(/^ {2}3 uses of fetch have no timeout\. .*fallacies explain fetch$/);
+    expect(output).toContain('The fix covers 3:\n    a.js:1:29\n    b.js:1:29\n    c.js:1:29\n');
+    expect(times(output, '> 1 │')).toBe(1);
+  });
+
+  it('sets payments, streams and slow calls apart', async () => {
+    const root = service({
+      ...THREE,
+      'pay.js': PAY,
+      'feed.js': "export const feed = async (out) => (await fetch('https://a.acme.dev/feed')).body.pipeTo(out);\n",
+      'ask.js': "export const ask = (body) => fetch('https://api.openai.com/v1/chat/completions', { method: 'POST', body });\n",
+    });
+    const output = await run(root, 'check');
+    expect(output).toContain('The fix covers 3:');
+    expect(output).toMatch(/Fix separately: payments\..*\n {4}pay\.js:1/);
+    expect(output).toMatch(/Fix separately: streams and transfers\..*\n {4}feed\.js:1/);
+    expect(output).toMatch(/Fix separately: slow calls\. Use signal: AbortSignal\.timeout\(300000\).*\n {4}ask\.js:1/);
+  });
+
+  it.each([
+    ['another package', { 'jobs/package.json': MANIFEST, 'jobs/c.js': LOAD }],
+    ['another library', { 'c.js': `import fetch from 'node-fetch';\n${LOAD}` }],
+    ['a suppressed finding', { 'c.js': `// fallacies-ignore-next-line require-timeout -- bounded by the gateway\n${LOAD}` }],
+  ])('does not count %s, but still explains once', async (_, third) => {
+    const output = await run(service({ 'a.js': LOAD, 'b.js': LOAD, ...third }), 'check');
+    expect(output).not.toContain('uses of');
+    expect(output).toContain('fetch has no timeout. Fix as for a.js:1.');
+    expect([times(output, 'Node gives up'), times(output, 'Details:')]).toEqual([1, 1]);
+  });
+
+  it('are listed one by one with --long and in JSON', async () => {
+    const root = service(THREE);
+    expect(times(await run(root, 'check', '--long'), 'If the server stops responding')).toBe(3);
+    expect(JSON.parse(await run(root, 'check', '--format', 'json'))).toMatchObject({ findings: { length: 3 }, causes: { length: 3 } });
+  });
+});
+
+describe('explain', () => {
+  it.each([
+    ['fetch', 'fetchWithTimeout', 'fetchWithTimeout'],
+    ['node-fetch', 'fetchWithTimeout', 'fetchWithTimeout'],
+    ['axios', 'http', 'http.get'],
+    ['axios', 'createHttp', "createHttp({ baseURL: 'https://a.acme.dev' }).get"],
+    ['got', 'http', 'http.get'],
+  ])('%s prints a module whose %s clears the findings', async (library, name, callee) => {
+    const [, code = ''] = /^.*\n\n((?: {4}.*\n|\n)+)/.exec(await run(service({}), 'explain', library)) ?? [];
+    const caller = `import { ${name} } from './http.js';\n${LOAD.replace('fetch', callee)}`;
+    const { findings, judgements } = await analyse({
+      root: service({ 'http.js': code, 'a.js': caller }),
+      contexts: ['server'],
+      preset: 'all',
+    });
+    expect(findings.map(({ message }) => message)).toEqual([]);
+    expect(judgements.filter(({ rule }) => rule === 'require-timeout').map(({ verdict }) => verdict)).toContain('holds');
+  });
+
+  it.each(rules.map(({ id }) => id))('%s starts with why, wrong and right in 40 lines', async (id) => {
+    const [overview = ''] = (await run('.', 'explain', id)).split('\n\n---\n');
+    expect(overview.match(/^(?:Why(?=: \S)|(?:Wrong|Right)(?=:\n {4}\S))/gm)).toEqual(['Why', 'Wrong', 'Right']);
+    expect(overview.split('\n').length).toBeLessThanOrEqual(40);
+  });
+});
+
+describe('the duration of an edit', () => {
+  const fixed = async (code: string, settings = '{}') => {
+    const root = service({ 'a.js': code, 'fallacies.config.json': settings });
+    const message = await run(root, 'check');
+    return { message, output: await run(root, 'fix', '--unsafe'), text: readFileSync(join(root, 'a.js'), 'utf8') };
+  };
+
+  it.each([
+    PAY,
+    "import axios from 'axios';\nconst pay = (http) => http.post('/transfers', {});\nexport const run = () => pay(axios.create());\n",
+    "import axios from 'axios';\nconst bank = axios.create();\nexport const pay = (amount) => bank.post('/stk/push', { amount });\n",
+  ])('is not guessed for a payment without a key: %s', async (code) => {
+    const { output, text } = await fixed(code);
+    expect(text).toBe(code);
+    expect(output).toMatch(/^skipped .*set suggestedTimeout$/m);
+    expect((await fixed(code, '{ "suggestedTimeout": 5000 }')).text).toContain('5000');
+  });
+
+  it('is the usual one for a payment with a key', async () => {
+    expect((await fixed(PAY.replace('body:', "headers: { 'Idempotency-Key': order.id }, body:"))).text).toContain('timeout(5000)');
+  });
+
+  it.each([
+    ['fetch(url, { timeout: 30000 })', 'AbortSignal.timeout(30000)', true],
+    ['axios.get(url, { timout: 30000 })', 'timeout: 30000', true],
+    ['axios.get(url, { timeoutSeconds: 120 })', 'timeout: 120000', true],
+    ['axios.get(url, { timeout: 20 })', 'timeout: 20000', true],
+    ["new Pool({ host: 'db', queryTimeout: 20000 }).query('SELECT 1')", 'query_timeout: 20000', true],
+    ['axios.post(url, { timeout: 20000 })', 'timeout: 20000 in the config', false],
+    ['got(url, { timeout: 20000 })', 'request: 20000', false],
+    ['axios.get(url, { timeoutMs: Number(process.env.WAIT) })', 'timeout: <your timeoutMs value>', false],
+  ])('is the one written in %s', async (call, expected, isEdited) => {
+    const code = `import axios from 'axios';\nimport got from 'got';\nimport { Pool } from 'pg';\nexport const run = (url) => ${call};\n`;
+    const { message, text } = await fixed(code, '{ "suggestedTimeout": 7777 }');
+    expect(message).toContain(expected);
+    expect(message + text).not.toContain('7777');
+    expect(text).toContain(isEdited ? expected : code);
+  });
+
+  it('is not taken from a field of the request body', async () => {
+    const code = "import axios from 'axios';\nexport const run = (url, id) => axios.put(url, { id, timeoutMs: 900 });\n";
+    expect((await fixed(code)).text).toContain('timeout: 5000');
+  });
+
+  it.each([
+    ['500', 1],
+    ['500 * 2 ** attempt', 0],
+  ])('says of the delay %s whether jitter is the whole fix', async (delay, notes) => {
+    const { message, output } = await fixed(`export async function load(url) {
+      for (let attempt = 0; attempt < 6; attempt++) {
+        try { return await fetch(url, { signal: AbortSignal.timeout(900) }); }
+        catch { await new Promise((resolve) => setTimeout(resolve, ${delay})); }
+      }
+    }`);
+    expect(output).toContain('Wrote jitter');
+    expect([message, output].map((text) => times(text, 'mends only the jitter'))).toEqual([notes, notes]);
+  });
+});
