@@ -29,9 +29,12 @@ process.send?.({ value: 'ready' });
 function run(command: Command): unknown {
   switch (command.kind) {
     case 'call':
+      if (command.name === 'task') return run({ kind: 'tick' });
       return (example[command.name] as (...args: readonly unknown[]) => unknown)(...command.args);
     case 'attempt':
-      return Promise.allSettled([run({ ...command, kind: 'call' })]).then(([{ status }]) => status === 'fulfilled');
+      return Promise.allSettled([run({ ...command, kind: 'call' })]).then(
+        ([result]) => result.status === 'fulfilled' && result.value !== false,
+      );
     case 'begin':
       // For a function that runs until it fails.
       Promise.resolve(run({ ...command, kind: 'call' })).catch((error: unknown) =>

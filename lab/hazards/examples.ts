@@ -1,6 +1,7 @@
 /** The example files, and the packages that they run with. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { build } from 'rolldown';
 import { folderOf, installInto } from '../harness/install.ts';
 
 export const VARIANTS = ['flagged', 'advised'] as const;
@@ -11,6 +12,7 @@ export type Lab = 'hazards' | 'coordination';
 
 export const PINNED = {
   axios: '1.21.1',
+  bullmq: '6.9.0',
   express: '5.3.0',
   ioredis: '5.11.1',
   'node-cron': '4.6.0',
@@ -23,10 +25,23 @@ export const PINNED = {
 export const EXAMPLES = path.resolve(import.meta.dirname, '../../fixtures/hazards');
 export const INSTALLED = folderOf('hazards', 'pinned');
 
-/** Installs the packages and copies the examples beside them, so that their imports resolve. */
+/** The cures start hundreds of processes, which would spend most of their time finding the files of these packages. */
+const BUNDLED = ['axios', 'ioredis', 'pg'];
+
+/** Installs the packages and compiles the examples beside them. A process starts several times faster without a TypeScript loader. */
 export async function installExamples(): Promise<void> {
   await installInto(INSTALLED, PINNED);
   cpSync(EXAMPLES, INSTALLED, { recursive: true });
+  const files = readdirSync(EXAMPLES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+  await build({
+    input: {
+      child: path.join(import.meta.dirname, 'child.ts'),
+      ...Object.fromEntries(files.map((file) => [file, path.join(INSTALLED, file)])),
+    },
+    platform: 'node',
+    external: ['pg-native', 'supports-color', ...Object.keys(PINNED).filter((name) => !BUNDLED.includes(name))],
+    output: { dir: INSTALLED, entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
+  });
 }
 
 /** The source text of an example. */

@@ -17,9 +17,13 @@ export interface BarrierProxy {
 
 type Side = 'request' | 'response';
 
+/** Where a proxy finds its barrier. Proxies that share one hold the first match on any of them. */
+export interface Gate {
+  barrier?: { readonly side: Side; readonly request: RegExp; readonly reached: (held: Held) => void };
+}
+
 /** Starts a proxy to a port on loopback. */
-export async function startProxy(target: number): Promise<BarrierProxy> {
-  let barrier: { side: Side; request: RegExp; reached: (held: Held) => void } | undefined;
+export async function startProxy(target: number, gate: Gate = {}): Promise<BarrierProxy> {
   const { port, close } = await listen((client) => {
     // Everything since the last response, because a request can span several chunks.
     let request = '';
@@ -32,10 +36,11 @@ export async function startProxy(target: number): Promise<BarrierProxy> {
           to.write(chunk);
           from.resume();
         };
+        const { barrier } = gate;
         if (barrier?.side === side && barrier.request.test(request)) {
           from.pause();
+          delete gate.barrier;
           barrier.reached({ release, drop: () => void client.destroy() });
-          barrier = undefined;
         } else {
           release();
         }
@@ -48,7 +53,7 @@ export async function startProxy(target: number): Promise<BarrierProxy> {
   });
   const hold: BarrierProxy['hold'] = (side, request) =>
     new Promise((reached) => {
-      barrier = { side, request, reached };
+      gate.barrier = { side, request, reached };
     });
   return { port, close, hold };
 }

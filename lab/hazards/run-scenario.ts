@@ -1,38 +1,17 @@
 /** Runs one variant of a scenario on empty stores. */
 import path from 'node:path';
-import { loadFrom } from '../harness/load.ts';
-import { INSTALLED, type Variant } from './examples.ts';
+import type { Variant } from './examples.ts';
 import { startProxy } from './proxy.ts';
 import { digestOf, type Run, type Step } from './results.ts';
 import type { Context, Scenario } from './scenario.ts';
 import { startService, type Ports } from './service.ts';
-
-interface Pg {
-  readonly Pool: new (options: object) => {
-    query: (sql: string) => Promise<{ rows: readonly Record<string, unknown>[] }>;
-    end: () => Promise<void>;
-  };
-}
-
-interface Ioredis {
-  readonly default: new (
-    port: number,
-    host: string,
-  ) => {
-    exists: (key: string) => Promise<number>;
-    flushdb: () => Promise<unknown>;
-    disconnect: () => void;
-  };
-}
+import { connect } from './stores.ts';
 
 const LIMIT_MS = 120_000;
 
 /** Returns the timeline. Throws if a process fails or a barrier is never reached. */
 export async function runScenario(name: string, scenario: Scenario, variant: Variant, ports: Ports): Promise<Run> {
-  const { Pool } = await loadFrom<Pg>(INSTALLED, 'pg');
-  const { default: Redis } = await loadFrom<Ioredis>(INSTALLED, 'ioredis');
-  const pool = new Pool({ host: '127.0.0.1', port: ports.postgres, user: 'postgres', database: 'postgres', ssl: false });
-  const redis = new Redis(ports.redis, '127.0.0.1');
+  const { pool, redis, select, close } = await connect(ports);
   const timeline: Step[] = [];
   const cleanups: (() => void)[] = [];
   const closeLater = <Resource extends { readonly close: () => void }>(resource: Resource): Resource => {
@@ -41,9 +20,9 @@ export async function runScenario(name: string, scenario: Scenario, variant: Var
   };
   const context: Context = {
     start: async ({ file = `${variant}.ts`, environment = {} } = {}) =>
-      closeLater(await startService(path.join(INSTALLED, name, file), ports, environment)),
+      closeLater(await startService(path.join(name, file), ports, environment)),
     serve: async (service) => closeLater(await startProxy(Number(await service.send({ kind: 'listen' })))),
-    select: async (sql) => Object.values((await pool.query(sql)).rows[0] ?? {})[0],
+    select,
     hasRedisKey: async (key) => (await redis.exists(key)) === 1,
     record: async (event) => {
       timeline.push({ event, value: String(await context.select(scenario.observed.sql)) });
@@ -60,7 +39,6 @@ export async function runScenario(name: string, scenario: Scenario, variant: Var
     return { sha256: digestOf(name, variant), timeline };
   } finally {
     for (const cleanup of cleanups) cleanup();
-    redis.disconnect();
-    await pool.end();
+    await close();
   }
 }

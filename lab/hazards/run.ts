@@ -2,6 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { missing } from '../daemons/start.ts';
 import { startUntilExit } from '../daemons/until-exit.ts';
+import { checkCure } from './cures/check.ts';
+import { cureScenarios } from './cures/index.ts';
+import type { CureScenario } from './cures/scenario.ts';
 import { installExamples, VARIANTS } from './examples.ts';
 import { formatTimeline, updatePage } from './pages.ts';
 import { readHazardResult, showsHazard, writeHazardResult } from './results.ts';
@@ -15,9 +18,10 @@ const INSTALL = `Install the servers with one of:
   micromamba create -p DIR -c conda-forge redis-server postgresql   (then add DIR/bin to PATH)`;
 
 export async function main(names: readonly string[], shouldUpdate: boolean): Promise<number> {
-  const unknown = names.filter((name) => !Object.hasOwn(scenarios, name));
+  const all: Readonly<Record<string, Scenario | CureScenario>> = { ...scenarios, ...cureScenarios };
+  const unknown = names.filter((name) => !Object.hasOwn(all, name));
   if (unknown.length > 0) {
-    console.error(`No such scenario: ${unknown.join(', ')}. Choose from: ${Object.keys(scenarios).join(', ')}.`);
+    console.error(`No such scenario: ${unknown.join(', ')}. Choose from: ${Object.keys(all).join(', ')}.`);
     return 2;
   }
   const absent = [missing('redis'), missing('postgres')].filter((reason) => reason !== undefined);
@@ -27,10 +31,11 @@ export async function main(names: readonly string[], shouldUpdate: boolean): Pro
   }
   await installExamples();
   const ports = { redis: await startUntilExit('redis'), postgres: await startUntilExit('postgres') };
-  const chosen = Object.entries(scenarios).filter(([name]) => names.length === 0 || names.includes(name));
+  const chosen = Object.entries(all).filter(([name]) => names.length === 0 || names.includes(name));
   let failures = 0;
   for (const [name, scenario] of chosen) {
-    const problem = await check(name, scenario, ports, shouldUpdate).catch(String);
+    const checking = 'trials' in scenario ? checkCure(name, scenario, ports, shouldUpdate) : check(name, scenario, ports, shouldUpdate);
+    const problem = await checking.catch(String);
     if (problem === undefined) continue;
     console.error(`FAILED ${name}: ${problem}\n`);
     failures += 1;

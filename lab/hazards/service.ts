@@ -1,8 +1,9 @@
 /** Starts and controls one process of a scenario. */
-import { fork } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import type { Command } from './child.ts';
+import { INSTALLED } from './examples.ts';
 import { startProxy, type BarrierProxy } from './proxy.ts';
 
 export interface Ports {
@@ -20,7 +21,7 @@ export interface ExampleProcess {
   readonly send: (command: Command) => Promise<unknown>;
   /** Calls a function that the example exports. */
   readonly call: (name: string, ...args: readonly unknown[]) => Promise<unknown>;
-  /** Like `call`, for a function that may reject. Resolves to whether it succeeded. */
+  /** Like `call`, for a function that may reject or return `false`. Resolves to whether it succeeded. */
   readonly attempt: (name: string, ...args: readonly unknown[]) => Promise<boolean>;
   readonly signal: (signal: NodeJS.Signals) => void;
   readonly close: () => void;
@@ -36,7 +37,7 @@ export async function startService(file: string, ports: Ports, environment: Node
     REDIS_URL: `redis://127.0.0.1:${ports.redis}`,
     ...environment,
   };
-  const started = await startProcess(file, env);
+  const started = await startCompiled(file, env);
   const close = (): void => {
     started.close();
     database.close();
@@ -45,14 +46,25 @@ export async function startService(file: string, ports: Ports, environment: Node
 }
 
 /** Resolves when the process has loaded the file. It inherits no environment, so it has no proxy settings or credentials. */
-export async function startProcess(file: string, env: NodeJS.ProcessEnv): Promise<ExampleProcess> {
-  const child = fork(RUNNER, [path.join(import.meta.dirname, 'child.ts'), file], { env });
+export function startProcess(file: string, env: NodeJS.ProcessEnv): Promise<ExampleProcess> {
+  return control(fork(RUNNER, [path.join(import.meta.dirname, 'child.ts'), file], { env }), file);
+}
+
+/** The same for a path within fixtures/hazards. Its error output is shown only if its exit fails the scenario. */
+export function startCompiled(file: string, env: NodeJS.ProcessEnv): Promise<ExampleProcess> {
+  const args = [path.join(INSTALLED, `${file}.mjs`)];
+  return control(fork(path.join(INSTALLED, 'child.mjs'), args, { env, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] }), file);
+}
+
+async function control(child: ChildProcess, file: string): Promise<ExampleProcess> {
+  let errors = '';
+  child.stderr?.on('data', (chunk: Buffer) => (errors += chunk.toString()));
   const close = (): void => {
     process.off('exit', close);
     child.kill('SIGKILL');
   };
   process.prependListener('exit', close);
-  const exited = once(child, 'exit').then(() => Promise.reject(new Error(`the process of ${file} exited`)));
+  const exited = once(child, 'close').then(() => Promise.reject(new Error(`the process of ${file} exited\n${errors}`)));
   const reply = async (): Promise<unknown> => {
     const [{ value }] = (await Promise.race([once(child, 'message'), exited])) as [{ value: unknown }];
     return value;

@@ -1,0 +1,107 @@
+/** Cures for lost and repeated requests to another service. */
+import { crash, expire, once, overlap } from './faults.ts';
+import type { Arguments } from './replica.ts';
+import type { Context, CureScenario, Trial } from './scenario.ts';
+
+const PAY = ['first', 50];
+
+const accepted = ({ provider }: Context): string => [...provider.accepted.values()].join(' + ') || 'nothing';
+
+const SENDS_ONCE = {
+  rule: 'require-idempotency-key',
+  advised: ['advised'],
+  observed: { label: 'The provider acted on', read: accepted },
+  trials: { overlap: overlap(PAY, PAY, '50', expire), crash: crash(PAY, ['50']) },
+};
+
+const inOrder = (correct: string, ...calls: readonly Arguments[]): Trial =>
+  once(correct, async ({ a }) => {
+    for (const args of calls) await a.call(args);
+  });
+
+const lostReply = once('50', async ({ a, b }) => {
+  const call = a.begin(PAY, 1, /POST/);
+  (await call.paused)?.drop();
+  if (!(await call.finish())) await b.call(PAY);
+});
+
+function refuse({ a, provider }: Context, status: number): Promise<boolean> {
+  provider.refusals.push(status);
+  return a.attempt(PAY);
+}
+
+export const deliveries: Readonly<Record<string, CureScenario>> = {
+  outbox: {
+    ...SENDS_ONCE,
+    rule: 'no-remote-call-in-transaction',
+    flawed: ['sendAfterCommit'],
+    observed: {
+      label: 'Stored/sent',
+      read: async (context) => `${String(await context.select('SELECT count(*) FROM operations'))}/${context.provider.accepted.size}`,
+    },
+    trials: { overlap: overlap(PAY, PAY, '1/1'), crash: crash(PAY, ['0/0', '1/1'], ({ b }) => b.call([], 'relay')) },
+  },
+  'webhook-key': { ...SENDS_ONCE, flawed: ['transactionOnly'] },
+  'key-from-job': { ...SENDS_ONCE, flawed: ['checkThenRecord'] },
+  'key-from-operation': {
+    ...SENDS_ONCE,
+    flawed: ['keyFromPayload', 'keyFromOrder', 'receiverIgnoresKey'],
+    trials: {
+      ...SENDS_ONCE.trials,
+      'equal operations': inOrder('50 + 50', PAY, ['second', 50]),
+      'partial refunds': inOrder('50 + 20', PAY, ['second', 20]),
+    },
+  },
+  'key-from-event': {
+    ...SENDS_ONCE,
+    rule: 'no-wall-clock-id',
+    flawed: ['keyFromContent'],
+    trials: { ...SENDS_ONCE.trials, 'equal events': inOrder('on + off + on', ['first', 'on'], ['second', 'off'], ['third', 'on']) },
+  },
+  'keyed-retry': { ...SENDS_ONCE, flawed: ['withoutKey'], trials: { ...SENDS_ONCE.trials, 'lost reply': lostReply } },
+  'claim-before-acting': {
+    ...SENDS_ONCE,
+    rule: 'no-check-then-act',
+    flawed: ['checkThenAct'],
+    trials: { ...SENDS_ONCE.trials, crash: crash(PAY, ['50'], ({ b }) => b.call(PAY).then(() => b.call([], 'recover'))) },
+  },
+  'permanent-claim': {
+    ...SENDS_ONCE,
+    rule: 'require-lock-ttl',
+    flawed: ['withExpiry', 'releaseInFinally', 'deleteOnAnyError'],
+    trials: {
+      ...SENDS_ONCE.trials,
+      crash: crash(PAY, ['50', 'nothing']),
+      'lost reply': lostReply,
+      refusal: once('50', (context) => refuse(context, 422).then(() => context.b.call(PAY))),
+    },
+  },
+  'retry-conditions': {
+    ...SENDS_ONCE,
+    rule: 'no-retry-on-permanent-error',
+    flawed: ['giveUpBelow500', 'resetsAnd5xx'],
+    trials: {
+      'status 400': once('nothing', (context) => refuse(context, 400)),
+      'status 429': once('50', (context) => refuse(context, 429)),
+      'status 503': once('50', (context) => refuse(context, 503)),
+      timeout: once('50', ({ a }) => a.attempt([...PAY, true])),
+    },
+  },
+  'response-check': {
+    rule: 'require-response-check',
+    flawed: ['parseAnyBody'],
+    advised: ['advised'],
+    observed: { label: 'The call returns', read: ({ a }) => a.call([]) },
+    trials: { 'status 503': once('data', ({ provider }) => Promise.resolve(provider.refusals.push(503))) },
+  },
+  'job-id-prefix': {
+    rule: 'no-coordination-in-hot-path',
+    flawed: ['bareId'],
+    advised: ['advised'],
+    observed: { label: 'Jobs queued', read: ({ redis }) => redis.call('llen', 'bull:orders:wait') },
+    trials: {
+      'text id, twice': inOrder('1', ['first'], ['first']),
+      'id 42, twice': once('1', ({ a }) => a.attempt(['42']).then(() => a.attempt(['42']))),
+    },
+  },
+};

@@ -1,0 +1,7 @@
+import { cursor } from './cursor.ts';
+import { deliveries } from './deliveries.ts';
+import type { CureScenario } from './scenario.ts';
+import { writes } from './writes.ts';
+
+/** By id. Importing this needs no server. */
+export const cureScenarios: Readonly<Record<string, CureScenario>> = { ...deliveries, ...writes, cursor };

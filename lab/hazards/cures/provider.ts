@@ -1,0 +1,33 @@
+/** A stand-in for a payment or mail provider. It acts once for each idempotency key, and on every POST without one. */
+import { createServer } from 'node:http';
+import { portOf } from '../../servers/listen.ts';
+
+export interface Provider {
+  readonly port: number;
+  /** The values that it acted on, in order, by key. */
+  readonly accepted: Map<unknown, string>;
+  /** The statuses with which it refuses the next requests. */
+  readonly refusals: number[];
+  readonly close: () => void;
+}
+
+export async function startProvider(): Promise<Provider> {
+  const accepted = new Map<unknown, string>();
+  const refusals: number[] = [];
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
+    if (request.url === '/silent') return;
+    let body = '';
+    request.on('data', (chunk: Buffer) => (body += chunk.toString()));
+    request.on('end', () => {
+      const refusal = refusals.shift();
+      const key = (request.url === '/ignores-keys' ? undefined : request.headers['idempotency-key']) ?? Symbol();
+      if (refusal === undefined && request.method === 'POST' && !accepted.has(key)) {
+        accepted.set(key, String((JSON.parse(body) as { value: unknown }).value));
+      }
+      response.statusCode = refusal ?? 200;
+      response.end(JSON.stringify(refusal === undefined ? 'data' : 'error body'));
+    });
+  });
+  const close = (): void => server.close().closeAllConnections();
+  return { port: await portOf(server), accepted, refusals, close };
+}

@@ -1,0 +1,82 @@
+/** A process that can be paused or killed after any step: a statement, a Redis command or a POST. */
+import { startProxy, type Gate, type Held } from '../proxy.ts';
+import { startCompiled, type ExampleProcess, type Ports } from '../service.ts';
+
+export type Arguments = readonly unknown[];
+
+export interface Call {
+  /** The held response to the chosen step, or `undefined` if the call ended before it. */
+  readonly paused: Promise<Held | undefined>;
+  /** Lets the call run to its end. Resolves to whether it succeeded. */
+  readonly finish: () => Promise<boolean>;
+}
+
+export interface Replica {
+  /** Calls the variant, or another export. An error fails the scenario. */
+  readonly call: (args: Arguments, name?: string) => Promise<unknown>;
+  readonly attempt: (args: Arguments) => Promise<boolean>;
+  /** Calls the variant, and pauses it once that many steps have taken effect. */
+  readonly begin: (args: Arguments, steps: number, step?: RegExp) => Call;
+  /** Sends `SIGKILL`. The next call starts a new process. */
+  readonly kill: () => Promise<void>;
+  readonly close: () => Promise<void>;
+}
+
+const STEP = /SELECT|INSERT|UPDATE|DELETE|COMMIT|POST|\n(?:get|set|incr|del|eval)\r/;
+
+export async function createReplica(file: string, variant: string, ports: Ports, providerPort: number): Promise<Replica> {
+  const gate: Gate = {};
+  const proxies = await Promise.all([startProxy(ports.postgres, gate), startProxy(ports.redis, gate), startProxy(providerPort, gate)]);
+  const [postgres, redis, provider] = proxies;
+  const env = {
+    DATABASE_URL: `postgres://postgres@127.0.0.1:${postgres.port}/postgres`,
+    REDIS_URL: `redis://127.0.0.1:${redis.port}`,
+    PROVIDER_URL: `http://127.0.0.1:${provider.port}`,
+  };
+  let running: Promise<ExampleProcess> | undefined;
+  const started = (): Promise<ExampleProcess> => (running ??= startCompiled(file, env));
+  const attempt: Replica['attempt'] = async (args) => (await started()).attempt(variant, ...args);
+  const kill = async (): Promise<void> => {
+    (await running)?.close();
+    running = undefined;
+  };
+  return {
+    attempt,
+    kill,
+    call: async (args, name = variant) => (await started()).call(name, ...args),
+    begin: (args, steps, step = STEP) => pauseAfter(gate, steps, step, attempt(args)),
+    close: () => {
+      for (const proxy of proxies) proxy.close();
+      return kill();
+    },
+  };
+}
+
+function pauseAfter(gate: Gate, steps: number, step: RegExp, call: Promise<boolean>): Call {
+  let held: Held | undefined;
+  const paused = new Promise<Held>((resolve) => {
+    const arm = (remaining: number): void => {
+      const reached = (response: Held): void => {
+        if (remaining > 1) {
+          arm(remaining - 1);
+          response.release();
+        } else {
+          held = response;
+          resolve(response);
+        }
+      };
+      gate.barrier = { side: 'response', request: step, reached };
+    };
+    arm(steps);
+  });
+  const ended = call.finally(() => delete gate.barrier);
+  return {
+    paused: Promise.race([paused, ended.then(() => undefined)]),
+    finish: () => {
+      delete gate.barrier;
+      held?.release();
+      held = undefined;
+      return ended;
+    },
+  };
+}

@@ -1,0 +1,125 @@
+/** Cures for lost, repeated and reordered writes to a store. */
+import { BALANCE } from '../scenarios/wallets.ts';
+import { beforeCommit, crash, expire, once, overlap, pauses, untilNone } from './faults.ts';
+import type { CureScenario, Trial } from './scenario.ts';
+import { FUTURE_VERSION } from './schema.ts';
+
+const ADD_10 = ['ada', 10];
+const ADD_20 = ['ada', 20];
+
+const CREDITS: Omit<CureScenario, 'flawed'> = {
+  rule: 'no-lost-update',
+  advised: ['advised'],
+  observed: { label: BALANCE.label, read: ({ select }) => select(BALANCE.sql) },
+  // Nobody repeats the killed credit, so it may be absent. The other one must be stored.
+  trials: { overlap: overlap(ADD_10, ADD_20, '130'), crash: crash(ADD_10, ['120', '130'], ({ b }) => b.call(ADD_20)) },
+};
+
+const filesOf = (folder: string): CureScenario => ({
+  ...CREDITS,
+  flawed: [`${folder}/flagged.ts#credit`],
+  advised: [`${folder}/advised.ts#credit`],
+});
+
+const DAILY_FEE = { ...CREDITS, rule: 'no-cron-on-every-replica', advised: ['cron-on-two-replicas/advised.ts#task'] };
+
+const lateRelease: Trial = {
+  correct: ["B's lock kept"],
+  async run(context) {
+    for await (const callA of pauses(context, ADD_10)) {
+      await expire(context);
+      const callB = context.b.begin(ADD_20, 1);
+      await callB.paused;
+      await callA.finish();
+      await context.record((await context.redis.exists('lock:ada')) === 1 ? "B's lock kept" : "B's lock deleted");
+      await callB.finish();
+    }
+  },
+};
+
+const failedTransaction: Trial = {
+  correct: ['lock free'],
+  async run(context) {
+    const locks = "pg_locks WHERE locktype = 'advisory'";
+    await context.a.attempt(['ada', 'not a number']);
+    // The server needs a moment to notice a closed connection.
+    if ((await context.a.call([], 'openConnections')) === 0) await untilNone(context, locks);
+    await context.record((await context.select(`SELECT count(*) FROM ${locks}`)) === '0' ? 'lock free' : 'lock held');
+  },
+};
+
+const endedConnection: Trial = {
+  correct: ['95'],
+  async run(context) {
+    const sessions = "pg_stat_activity WHERE state = 'idle in transaction'";
+    const call = context.a.begin([], 1);
+    await call.paused;
+    await context.select(`SELECT pg_terminate_backend(pid) FROM ${sessions}`);
+    await untilNone(context, sessions);
+    const [{ status }] = await Promise.allSettled([call.finish()]);
+    if (status === 'fulfilled') await context.a.call([]);
+    await context.record(status === 'fulfilled' ? undefined : 'process exited');
+  },
+};
+
+const repeatAfterTimeout = once('110', async (context) => {
+  await beforeCommit(context, 'SELECT FROM wallets FOR UPDATE', () => context.a.attempt([50]));
+  await untilNone(context, "pg_stat_activity WHERE application_name = 'credit'");
+  await context.a.call([30_000]);
+});
+
+export const writes: Readonly<Record<string, CureScenario>> = {
+  'atomic-update': filesOf('lost-update'),
+  'version-check': filesOf('version-never-raised'),
+  'row-lock': filesOf('row-lock-outside-transaction'),
+  serializable: filesOf('isolation-before-begin'),
+  'advisory-lock': { ...filesOf('lock-on-another-key'), rule: 'require-lock-release', flawed: ['lockOnPool'] },
+  'session-lock': {
+    ...CREDITS,
+    rule: 'require-lock-release',
+    flawed: ['unlockThenRelease'],
+    trials: { ...CREDITS.trials, 'failed transaction': failedTransaction },
+  },
+  'fence-at-read': {
+    ...CREDITS,
+    rule: 'require-fencing',
+    flawed: ['fenceAtWrite'],
+    trials: { ...CREDITS.trials, overlap: overlap(ADD_10, ADD_20, '130', expire) },
+  },
+  'owner-checked-release': {
+    ...CREDITS,
+    rule: 'require-lock-owner-check',
+    flawed: ['plainDelete'],
+    trials: { ...CREDITS.trials, overlap: lateRelease },
+  },
+  'lease-owner': { ...CREDITS, rule: 'no-wall-clock-lease', flawed: ['ownerPerNode'] },
+  'statement-timeout': { ...CREDITS, flawed: ['queryTimeoutOnly'], trials: { 'repeat after a timeout': repeatAfterTimeout } },
+  deduplication: {
+    ...CREDITS,
+    rule: 'require-idempotency-key',
+    flawed: ['upsertThatAdds'],
+    trials: { overlap: overlap(['first', 50], ['first', 50], '150'), crash: crash(['first', 50], ['150']) },
+  },
+  'cron-claim': { ...DAILY_FEE, flawed: ['claimFirst'], trials: { overlap: overlap([], [], '95'), crash: crash([], ['95']) } },
+  'error-listener': { ...DAILY_FEE, flawed: ['withoutListener'], trials: { 'ended connection': endedConnection } },
+  'version-in-store': {
+    rule: 'no-wall-clock-ordering',
+    flawed: ['maxInProcess'],
+    advised: ['advised'],
+    observed: { label: 'New versions', read: ({ select }) => select(`SELECT version - ${FUTURE_VERSION} FROM documents`) },
+    trials: { overlap: overlap(['first'], ['first'], '2'), crash: crash(['first'], ['1', '2']) },
+  },
+  'compare-and-set': {
+    rule: 'no-lost-update',
+    flawed: ['getCompareSet'],
+    advised: ['advised'],
+    observed: {
+      label: 'Stored version',
+      read: async ({ redis }) => (JSON.parse(String(await redis.call('get', 'document'))) as { version: number }).version,
+    },
+    trials: {
+      overlap: overlap([{ version: 1 }], [{ version: 2 }], '2'),
+      crash: crash([{ version: 1 }], ['2'], ({ b }) => b.call([{ version: 2 }]).then(() => b.call([{ version: 1 }]))),
+    },
+  },
+};
