@@ -1,6 +1,6 @@
 import { breaks, defineRule, duration, holds, notApplicable, unknown, withCaution, type SiteVerdict } from '../define-rule.ts';
 import { advisedMs, withDuration, withSuggestedTimeout } from '../../src/link/index.ts';
-import type { Coverage, Deadline, DeadlineSite, Location, Related, UnseenClient } from '../../src/link/program-facts.ts';
+import type { Coverage, Deadline, DeadlineSite, Location, Related, RuntimeFault, UnseenClient } from '../../src/link/program-facts.ts';
 import { messages, type MessageId } from './messages.ts';
 import { timeoutGroupOf } from './timeout-group.ts';
 
@@ -86,7 +86,11 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<Messag
   return breaks(
     site.location,
     messageOf(site, deadline),
-    { ...messageData(site, deadline.says), ...(deadline.option !== undefined && { says: deadline.option }) },
+    {
+      ...messageData(besideExistingSignal(site, deadline), deadline.says),
+      ...(deadline.option !== undefined && { says: deadline.option }),
+      ...(deadline.fault && { node: deadline.fault.node }),
+    },
     {
       related: relatedOf(site, deadline.at),
       ...((site.letGo === true || site.inLambda === true) && { severity: 'medium' }),
@@ -100,11 +104,23 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<Messag
   );
 }
 
+/** A second signal needs `AbortSignal.any`, in which Node 20 can lose an `AbortSignal.timeout`. */
+function besideExistingSignal(site: DeadlineSite, { cause }: NoDeadline): DeadlineSite {
+  const ms = cause === 'signal-without-timer' ? /AbortSignal\.timeout\((\w+)\)/.exec(site.remedy.fix)?.[1] : undefined;
+  return ms === undefined ? site : { ...site, remedy: { ...site.remedy, fix: `an AbortController that a timer aborts after ${ms} ms` } };
+}
+
 const MESSAGE_OF_CAUSE: Readonly<Record<Exclude<NoDeadline['cause'], 'nothing-set'>, MessageId>> = {
   disabled: 'disabled',
   'connect-only': 'connectOnly',
   'signal-without-timer': 'signalWithoutTimer',
   'no-effect': 'noEffect',
+};
+
+const MESSAGE_OF_FAULT: Readonly<Record<RuntimeFault['kind'], MessageId>> = {
+  'collected-signal': 'collectedSignal',
+  'ignored-dispatcher': 'ignoredDispatcher',
+  'rejected-dispatcher': 'rejectedDispatcher',
 };
 
 const MESSAGE_OF_BLOCKING: Readonly<Record<NonNullable<DeadlineSite['blocking']>, MessageId>> = {
@@ -114,7 +130,8 @@ const MESSAGE_OF_BLOCKING: Readonly<Record<NonNullable<DeadlineSite['blocking']>
   perhaps: 'perhapsShared',
 };
 
-function messageOf({ subject, blocking, letGo, urlEvidence }: DeadlineSite, { cause }: NoDeadline): MessageId {
+function messageOf({ subject, blocking, letGo, urlEvidence }: DeadlineSite, { cause, fault }: NoDeadline): MessageId {
+  if (fault !== undefined) return MESSAGE_OF_FAULT[fault.kind];
   if (letGo === true && cause === 'nothing-set') return 'letGo';
   // The usual advice would cut blocking commands short, even if a connection timeout is already set.
   if (blocking !== undefined && (cause === 'nothing-set' || cause === 'connect-only')) return MESSAGE_OF_BLOCKING[blocking];

@@ -10,6 +10,9 @@ export type MessageId =
   | 'connectOnly'
   | 'signalWithoutTimer'
   | 'noEffect'
+  | 'collectedSignal'
+  | 'ignoredDispatcher'
+  | 'rejectedDispatcher'
   | 'sharedConnection'
   | 'madeAlike'
   | 'takenOver'
@@ -61,6 +64,21 @@ export const messages: Readonly<Record<MessageId, Message>> = {
   noEffect: {
     what: '{callee} has no working timeout ({says} does not limit the wait).',
     why: 'If the server stops responding, the call still hangs.',
+    fix: 'Use {fix}.',
+  },
+  collectedSignal: {
+    what: '{callee} has its timeout inside AbortSignal.any, and the project declares Node {node}.',
+    why: 'That version can garbage-collect the timeout signal before it fires, and the call then hangs.',
+    fix: 'Use {fix}.',
+  },
+  ignoredDispatcher: {
+    what: '{callee} relies on a global dispatcher for its timeout, and the project declares Node {node}.',
+    why: 'The built-in fetch of that version ignores a dispatcher set by this version of undici, so the call can hang.',
+    fix: 'Use {fix}.',
+  },
+  rejectedDispatcher: {
+    what: '{callee} relies on a dispatcher for its timeout, and the project declares Node {node}.',
+    why: 'The built-in fetch of that version rejects a dispatcher from this version of undici, so every call fails.',
     fix: 'Use {fix}.',
   },
   sharedConnection: {

@@ -1,7 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
 
-const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', clientAt: { argument: 0, option: 'lnd' } } as const;
 
 export default {
   id: 'lightning',
@@ -18,7 +18,8 @@ export default {
   },
   kinds: {
     connect: { call: { is: 'client', returns: 'lnd', options: [0], deadline: 'lnd' } },
-    lnd: {},
+    lnd: { members: { lnd: { kind: 'handle' } } },
+    handle: {},
     Other: {},
     stream: { call: { ...call, stream: true } },
     call: { call },

@@ -22,6 +22,8 @@ export interface RemoteCallOperation extends OperationBase {
    * 'client': at the construction of the client that it is called on.
    */
   readonly judged: 'call' | 'client';
+  /** Where a free function receives its client: `getPeers({ lnd })`. An empty `option` is the argument itself. */
+  readonly clientAt?: { readonly argument: number; readonly option: string };
   /** Start of a stream, subscription, websocket or long poll, or a blocking command: a deadline would cut it. */
   readonly stream?: boolean;
   /** A blocking or subscribing command: its connection needs none (BLPOP, SUBSCRIBE). */

@@ -3,3 +3,4 @@ export type { ModuleBinder } from './binder.ts';
 export type { PackageVersion } from './resolution.ts';
 export { versionLiesIn } from './version-range.ts';
 export { parseDotenv } from './dotenv.ts';
+export { ancestors } from './paths.ts';

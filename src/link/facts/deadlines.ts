@@ -72,6 +72,12 @@ export type PlainEffect = 'read' | 'idempotent' | 'write' | 'unknown';
 /** Why a request needs no timeout: it goes to a loopback address, or it proxies an incoming request. */
 export type NoNeed = 'same-machine' | 'passed-through';
 
+/** Why a timeout does not work on `node`, the version range that the project declares. */
+export interface RuntimeFault {
+  readonly kind: 'collected-signal' | 'ignored-dispatcher' | 'rejected-dispatcher';
+  readonly node: string;
+}
+
 export type Deadline =
   /** `byCaller`: the callers of the enclosing function choose the duration. */
   | {
@@ -94,6 +100,7 @@ export type Deadline =
       readonly says?: string;
       readonly option?: string;
       readonly on?: 'node';
+      readonly fault?: RuntimeFault;
       readonly at?: Location;
     }
   | { readonly kind: 'not-applicable'; readonly why: 'stream' | 'blocking-connection' | NoNeed }

@@ -108,6 +108,8 @@ export interface LibraryValue {
   readonly from?: LibraryValue | undefined;
   /** It is known from a type annotation or presumed from its use, and was created elsewhere. */
   readonly injected: boolean;
+  /** The `new Proxy` calls that wrap it on every path. */
+  readonly proxies?: readonly CallRef[] | undefined;
   /** Its name among the bindings of a Cloudflare Worker. */
   readonly binding?: string;
   /** The global that it is: members that the catalog does not name are those of the language. */
@@ -159,7 +161,10 @@ export function choose(options: readonly Abstract[], fallback = false): Abstract
   const flat: Abstract[] = [];
   for (const option of options) {
     for (const one of possibleValuesOf(option)) {
-      if (one === recursive || flat.some((other) => sameAbstract(other, one))) continue;
+      if (one === recursive) continue;
+      const same = flat.find((other) => sameAbstract(other, one));
+      if (same?.is === 'library' && same.proxies !== undefined) flat[flat.indexOf(same)] = withSharedProxies(same, one);
+      if (same !== undefined) continue;
       if (flat.length === widest) return unknown('one of many values');
       flat.push(one);
     }
@@ -167,6 +172,12 @@ export function choose(options: readonly Abstract[], fallback = false): Abstract
   const [only] = flat;
   if (only === undefined) return options.includes(recursive) ? recursive : unknown('nothing is assigned');
   return flat.length === 1 ? only : { is: 'choice', options: flat, fallback };
+}
+
+/** `enabled ? new Proxy(client, handler) : client` is one client, which may lack the proxy. */
+function withSharedProxies(value: LibraryValue, other: Abstract): LibraryValue {
+  const others = other.is === 'library' ? (other.proxies ?? []) : [];
+  return { ...value, proxies: value.proxies?.filter(({ call }) => others.some((proxy) => proxy.call === call)) };
 }
 
 function sameAbstract(a: Abstract, b: Abstract): boolean {

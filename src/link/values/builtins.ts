@@ -97,7 +97,7 @@ function extreme(pick: (...values: number[]) => number): Builtin {
 /** What it wraps, else what its `get` reads from: `new Proxy({} as Db, { get: (_, name) => Reflect.get(open(), name) })`. */
 function behindProxy(program: Program, ref: CallRef): Abstract {
   const target = argument(program, ref, 0);
-  if (target !== undefined && possibleValuesOf(target).some(isClient)) return target;
+  if (target !== undefined && possibleValuesOf(target).some(isClient)) return withProxy(target, ref);
   const handler = argument(program, ref, 1);
   const get = handler === undefined ? undefined : program.property(handler, 'get');
   const read =
@@ -106,7 +106,12 @@ function behindProxy(program: Program, ref: CallRef): Abstract {
           .flatMap((id) => possibleValuesOf(program.evaluate({ unit: get.unit, id, frame: get.frame })))
           .filter(isClient)
       : [];
-  return read.length === 0 ? unknown('what a Proxy gives') : choose(read);
+  return read.length === 0 ? unknown('what a Proxy gives') : withProxy(choose(read), ref);
+}
+
+function withProxy(value: Abstract, proxy: CallRef): Abstract {
+  if (value.is === 'choice') return { ...value, options: value.options.map((option) => withProxy(option, proxy)) };
+  return value.is === 'library' ? { ...value, proxies: [...(value.proxies ?? []), proxy] } : value;
 }
 
 function isClient({ is }: Abstract): boolean {

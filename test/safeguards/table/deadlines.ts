@@ -125,6 +125,22 @@ const requireTimeout: readonly Safeguard[] = [
   },
   {
     rule: 'require-timeout',
+    reason: 'a fetch with a timeout',
+    code: `
+      import { createClient } from '@supabase/supabase-js';
+      const timed = (url: string, init: RequestInit) => fetch(url, { ...init, signal: AbortSignal.timeout(3000) });
+      const db = createClient(process.env.DB_URL, 'key', { global: { fetch: timed } });
+      export const stock = async () => await db.from('stock').select();`,
+    twins: [
+      {
+        fault: 'never read',
+        replace: { 'fetch(url, { ...init, signal: AbortSignal.timeout(3000) })': 'fetch(url)', 'fetch: timed': 'fetch' },
+        verdict: 'breaks',
+      },
+    ],
+  },
+  {
+    rule: 'require-timeout',
     reason: 'a race with a timer',
     code: `
       export async function stock(url: string) {

@@ -10,24 +10,33 @@ import { deadlineFacts, type RemoteCallee } from '../model/callees.ts';
 import { clientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
 import { unknownIfConfigurable } from '../options/conditional-options.ts';
-import { libraryDefaultsOutcome, unknownIfIntercepted } from '../options/defaults.ts';
+import { libraryDefaultsOutcome, underlyingFetchOutcome, unknownIfIntercepted } from '../options/defaults.ts';
+import { unlessDispatcherRejected } from '../options/dispatchers.ts';
 import { optionsOutcome } from '../options/options.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';
+import { proxyOutcome } from '../timers/deadline-proxies.ts';
 import { unlessMistimed } from '../timers/mistimed.ts';
 import { destroysOnTimeout } from '../timers/timeout-listeners.ts';
 import { clientOutcome } from './client-outcome.ts';
 
 /** A bound around the call wins, then the call's options, then its client. `absent` means that the library's default applies. */
 export function callOutcome(program: Program, ref: CallRef, callee: RemoteCallee): Outcome {
-  return boundAround(program, ref.unit, ref.call) ?? configuredOutcome(program, ref, callee);
+  const bound = boundAround(program, ref.unit, ref.call) ?? proxyOutcome(program, ref, callee.on);
+  if (bound.kind === 'absent') return configuredOutcome(program, ref, callee);
+  return bound.kind === 'unknown' ? strongest([bound, configuredOutcome(program, ref, callee)]) : bound;
 }
 
 /** The timeout that is configured on the call or its client, ignoring any bound around the call. */
 export function configuredOutcome(program: Program, ref: CallRef, callee: RemoteCallee): Outcome {
   const client = clientOf(program, callee.on);
   const perCall = perCallOutcome(program, ref, callee, client);
-  if (perCall.kind !== 'absent') return perCall;
+  if (perCall.kind === 'absent') return receiverOutcome(program, ref, callee, client);
+  return perCall.kind === 'unsupported' ? strongest([perCall, receiverOutcome(program, ref, callee, client)]) : perCall;
+}
+
+/** The timeout of the call's client, or else of the library's defaults. */
+function receiverOutcome(program: Program, ref: CallRef, callee: RemoteCallee, client: Client | undefined): Outcome {
   // An HTTP agent has no deadline facts, so its options are read with those of the request.
   if (client !== undefined)
     return clientOutcome(
@@ -38,7 +47,9 @@ export function configuredOutcome(program: Program, ref: CallRef, callee: Remote
   const facts = deadlineFacts(callee.library, callee.operation);
   const mayBeConfiguredElsewhere = callee.on.injected && facts?.options.length !== 0;
   if (mayBeConfiguredElsewhere) return { kind: 'unknown', reason: `${callee.library.title} is injected`, seen: 'injected' };
-  return facts === undefined ? absentOutcome : libraryDefaultsOutcome(program, callee.on, facts, ref);
+  if (facts === undefined) return absentOutcome;
+  const defaults = libraryDefaultsOutcome(program, callee.on, facts, ref);
+  return defaults.kind === 'absent' ? underlyingFetchOutcome(program, callee.library, facts, ref) : defaults;
 }
 
 /** The timeout on the call itself: `get(url, { timeout })` or `get(url).timeout(ms)`. */
@@ -52,7 +63,8 @@ export function perCallOutcome(program: Program, ref: CallRef, callee: RemoteCal
     optionsIncludingUnresolved(program, ref, callee.operation.options ?? []),
   );
   const { library } = callee;
-  const fromOptions = optionsOutcome(program, facts, { place: 'call', options, call: ref, library });
+  const written = optionsOutcome(program, facts, { place: 'call', options, call: ref, library });
+  const fromOptions = unlessDispatcherRejected(program, ref.unit, callee.on, written);
   const afterInterceptors = callee.on === undefined ? fromOptions : unknownIfIntercepted(program, callee.on, facts, ref, fromOptions);
   const outcome = unlessMistimed(ref, unknownIfClearedEarly(ref, unknownIfConfigurable(ref, afterInterceptors)));
   // A response with an `ok` member is fetch-like: it arrives before its body has been read.

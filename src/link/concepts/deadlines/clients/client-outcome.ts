@@ -7,7 +7,13 @@ import type { Program } from '../../../values/program.ts';
 import { clientOf, creatorOf, transportClientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
 import { urlOutcomes } from '../options/connection-url.ts';
-import { defaultsOutcomes, libraryDefaultsOutcome, processDefaultsOutcomes, unknownIfReset } from '../options/defaults.ts';
+import {
+  defaultsOutcomes,
+  libraryDefaultsOutcome,
+  processDefaultsOutcomes,
+  underlyingFetchOutcome,
+  unknownIfReset,
+} from '../options/defaults.ts';
 import { optionsOutcome } from '../options/options.ts';
 
 /** Combines the constructor options, later defaults and the connection URL. If none sets a timeout, the client may inherit one. */
@@ -27,9 +33,9 @@ export function clientOutcome(program: Program, client: Client, { ignoresCallers
   ];
   const outcome = unknownIfReset(program, value, facts, creation, strongest(outcomes));
   if (outcome.kind !== 'absent') return outcome;
-  return hasUnassignedOptions(program, client)
-    ? { kind: 'unknown', reason: 'its options come from users of this code' }
-    : inheritedOutcome(program, client, facts);
+  if (hasUnassignedOptions(program, client)) return { kind: 'unknown', reason: 'its options come from users of this code' };
+  const inherited = inheritedOutcome(program, client, facts);
+  return inherited.kind === 'absent' ? underlyingFetchOutcome(program, library, facts, creation) : inherited;
 }
 
 /** `new Redis(this.options)`, where the project never assigns `options`. The member is there for users of the package to set. */

@@ -4,11 +4,13 @@ import { literalProperties } from '../../../ir/literals.ts';
 import type { Deadline } from '../../../program-facts.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from '../../../values/abstract.ts';
 import { optionsIncludingUnresolved } from '../../../values/arguments.ts';
-import { creationOptions } from '../../../values/option-path.ts';
+import { creationOptions, optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { deadlineFacts, type RemoteCallee } from '../model/callees.ts';
 import type { Client } from '../model/client.ts';
+import { onlyForwards } from '../options/injected-fetch.ts';
 import { boundAround } from '../timers/bounds.ts';
+import { proxyOutcome } from '../timers/deadline-proxies.ts';
 import { perCallOutcome } from './call-outcome.ts';
 import { overlayOutcome } from './client-outcome.ts';
 
@@ -23,7 +25,9 @@ export interface PerCallTimeout {
 export function perCallTimeout(program: Program, ref: CallRef, callee: RemoteCallee, client?: Client): PerCallTimeout {
   const perCall = perCallOutcome(program, ref, callee, client);
   const outcome = perCall.kind === 'absent' && client !== undefined ? overlayOutcome(program, client) : perCall;
-  const bounded = outcome.kind === 'set' || boundAround(program, ref.unit, ref.call) !== undefined;
+  const proxied = proxyOutcome(program, ref, callee.on);
+  const bounded = outcome.kind === 'set' || proxied.kind === 'set' || boundAround(program, ref.unit, ref.call) !== undefined;
+  if (!bounded && proxied.kind === 'unknown') return { bounded, mayBeBounded: true };
   // `options ?? {}` (see `otherwise`) does not count, because its fallback has no timeout.
   const isUnresolved = perCall.kind === 'unknown' && perCall.otherwise === undefined;
   if (bounded || !isUnresolved) return { bounded, mayBeBounded: false };
@@ -50,6 +54,14 @@ export function clientNamesTimeout(program: Program, { creation, facts }: Client
   );
   const options = creationOptions(program, creation);
   return [options, ...spreadSources(program, options)].some((object) => hasTimeoutKey(object, durationRows ?? []));
+}
+
+/** `createClient({ ...options, fetch: timed })`: the project's own transport applies whatever the callers pass. */
+export function hasOwnTransport(program: Program, { creation, facts }: Client): boolean {
+  const rows = facts?.options.filter(({ form, factory }) => form === 'function' && factory === undefined) ?? [];
+  return rows
+    .map(({ path }) => optionAt(program, creationOptions(program, creation), path))
+    .some((value) => value.is === 'function' && !onlyForwards(program, value));
 }
 
 /** `this.config` of `{ ...this.config, min: 0 }`. */

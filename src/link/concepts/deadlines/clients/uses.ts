@@ -17,6 +17,7 @@ import { receiverOf } from '../../../values/words.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { clientCreatedAt, clientOf, transportClientOf } from '../model/client.ts';
 import { adoptedClients, adoptedValue } from './adoption.ts';
+import { clientsOfRequest } from './client-arguments.ts';
 import { clientOutcome } from './client-outcome.ts';
 import { factoryConnections } from './connection-factories.ts';
 import { perCallTimeout, type PerCallTimeout } from './per-call-timeouts.ts';
@@ -129,10 +130,9 @@ function useEntry(creation: CallRef, use: Partial<ClientUse> & Pick<ClientUse, '
 
 /** `pool.query(…)`, `redis.blpop(…)`. */
 function requestUses(program: Program, ref: CallRef, callee: RemoteCallee): readonly UseEntry[] {
-  const client = clientOf(program, callee.on);
-  if (client === undefined || opensConnection(callee)) return [];
+  if (opensConnection(callee)) return [];
   const blocksConnection = callee.operation.blocking === true;
-  return [
+  return clientsOfRequest(program, ref, callee).map((client) =>
     useEntry(client.creation, {
       ref,
       blocking: blocksConnection || callee.operation.stream === true || isSqlListen(program, ref, callee),
@@ -141,7 +141,7 @@ function requestUses(program: Program, ref: CallRef, callee: RemoteCallee): read
       isPing: callee.name === 'ping',
       ...perCallTimeout(program, ref, callee, client),
     }),
-  ];
+  );
 }
 
 /** `client.query('LISTEN orders')` keeps the connection open for notifications. */

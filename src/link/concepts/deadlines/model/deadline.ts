@@ -27,6 +27,8 @@ export function toDeadline(outcome: Outcome, facts: DeadlineFacts | undefined): 
       return { kind: 'none', cause: 'nothing-set', says: `${outcome.how} is set on some paths only` };
     case 'ineffective':
       return withCause(defaultDeadline(facts), 'no-effect', outcome.how);
+    case 'unsupported':
+      return facts?.byDefault.kind === 'none' ? { kind: 'none', cause: 'no-effect', fault: outcome.fault } : defaultDeadline(facts);
     case 'parameter':
       return parameterDeadline(outcome);
     case 'unknown':

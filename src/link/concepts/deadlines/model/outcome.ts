@@ -1,6 +1,6 @@
 /** Defines `Outcome`, the result of inspecting one source of a timeout (an option, a signal, a race), and how outcomes combine. */
 import type { Coverage } from '../../../../catalog/schema.ts';
-import type { Location, Unknown } from '../../../program-facts.ts';
+import type { Location, RuntimeFault, Unknown } from '../../../program-facts.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type ParameterValue } from '../../../values/abstract.ts';
 
 export type Outcome =
@@ -15,6 +15,8 @@ export type Outcome =
   | { readonly kind: 'partial'; readonly how: string }
   /** The library ignores the option: `fetch(url, { timeout })`. */
   | { readonly kind: 'ineffective'; readonly how: string; readonly why: string }
+  /** The timeout does not work on the declared version of Node. */
+  | { readonly kind: 'unsupported'; readonly fault: RuntimeFault }
   | ParameterOutcome
   | UnknownOutcome;
 
@@ -56,7 +58,7 @@ export function strongest(outcomes: readonly Outcome[]): Outcome {
   const set = outcomes.filter((outcome) => outcome.kind === 'set').sort((a, b) => COVERAGE_RANK[b.coverage] - COVERAGE_RANK[a.coverage]);
   const [best] = set;
   if (best !== undefined && best.coverage !== 'connect') return best;
-  const precedence = ['parameter', 'unknown', 'off', 'no-timer', 'partial', 'ineffective'] as const;
+  const precedence = ['parameter', 'unknown', 'unsupported', 'off', 'no-timer', 'partial', 'ineffective'] as const;
   for (const kind of precedence) {
     const found = firstOfKind(outcomes, kind);
     if (found !== undefined) return found;
@@ -75,6 +77,8 @@ export function either(outcomes: readonly Outcome[], { lastIsFallback = false } 
   if (first !== undefined && outcomes.length === 1) return first;
   const timeouts = outcomes.filter((outcome) => outcome.kind === 'set');
   if (timeouts.length === outcomes.length) return timeouts.reduce((a, b) => ((a.ms ?? 0) >= (b.ms ?? 0) ? a : b));
+  const unsupported = firstOfKind(outcomes, 'unsupported');
+  if (unsupported !== undefined) return unsupported;
   const fallback = lastIsFallback ? outcomes.at(-1) : undefined;
   if (fallback?.kind === 'set' || fallback?.kind === 'off') return fallback;
   const undecided = firstUndecided(outcomes);

@@ -2,20 +2,23 @@
  * Finds defaults that are set on a client after its construction, or on the library for the whole process. Throughout, `target` is that
  * client or library, and `call` is the call whose timeout is in question.
  */
+import { fetchDispatcher } from '../../../../catalog/index.ts';
 import type { DeadlineFacts, LibraryFacts } from '../../../../catalog/schema.ts';
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { unitsInScope, unitsMentioning } from '../../../callgraph/callers.ts';
 import { operationsPerClient, type FoundCall } from '../../../callgraph/search.ts';
-import { functionBody } from '../../../ir/enclosing.ts';
 import { literalProperty } from '../../../ir/literals.ts';
 import { type FileUnit, type MemberWrite } from '../../../ir/unit.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../query/query.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
+import { absent, possibleValuesOf, unknown, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { externalItself } from '../../../values/modules.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf } from '../../../values/words.ts';
+import { runsOnNode } from '../model/node-runtime.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
+import { globalDispatcherOutcome } from './dispatchers.ts';
+import { isAssignedAfter } from './late-defaults.ts';
 import { optionsOutcome } from './options.ts';
 
 /** `client.defaults.timeout = ms`, `client.setTimeout(ms)` or `client.interceptors.request.use(…)`, anywhere in the program. */
@@ -93,6 +96,25 @@ export function processDefaultsOutcomes(program: Program, { processDefaults }: D
   return assignmentOutcomes(program, defaults, facts, call);
 }
 
+/** The timeout that the global dispatcher gives to an SDK which calls the built-in `fetch`. */
+export function underlyingFetchOutcome(program: Program, library: LibraryFacts, { byDefault }: DeadlineFacts, call: CallRef): Outcome {
+  const usesFetch = byDefault.kind === 'none' && byDefault.on === 'node' && library.id !== fetchDispatcher.package;
+  if (!usesFetch || !maySetDispatcher(program, call.unit) || !runsOnNode(program, call.unit)) return absentOutcome;
+  const builtIn = program.global('fetch');
+  if (builtIn.is !== 'library' || builtIn.library.deadlines?.fetch === undefined) return absentOutcome;
+  const outcome = libraryDefaultsOutcome(program, builtIn, builtIn.library.deadlines.fetch, call);
+  const isProven = fetchDispatcher.libraries.some((id) => id === library.id);
+  if (isProven && (outcome.kind === 'set' || outcome.kind === 'unsupported')) return outcome;
+  const mayApply = outcome.kind === 'set' || outcome.kind === 'unknown' || outcome.kind === 'parameter';
+  return mayApply ? { kind: 'unknown', reason: 'the global dispatcher may set a timeout' } : absentOutcome;
+}
+
+const maySetDispatcher = defineQuery(
+  (program: Program, from: FileUnit): boolean =>
+    unitsMentioning(program, from, fetchDispatcher.setter).some(({ index }) => index.callsNamed.has(fetchDispatcher.setter)),
+  { key: programOrFile },
+);
+
 /** The member paths (`write`) that set an option when they are assigned: `defaults.timeout` sets `timeout`. */
 function assignableDefaults({ library, kind }: LibraryValue): readonly { readonly write: string; readonly option: string }[] {
   return library.kinds[kind]?.ambient ?? [];
@@ -113,16 +135,17 @@ export function assignedDefaults(program: Program, target: LibraryValue, path: s
     .filter(
       ({ unit, object }) => appliesToCall(program, unit, target, call) && isMemberPath(program, unit, object, keys.slice(0, -1), target),
     )
-    .filter((found) => !isAssignedTooLate(program, found, target, call))
-    .map(({ unit, write: { event } }) => (event.value === undefined ? undefined : program.evaluate({ unit, id: event.value })));
+    .flatMap(({ unit, write }) => {
+      const late = copiesDefaults(program, target, call) ? isAssignedAfter(program, unit, write, call) : 'no';
+      if (late !== 'no') return late === 'yes' ? [] : [unknown('a default that may be assigned too late')];
+      return [write.event.value === undefined ? undefined : program.evaluate({ unit, id: write.event.value })];
+    });
 }
 
-/** `const api = axios.create(); axios.defaults.timeout = ms`: a method of the target has already copied its defaults. */
-function isAssignedTooLate(program: Program, { unit, write: { event } }: FoundWrite, target: LibraryValue, ref: CallRef): boolean {
-  const { call } = ref;
-  if (unit !== ref.unit || event.span[0] < call.span[1] || call === target.creation?.call) return false;
-  const receiver = receiverOf(unit, call);
-  return receiver !== undefined && isMemberPath(program, unit, receiver, [], target) && functionBody(unit, call.function).includes(event);
+/** A method of the target, such as `axios.create`, reads the defaults when it is called. */
+function copiesDefaults(program: Program, target: LibraryValue, { unit, call }: CallRef): boolean {
+  const receiver = call === target.creation?.call ? undefined : receiverOf(unit, call);
+  return receiver !== undefined && isMemberPath(program, unit, receiver, [], target);
 }
 
 /** A process-wide default in `unit` applies only within its package, since other packages run as other processes. */
@@ -181,8 +204,9 @@ function setterOutcomes(program: Program, target: LibraryValue, facts: DeadlineF
   return settersOn(program, target, call).map((setter) => {
     const value = setterArgument(program, setter);
     const { transforms: isInterceptor, option } = setter.callee.operation;
-    if (isInterceptor !== true) return singleOptionOutcome(program, facts, option, { target, call, value });
-    return interceptorOutcome(program, value, facts, call, target);
+    if (isInterceptor === true) return interceptorOutcome(program, value, facts, call, target);
+    const outcome = singleOptionOutcome(program, facts, option, { target, call, value });
+    return target.library.id === fetchDispatcher.package ? globalDispatcherOutcome(program, setter, target, call.unit, outcome) : outcome;
   });
 }
 

@@ -2,7 +2,7 @@
  * Decides which timeout the options of a call or client set. A "row" is the catalog's description of one timeout option; an option has
  * several rows if its meaning differs between versions of the library.
  */
-import { urlTimeouts } from '../../../../catalog/index.ts';
+import { fetchDispatcher, urlTimeouts } from '../../../../catalog/index.ts';
 import type { CallOptionsFactory, DeadlineFacts, DeadlineOption, LibraryFacts } from '../../../../catalog/schema.ts';
 import { versionLiesIn } from '../../../bind/index.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
@@ -19,6 +19,7 @@ import { absentOutcome, outcomeOfEach, strongest, type Outcome } from '../model/
 import { signalOutcome } from '../timers/signals.ts';
 import { destroysOnTimeout } from '../timers/timeout-listeners.ts';
 import { returnedDeadline } from './call-options.ts';
+import { injectedFetchOutcome } from './injected-fetch.ts';
 import { isExcludedByType } from './parameter-types.ts';
 import { absentIfNeverMentioned } from './unmentioned-options.ts';
 
@@ -47,8 +48,13 @@ export function optionsOutcome(program: Program, facts: DeadlineFacts, passed: P
         : outcome,
     };
   });
+  // In `fetch(url, { ...init, signal })`, a signal that does not work is the wrapper's fault, although `init` could hold a dispatcher.
+  const isUnsupported = results.some(({ outcome }) => outcome.kind === 'unsupported');
+  const deciding = isUnsupported
+    ? results.filter(({ row, outcome }) => outcome.kind !== 'parameter' || !row.path.startsWith(fetchDispatcher.option))
+    : results;
   return strongest(
-    results.map(({ row, outcome }) => (dependsOnVersion(program, row, passed, results, outcome) ? unknownVersionOutcome(row) : outcome)),
+    deciding.map(({ row, outcome }) => (dependsOnVersion(program, row, passed, results, outcome) ? unknownVersionOutcome(row) : outcome)),
   );
 }
 
@@ -150,7 +156,7 @@ export function rowValue(program: Program, row: DeadlineOption, passed: PassedOp
 
 /** Whether the author evidently meant a timeout. A signal without a timer is only for cancellation. */
 function looksLikeTimeout(program: Program, row: DeadlineOption, value: Abstract): boolean {
-  if (row.form === 'abort-signal') return signalOutcome(program, value, row.coverage).kind === 'set';
+  if (row.form === 'abort-signal') return ['set', 'unsupported'].includes(signalOutcome(program, value, row.coverage).kind);
   const kinds = possibleValuesOf(value).map(({ is }) => is);
   return !kinds.includes('undefined') && kinds.some((kind) => kind === 'constant' || kind === 'computed' || kind === 'environment');
 }
@@ -219,7 +225,8 @@ function transportOutcome(program: Program, value: Abstract, row: DeadlineOption
       return agentOutcome(program, transport, transport.creation, call);
     if (transport.is === 'undefined' || row.form === 'socket-agent' || isBareFetch(transport)) return absentOutcome;
     if (transport.is === 'parameter') return { kind: 'parameter', value: transport };
-    return { kind: 'unknown', reason: `${row.path} may set a timeout` };
+    const timed = transport.is === 'function' ? injectedFetchOutcome(program, transport, row) : undefined;
+    return timed ?? { kind: 'unknown', reason: `${row.path} may set a timeout` };
   });
 }
 

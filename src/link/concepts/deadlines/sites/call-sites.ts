@@ -56,7 +56,7 @@ function callDeadline(program: Program, ref: CallRef, callee: RemoteCallee, fact
   const isLeftToModule = deadline.kind === 'unknown' && deadline.seen === 'injected' && isInjectedWithoutModule(program, callee);
   // A file that is analysed alone is not expected to contain the module.
   if (isLeftToModule && program.files !== undefined) return { ...deadline, open: 'module' };
-  // Exemptions apply to an omitted timeout, not to one that is disabled or ineffective.
-  const isOmitted = deadline.kind === 'none' && deadline.cause === 'nothing-set';
+  // Exemptions apply to an omitted or unsupported timeout, not to one that is disabled or ineffective.
+  const isOmitted = deadline.kind === 'none' && (deadline.cause === 'nothing-set' || deadline.fault !== undefined);
   return isOmitted ? (callExemption(program, ref, callee, facts) ?? deadline) : deadline;
 }

@@ -12,7 +12,7 @@ import { withWarning } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
 import { isPartial, PARTIAL, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { adoptsClient } from '../clients/adoption.ts';
-import { perCallOutcome } from '../clients/call-outcome.ts';
+import { callOutcome } from '../clients/call-outcome.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
@@ -89,18 +89,18 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
   if (deadline.kind === 'unknown' && dependsOnUrl(client, outcome)) {
     return clientExemption(program, client, facts, uses) ?? { ...deadline, open: 'url' };
   }
-  if (isPartial(deadline) && uses.length > 0 && uses.every((use) => limitsWholeAttempt(program, client, use))) {
+  if (isPartial(deadline) && uses.length > 0 && uses.every((use) => limitsWholeAttempt(program, use))) {
     return { kind: 'set', coverage: 'attempt', how: 'every known call has its own timeout' };
   }
   return deadline.kind === 'none' ? (clientExemption(program, client, facts, uses) ?? deadline) : deadline;
 }
 
 /** The call is raced with a timer, or has an option that covers all of its response. */
-function limitsWholeAttempt(program: Program, client: Client, { ref, bounded }: ClientUse): boolean {
+function limitsWholeAttempt(program: Program, { ref, bounded }: ClientUse): boolean {
   if (!bounded) return false;
   if (boundAround(program, ref.unit, ref.call) !== undefined) return true;
   const callee = callees(program, ref).find(isRemote);
-  const outcome = callee && perCallOutcome(program, ref, callee, client);
+  const outcome = callee && callOutcome(program, ref, callee);
   return outcome?.kind === 'set' && !PARTIAL.has(outcome.coverage);
 }
 

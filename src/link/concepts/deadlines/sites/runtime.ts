@@ -1,18 +1,26 @@
 /** Adjusts sites for runtimes that change what a missing timeout means: edge workers and AWS Lambda. */
-import { lambdaPackages, longRunningPackages, webFrameworks } from '../../../../catalog/index.ts';
+import { lambdaPackages, longRunningPackages } from '../../../../catalog/index.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { DeadlineSite } from '../../../program-facts.ts';
-import { defineQuery } from '../../../query/query.ts';
-import { conventionCalls } from '../../../summaries/entries/convention-calls.ts';
 import { functionsDeployedFrom, functionsOfNearestManifest } from '../../../summaries/entries/deployed-functions.ts';
-import { functionPlaceOf } from '../../../summaries/entries/serverless-host.ts';
 import type { Program } from '../../../values/program.ts';
+import { runsOnNode } from '../model/node-runtime.ts';
 
 export function adjustForRuntime(program: Program, unit: FileUnit, sites: readonly DeadlineSite[]): readonly DeadlineSite[] {
-  const adjusted = sites.map((site) => withoutNodeLimits(program, unit, site));
+  const adjusted = sites.map((site) => withRuntimeRemedy(withoutNodeLimits(program, unit, site)));
   // Lambda's own time limit ends any wait.
   const inLambda = adjusted.some(({ deadline }) => deadline.kind === 'none') && runsInLambda(program, unit);
   return inLambda ? adjusted.map((site) => ({ ...site, inLambda })) : adjusted;
+}
+
+/** The usual advice and its edit would add the very signal that is collected, or leave the failing dispatcher in place. */
+function withRuntimeRemedy(site: DeadlineSite): DeadlineSite {
+  if (site.deadline.kind !== 'none' || site.deadline.fault === undefined) return site;
+  const fix =
+    site.deadline.fault.kind === 'collected-signal'
+      ? 'an AbortController in place of AbortSignal.timeout, with a timer that aborts it and is cleared after the body is read'
+      : 'undici 7.27 or later';
+  return { ...site, remedy: { fix } };
 }
 
 /** The default message for `fetch` cites Node's built-in limits, which an edge runtime does not have. */
@@ -22,29 +30,6 @@ function withoutNodeLimits(program: Program, unit: FileUnit, site: DeadlineSite)
   const { cause, at } = site.deadline;
   return { ...site, deadline: { kind: 'none', cause, says: 'fetch has no default timeout', ...(at && { at }) } };
 }
-
-function runsOnNode(program: Program, unit: FileUnit): boolean {
-  const hasOwnRuntime = functionPlaceOf(program, unit.path)?.platform.hasOwnRuntime === true && !unit.facts.directives.includes('use node');
-  const servesWithDeno = conventionCalls(program, unit).some(({ convention }) => convention.id === 'deno');
-  const isEdge = declaresEdgeRuntime(program, unit) || hasRuntimeManifest(program, program.binder.packageOf(unit.path));
-  return !hasOwnRuntime && !servesWithDeno && !isEdge;
-}
-
-/** The Next.js conventions `export const runtime = 'edge'` and `export const config = { runtime: 'edge' }`. */
-function declaresEdgeRuntime(program: Program, unit: FileUnit): boolean {
-  return unit.facts.exports.some((entry) => {
-    if (entry.kind !== 'value' || (entry.name !== 'runtime' && entry.name !== 'config')) return false;
-    const value = program.evaluate({ unit, id: entry.value });
-    const runtime = entry.name === 'config' ? program.property(value, 'runtime') : value;
-    return runtime.is === 'constant' && (runtime.value === 'edge' || runtime.value === 'experimental-edge');
-  });
-}
-
-/** The package has a manifest such as `wrangler.toml` or `deno.json`. */
-const hasRuntimeManifest = defineQuery((program: Program, directory: string): boolean => {
-  const names = program.manifests?.listDirectory(directory) ?? [];
-  return names.some((name) => webFrameworks.workerManifest.test(name) || webFrameworks.denoManifest.test(name));
-});
 
 /** A deployed or typed handler file, or any file of a package that is made for Lambda and runs no server or worker. */
 function runsInLambda(program: Program, { path, facts }: FileUnit): boolean {

@@ -12,6 +12,7 @@ import type { Program } from '../../../values/program.ts';
 import { durationOutcome } from '../model/duration.ts';
 import { absentOutcome, outcomeOfEach, strongest, type Outcome } from '../model/outcome.ts';
 import { linkedSignals, mayBeAbortedByTimer, mayBeAbortedElsewhere, timersAborting } from './abort-controllers.ts';
+import { collectedOutcome } from './collected-signals.ts';
 
 const ABORT_SIGNAL = 'an abort signal';
 
@@ -71,11 +72,19 @@ const combinedSignalOutcome = defineQuery(
     const sources = creation.call.arguments.flatMap(({ value }) =>
       signalsInArray(program, program.evaluate({ unit: creation.unit, id: value, frame: creation.frame })),
     );
-    const outcomes = sources.map((source) => signalOutcome(program, source, coverage));
+    const outcomes = sources.map((source) =>
+      outcomeOfEach(source, (signal) => {
+        const timeout = timeoutCallOf(program, signal);
+        return (timeout && collectedOutcome(program, creation, timeout)) ?? singleSignalOutcome(program, signal, coverage);
+      }),
+    );
     if (outcomes.length === 0) return { kind: 'unknown', reason: 'the signals are not known here' };
     const best = strongest(outcomes);
-    const mayBeCollected =
-      best.kind === 'set' && sources.every((source, index) => outcomes[index]?.kind !== 'set' || isTimeoutSignal(program, source));
+    const isTimeout = sources.map((source) => possibleValuesOf(source).some((signal) => timeoutCallOf(program, signal) !== undefined));
+    // A signal from the caller is there to cancel, and does not make up for a timeout that may be lost.
+    const lost = outcomes.find(({ kind }, index) => kind === 'unsupported' || (kind === 'unknown' && isTimeout[index] === true));
+    if (best.kind !== 'set') return lost ?? best;
+    const mayBeCollected = outcomes.every(({ kind }, index) => kind !== 'set' || isTimeout[index] === true);
     return mayBeCollected ? { ...best, how: COLLECTABLE_SIGNAL } : best;
   },
   {
@@ -85,13 +94,12 @@ const combinedSignalOutcome = defineQuery(
   },
 );
 
-function isTimeoutSignal(program: Program, value: Abstract): boolean {
-  return possibleValuesOf(value).some(
-    (signal) =>
-      signal.is === 'library' &&
-      signal.creation !== undefined &&
-      callees(program, signal.creation).some((callee) => callee.is === 'operation' && callee.operation.is === 'bound'),
-  );
+/** The `AbortSignal.timeout` call that created the signal. */
+function timeoutCallOf(program: Program, signal: Abstract): CallRef | undefined {
+  const creation = signal.is === 'library' ? signal.creation : undefined;
+  return creation && callees(program, creation).some((callee) => callee.is === 'operation' && callee.operation.is === 'bound')
+    ? creation
+    : undefined;
 }
 
 /** The elements of an array of signals, plus an unknown one if the code adds to the array later. */

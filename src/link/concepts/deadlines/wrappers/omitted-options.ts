@@ -4,7 +4,7 @@ import type { Related } from '../../../program-facts.ts';
 import type { CallRef, ParameterValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
-import { clientNamesTimeout } from '../clients/per-call-timeouts.ts';
+import { clientNamesTimeout, hasOwnTransport } from '../clients/per-call-timeouts.ts';
 import type { Client } from '../model/client.ts';
 import { CALLER_DECIDES } from '../model/deadline.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
@@ -36,7 +36,7 @@ export function absentIfOptionsUnsupplied(program: Program, client: Client, outc
   if (outcome.kind !== 'parameter' && outcome.kind !== 'unknown') return outcome;
   const isSupplied =
     outcome.kind === 'unknown' ? clientNamesTimeout(program, client) : callersDecide(program, client.creation, outcome.value);
-  if (isSupplied || isGuardedByOptions(client.creation)) return outcome;
+  if (isSupplied || hasOwnTransport(program, client) || isGuardedByOptions(client.creation)) return outcome;
   const fallsBackToNoTimeout = outcome.otherwise === 'absent';
   if (fallsBackToNoTimeout) return absentOutcome;
   if (outcome.kind === 'unknown') return outcome;
