@@ -36,3 +36,4 @@ export const BOOKKEEPING_FIELD = heuristic(
   ['lastError', 'retryCount'],
   ['flags'],
 );
+export const PUSH_COMMAND = heuristic(/^(?:[lr]pushx?|[sz]add)$/i, ['rPush', 'sadd'], ['push']);

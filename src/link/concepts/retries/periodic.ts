@@ -71,7 +71,7 @@ function retryInRecursivePoll(program: Program, unit: FileUnit, poll: WalkedCycl
   if (fn === undefined || request === undefined) return undefined;
   const failurePaths = failuresWithoutRegularDelay(program, unit, poll, request);
   if (failurePaths.length === 0 || drainsList(unit, fn.body, failurePaths)) return undefined;
-  const iteration = cycleIteration(unit, cycle);
+  const iteration = cycleIteration(program, unit, cycle);
   const stableVariables = advancedOnSuccess(unit, fn.span, failurePaths, request);
   if (operationSameness(program, { unit, iteration, stableVariables }, [request]) !== 'same') return undefined;
 

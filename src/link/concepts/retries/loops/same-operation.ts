@@ -30,6 +30,7 @@ import {
   isReplacedAfterFailure,
   storesLoopElement,
 } from './changing-variables.ts';
+import { sendsNextItem } from './next-item.ts';
 import {
   isReplacedInCallback,
   parameterPropertySameness,
@@ -58,6 +59,7 @@ type Classify = (id: ValueId) => Sameness;
 export const CONSUMING_METHODS: ReadonlySet<unknown> = new Set(['shift', 'pop', 'next', 'dequeue', 'splice', 'take']);
 
 export function operationSameness(program: Program, code: RepeatedCode, calls: readonly CallEvent[]): Sameness {
+  if (calls.some((call) => sendsNextItem(program, code, call))) return 'differs';
   const inputs = calls
     .flatMap((call) => [call, ...operationCallsInCallbacks(program, code.unit, call).filter((inner) => !startsNextAttempt(code, inner))])
     .flatMap((call) => [receiverOf(code.unit, call) ?? call.callee, ...call.arguments.map(({ value }) => value)]);

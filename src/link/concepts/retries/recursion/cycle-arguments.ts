@@ -10,15 +10,16 @@ import { failureKeywords } from '../conditions/keywords.ts';
 import { parameterKey, type Iteration } from '../iterations/iteration.ts';
 import { hasAmbiguousOutcome } from '../policy/retried-errors.ts';
 import type { Cycle } from './cycles.ts';
+import { localFunctionsAt } from './local-functions.ts';
 
 /** Maps the parameters of the cycle's functions to the arguments that they receive in the next iteration. */
-export function cycleIteration(unit: FileUnit, cycle: Cycle): Iteration {
+export function cycleIteration(program: Program, unit: FileUnit, cycle: Cycle): Iteration {
   const parameters = new Map<string, Ref>();
   const omitted = new Set<string>();
   const calls = cycle.chain.filter(({ trigger }) => trigger === 'call').map(({ to, call }) => ({ to, call: selfCallOf(unit, to) ?? call }));
   // An event starts its listener without a counter, which the listener then passes to itself: `restart(error, attempt + 1)`.
   const listeners = cycle.chain.filter(({ trigger }) => trigger === 'failed-event').map(({ to }) => ({ to, call: selfCallOf(unit, to) }));
-  for (const { to, call } of [...listeners, ...calls, { to: cycle.start, call: callToStart(unit, cycle) }]) {
+  for (const { to, call } of [...listeners, ...calls, { to: cycle.start, call: callToStart(program, unit, cycle) }]) {
     if (call === undefined) continue;
     for (const [index, { value, spread }] of call.arguments.entries()) {
       if (!spread) parameters.set(parameterKey(unit, to, index), { unit, id: value });
@@ -41,13 +42,10 @@ function selfCallOf(unit: FileUnit, id: FunctionId): CallEvent | undefined {
 }
 
 /** The call that passes arguments to the start function. For `setTimeout(() => load(n + 1))` it is inside the callback. */
-function callToStart(unit: FileUnit, { start, closing }: Cycle): CallEvent | undefined {
+function callToStart(program: Program, unit: FileUnit, { start, closing }: Cycle): CallEvent | undefined {
   if (closing.trigger === 'call') return closing.call;
   if (closing.to === start) return undefined;
-  return unit.index.callsOf.get(closing.to)?.find((call) => {
-    const callee = unit.facts.values[call.callee];
-    return callee?.kind === 'function' ? callee.function === start : callee?.kind === 'member' || callee?.kind === 'variable';
-  });
+  return unit.index.callsOf.get(closing.to)?.find((call) => localFunctionsAt(program, unit, call.callee).includes(start));
 }
 
 /** If `update` has `if (previous) undo()` and `undo` calls `update(row, undefined)`, the path cannot repeat. */

@@ -89,7 +89,7 @@ export function failureCyclesOfTimers(program: Program, unit: FileUnit): readonl
   for (const { cycle } of recursiveRetries(program, unit)) scheduled.delete(cycle.start);
   return cycles.flatMap(({ cycle, failurePaths, repeatsOnSuccess }) => {
     if (repeatsOnSuccess || !scheduled.has(cycle.start) || !encloses(unit, cycle.start, cycle.closing.from)) return [];
-    const iteration = cycleIteration(unit, cycle);
+    const iteration = cycleIteration(program, unit, cycle);
     const retriedCalls = retriedCallsOfCycle(program, unit, { cycle, failurePaths }).filter(
       (call) => reachOfCall(program, { unit, call }) === 'remote',
     );
@@ -145,7 +145,7 @@ function recogniseCycle(program: Program, unit: FileUnit, { cycle, failurePaths 
     return undefined;
   if (exitsIfReconnectFails(program, unit, cycle)) return undefined;
   const retriedCalls = retriedCallsOfCycle(program, unit, { cycle, failurePaths });
-  const candidate = { unit, cycle, failurePaths, iteration: cycleIteration(unit, cycle), retriedCalls };
+  const candidate = { unit, cycle, failurePaths, iteration: cycleIteration(program, unit, cycle), retriedCalls };
   if (retriedCalls.length === 0 || !repeatsOperation(program, candidate) || waitsOnWatch(program, candidate)) return undefined;
   if (pollsUntilReady(program, unit, failurePaths, retriedCalls) || isProbe(program, unit, failurePaths, retriedCalls)) return undefined;
   if (promptsUser(program, unit, callsWithin(unit, cycle.start))) return undefined;
