@@ -48,6 +48,7 @@ export default defineRule<Options, MessageId>({
 const exemptions = {
   development: 'it does not apply in production',
   local: 'the host is local',
+  inspection: 'the connection only reads the certificate',
 } as const;
 
 function judge(site: TransportSite, { internal }: Options): SiteVerdict<MessageId> {

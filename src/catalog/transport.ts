@@ -26,6 +26,15 @@ export const transport = {
   ]),
   /** Turns the check off for the whole process when '0'. */
   verifyVariable: 'NODE_TLS_REJECT_UNAUTHORIZED',
+  /** The parts of `node:tls` and `node:https` that transfer no application data. */
+  inspection: {
+    certificate: new Set(['getPeerCertificate', 'getPeerX509Certificate', 'authorized', 'authorizationError']),
+    state: new Set(['getProtocol', 'getCipher', 'getEphemeralKeyInfo', 'alpnProtocol', 'remoteAddress', 'remotePort', 'destroyed']),
+    socket: new Set(['socket', 'connection']),
+    controls: new Set(['destroy', 'abort', 'setTimeout', 'unref', 'resume', 'off', 'removeListener', 'removeAllListeners']),
+    events: new Set(['secureConnect', 'connect', 'error', 'timeout', 'close', 'end']),
+    requestOptions: new Set(['host', 'hostname', 'port', 'servername', 'method', 'agent', 'timeout', 'signal', 'rejectUnauthorized']),
+  },
   /** Makes gRPC credentials without TLS. */
   insecureCredentials: 'createInsecure',
   /** Unencrypted URL schemes, each with its encrypted counterpart. */

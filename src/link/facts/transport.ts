@@ -4,11 +4,11 @@ import type { Location } from './place.ts';
 /** A TLS setting, or an address that a client connects to. */
 export type TransportSite = { readonly location: Location } & (
   | { readonly kind: 'encrypted' }
-  /** `when`: only outside production, only where a setting asks for it, or only for a local host. */
+  /** `when`: only outside production, only where a setting asks for it, only for a local host, or only to read the certificate. */
   | {
       readonly kind: 'unverified';
       readonly setting: string;
-      readonly when: 'always' | 'development' | 'opt-in' | 'local';
+      readonly when: 'always' | 'development' | 'opt-in' | 'local' | 'inspection';
       /** What replaces a URL parameter, because removing it could turn TLS off. */
       readonly verified?: string | undefined;
     }

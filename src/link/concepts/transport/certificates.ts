@@ -7,20 +7,21 @@ import { endsInReturnOrThrow } from '../../ir/exits.ts';
 import type { Guard } from '../../ir/guards.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { EXPRESSION, operands } from '../../ir/operands.ts';
-import { locate, type FileUnit } from '../../ir/unit.ts';
+import { locate, type FileUnit, type ObjectLiteral } from '../../ir/unit.ts';
 import { usesOf } from '../../ir/uses.ts';
 import type { TransportSite } from '../../program-facts.ts';
 import { valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, stringsIn, textOf, wordsWithin } from '../../values/words.ts';
 import { hostScope, inProduction } from '../addresses/index.ts';
+import { onlyInspectsCertificate } from './inspection.ts';
 
 const contains = (outer: Span | undefined, inner: Span): boolean => outer !== undefined && outer[0] <= inner[0] && inner[1] <= outer[1];
 
 /** In object literals and in assignments. */
 export function unverifiedIn(program: Program, unit: FileUnit): readonly TransportSite[] {
   const sites: TransportSite[] = [];
-  const record = (key: string | ValueId, id: ValueId | undefined, span: Span): void => {
+  const record = (key: string | ValueId, id: ValueId | undefined, span: Span, options?: ObjectLiteral): void => {
     const value = unit.facts.values[id ?? -1];
     if (value === undefined || typeof key !== 'string') return;
     if (value.kind !== 'constant') {
@@ -30,12 +31,15 @@ export function unverifiedIn(program: Program, unit: FileUnit): readonly Transpo
     }
     const isOff =
       key === transport.verifyVariable ? String(value.value) === '0' : value.value === false && transport.verifyOptions.has(key);
-    if (isOff) sites.push({ kind: 'unverified', location: locate(unit, span), setting: key, when: conditionAt(unit, span) });
+    if (!isOff) return;
+    const when = options !== undefined && onlyInspectsCertificate(program, unit, options) ? 'inspection' : conditionAt(unit, span);
+    sites.push({ kind: 'unverified', location: locate(unit, span), setting: key, when });
   };
-  for (const { id, members } of unit.index.objects) {
+  for (const object of unit.index.objects) {
+    const { id, members } = object;
     const asksForCertificate = members.some((member) => member.kind === 'property' && member.key === transport.serverOption);
     if (asksForCertificate && !isForClient(program, unit, id)) continue;
-    for (const member of members) if (member.kind === 'property') record(member.key, member.value, member.span);
+    for (const member of members) if (member.kind === 'property') record(member.key, member.value, member.span, object);
   }
   for (const writes of unit.index.memberWrites.values()) {
     for (const { property, event } of writes) record(property, event.value, event.span);
