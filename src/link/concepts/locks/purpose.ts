@@ -9,7 +9,7 @@ import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
 import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
-import type { Ttl } from './model/site-fields.ts';
+import { RELEASED_ON_CANCELLATION, type Ttl } from './model/site-fields.ts';
 import { releasesInFunction } from './releases/release-calls.ts';
 
 /** Undefined if no release was found, and nothing shows that the key is meant to stay. */
@@ -21,6 +21,7 @@ export function lockPurposeOf(
 ): LockAcquisition['purpose'] | undefined {
   const { primitive, callback } = acquisition;
   if (electsLeader(program, ref, primitive)) return 'leadership';
+  if (release === RELEASED_ON_CANCELLATION && mayBePermanentClaim(primitive, ttl)) return undefined;
   // Only a key or a whole row that is never released can be a cooldown or a claim.
   const isKeyOrRow = primitive.facts.scope === 'lease' && primitive.row?.column === undefined;
   if (release.kind !== 'never' || callback !== undefined || !isKeyOrRow) return 'mutual-exclusion';

@@ -35,3 +35,8 @@ export function acquiredHere({ unit, call }: CallRef): readonly Related[] {
 export function locationKey({ path, start }: Location): string {
   return `${path}:${start.offset}`;
 }
+
+export const RELEASED_ON_CANCELLATION: ReleasePaths = {
+  kind: 'unknown',
+  reason: 'it is released only when the work is cancelled, and may be meant to stay',
+};

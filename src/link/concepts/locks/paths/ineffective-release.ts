@@ -1,6 +1,7 @@
 /** A release is on every path. Can it free this lock? It may use another connection, key or token, or run only after a refusal. */
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { isReleaseName } from '../../../heuristics/lock-releases.ts';
+import { atomsOf } from '../../../ir/atoms.ts';
 import { enclosing, isFinallyBlock } from '../../../ir/enclosing.ts';
 import { guardsUpTo } from '../../../ir/guards.ts';
 import { isLiteral } from '../../../ir/literals.ts';
@@ -40,7 +41,8 @@ function faultOfRelease(program: Program, { acquire, primitive, via }: HeldLock,
   if (unlocksOtherKey(program, release, primitive) || deletesOtherKey(program, release, primitive)) {
     return { kind: 'unknown', reason: 'the release names another key than the acquisition' };
   }
-  if (needsSuccessFlag(acquire, call)) return { kind: 'unknown', reason: 'the release depends on a flag that is set only after the work' };
+  if (needsSuccessFlag(acquire, call, true))
+    return { kind: 'unknown', reason: 'the release depends on a flag that is set only after the work' };
   if (passesOtherToken(program, release, primitive)) return OTHER_TOKEN;
   return followsFallibleCleanup(program, release)
     ? { kind: 'unknown', reason: 'an earlier call in the finally block may fail and skip the release' }
@@ -77,17 +79,19 @@ function deletesOtherKey(program: Program, release: CallRef, primitive: Primitiv
   return deleted.length > 0 && deleted.every((other) => areDisjointKeys(key, other));
 }
 
-/** `try { await work(); done = true; } finally { if (done) await release(); }`. */
-function needsSuccessFlag({ unit, call: acquire }: CallRef, release: CallEvent): boolean {
+/** `try { await work(); done = true; } finally { if (done) await release(); }`, or `if (!done)` where `isSet` is false. */
+export function needsSuccessFlag({ unit, call: acquire }: CallRef, release: CallEvent, isSet: boolean): boolean {
   const region = enclosing(unit, release).findLast(isFinallyBlock)?.region;
   if (region?.kind !== 'try') return false;
   const work = region.block.find((node) => node.kind === 'call' && node.used === 'awaited' && endsBefore(acquire, node));
   if (work === undefined) return false;
   const lateValues = region.block.flatMap((node) => (node.kind === 'write' && endsBefore(work, node) ? [node.value] : []));
-  return guardsUpTo(unit, release, release.function).some(({ test, wanted }) => {
-    const flag = unit.facts.values[test];
-    return wanted && flag?.kind === 'merge' && flag.values.every((id) => isLiteral(unit, id, false) || lateValues.includes(id));
-  });
+  return guardsUpTo(unit, release, release.function)
+    .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
+    .some(({ value, truth }) => {
+      const flag = unit.facts.values[value];
+      return truth === isSet && flag?.kind === 'merge' && flag.values.every((id) => isLiteral(unit, id, false) || lateValues.includes(id));
+    });
 }
 
 /** `finally { await audit(); await lock.release(); }`. */

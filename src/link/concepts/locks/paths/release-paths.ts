@@ -10,10 +10,10 @@ import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
 import type { Acquisition, Primitive, Wrapper } from '../model/acquisition.ts';
-import { keyOfLock, mayBeMarker } from '../model/keys.ts';
+import { isUnconditionalRelease, keyOfLock, mayBeMarker } from '../model/keys.ts';
 import { callsAfter, endsBefore, leavesOrContinues, outerCallIn, startsAfter } from '../model/position.ts';
 import { isBoundByUsing, returnsOutcome } from '../model/results.ts';
-import { RELEASED_BY_CALLER, type ReleasePaths, type Ttl } from '../model/site-fields.ts';
+import { RELEASED_BY_CALLER, RELEASED_ON_CANCELLATION, type ReleasePaths, type Ttl } from '../model/site-fields.ts';
 import { firstArgumentText } from '../model/syntax.ts';
 import { immediateReleases, releasesInFunction } from '../releases/release-calls.ts';
 import { areDeletionsTruncated } from '../stores/deletions.ts';
@@ -24,6 +24,7 @@ import { heldLock, type HeldLock } from './held-events.ts';
 import { ineffectiveRelease } from './ineffective-release.ts';
 import { pathsWithoutRelease } from './missing-release.ts';
 import { testsOutcome } from './outcome-tests.ts';
+import { mayBeClaim, runsOnlyOnFailure } from './permanent-claims.ts';
 import { runsOnlyWhenRefused } from './refusal.ts';
 import { failureSkippingRelease, pathsWithReleaseInCatch } from './unhandled-failure.ts';
 
@@ -45,6 +46,11 @@ export function releasePathsOf(
   const releases = immediateReleases(program, ref, acquisition);
   if (releases.length === 0) return { kind: 'unknown', reason: 'a returned function releases the lock' };
   const lock = heldLock(ref, acquisition, releases);
+  if (mayBeClaim(program, ref, acquisition, ttl)) {
+    if (releases.every((release) => runsOnlyOnFailure(ref, release))) return { kind: 'never' };
+    if (isReleasedOnlyOnCancellation(program, lock) && !releases.some((release) => isUnconditionalRelease(ref.unit, ref.call, release)))
+      return RELEASED_ON_CANCELLATION;
+  }
   const paths = pathsWithFinally(program, lock) ?? pathsWithoutFinally(program, lock, ttl);
   return paths.kind === 'finally' || paths.kind === 'every-path' ? (ineffectiveRelease(program, lock) ?? paths) : paths;
 }
@@ -90,9 +96,7 @@ function pathsWithoutFinally(program: Program, lock: HeldLock, ttl: Ttl): Releas
   if (onlyOnFailure && ttl.kind === 'finite' && isPlainStoreCommand) return { kind: 'never' };
   if (inCatch.length > 0 && !onlyOnFailure) return pathsWithSuccessAndFailureReleases(program, lock);
   if (returnsOutcome(unit, call)) return RELEASED_BY_CALLER;
-  if (ttl.kind === 'finite' && isReleasedOnlyOnCancellation(program, lock)) {
-    return { kind: 'unknown', reason: 'it is released only when the work is cancelled, and may be meant to stay' };
-  }
+  if (ttl.kind === 'finite' && isReleasedOnlyOnCancellation(program, lock)) return RELEASED_ON_CANCELLATION;
   const leak = failureSkippingRelease(program, lock) ?? exitSkippingRelease(lock);
   return leak === undefined ? { kind: 'every-path' } : { kind: 'some-paths', leak: locate(unit, leak.span) };
 }
