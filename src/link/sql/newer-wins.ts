@@ -1,5 +1,5 @@
 /** Statements that write a row only if one of its columns grows, and the column that a query is ordered by. */
-import { assignments, insertedValues, whereClause } from './clauses.ts';
+import { assignments, insertedValues, setClauses, splitValues, whereClause } from './clauses.ts';
 import { placeholderIndexAt } from './placeholders.ts';
 
 export interface GrowingColumn {
@@ -91,5 +91,14 @@ export function columnsSetToNow(statement: string): readonly string[] {
   return assignments(normalise(statement)).flatMap((part) => {
     const [column = '', value = ''] = part.split(/ ?= ?/);
     return DATABASE_CLOCK.test(value) ? [column] : [];
+  });
+}
+
+/** `SET version = GREATEST($1, version + 1)`: the column grows, whatever value is sent. */
+export function alwaysRaises(text: string, column: string): boolean {
+  return setClauses(text).some((clause) => {
+    const operands = splitValues(clause.value.replace(/^(?:greatest|max)\s*\(/i, ''));
+    const incremented = operands.map((operand) => /^(?:["`\w]+\.)?["`]?(\w+)["`]? ?\+ ?1$/.exec(operand.trim())?.[1]);
+    return clause.column === column && incremented.includes(column);
   });
 }

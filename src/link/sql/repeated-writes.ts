@@ -1,4 +1,6 @@
 // Parts of a statement that decide what happens when it runs twice.
+import { setClauses } from './clauses.ts';
+import { UPDATES_ON_CONFLICT } from './verbs.ts';
 
 /** An INSERT that skips or replaces an existing row. */
 export const CONDITIONAL_INSERT = /\binsert\s+(ignore|or\s+(ignore|replace))\b|\binsert\b.*\b(where|and|if)\s+not\s+exists\b/is;
@@ -9,3 +11,20 @@ export const INSERT_STATEMENT = /^\s*insert\s/i;
 export const ADDITIVE_UPDATES = /\badd\s+[#\w.]+\s+(:\w+)|([#\w.]+)\s*=\s*(?:\2|if_not_exists\(\s*\2\s*,[^()]*\))\s*[+-]\s*(:\w+)/gi;
 /** A conflict clause that detects a duplicate by the row's id alone. */
 export const CONFLICT_ON_ID = /\bON CONFLICT ?\("?(?:id|uuid|idempotency_?key)"?\)/i;
+
+/** An upsert that adds a parameter with no condition. Its id selects the row, and rejects no duplicate. */
+export function addsOnConflict(text: string): boolean {
+  const update = text.split(UPDATES_ON_CONFLICT)[1];
+  if (update === undefined || /\bwhere\b/i.test(update)) return false;
+  return setClauses(text).some(
+    ({ column, value }) => /^(?:["`\w]+\.)?["`]?(\w+)["`]? ?[+-] ?(?:[$?]|values\()/i.exec(value)?.[1] === column,
+  );
+}
+
+/** `WITH added AS (INSERT … DO NOTHING) UPDATE …`, where nothing reads `added`: the update also runs for a duplicate. */
+export function ignoresSkippedInsert(text: string): boolean {
+  const name = /^\s*with\s+(\w+)\s+as\s*\(\s*insert\b/i.exec(text)?.[1]?.toLowerCase();
+  if (name === undefined || !/\bdo\s+nothing\b/i.test(text)) return false;
+  const words = text.toLowerCase().split(/\W+/);
+  return words.indexOf(name) === words.lastIndexOf(name) && !words.includes('select');
+}

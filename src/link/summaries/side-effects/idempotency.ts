@@ -17,7 +17,7 @@ import type { FileUnit } from '../../ir/unit.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
 import { defineLocalQuery } from '../../query/query.ts';
-import { INSERT_COLUMNS_AND_VALUES } from '../../sql/repeated-writes.ts';
+import { addsOnConflict, INSERT_COLUMNS_AND_VALUES } from '../../sql/repeated-writes.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../values/abstract.ts';
 import { argument, argumentRef, optionsArgument } from '../../values/arguments.ts';
 import type { OperationCallee } from '../../values/callee.ts';
@@ -355,6 +355,7 @@ export function insertedId(program: Program, ref: CallRef, { operation }: Operat
 
 /** Among the parameters. */
 function placeOfId(sql: string): number | undefined {
+  if (addsOnConflict(sql)) return undefined;
   const [columns = [], values = []] = (INSERT_COLUMNS_AND_VALUES.exec(sql)?.slice(1) ?? []).map((list) =>
     list.split(',').map((one) => one.trim()),
   );

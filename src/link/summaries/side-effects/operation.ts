@@ -7,6 +7,7 @@ import { ADD_IF_ABSENT_METHOD, OVERWRITE_METHOD, PUBLISH_COMMAND, SAVE_ENTITY_ME
 import { methodOf } from '../../ir/chain.ts';
 import type { PlainEffect, SideEffectOperation } from '../../program-facts.ts';
 import { effectOfStatement } from '../../sql/effect.ts';
+import { ignoresSkippedInsert } from '../../sql/repeated-writes.ts';
 import { UPDATES_ON_CONFLICT } from '../../sql/verbs.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
@@ -72,7 +73,7 @@ function classifyRowWrite(program: Program, parsed: Parsed, effect: PlainEffect)
   const name = operationName(program, parsed);
   if (verb === 'delete') return ['delete', effect];
   if (SCHEMA_METHOD.test(name) || keepsStoredValues(program, parsed)) return ['insert', 'idempotent'];
-  const isPlainInsert = verb === 'insert' && !isUpsert(parsed);
+  const isPlainInsert = verb === 'insert' && !isUpsert(parsed) && !ignoresSkippedInsert(sql ?? '');
   const adds = (!isPlainInsert && assignments.some(({ relative }) => relative)) || addsByExpression(program, ref, callee);
   if (adds || INCREMENT_METHOD.test(name)) return ['increment', 'write'];
   if (SAVE_ENTITY_METHOD.test(name) && effect === 'unknown') {

@@ -6,6 +6,7 @@ import { chainOf } from '../../../ir/chain.ts';
 import { arrayElements } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
+import { alwaysRaises } from '../../../sql/newer-wins.ts';
 import { boundColumns, placeholderIndexAt } from '../../../sql/placeholders.ts';
 import { argumentsFrom } from '../../../values/arguments.ts';
 import { sqlText } from '../../../values/effect.ts';
@@ -42,7 +43,8 @@ function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): r
   if (text === undefined || parameters.length === 0) return [];
   return boundColumns(text).flatMap(({ column, at: offset }) => {
     const value = parameters[placeholderIndexAt(text, offset)];
-    return value === undefined ? [] : [{ key: column, value, container, span: call.span }];
+    // In such an upsert, the parameter is only the first value of a counter.
+    return value === undefined || alwaysRaises(text, column) ? [] : [{ key: column, value, container, span: call.span }];
   });
 }
 

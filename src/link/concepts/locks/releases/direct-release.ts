@@ -6,6 +6,7 @@ import { CLEANUP_FUNCTION, isReleaseName, OWNER_VALUE } from '../../../heuristic
 import { DEL_COMMAND, SCRIPT_DELETES_KEY } from '../../../heuristics/lock-stores.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
+import { isLiteral } from '../../../ir/literals.ts';
 import { sqlUnlock } from '../../../sql/locks.ts';
 import { releaseScript, scriptAt } from '../../../summaries/scripts.ts';
 import { calleesOrQuery } from '../../../summaries/side-effects/query-wrappers.ts';
@@ -64,7 +65,9 @@ function releasesNode(program: Program, ref: CallRef, primitive: Primitive): boo
 /** `client.end()`, `client.release(true)`. A plain `client.release()` returns the connection to its pool with the lock still held. */
 function closesConnection(program: Program, { unit, call }: CallRef, { receiver }: Primitive): boolean {
   const method = methodOf(unit, call) ?? '';
-  const closes = ['end', 'destroy', 'close'].includes(method) || (method === 'release' && call.arguments.length > 0);
+  const closes =
+    ['end', 'destroy', 'close'].includes(method) ||
+    (method === 'release' && call.arguments.some(({ value }) => !isLiteral(unit, value, false)));
   if (!closes || receiver?.creation === undefined) return false;
   return mayBeCreatedBy(program.evaluate({ unit, id: receiverOf(unit, call) ?? -1 }), receiver.creation.call);
 }
