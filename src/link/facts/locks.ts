@@ -126,6 +126,8 @@ export interface SectionEffect {
    * or that sets a state after such a read: done late, it undoes a newer one. A mark that is set once and a deletion are none.
    */
   readonly undoesNewer?: boolean;
+  /** It tests and stores a fencing token, but the read that its value comes from did not store the token. */
+  readonly unfencedRead?: true;
   readonly deletes?: true;
   /** The number of project functions between the holder and this call. */
   readonly hops?: number;

@@ -17,8 +17,10 @@ export interface ReadModifyWrite {
   readonly columnKey?: string | undefined;
   /** Absent where the whole value of a key is written. */
   readonly field?: string;
+  /** The written value is not computed from the read. This field of the two was compared to decide whether to write. */
+  readonly compared?: string;
   readonly store: StoreKind | 'etcd' | 'zookeeper' | 'consul';
   readonly protection: UpdateProtection;
   /** Why an unprotected update is not proved to lose data. */
-  readonly doubt?: 'remote-call' | 'record' | 'cache';
+  readonly doubt?: 'remote-call' | 'record' | 'cache' | 'comparison';
 }

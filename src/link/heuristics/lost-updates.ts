@@ -14,3 +14,10 @@ export const EXCLUSION_NAME = heuristic(
 );
 export const RELEASE_NAME = heuristic(/\b(?:release|unlock|unwatch|commit)\b/, ['release lock'], ['acquire lease']);
 export const CACHE_NAME = heuristic(/\bcached?\b/, ['user cache'], ['cart']);
+export const CONVERSION = heuristic(
+  /^(?:stringify|String|Number|BigInt|Date|parse(?:Int|Float)|to(?:ISO)?String|getTime)$/,
+  ['Number'],
+  ['max'],
+);
+/** Tests the words of a name, joined by spaces. */
+export const VERSION_NAME = heuristic(/\b(?:version|rev|revision|seq|sequence)\b/, ['item version'], ['conversion']);

@@ -29,12 +29,14 @@ const CLIENTS = `
 const SEND = "await mailer.sendMail({ to: 'team@acme.dev', text: 'Done' });";
 const READ = "const { rows: [card] } = await pool.query('SELECT * FROM cards WHERE id = $1', [id]);";
 const INCR = "await redis.incr('fence:' + id)";
-const FENCED_WRITE =
-  "await pool.query('UPDATE cards SET points = $2, fence = $3 WHERE id = $1 AND fence < $3', [id, card.points + 1, token]);";
+const FENCED_WRITE = "await pool.query('UPDATE cards SET points = $2, fence = $3 WHERE id = $1 AND fence < $3', [id, points, token]);";
+const STORE_TOKEN = "await pool.query('UPDATE cards SET fence = $2 WHERE id = $1 AND fence <= $2', [id, token]);";
+const WRITE_BACK =
+  "await pool.query('UPDATE cards SET points = $2, fence = $3 WHERE id = $1 AND fence <= $3', [id, card.points + 1, token]);";
 
 function locked(section: string, twins: TwinnedReason['twins'], helpers = ''): TwinnedReason {
   const code = `${CLIENTS}${helpers}
-    export async function settle(id: string) {
+    export async function settle(id: string, points: number) {
       const lock = await redlock.acquire([id], 5000); // site
       try { ${section} } finally { await lock.release(); }
     }`;
@@ -86,9 +88,9 @@ const tokens = [
     `const token = ${INCR};
     const order = await orders.findOne({ _id: id });
     const filter = { _id: id, $or: [{ fence: { $exists: false } }, { fence: { $lt: token } }] };
-    const { modifiedCount } = await orders.updateOne(filter, { $set: { total: order.total + 1, fence: token } });
+    const { modifiedCount } = await orders.updateOne(filter, { $set: { total: points, fence: token } });
     return modifiedCount === 1;`,
-    [twin('inverted', 'breaks', { $lt: '$gt' })],
+    [twin('inverted', 'breaks', { $lt: '$gt' }), twin('too late', 'breaks', { 'total: points': 'total: order.total + 1' })],
   ),
   locked(`const token = ${INCR}; ${READ} ${FENCED_WRITE}`, [
     twin('inverted', 'breaks', { 'fence < $3': 'fence > $3' }),
@@ -99,7 +101,15 @@ const tokens = [
     ...['Date.now()', 'randomUUID()', 'lock.value', '++issued', "Number(await redis.get('fence'))"].map((value) =>
       twin('ineffective value', 'unknown', { [INCR]: value }),
     ),
-    twin('too late', 'unknown', { [`const token = ${INCR};`]: '', 'token]': `${INCR}]` }),
+    twin('too late', 'breaks', { 'points, token]': 'card.points + 1, token]' }),
+    twin('too late', 'breaks', { [`const token = ${INCR};`]: '', 'points, token]': `card.points + 1, ${INCR}]` }),
+  ]),
+  locked(`const token = ${INCR}; ${STORE_TOKEN} ${READ} ${WRITE_BACK}`, [
+    twin('too late', 'breaks', { [`${STORE_TOKEN} ${READ}`]: `${READ} ${STORE_TOKEN}` }),
+    twin('too late', 'unknown', { [STORE_TOKEN]: STORE_TOKEN.replace('await', 'void') }),
+    twin('never changed', 'unknown', { [STORE_TOKEN]: `if (points > 9) ${STORE_TOKEN}` }),
+    twin('another key', 'breaks', { 'cards SET fence': 'users SET fence' }),
+    twin('another key', 'unknown', { '[id, token]': '[points, token]' }),
   ]),
   locked(
     `const token = await next(); ${READ} ${FENCED_WRITE}`,
@@ -109,9 +119,10 @@ const tokens = [
   locked(
     `const token = await next(id);
     const card = await prisma.card.findUnique({ where: { id } });
-    await prisma.card.updateMany({ where: { id, fencingToken: { lt: token } }, data: { points: card.points + 1, fencingToken: token } });`,
+    await prisma.card.updateMany({ where: { id, fencingToken: { lt: token } }, data: { points, fencingToken: token } });`,
     [
       twin('inverted', 'breaks', { 'lt:': 'gte:' }),
+      twin('too late', 'breaks', { '{ points,': '{ points: card.points + 1,' }),
       twin('in the payload', 'breaks', { ', fencingToken: { lt: token }': '' }),
       twin('never changed', 'breaks', { ', fencingToken: token': '' }),
     ],
@@ -208,7 +219,7 @@ const otherLocks: readonly Safeguard[] = [
       async function withLock(id, work) {
         return redlock.using([id], 5000, async (signal) => work({ signal, token: ${INCR} }));
       }
-      export async function settle(id: string) {
+      export async function settle(id: string, points: number) {
         await withLock(id, async ({ signal, token }) => { // site
           ${READ} if (signal.aborted) throw signal.error; ${FENCED_WRITE}
         });

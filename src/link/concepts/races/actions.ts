@@ -55,7 +55,9 @@ export function movementsAmong(program: Program, effects: readonly ReachedEffect
 }
 
 function updatesAt(program: Program, path: readonly CallRef[]): readonly ReadModifyWrite[] {
-  return path.flatMap(({ unit, call }) => updatesOf(program, unit).filter(({ location }) => location.start.offset === call.span[0]));
+  return path.flatMap(({ unit, call }) =>
+    updatesOf(program, unit).filter(({ location, compared }) => compared === undefined && location.start.offset === call.span[0]),
+  );
 }
 
 export function losesUpdate(program: Program, path: readonly CallRef[]): boolean {

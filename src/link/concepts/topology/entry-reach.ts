@@ -120,7 +120,7 @@ function cannotFail(program: Program, ref: CallRef): boolean {
 function lostUpdatesIn(program: Program, { unit, function: id }: FunctionValue): readonly LostUpdate[] {
   const span = unit.facts.functions[id]?.span ?? [0, 0];
   return updatesOf(program, unit)
-    .filter(({ protection, doubt }) => protection === 'none' && doubt === undefined)
+    .filter(({ protection, doubt, compared }) => compared === undefined && protection === 'none' && doubt === undefined)
     .filter(({ location: { start, end } }) => contains(span, [start.offset, end.offset]))
     .map(({ read, location, callee }) => ({ read, write: location, callee }));
 }

@@ -8,6 +8,7 @@ import { columnTestsOf } from '../../summaries/side-effects/column-tests.ts';
 import type { Certainty } from '../../summaries/side-effects/connections.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
 import { heldProtectionOf } from '../../summaries/side-effects/protection.ts';
+import { isReadFenced } from '../../summaries/side-effects/read-fence.ts';
 import { partsOfEffect, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { provedIf } from '../../summaries/side-effects/transaction-protection.ts';
 import { isWaitedFor } from '../../summaries/waited.ts';
@@ -38,6 +39,8 @@ export function protectionOf(program: Program, site: CallRef, read: Access, writ
   // A read of KV may be stale even under a lock, and D1 has no transaction that spans two calls.
   const { binding } = read.callee.library;
   if ((binding === 'kv' && held === 'lock') || (binding === 'd1' && held === 'isolation')) return 'possible';
+  // A token shows that the lock is expected to expire.
+  if (held === 'lock' && effect !== undefined && (isReadFenced(program, effect, read) ?? 'yes') !== 'yes') return 'possible';
   if (held === 'lock' && effect !== undefined && !isWaitedFor(site)) return 'possible';
   if (held === 'watch' && read.callee.library.id.includes('ioredis') && !usesResultOfExec(program, site)) return 'possible';
   return held === 'none' && (byCondition !== 'no' || savesDocumentArray(read, write)) ? 'possible' : held;
@@ -48,6 +51,7 @@ function conditionProtects(program: Program, read: Access, effect: SideEffect): 
   const { guard } = effect;
   if (guard === 'none' && hasGuardedSibling(program, effect)) return 'maybe';
   if (guard === 'none' || guard === 'row-lock') return 'no';
+  if (isReadFenced(program, effect, read) === 'yes') return 'yes';
   // A version alone selects no record, as after `eq(cards.id, id) && eq(cards.version, version)`.
   const { condition, sql, item } = effect.statement;
   const testsOnlyVersion = sql === undefined && condition.length === 1 && condition.every(({ name }) => VERSION_COLUMN.test(name));

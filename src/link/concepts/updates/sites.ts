@@ -1,6 +1,6 @@
 /** Finds values that are read from a shared store, changed and written back. */
 import { sourcesOf } from '../../dataflow/index.ts';
-import { CACHE_NAME, CREDENTIAL_FIELD } from '../../heuristics/lost-updates.ts';
+import { CACHE_NAME, CREDENTIAL_FIELD, VERSION_NAME } from '../../heuristics/lost-updates.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
 import { chainOf } from '../../ir/chain.ts';
 import { ALIAS, OBJECT, operands, OPERATOR, type Edges } from '../../ir/operands.ts';
@@ -11,6 +11,7 @@ import { sitesAt } from '../../query/truncation.ts';
 import { reachOfCall } from '../../summaries/reach.ts';
 import { savedEntities } from '../../summaries/side-effects/assignments.ts';
 import { effectCallees } from '../../summaries/side-effects/callees.ts';
+import { columnTestsOf } from '../../summaries/side-effects/column-tests.ts';
 import { callsProducing, parameterSources } from '../../summaries/side-effects/earlier-read.ts';
 import { keyText } from '../../summaries/side-effects/key-text.ts';
 import type { Access } from '../../summaries/side-effects/operation.ts';
@@ -21,6 +22,7 @@ import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { bindingNameOf } from '../../values/worker-stores.ts';
+import { comparedOrigins, comparisonsGuarding } from './compared-writes.ts';
 import { holdsValues, originsOf, type Origin } from './origins.ts';
 import { protectionOf } from './protection.ts';
 import { isSameRecord } from './same-record.ts';
@@ -41,7 +43,7 @@ export const updatesOf = defineQuery((program: Program, unit: FileUnit): readonl
 
 const INPUTS: Edges = [...ALIAS, ...OPERATOR, ...OBJECT, 'array', 'member', 'element', 'rest', 'receiver', 'argument'];
 
-/** A cheap filter: the call reaches a store, and is passed something that came from one. */
+/** A cheap filter: the call reaches a store, and is passed or guarded by something that came from one. */
 function mayWriteBack(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const entities = savedEntities(ref);
@@ -50,7 +52,7 @@ function mayWriteBack(program: Program, ref: CallRef): boolean {
   );
   if (!isResolved && entities.length === 0 && !isQueuedSet(program, ref)) return false;
   const inputs = [...entities, ...chainOf(program, unit, call).flatMap((one) => one.arguments.map(({ value }) => value))];
-  const { ids, values } = sourcesOf(unit, inputs, {
+  const { ids, values } = sourcesOf(unit, [...inputs, ...comparisonsGuarding(ref).map(({ stored }) => stored)], {
     edges: INPUTS,
     follow: (value, id) => {
       if (value.kind === 'parameter') return parameterSources({ unit, id }, value.function, value.index).map((one) => one.id);
@@ -83,13 +85,31 @@ const reachesStore = defineQuery(
 
 function updateAt(program: Program, ref: CallRef): ReadModifyWrite | undefined {
   const writes = writesAt(program, ref);
-  const found = writes.flatMap((write) =>
+  const computed = writes.flatMap((write) =>
     originsOf(program, write.value, write.path)
       .filter((origin) => origin.change !== 'none' && !isReadWithin(ref, origin.read) && isSameField(program, origin, write))
       .flatMap((origin) => describe(program, ref, origin, write) ?? []),
   );
+  const found = computed.length > 0 ? computed : writes.flatMap((write) => comparedUpdates(program, ref, write));
   const open = found.filter(({ protection }) => protection === 'none' || protection === 'possible');
   return open.find(({ protection, doubt }) => protection === 'none' && doubt === undefined) ?? open[0] ?? found[0];
+}
+
+/** `if (next.version > stored.version) await store(next)`. Any other maximum, such as a cursor, often has a single writer. */
+function comparedUpdates(program: Program, ref: CallRef, write: FieldWrite): readonly ReadModifyWrite[] {
+  return comparedOrigins(program, ref, write).flatMap((origin): readonly ReadModifyWrite[] => {
+    const { compared } = origin;
+    const site =
+      isSameField(program, origin, write) && !comparesInStore(program, write) ? describe(program, ref, origin, write) : undefined;
+    if (site === undefined) return [];
+    return [{ ...(!VERSION_NAME.test(tokenise(compared).join(' ')) && { doubt: 'comparison' }), ...site, compared, columnKey: undefined }];
+  });
+}
+
+/** After `SET version = $2 WHERE version < $2`, the comparison in the code only saves a call. */
+function comparesInStore(program: Program, { effect, field = '' }: FieldWrite): boolean {
+  if (effect?.guard !== 'condition') return false;
+  return columnTestsOf(program, effect).some(({ column, stores }) => column === normaliseColumnName(field) && stores === 'operand');
 }
 
 /** A callee that both reads and writes has a site of its own. */

@@ -18,11 +18,13 @@ import { mayBeSameStore } from './store.ts';
 const BY_STRENGTH = ['version', 'condition', 'unknown'] as const;
 
 /** The protection that follows from the write alone. */
-export function guardOfCondition(program: Program, access: Access): WriteGuard {
-  const tests = columnTestsOf(program, access).map((test) => ({
-    ...test,
-    guard: test.stores === 'nothing' ? guardOfUnwrittenColumn(program, access, test) : guardOfWrittenColumn(access, test),
-  }));
+export function guardOfCondition(program: Program, access: Access, ignoredColumn?: string): WriteGuard {
+  const tests = columnTestsOf(program, access)
+    .filter(({ column }) => column !== ignoredColumn)
+    .map((test) => ({
+      ...test,
+      guard: test.stores === 'nothing' ? guardOfUnwrittenColumn(program, access, test) : guardOfWrittenColumn(access, test),
+    }));
   if (tests.every(({ guard }) => guard === 'none')) return 'none';
   const changing = tests.filter(({ guard, stores }) => guard !== 'none' || stores !== 'nothing').map(({ column }) => column);
   const bypassed = bypassedColumns(program, access, changing);

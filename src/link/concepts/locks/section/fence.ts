@@ -3,8 +3,10 @@ import { Mentions } from '../../../dataflow/mentions.ts';
 import type { SectionEffect, WriteGuard } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { testsValueOfHolder } from '../../../summaries/side-effects/conditions.ts';
+import type { Certainty } from '../../../summaries/side-effects/connections.ts';
 import { testsOwner } from '../../../summaries/side-effects/guard.ts';
 import { queryHelperOperation } from '../../../summaries/side-effects/query-wrappers.ts';
+import { isReadFenced } from '../../../summaries/side-effects/read-fence.ts';
 import type { SideEffect } from '../../../summaries/side-effects/side-effect.ts';
 import { mayBeSameStore } from '../../../summaries/side-effects/store.ts';
 import { unseenStore } from '../../../summaries/unresolved-clients.ts';
@@ -35,6 +37,9 @@ const FENCE_OF_GUARD: Readonly<Record<WriteGuard, Fence>> = {
 const FENCE_OF_CONNECTION = { same: 'same-transaction', other: 'none', unknown: 'unknown' } as const;
 
 export function fenceOf(visit: Visit, write: SideEffect): Fence {
+  // Neither an earlier check nor this write's own test rejects the old holder's write after the read.
+  const atRead = fenceAtRead(visit, write);
+  if (atRead === 'no' || atRead === 'maybe') return atRead === 'no' && visit.stopsLateHolder === 'no' ? 'none' : 'unknown';
   if (visit.stopsLateHolder === 'yes') return 'earlier-check';
   const ownFence = fenceOfWrite(visit, write);
   if (ownFence !== 'none' && ownFence !== 'unknown') return ownFence;
@@ -42,6 +47,15 @@ export function fenceOf(visit: Visit, write: SideEffect): Fence {
   // Deep in a long section, a write to a store is usually bookkeeping, such as a counter or a tag.
   const isFarFromHolder = visit.callCount > limits.locks.sectionFarCalls && visit.callPath.length > 1;
   return fence === 'none' && isFarFromHolder && ['database', 'cache'].includes(write.callee.library.category) ? 'unknown' : fence;
+}
+
+/** For a write-back that relies on a fencing token: whether the token was stored by the time of the read. */
+export function fenceAtRead({ program, primitive, callPath }: Visit, write: SideEffect): Certainty | undefined {
+  if (write.guard !== 'condition') return undefined;
+  // A write on the connection of an advisory lock needs no token.
+  const isAdvisory = primitive.facts.scope !== 'lease' && primitive.library.category === 'database';
+  if (isAdvisory && connectionOfWrite(program, write, primitive, callPath) !== 'other') return undefined;
+  return isReadFenced(program, write);
 }
 
 /** `signal.throwIfAborted(); await save();` narrows the gap but proves nothing: the holder can be paused after the check. */

@@ -21,7 +21,7 @@ import { keyOfLock } from '../model/keys.ts';
 import { locationKey } from '../model/site-fields.ts';
 import { writesWithLowerToken } from '../stores/release-script.ts';
 import { canMiss, recordCheckpoint } from './checkpoints.ts';
-import { fenceOf } from './fence.ts';
+import { fenceAtRead, fenceOf } from './fence.ts';
 import { lateOutcome } from './late-outcome.ts';
 import { isLibraryRenewal } from './renewal.ts';
 import { visitSessionControl } from './rollback.ts';
@@ -116,6 +116,7 @@ function describeWrite(visit: Visit, write: SideEffect): SectionEffect {
     late,
     fence: fenceOf(visit, write),
     hops: callPath.length,
+    ...(fenceAtRead(visit, write) === 'no' && { unfencedRead: true }),
     ...(late === 'lost-update' && { undoesNewer: true }),
     ...(operation === 'delete' && { deletes: true }),
     ...(late === 'duplicate' && involvesMoney(program, write) && { money: true }),
