@@ -14,6 +14,7 @@ import { hasLiteralText, keyOfLock, mayBeMarker } from '../model/keys.ts';
 import type { Ttl } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 import { releasesInFunction } from '../releases/release-calls.ts';
+import { isUndoByWinner } from '../releases/release-sites.ts';
 import { deletionsAt } from '../stores/deletions.ts';
 import { acquisitionAt } from '../wrappers/acquisitions.ts';
 import { needsSuccessFlag } from './ineffective-release.ts';
@@ -50,8 +51,9 @@ export function runsOnlyOnFailure(acquire: CallRef, release: CallEvent): boolean
     const runner = unit.index.passedTo.get(release.function)?.call;
     if (runner !== undefined && callName(unit, runner) === 'catch') return true;
   }
+  // A `try` around the claim also catches the errors of a run that lost it.
   const isInLaterCatch = enclosing(unit, release).some(
-    ({ region, block }) => region.kind === 'try' && block === region.catch?.body && !contains(region.catch.span, call.span),
+    ({ region, block }) => region.kind === 'try' && block === region.catch?.body && !contains(region.span, call.span),
   );
-  return isInLaterCatch || needsSuccessFlag(acquire, release, false);
+  return isInLaterCatch || isUndoByWinner(acquire, release) || needsSuccessFlag(acquire, release, false);
 }
