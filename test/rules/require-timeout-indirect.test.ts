@@ -118,6 +118,12 @@ describe('a dispatcher', () => {
     expect(await verdicts(`${undici} setGlobalDispatcher(new Agent()); ${sdk}`)).toBe('breaks');
   });
 
+  it('does not reach an SDK that is given node-fetch', async () => {
+    const code = `${install} import { Ollama } from 'ollama'; export const models = new Ollama({ host: process.env.MODELS, fetch });`;
+    expect(await verdicts(code)).toBe('holds');
+    expect(await verdicts(`import fetch from 'node-fetch'; ${code}`)).toBe('breaks');
+  });
+
   it('is unknown under an SDK that may bring its own', async () => {
     expect(await verdicts(`${install} import { Expo } from 'expo-server-sdk'; export const expo = new Expo();`)).toBe('unknown');
   });
@@ -212,6 +218,7 @@ describe('a proxy around a client', () => {
     ['setTimeout(reject, 900)', '{}', 'breaks'],
     ['redis.get(id)', '[redis.get(id), raw.get(id)]', 'breaks'],
     ['redis.get(id)', 'redis.multi().get(id).exec()', 'breaks'],
+    ['const redis = guard(raw);', 'let redis = raw; for (const layer of layers) redis = guard(redis);', 'breaks'],
     ['guard(raw)', 'process.env.GUARD ? guard(raw) : raw', 'breaks'],
   ])('with %s as %s: %s', async (from, to, expected) => {
     expect(await verdicts(code.replace(from, to))).toBe(expected);

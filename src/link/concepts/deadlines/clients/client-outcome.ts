@@ -1,8 +1,9 @@
 /** Decides which timeout a client applies to all its calls. */
+import { fetchDispatcher } from '../../../../catalog/index.ts';
 import type { ClientOperation, DeadlineFacts, ValueOperation } from '../../../../catalog/schema.ts';
-import type { LibraryValue } from '../../../values/abstract.ts';
+import { possibleValuesOf, type Abstract, type LibraryValue } from '../../../values/abstract.ts';
 import { optionsIncludingUnresolved } from '../../../values/arguments.ts';
-import { creationOptions } from '../../../values/option-path.ts';
+import { creationOptions, optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { clientOf, creatorOf, transportClientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
@@ -35,7 +36,16 @@ export function clientOutcome(program: Program, client: Client, { ignoresCallers
   if (outcome.kind !== 'absent') return outcome;
   if (hasUnassignedOptions(program, client)) return { kind: 'unknown', reason: 'its options come from users of this code' };
   const inherited = inheritedOutcome(program, client, facts);
-  return inherited.kind === 'absent' ? underlyingFetchOutcome(program, library, facts, creation) : inherited;
+  if (inherited.kind !== 'absent' || hasOtherFetch(program, facts, options)) return inherited;
+  return underlyingFetchOutcome(program, library, facts, creation);
+}
+
+/** `{ fetch: nodeFetch }` bypasses the global dispatcher. */
+function hasOtherFetch(program: Program, facts: DeadlineFacts, options: Abstract): boolean {
+  return facts.options
+    .filter(({ form }) => form === 'function')
+    .flatMap(({ path }) => possibleValuesOf(optionAt(program, options, path)))
+    .some((value) => value.is === 'library' && value.library.id !== fetchDispatcher.package);
 }
 
 /** `new Redis(this.options)`, where the project never assigns `options`. The member is there for users of the package to set. */
