@@ -104,6 +104,6 @@ function judgement<Options extends object, MessageId extends string>(
   };
 }
 
-function fill(sentence: string, data: Readonly<Record<string, string>>): string {
+export function fill(sentence: string, data: Readonly<Record<string, string>>): string {
   return sentence.replace(/\{(\w+)\}/g, (placeholder, name: string) => data[name] ?? placeholder);
 }

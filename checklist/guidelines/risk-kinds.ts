@@ -1,4 +1,5 @@
 /** The kinds of failure that a review reports as risks. */
+import { cures } from '../../rules/cures.ts';
 import type { SystemRisk } from '../model/review.ts';
 
 export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'fix'> {
@@ -17,7 +18,7 @@ export const riskKinds = {
     impact: 'money',
     severity: 'critical',
     consequence: 'A repeated request charges or pays twice.',
-    fix: 'Pass an idempotency key derived from the order.',
+    fix: cures.idempotencyKey.fix,
   },
   'early-ack': {
     family: 'acknowledging',
@@ -25,14 +26,14 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-early-ack'],
     consequence: 'The message is deleted although its work failed.',
-    fix: 'Acknowledge only after the work succeeds, and rethrow failures.',
+    fix: cures.lateAcknowledgement.fix,
   },
   'ignored-item-failures': {
     family: 'acknowledging',
     impact: 'messages',
     severity: 'high',
     consequence: 'Lambda ignores the list, and the failed messages are lost.',
-    fix: 'Enable ReportBatchItemFailures on the event source.',
+    fix: cures.itemFailures.fix,
   },
   'dual-write': {
     family: 'publishing',
@@ -40,7 +41,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-dual-write'],
     consequence: 'A crash in between loses the event, and services disagree.',
-    fix: 'Write the event to an outbox in the same transaction.',
+    fix: cures.outbox.fix,
   },
   'floating-publish': {
     family: 'publishing',
@@ -48,35 +49,35 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-floating-publish'],
     consequence: 'A failed publish loses the message after success was reported.',
-    fix: 'Await the publish and handle its failure.',
+    fix: cures.awaitSend.fix,
   },
   'poison-message': {
     family: 'redelivery',
     impact: 'messages',
     severity: 'high',
     consequence: 'One bad message is retried until it expires, and delays others.',
-    fix: 'Limit deliveries and move failures to a dead-letter queue.',
+    fix: cures.deadLetters.fix,
   },
   'discarded-message': {
     family: 'redelivery',
     impact: 'messages',
     severity: 'high',
     consequence: 'An outage that outlasts the retries loses messages for good.',
-    fix: 'Give the consumer a dead-letter queue.',
+    fix: cures.deadLetters.fix,
   },
   'volatile-broker': {
     family: 'publishing',
     impact: 'messages',
     severity: 'high',
     consequence: 'A restart loses every undelivered message.',
-    fix: 'Store messages on a persistent volume.',
+    fix: cures.durableBroker.fix,
   },
   'visibility-timeout': {
     family: 'redelivery',
     impact: 'data',
     severity: 'medium',
     consequence: 'A slow message is delivered again while it is still being handled.',
-    fix: "Set the visibility timeout to several times the handler's limit.",
+    fix: cures.visibilityTimeout.fix,
   },
   'duplicate-write': {
     family: 'duplicates',
@@ -84,7 +85,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-idempotency-key'],
     consequence: 'A retry after a lost response repeats the write.',
-    fix: 'Send the same idempotency key with every attempt.',
+    fix: cures.idempotencyKey.fix,
   },
   'lost-update': {
     family: 'updates',
@@ -92,7 +93,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-lost-update'],
     consequence: "Concurrent requests overwrite each other's changes.",
-    fix: 'Use an atomic update, or make the write conditional on a version.',
+    fix: cures.atomicUpdate.fix,
   },
   'check-then-act': {
     family: 'updates',
@@ -100,7 +101,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-check-then-act'],
     consequence: 'Concurrent requests pass the same check, and each moves money or stock.',
-    fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
+    fix: cures.claim.fix,
   },
   'unfenced-lock': {
     family: 'locks',
@@ -108,7 +109,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-fencing'],
     consequence: 'A holder whose lock expired overwrites newer data.',
-    fix: 'Check a fencing token or version in the write.',
+    fix: cures.fence.fix,
   },
   'short-lease': {
     family: 'locks',
@@ -116,7 +117,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-lease-shorter-than-work'],
     consequence: 'The lock expires during the work, so two holders run.',
-    fix: 'Renew the lease, or bound the work to fit it.',
+    fix: cures.longerLease.fix,
   },
   'unowned-release': {
     family: 'locks',
@@ -124,7 +125,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-lock-owner-check'],
     consequence: "A late holder releases someone else's lock.",
-    fix: 'Compare the owner and delete in one atomic step.',
+    fix: cures.ownerCheckedRelease.fix,
   },
   'duplicate-schedule': {
     family: 'duplicates',
@@ -132,7 +133,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-cron-on-every-replica'],
     consequence: 'Scheduled work is done once per replica.',
-    fix: 'Claim each run with a unique key, or move it to a job that runs once.',
+    fix: cures.scheduleClaim.fix,
   },
   'split-brain': {
     family: 'locks',
@@ -140,7 +141,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-homegrown-leader-election'],
     consequence: 'Two instances can act as leader at once.',
-    fix: 'Elect through etcd, ZooKeeper, Consul or a Kubernetes Lease.',
+    fix: cures.leaderElection.fix,
   },
   'lost-leadership': {
     family: 'locks',
@@ -148,14 +149,14 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-lease-renewal'],
     consequence: 'A leader that lost its lease keeps working beside the new one.',
-    fix: 'Renew the lease, check a monotonic deadline before each action, and fence the writes.',
+    fix: cures.leaderElection.variants.keep,
   },
   'single-redis-lock': {
     family: 'locks',
     impact: 'data',
     severity: 'medium',
     consequence: 'A restart or failover grants the lock twice.',
-    fix: 'Guard the write with a version or a unique constraint.',
+    fix: cures.versionCheck.fix,
   },
   'stale-coordination': {
     family: 'locks',
@@ -163,7 +164,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-stale-coordination-read'],
     consequence: 'A former leader or lock holder keeps acting as one.',
-    fix: 'Use a consistent read, or decide with a conditional write.',
+    fix: cures.versionCheck.variants.insteadOfRead,
   },
   'clock-order': {
     family: 'clocks',
@@ -171,7 +172,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-wall-clock-ordering'],
     consequence: 'Clock skew lets older data win, or skips changes.',
-    fix: 'Order by a version or sequence number from the store.',
+    fix: cures.storeVersion.fix,
   },
   'clock-lease': {
     family: 'clocks',
@@ -179,7 +180,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-wall-clock-lease'],
     consequence: 'Clock skew gives one lease two owners.',
-    fix: 'Let the store decide when a lease expires.',
+    fix: cures.storeLease.fix,
   },
   'clock-id': {
     family: 'clocks',
@@ -187,7 +188,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-wall-clock-id'],
     consequence: 'Two instances create the same id.',
-    fix: 'Use a random UUID or a database sequence.',
+    fix: cures.randomId.fix,
   },
   'clock-duration': {
     family: 'clocks',
@@ -195,14 +196,14 @@ export const riskKinds = {
     severity: 'low',
     rules: ['no-wall-clock-duration'],
     consequence: 'A clock adjustment shortens or extends a timeout.',
-    fix: 'Measure elapsed time with performance.now().',
+    fix: cures.monotonicClock.fix,
   },
   'call-cycle': {
     family: 'chains',
     impact: 'outage',
     severity: 'high',
     consequence: 'One slow service stalls all of them.',
-    fix: 'Replace one of the calls with an event.',
+    fix: cures.event.fix,
   },
   'liveness-dependency': {
     family: 'health',
@@ -210,7 +211,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-dependency-check-in-liveness'],
     consequence: 'A dependency outage restarts every instance.',
-    fix: 'Check dependencies in the readiness probe only.',
+    fix: cures.readiness.variants.dependencies,
   },
   'retry-amplification': {
     family: 'retries',
@@ -218,7 +219,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-nested-retry'],
     consequence: 'Attempts multiply and overload a failing service.',
-    fix: 'Retry at one layer only.',
+    fix: cures.singleRetryLayer.fix,
   },
   'no-timeout': {
     family: 'timeouts',
@@ -226,7 +227,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-timeout', 'no-ineffective-timeout'],
     consequence: 'One stalled dependency holds up all the work that needs it.',
-    fix: "Give each call a timeout shorter than its caller's.",
+    fix: cures.timeout.fix,
   },
   'stuck-lock': {
     family: 'locks',
@@ -234,28 +235,28 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-lock-ttl', 'require-lock-release'],
     consequence: 'One failure leaves the lock held and blocks all other work.',
-    fix: 'Give the lock an expiry, and release it in a finally block.',
+    fix: cures.lockExpiry.fix,
   },
   'no-health-check': {
     family: 'health',
     impact: 'outage',
     severity: 'high',
     consequence: 'Traffic keeps reaching instances that cannot serve it.',
-    fix: 'Add a readiness probe that fails while the service cannot work.',
+    fix: cures.readiness.fix,
   },
   'no-drain': {
     family: 'shutdown',
     impact: 'outage',
     severity: 'high',
     consequence: 'Every deployment drops work in progress.',
-    fix: 'On SIGTERM, stop accepting work, finish what is running, then exit.',
+    fix: cures.drain.fix,
   },
   'grace-period': {
     family: 'shutdown',
     impact: 'outage',
     severity: 'medium',
     consequence: 'Deployments kill work in progress.',
-    fix: 'Raise the grace period, or shorten the shutdown.',
+    fix: cures.drain.variants.gracePeriod,
   },
   'outlives-caller': {
     family: 'timeouts',
@@ -263,7 +264,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-timeout-inversion'],
     consequence: 'The caller gives up before the work ends, and may repeat it.',
-    fix: 'Shorten the inner timeouts and retries to fit.',
+    fix: cures.nestedTimeouts.fix,
   },
   'endless-retry': {
     family: 'retries',
@@ -271,7 +272,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['require-retry-limit'],
     consequence: 'Work piles up for as long as the failure lasts.',
-    fix: 'Limit the attempts and report the last error.',
+    fix: cures.retryLimit.fix,
   },
   'call-in-transaction': {
     family: 'transactions',
@@ -279,7 +280,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-remote-call-in-transaction'],
     consequence: 'A slow service holds row locks and drains the connection pool.',
-    fix: 'Move the call outside the transaction.',
+    fix: cures.shortSection.fix,
   },
   'unbounded-fanout': {
     family: 'load',
@@ -287,7 +288,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-unbounded-fanout'],
     consequence: 'A long list exhausts connections or rate limits.',
-    fix: 'Limit the concurrency.',
+    fix: cures.boundedConcurrency.fix,
   },
   'unbounded-read': {
     family: 'load',
@@ -295,7 +296,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-unbounded-read'],
     consequence: 'Memory and latency grow with the data until the process fails.',
-    fix: 'Read in pages, or stream the result.',
+    fix: cures.boundedRead.fix,
   },
   'retry-storm': {
     family: 'retries',
@@ -303,7 +304,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['require-backoff', 'require-jitter'],
     consequence: 'Clients retry together and slow the recovery.',
-    fix: 'Use exponential backoff with jitter.',
+    fix: cures.backoff.fix,
   },
   'lost-watch': {
     family: 'discovery',
@@ -311,14 +312,14 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-one-shot-watch'],
     consequence: 'The service stops following changes, or polls without a pause.',
-    fix: 'Resume the watch whenever it ends, from the last index.',
+    fix: cures.resumeWatch.fix,
   },
   'weak-quorum': {
     family: 'quorum',
     impact: 'outage',
     severity: 'medium',
     consequence: 'The cluster tolerates fewer failures than it should.',
-    fix: 'Run three or five members.',
+    fix: cures.redundancy.variants.quorum,
   },
   'swallowed-error': {
     family: 'errors',
@@ -326,7 +327,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-swallowed-remote-error'],
     consequence: 'Callers take an outage for a normal result.',
-    fix: 'Rethrow, or return a result that shows the failure.',
+    fix: cures.propagateError.fix,
   },
   'unchecked-response': {
     family: 'errors',
@@ -334,7 +335,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['require-response-check'],
     consequence: 'An error response is used as data.',
-    fix: 'Check the status before reading the body.',
+    fix: cures.responseCheck.fix,
   },
   'chatty-loop': {
     family: 'load',
@@ -342,7 +343,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-remote-call-in-loop'],
     consequence: 'Latency and API usage grow with the list.',
-    fix: 'Batch the calls, or run a few at a time.',
+    fix: cures.boundedConcurrency.variants.loop,
   },
   plaintext: {
     family: 'transport',
@@ -350,7 +351,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-insecure-transport'],
     consequence: 'Anyone on the network path can read or alter the traffic.',
-    fix: 'Use TLS with certificate checks, or strict mTLS in the mesh.',
+    fix: cures.tls.fix,
   },
   'per-call-resilience': {
     family: 'breakers',
@@ -358,7 +359,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-per-call-resilience'],
     consequence: 'Its state is lost after each call, so it protects nothing.',
-    fix: 'Create it once and share it.',
+    fix: cures.sharedInstance.fix,
   },
   'inert-breaker': {
     family: 'breakers',
@@ -366,7 +367,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-inert-breaker'],
     consequence: 'Callers do not fail fast during an outage, or do not recover.',
-    fix: 'Let failures reach the breaker, with the retry and timeout inside it.',
+    fix: cures.breaker.variants.failures,
   },
   'permanent-retry': {
     family: 'retries',
@@ -374,7 +375,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-retry-on-permanent-error'],
     consequence: 'Requests that cannot succeed add load and delay.',
-    fix: 'Retry only transient errors.',
+    fix: cures.transientRetries.fix,
   },
   'hot-path-lock': {
     family: 'contention',
@@ -382,7 +383,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-coordination-in-hot-path'],
     consequence: 'Requests queue behind the lock and fail with its store.',
-    fix: 'Use a conditional write, or move the work to a queue.',
+    fix: cures.versionCheck.variants.insteadOfLock,
   },
   'dropped-deadline': {
     family: 'timeouts',
@@ -390,7 +391,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['propagate-deadline'],
     consequence: 'Work continues after its caller has given up.',
-    fix: 'Pass the signal or deadline on.',
+    fix: cures.passDeadline.fix,
   },
   'hardcoded-address': {
     family: 'addresses',
@@ -398,7 +399,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-hardcoded-address'],
     consequence: 'Moving the peer requires a release.',
-    fix: 'Read the address from configuration.',
+    fix: cures.configuredAddress.fix,
   },
   'stale-registration': {
     family: 'discovery',
@@ -406,7 +407,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['require-deregistration'],
     consequence: 'Clients keep calling an instance that has stopped.',
-    fix: 'Register with a health check or TTL, and deregister on SIGTERM.',
+    fix: cures.deregistration.fix,
   },
   'unhealthy-instance': {
     family: 'discovery',
@@ -414,14 +415,14 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['require-healthy-discovery'],
     consequence: 'Requests keep going to an instance that is known to be failing.',
-    fix: 'Ask the registry for healthy instances only.',
+    fix: cures.healthyInstances.fix,
   },
   'long-chain': {
     family: 'chains',
     impact: 'degradation',
     severity: 'medium',
     consequence: 'Latency and failure rates add up along the chain.',
-    fix: 'Cache the data, or replace a call with an event.',
+    fix: cures.event.fix,
   },
   'pinned-dns': {
     family: 'addresses',
@@ -429,63 +430,63 @@ export const riskKinds = {
     severity: 'low',
     rules: ['no-pinned-dns'],
     consequence: 'After a failover, calls go to the old address until a restart.',
-    fix: 'Give the client the host name, or look the address up again.',
+    fix: cures.freshAddress.fix,
   },
   'call-under-lock': {
     family: 'contention',
     impact: 'degradation',
     severity: 'low',
     consequence: 'A slow service delays everyone who needs the lock.',
-    fix: 'Move the call outside the lock.',
+    fix: cures.shortSection.variants.lock,
   },
   'early-close': {
     family: 'shutdown',
     impact: 'degradation',
     severity: 'low',
     consequence: 'Requests still routed to the pod are refused.',
-    fix: 'Add a preStop sleep of a few seconds.',
+    fix: cures.drain.variants.preStop,
   },
   capacity: {
     family: 'capacity',
     impact: 'degradation',
     severity: 'low',
     consequence: 'One restart, eviction or memory leak can take it down.',
-    fix: 'Run at least two replicas, with a memory limit and a disruption budget.',
+    fix: cures.redundancy.fix,
   },
   'no-breaker': {
     family: 'breakers',
     impact: 'degradation',
     severity: 'low',
     consequence: 'During an outage every request waits for its own failure.',
-    fix: 'Add a circuit breaker, or outlier detection in the mesh.',
+    fix: cures.breaker.fix,
   },
   'no-retry-budget': {
     family: 'breakers',
     impact: 'degradation',
     severity: 'low',
     consequence: 'Retries add load throughout an outage.',
-    fix: 'Put the retried call behind a circuit breaker.',
+    fix: cures.breaker.fix,
   },
   'hand-made-lock': {
     family: 'locks',
     impact: 'degradation',
     severity: 'low',
     consequence: 'Expiry, ownership and renewal are easy to get wrong.',
-    fix: "Use a lock library or the database's own locks.",
+    fix: cures.lockLibrary.fix,
   },
   'scattered-policy': {
     family: 'policy',
     impact: 'degradation',
     severity: 'low',
     consequence: 'A policy change has to be repeated in many places.',
-    fix: 'Share one client and one retry helper.',
+    fix: cures.sharedInstance.variants.policy,
   },
   'no-decision-record': {
     family: 'decisions',
     impact: 'degradation',
     severity: 'low',
     consequence: 'Current trade-offs cannot be checked against their reasons.',
-    fix: 'Record decisions, with dates, in docs/adr.',
+    fix: cures.decisionRecords.fix,
   },
 } satisfies Record<string, RiskKind>;
 

@@ -1,10 +1,9 @@
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../cures.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { CheckThenAct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'status' | 'claim' | 'limit';
 
-const FIX = 'Test and write in one step. {advice}';
-const PAY_WITH_KEY = "pay with an idempotency key made from the record's id";
 const MOVES_TWICE = 'Two concurrent runs both pass the test, so {movement} moves {value} twice.';
 
 export default defineRule<object, MessageId>({
@@ -19,17 +18,17 @@ export default defineRule<object, MessageId>({
     status: {
       what: '{callee} writes {field} after a test of it, with no condition on the tested value.',
       why: MOVES_TWICE,
-      fix: FIX,
+      fix: cures.claim.variants.oneStep,
     },
     claim: {
       what: '{callee} writes {field} conditionally, but {movement} runs even if no row matches.',
       why: MOVES_TWICE,
-      fix: FIX,
+      fix: cures.claim.variants.oneStep,
     },
     limit: {
       what: '{callee} moves {field} towards a limit that was tested only on an earlier read.',
       why: 'Two concurrent runs both pass the test, and together exceed the limit.',
-      fix: FIX,
+      fix: cures.claim.variants.oneStep,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
@@ -58,29 +57,17 @@ function judge(site: CheckThenAct): SiteVerdict<MessageId> {
     { location: test, message: 'and tested here' },
     ...(kind === 'limit' ? [] : [{ location: movement.location, message: `${value} moves here` }]),
   ];
-  return breaks(location, kind, { callee, field, movement: movement.callee, value, advice: adviceFor(site) }, { related });
+  return breaks(location, kind, { callee, field, movement: movement.callee, value, advice: fill(adviceFor(site), { field }) }, { related });
 }
 
-function adviceFor(site: CheckThenAct): string {
-  const { kind, field, store, movement } = site;
-  if (store === 'kv') return 'KV has no conditional write, so keep the record in a Durable Object or in D1.';
-  if (store === 'keys') return 'Do both in one script, and stop if it refuses.';
-  if (store === 'dynamodb') return dynamoDbAdvice(site);
-  if (store === 'supabase') return supabaseAdvice(site);
-  if (kind === 'limit') return 'Repeat the limit in the filter of the update, and stop if no row changed.';
-  const next = movement.value === 'money' ? PAY_WITH_KEY : 'move the value in the same transaction';
-  return `Claim first: put the expected ${field} in the filter of the update, and stop if no row changed. Then ${next}.`;
-}
-
-function dynamoDbAdvice({ kind, field, movement }: CheckThenAct): string {
-  if (kind === 'limit') return 'Repeat the limit in a ConditionExpression, and stop if it fails.';
-  const next = movement.value === 'money' ? `Then ${PAY_WITH_KEY}` : 'Send the claim and the movement in one TransactWriteItems request';
-  return `Claim first: put the expected ${field} in a ConditionExpression, and stop if it fails. ${next}.`;
-}
-
-/** No transaction spans two Supabase queries, and an update that matches no row is no error. */
-function supabaseAdvice({ field, movement }: CheckThenAct): string {
-  return movement.value === 'money'
-    ? `Claim first: update with .eq() on the expected ${field} and .select(), and stop if no row comes back. Then ${PAY_WITH_KEY}.`
-    : `In one database function called with rpc(), update with the expected ${field} in the filter, and move the value only if a row changed.`;
+function adviceFor({ kind, store, movement }: CheckThenAct): string {
+  const { variants } = cures.claim;
+  const isPayment = movement.value === 'money';
+  if (store === 'kv') return variants.kv;
+  if (store === 'keys') return variants.script;
+  // No transaction spans two Supabase queries, and an update that matches no row is no error.
+  if (store === 'supabase') return isPayment ? variants.supabasePayment : variants.supabaseTransaction;
+  if (kind === 'limit') return store === 'dynamodb' ? variants.dynamodbLimit : variants.limit;
+  if (store === 'dynamodb') return isPayment ? variants.dynamodbPayment : variants.dynamodbTransaction;
+  return isPayment ? variants.payment : variants.transaction;
 }

@@ -1,3 +1,4 @@
+import { asClause, cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { CoordinationOnEntry } from '../../src/link/program-facts.ts';
 
@@ -13,7 +14,7 @@ export default defineRule<object, 'lock' | 'service'>({
     lock: {
       what: '{callee} ({library}) takes a distributed lock on every request to {entry}.',
       why: 'Requests queue behind each other, and the route slows down or fails whenever the lock store does.',
-      fix: 'Use an idempotent operation, a unique constraint or a version check, or move the work to a single queue worker.',
+      fix: cures.versionCheck.variants.insteadOfLock,
     },
     service: {
       what: '{callee} ({library}) is called on every request to {entry}.',
@@ -28,16 +29,13 @@ export default defineRule<object, 'lock' | 'service'>({
   judge: ({ coordinations }) => coordinations.map(judgeCoordination),
 });
 
-const READ_ADVICE = 'Watch the keys and serve them from memory, or keep the data in a store built for reads';
-const WRITE_ADVICE = 'Keep data that requests change in a database, or move the change to a background job';
-
 const others = { message: 'a message handler', job: 'a job', cron: 'a schedule' } as const;
 
 function judgeCoordination({ location, entry, operation, reached, related }: CoordinationOnEntry): SiteVerdict<'lock' | 'service'> {
   if (entry.by !== 'request') return holds(location, `it is reached from ${others[entry.by]}, not from a request`);
   if (reached.kind === 'unknown') return unknown(location, reached);
   if (operation === undefined) return unknown(location, { reason: 'the operation could not be resolved' });
-  const advice = operation.mayWrite === true ? WRITE_ADVICE : READ_ADVICE;
+  const advice = asClause(operation.mayWrite === true ? cures.offCoordinator.variants.writes : cures.offCoordinator.fix);
   return breaks(
     location,
     operation.kind,

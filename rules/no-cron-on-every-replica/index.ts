@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ScheduleSite } from '../../src/link/program-facts.ts';
 
@@ -13,7 +14,7 @@ export default defineRule<object, 'duplicated'>({
     duplicated: {
       what: 'This {scheduler} schedule calls {callee} with no lock, claim or leader, and {file} runs {count}.',
       why: 'Each replica has its own timer, so the work is done once per replica.',
-      fix: 'Insert a row with a unique key for the period first and stop if it exists, or move the work to a job that runs once.',
+      fix: cures.scheduleClaim.fix,
     },
   },
   options: {

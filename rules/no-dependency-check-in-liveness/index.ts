@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LivenessCheck } from '../../src/link/program-facts.ts';
 
@@ -13,7 +14,7 @@ export default defineRule<object, 'dependency'>({
     dependency: {
       what: 'The liveness check {route}{known} waits for {reached} ({library}).',
       why: 'If that dependency is slow or down, every instance looks dead and the orchestrator restarts them all.',
-      fix: 'Return 200 without calling anything here, and check dependencies in the readiness handler.',
+      fix: cures.readiness.variants.liveness,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { DualWrite } from '../../src/link/program-facts.ts';
 
@@ -15,12 +16,12 @@ export default defineRule<object, MessageId>({
     dualWrite: {
       what: '{write} writes to the database, then {publish} publishes to {broker} as a separate step.',
       why: 'A crash or broker outage between the two keeps the change and loses the message.',
-      fix: 'Write the message to an outbox table in the same transaction, and publish it from there.',
+      fix: cures.outbox.fix,
     },
     d1: {
       what: '{write} writes to the database, then {publish} publishes to {broker} as a separate step.',
       why: 'A crash or broker outage between the two keeps the change and loses the message.',
-      fix: 'Insert the message into an outbox table in one batch() with the write, and publish it from there.',
+      fix: cures.outbox.variants.d1,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

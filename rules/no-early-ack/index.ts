@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Acknowledgement } from '../../src/link/program-facts.ts';
 import { judgeWebhook } from '../webhooks.ts';
@@ -16,27 +17,27 @@ export default defineRule<object, MessageId>({
     onDelivery: {
       what: 'This {broker} consumer acknowledges each message on delivery.',
       why: 'If the handler fails or the process stops, the message is lost.',
-      fix: 'Use {setting} and acknowledge after the work has succeeded.',
+      fix: cures.lateAcknowledgement.variants.setting,
     },
     beforeWork: {
       what: 'This acknowledges the {broker} message before {work} runs.',
       why: 'If that call fails or the process stops, the message is lost.',
-      fix: 'Acknowledge after the work has succeeded, and make the work safe to repeat.',
+      fix: cures.lateAcknowledgement.variants.reorder,
     },
     notAwaited: {
       what: 'The {broker} message is acknowledged while {work} is still running.',
       why: 'If that call fails or the process stops, the message is lost.',
-      fix: 'Await the call in the handler.',
+      fix: cures.lateAcknowledgement.variants.awaited,
     },
     swallowed: {
       what: 'The {broker} message is acknowledged even when {work} fails.',
       why: 'A brief outage then loses it: it is neither retried nor dead-lettered.',
-      fix: 'Rethrow unexpected errors or reject the message, and limit redelivery with a dead-letter queue.',
+      fix: cures.lateAcknowledgement.variants.rethrow,
     },
     webhook: {
       what: 'This {sender} webhook is answered with 2xx even when {callee} fails.',
       why: 'The sender takes the event as delivered, so a brief outage loses it.',
-      fix: 'Answer with 5xx and make the work safe to repeat, or store or queue the event first.',
+      fix: cures.lateAcknowledgement.variants.webhook,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

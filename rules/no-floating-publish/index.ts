@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { FileSites, PublishSite, UnfinishedWork } from '../../src/link/program-facts.ts';
 
@@ -21,22 +22,22 @@ export default defineRule<object, MessageId>({
     floating: {
       what: '{callee} publishes to {broker}, and nothing awaits or catches the result.',
       why: 'If the publish fails, the message is lost after the caller has moved on, and the rejection is unhandled.',
-      fix: 'Await it (in for...of, not forEach), or add a .catch that records the loss.',
+      fix: cures.awaitSend.variants.inLoop,
     },
     leftRunning: {
       what: '{callee} starts a send or write that nothing waits for, in a function on {platform}.',
-      why: 'The platform may stop the function once it has answered. The work is then lost, and no .catch runs.',
-      fix: 'Await it before answering (not in forEach or a timer){alternative}.',
+      why: 'The platform may stop the function once it has answered. The work is then lost, and no .catch runs{exception}.',
+      fix: cures.awaitSend.variants.beforeReturn,
     },
     logger: {
       what: '{callee} sends log entries over the network, and its callers on {platform} do not wait for it.',
-      why: 'The platform may stop a function once it has answered, so the last entries can be lost.',
-      fix: 'Have every caller await the send{alternative}.',
+      why: 'The platform may stop a function once it has answered, so the last entries can be lost{exception}.',
+      fix: cures.awaitSend.variants.inCallers,
     },
     afterResponse: {
       what: '{callee} starts a send or write after the response, in a function on {platform}.',
-      why: 'The platform may stop the function once it has answered, even if the handler is still waiting.',
-      fix: 'Await it before sending the response{alternative}.',
+      why: 'The platform may stop the function once it has answered, even if the handler is still waiting{exception}.',
+      fix: cures.awaitSend.variants.beforeResponse,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
@@ -58,12 +59,12 @@ function judgeFile({ publishPromises, unfinishedWork }: FileSites): readonly Sit
 function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
   const { location, callee, platform, entry, keepAlive, afterResponse, path, doubt, logger } = work;
   if (doubt !== undefined) return unknown(location, { reason: DOUBTS[doubt] });
-  const alternative = keepAlive === undefined ? '' : `, or pass it to ${keepAlive}`;
-  if (logger === true) return breaks(location, 'logger', { callee, platform, alternative }, { related: path, severity: 'medium' });
+  const exception = keepAlive === undefined ? '' : ` (only work passed to ${keepAlive} is kept running)`;
+  if (logger === true) return breaks(location, 'logger', { callee, platform, exception }, { related: path, severity: 'medium' });
   return breaks(
     location,
     afterResponse ? 'afterResponse' : 'leftRunning',
-    { callee, platform, alternative },
+    { callee, platform, exception },
     {
       related: [...path, { location: entry, message: `runs on ${platform}` }],
       yieldsTo: { rules: ['no-early-ack'], at: [location] },

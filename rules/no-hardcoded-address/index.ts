@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { AddressLiteral } from '../../src/link/program-facts.ts';
 
@@ -32,27 +33,27 @@ export default defineRule<Options, MessageId>({
     ip: {
       what: '{text} is a hard-coded IP address.',
       why: 'If the service moves or scales out, this code keeps calling the old machine.',
-      fix: 'Read the host name from configuration, and resolve it through DNS or service discovery.',
+      fix: cures.configuredAddress.variants.hostName,
     },
     'host-port': {
       what: '{text} is a hard-coded service address.',
       why: 'It cannot differ between environments, and moving the service means releasing every caller.',
-      fix: 'Read it from configuration (process.env.SERVICE_URL), with no fallback in production.',
+      fix: cures.configuredAddress.variants.variable,
     },
     url: {
       what: '{text} is a hard-coded URL of an internal service.',
       why: 'It cannot differ between environments, and moving the service means releasing every caller.',
-      fix: 'Read it from configuration (process.env.SERVICE_URL), with no fallback in production.',
+      fix: cures.configuredAddress.variants.variable,
     },
     fallback: {
       what: '{text} is the fallback whenever the environment variable is unset, even in production.',
       why: 'A missing variable then sends traffic to the wrong host instead of failing at start-up.',
-      fix: 'Fail at start-up if the variable is unset, or use the fallback only when NODE_ENV is development.',
+      fix: cures.configuredAddress.variants.required,
     },
     clusterName: {
       what: '{text} is a hard-coded cluster DNS name.',
       why: 'Running in another cluster or namespace needs a code change.',
-      fix: 'Read it from configuration (process.env.SERVICE_URL).',
+      fix: cures.configuredAddress.variants.variable,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
 
@@ -15,12 +16,12 @@ export default defineRule<object, MessageId>({
     lease: {
       what: '{what} elects a leader by holding {lease}.',
       why: 'A paused or disconnected leader keeps working after its lease expires, and a store failover can grant the lease twice, so two leaders can run at once.',
-      fix: "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), check a monotonic deadline shorter than the lease before each action, and fence the leader's writes.",
+      fix: cures.leaderElection.variants.quorum,
     },
     row: {
       what: '{what} elects a leader by holding a database row.',
       why: 'A paused or disconnected leader keeps working after the row is taken over, so two leaders can run at once.',
-      fix: "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), check a monotonic deadline shorter than the lease before each action, and fence the leader's writes. Or hold an advisory lock on a dedicated connection to the primary, and write only through that connection.",
+      fix: cures.leaderElection.variants.quorum,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
@@ -15,37 +16,37 @@ export default defineRule<object, MessageId>({
     ignoresAll: {
       what: 'The error filter of {what} excludes every error.',
       why: 'The breaker counts no failure and never opens.',
-      fix: 'Use a synchronous filter that excludes only expected errors, such as 4xx.',
+      fix: cures.breaker.variants.filter,
     },
     swallowed: {
       what: 'The action of {what} catches its own failures.',
       why: 'The breaker counts them as successes.',
-      fix: 'Rethrow the error, and apply the fallback outside the breaker.',
+      fix: cures.breaker.variants.rethrow,
     },
     statusIgnored: {
       what: 'The action of {what} returns a response without checking its status.',
       why: 'The request also resolves on 5xx, so the breaker counts a failing service as healthy.',
-      fix: 'Throw inside the action if response.status is 500 or more.',
+      fix: cures.breaker.variants.status,
     },
     neverOpens: {
       what: '{what} opens only above an error rate of 100%.',
       why: 'No outage reaches that.',
-      fix: 'Use a lower threshold, such as 50.',
+      fix: cures.breaker.variants.threshold,
     },
     neverCloses: {
       what: '{what} has an infinite reset time.',
       why: 'The breaker stays open for good or, if its timer overflows, does not stay open at all.',
-      fix: 'Use a finite time, such as 30000 ms.',
+      fix: cures.breaker.variants.reset,
     },
     noTimeout: {
       what: 'Neither {what} nor the call behind it has a timeout.',
       why: 'A call that hangs never counts as a failure.',
-      fix: 'Give the call a timeout. The order from the outside in is breaker, retry, timeout.',
+      fix: cures.breaker.variants.timeout,
     },
     insideRetry: {
       what: '{what} runs a breaker inside a retry of every error.',
       why: 'The rejections of the open breaker are retried too, so callers do not fail fast.',
-      fix: 'Stop retrying when it is open, or nest from the outside in: breaker, retry, timeout.',
+      fix: cures.breaker.variants.order,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

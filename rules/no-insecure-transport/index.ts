@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { TransportSite } from '../../src/link/program-facts.ts';
 
@@ -20,17 +21,17 @@ export default defineRule<Options, MessageId>({
     unverified: {
       what: 'This {setting} setting turns the TLS certificate check off.',
       why: 'Anyone on the network path can impersonate the server and read credentials and data.',
-      fix: 'Remove it, and trust a private certificate authority with the ca option or NODE_EXTRA_CA_CERTS.',
+      fix: cures.tls.variants.option,
     },
     unverifiedUrl: {
       what: 'The URL parameter {setting} turns the TLS certificate check off.',
       why: 'Anyone on the network path can impersonate the server and read credentials and data.',
-      fix: 'Write {verified} instead, and trust a private certificate authority with NODE_EXTRA_CA_CERTS.',
+      fix: cures.tls.variants.url,
     },
     plaintext: {
       what: 'The connection to {host} is not encrypted.',
       why: 'Anyone on the network path can read and change the traffic.',
-      fix: 'Use {secure} with the TLS port of the server.',
+      fix: cures.tls.variants.scheme,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition, SectionTime, TwoStepLock } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
@@ -16,12 +17,12 @@ export default defineRule<object, MessageId>({
     longer: {
       what: 'The lock taken by {lock} expires after {ttl}, but the work under it can take {work}{formula}.',
       why: 'Another process can then take the lock while this one is still working.',
-      fix: 'Raise the TTL above the worst case, shorten the timeouts inside, or renew the lock during the work.',
+      fix: cures.longerLease.variants.raise,
     },
     endless: {
       what: 'The lock taken by {lock} expires after {ttl}, but the work under it can hang: {because}.',
       why: 'One slow response lets another process take the lock while this one is still working.',
-      fix: 'Give that call a timeout shorter than the TTL, or renew the lock during the work.',
+      fix: cures.longerLease.variants.timeout,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

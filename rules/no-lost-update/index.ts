@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
@@ -17,47 +18,47 @@ export default defineRule<object, MessageId>({
     rows: {
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Let the database compute the value, make the write conditional on a version, or lock the row when reading it in a transaction.',
+      fix: cures.atomicUpdate.fix,
     },
     keys: {
       what: '{callee} overwrites a key with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Use an atomic command or a script, or WATCH the key on a dedicated connection, write in MULTI and retry on conflict.',
+      fix: cures.compareAndSet.variants.keys,
     },
     kv: {
       what: '{callee} overwrites a key with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'KV has no atomic update. Keep the value in a Durable Object, or in D1 and change it in one UPDATE.',
+      fix: cures.atomicUpdate.variants.kv,
     },
     d1: {
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Compute the value in the UPDATE, or make it conditional on a version and retry if meta.changes is 0.',
+      fix: cures.atomicUpdate.fix,
     },
     supabase: {
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Compute the value in one UPDATE, in a function called with rpc(). Or update with .eq() on the old value and .select(), and retry if no row comes back.',
+      fix: cures.atomicUpdate.variants.supabase,
     },
     dynamodb: {
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Add a ConditionExpression on the old value or a version, and read again if it fails. Or compute the value in the UpdateExpression.',
+      fix: cures.versionCheck.variants.dynamodb,
     },
     etcd: {
       what: '{callee} overwrites a key with a value computed from an earlier read of it.',
       why: WHY,
-      fix: "Read with get(key).exec(), write with if(key, 'Mod', '==', mod_revision).then(put).commit(), and read again unless it succeeded.",
+      fix: cures.versionCheck.variants.etcd,
     },
     zookeeper: {
       what: '{callee} overwrites a key with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Pass the stat.version of that read to setData, and read again on BAD_VERSION.',
+      fix: cures.versionCheck.variants.zookeeper,
     },
     consul: {
       what: '{callee} overwrites a key with a value computed from an earlier read of it.',
       why: WHY,
-      fix: 'Pass the ModifyIndex of that read as cas, and read again if kv.set gives false.',
+      fix: cures.versionCheck.variants.consul,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

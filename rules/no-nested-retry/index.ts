@@ -1,4 +1,5 @@
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { asClause, cures } from '../cures.ts';
+import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Location, RetryConstruct, RetryLayer, RetryNest } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'product' | 'unknown';
@@ -72,8 +73,8 @@ function noteOf({ by, library, answers }: RetryLayer): string {
 function remedyOf(layers: readonly RetryLayer[]): string {
   const library = layers.find(({ by, off }) => (by === 'default' || by === 'option') && off !== undefined);
   return library?.off === undefined
-    ? 'Retry at one layer only, and let the others propagate the error'
-    : `Retry at one layer only: set ${library.off} for ${library.library ?? library.what}, or remove the other retries`;
+    ? asClause(cures.singleRetryLayer.fix)
+    : fill(asClause(cures.singleRetryLayer.variants.option), { off: library.off, library: library.library ?? library.what });
 }
 
 function placeOf({ path, start }: Location): string {

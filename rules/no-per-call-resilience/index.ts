@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ShortLivedGuard } from '../../src/link/program-facts.ts';
 
@@ -15,17 +16,17 @@ export default defineRule<object, MessageId>({
     breaker: {
       what: '{what} creates a new instance on every call of this function.',
       why: 'A circuit breaker that sees only one call never opens.',
-      fix: 'Create it once, at module level or in the constructor, and use it for every call to the dependency.',
+      fix: cures.sharedInstance.fix,
     },
     limiter: {
       what: '{what} creates a new instance on every call of this function.',
       why: 'A limiter that sees only one call limits nothing.',
-      fix: 'Create it once, at module level or in the constructor, and share it between callers.',
+      fix: cures.sharedInstance.fix,
     },
     connections: {
       what: '{what} ({library}) opens new connections every time this function runs.',
       why: 'Every request pays for the handshakes, and under load the server runs out of connections.',
-      fix: 'Create the client once, at module level or in the constructor, and reuse it.',
+      fix: cures.sharedInstance.fix,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
@@ -15,12 +16,12 @@ export default defineRule<object, MessageId>({
     pinned: {
       what: '{what} resolves a name once at start-up, and the address is kept.',
       why: 'After a failover, connections go to the old address until the process restarts.',
-      fix: 'Give the client the host name, or resolve it again for each connection.',
+      fix: cures.freshAddress.variants.hostName,
     },
     pinnedInstance: {
       what: '{what} asks the registry once, and the address is kept.',
       why: 'When that instance fails or is replaced, requests go to its address until the process restarts.',
-      fix: 'Look the service up for each request, or refresh the answer with a watch or a timer.',
+      fix: cures.freshAddress.variants.registry,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

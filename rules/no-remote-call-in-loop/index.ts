@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { CallLoop } from '../../src/link/program-facts.ts';
 
@@ -15,7 +16,7 @@ export default defineRule<object, MessageId>({
     perElement: {
       what: '{callee} waits for {library} once for each element of {collection}.',
       why: 'The round trips add up, so latency grows with the data.',
-      fix: 'Use one batch request or, if order does not matter, run the calls with bounded concurrency.',
+      fix: cures.boundedConcurrency.variants.loop,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LeavingCall, LockAcquisition, TransactionSite } from '../../src/link/program-facts.ts';
 
@@ -20,22 +21,22 @@ export default defineRule<Options, MessageId>({
     waits: {
       what: '{callee} waits for {library}{through} inside a transaction opened by {what}.',
       why: 'A slow response holds the database connection and its locks, and a rollback cannot undo the remote call.',
-      fix: 'Make the call before the transaction or after the commit, and record the request so it can be retried.',
+      fix: cures.shortSection.variants.recorded,
     },
     unused: {
       what: '{callee} waits for {library}{through} inside a transaction opened by {what}.',
       why: 'A slow response holds the database connection, and because the callback never uses the transaction, its writes are not rolled back either.',
-      fix: 'Make the call before the transaction or after the commit, and pass the transaction to the writes.',
+      fix: cures.shortSection.variants.unused,
     },
     sends: {
       what: '{callee} sends a {delivers} to {library}{through} inside a transaction opened by {what}.',
       why: 'It can be processed before the commit, and a rollback cannot take it back.',
-      fix: 'Send it after the commit, or write it to an outbox table in the same transaction.',
+      fix: cures.outbox.fix,
     },
     underLock: {
       what: '{callee} waits for {library}{through} while holding a lock ({what}).',
       why: 'A slow response blocks everyone who needs the lock, or outlasts it and lets a second holder in.',
-      fix: 'Make the call before taking the lock, and hold the lock only for work that must be exclusive.',
+      fix: cures.shortSection.variants.lock,
     },
   },
   options: {

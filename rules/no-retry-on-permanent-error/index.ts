@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { PermanentErrorRetry } from '../../src/link/program-facts.ts';
 
@@ -15,17 +16,17 @@ export default defineRule<object, MessageId>({
     all: {
       what: 'This retry repeats {callee} after any error, including 4xx responses and bugs in this code.',
       why: 'Those fail again every time, which adds load and delays the error.',
-      fix: 'Check the error, and retry only network errors, timeouts, 429 and 5xx.',
+      fix: cures.transientRetries.fix,
     },
     filter: {
       what: 'This retry tests the error, but still repeats {callee} after a 400, 401, 403, 404 or 422 response.',
       why: 'Those fail again every time, which adds load and delays the error.',
-      fix: 'Test the status, and retry only network errors, timeouts, 429 and 5xx.',
+      fix: cures.transientRetries.variants.status,
     },
     smtp: {
       what: 'This retry repeats {callee} after any error, including SMTP 5xx replies and bugs in this code.',
       why: 'Those fail again every time, which adds load and delays the error.',
-      fix: 'Rethrow if error.responseCode is 500 or more, and retry only connection errors and SMTP 4xx replies.',
+      fix: cures.transientRetries.variants.smtp,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { RemoteErrorHandler } from '../../src/link/program-facts.ts';
 
@@ -26,12 +27,12 @@ export default defineRule<object, MessageId>({
     dropped: {
       what: 'Errors from {callee} are caught and ignored here.',
       why: 'The work looks successful, so an outage goes unnoticed.',
-      fix: 'Log the error, then rethrow it or return a failure.',
+      fix: cures.propagateError.fix,
     },
     indistinguishable: {
       what: 'Errors from {callee} are turned into {gives}, which looks like a normal result.',
       why: 'The caller cannot tell an outage from a real response.',
-      fix: 'Log the error, then rethrow it or return an explicit failure.',
+      fix: cures.propagateError.fix,
     },
   },
   options: {

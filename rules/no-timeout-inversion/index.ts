@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { TimeoutBound } from '../../src/link/program-facts.ts';
 
@@ -15,12 +16,12 @@ export default defineRule<object, MessageId>({
     retry: {
       what: 'The outer timeout ({bound}) is {outer}, but the retry inside it ({what}) can take {inner}: {formula}.',
       why: 'The last attempts run after the caller has given up, and only add load to a slow service.',
-      fix: 'Fit the attempts and delays into {outer}, or raise the outer timeout.',
+      fix: cures.nestedTimeouts.variants.retry,
     },
     call: {
       what: 'The outer timeout ({bound}) is {outer}, but {what} inside it can take {inner}.',
       why: 'The caller gives up first, and the call keeps running unless it is cancelled.',
-      fix: 'Set the inner timeout below {outer}, or raise the outer timeout.',
+      fix: cures.nestedTimeouts.variants.call,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

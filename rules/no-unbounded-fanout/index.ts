@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { FanOut } from '../../src/link/program-facts.ts';
 
@@ -20,17 +21,17 @@ export default defineRule<Options, MessageId>({
     unbounded: {
       what: '{what} runs {callee} concurrently for {collection}, and {why}.',
       why: "A long list can overload the service and exhaust this process's sockets and memory.",
-      fix: 'Limit the concurrency (p-limit, p-map with concurrency, fixed-size chunks), or use a batch API.',
+      fix: cures.boundedConcurrency.fix,
     },
     queued: {
       what: '{what} runs {callee} concurrently for {collection}, and {why}.',
       why: 'The client sends {underWay} at a time, so a long list queues in memory and delays its other calls.',
-      fix: 'Limit the concurrency (p-limit, p-map with concurrency, fixed-size chunks), or use a batch API.',
+      fix: cures.boundedConcurrency.fix,
     },
     pooled: {
       what: '{what} runs {callee} concurrently for {collection}, and {why}.',
       why: 'A long list takes every pooled connection, so other queries wait or time out.',
-      fix: 'Use a single query, or limit the concurrency (p-limit, fixed-size chunks).',
+      fix: cures.boundedConcurrency.fix,
     },
   },
   options: {

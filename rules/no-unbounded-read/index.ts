@@ -1,3 +1,4 @@
+import { asClause, cures } from '../cures.ts';
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
@@ -20,12 +21,12 @@ export default defineRule<object, MessageId>({
     bodyLimitOff: {
       what: 'This {what} setting allows a response of any size.',
       why: 'One large response can exhaust the memory of the process.',
-      fix: 'Set it to the largest size that you expect, or stream the body.',
+      fix: cures.boundedRead.variants.body,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) =>
     sites.bulkReads.map((site) =>
-      judgeUsage({ advice: 'Read it in pages, or stream it', ...site }, 'limited', 'it has a limit, or is read in parts'),
+      judgeUsage({ advice: asClause(cures.boundedRead.fix), ...site }, 'limited', 'it has a limit, or is read in parts'),
     ),
 });

@@ -1,8 +1,7 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds } from '../define-rule.ts';
 
 export type MessageId = 'loop' | 'operation';
-
-const fix = 'Use performance.now() for both readings. Keep Date.now() for any time that is stored or sent.';
 
 export default defineRule<object, MessageId>({
   id: 'no-wall-clock-duration',
@@ -16,12 +15,12 @@ export default defineRule<object, MessageId>({
     loop: {
       what: 'The time limit of this loop is measured with the wall clock.',
       why: 'If the clock is adjusted, the loop gives up early or runs past its limit.',
-      fix,
+      fix: cures.monotonicClock.variants.readings,
     },
     operation: {
       what: 'Elapsed wall-clock time decides whether this operation fails.',
       why: 'If the clock is adjusted, the limit is reached too early or too late.',
-      fix,
+      fix: cures.monotonicClock.variants.readings,
     },
   },
   options: {

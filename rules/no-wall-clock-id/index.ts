@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClockDecision } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
@@ -16,22 +17,22 @@ export default defineRule<object, MessageId>({
     clockAlone: {
       what: 'This identifier ({subject}) is built only from the current time.',
       why: 'Two requests in the same millisecond get the same value, and one can overwrite the other.',
-      fix: 'Use randomUUID(), or let the database generate it.',
+      fix: cures.randomId.fix,
     },
     ownRow: {
       what: 'This code uses a timestamp ({subject}) to tell whether it wrote the row.',
       why: 'Two writers in the same millisecond both conclude that the row is theirs.',
-      fix: 'Have the database report whether it inserted the row, or write and compare a random id.',
+      fix: cures.insertResult.fix,
     },
     repetition: {
       what: 'This deduplication key ({subject}) contains the current time.',
       why: 'A resent message gets a new key and is processed twice, while two messages in the same millisecond can share a key and one is dropped.',
-      fix: 'Derive the key from the event id or the message content.',
+      fix: cures.idempotencyKey.variants.event,
     },
     shortSuffix: {
       what: 'This identifier ({subject}) is built from the current time and only a few random digits.',
       why: 'Under load, values created in the same millisecond can collide.',
-      fix: 'Use randomUUID(), or add at least 64 random bits.',
+      fix: cures.randomId.fix,
     },
   },
   options: {

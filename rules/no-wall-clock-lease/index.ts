@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClockDecision, LockAcquisition } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
@@ -19,7 +20,7 @@ export default defineRule<object, MessageId>({
     lease: {
       what: 'Lease ownership is decided by comparing {subject} with the local clock.',
       why: 'With clock skew, one machine can take over the lease while another still holds it.',
-      fix: 'Let the store check expiry with its own clock (expires_at < now() in the query, or a key with a TTL), and fence the writes.',
+      fix: cures.storeLease.fix,
     },
   },
   options: {

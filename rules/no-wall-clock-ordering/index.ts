@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClockDecision } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
@@ -34,29 +35,27 @@ export default defineRule<object, MessageId>({
     order: {
       what: 'Events are ordered by {subject}, which each process sets from its own clock.',
       why: 'With clock skew, a later event can get an earlier timestamp.',
-      fix: 'Order by a sequence from a single source (a version, a log offset, a database sequence), or by a logical clock.',
+      fix: cures.storeVersion.fix,
     },
     lastWriteWins: {
       what: 'The write with the later {subject} wins, but each writer uses its own clock.',
       why: 'A writer whose clock runs ahead can overwrite newer data.',
-      fix:
-        'Increment a version on every write, and reject writes based on an older version. ' +
-        'For data from another system, compare its version or sequence number.',
+      fix: cures.versionCheck.fix,
     },
     version: {
       what: 'This version ({subject}) comes from the wall clock.',
       why: 'Two writes in the same millisecond get the same version, and a clock adjustment can make it go backwards.',
-      fix: 'Increment it in the database (version = version + 1), or use Math.max(now, previous + 1).',
+      fix: cures.storeVersion.variants.increment,
     },
     watermark: {
       what: 'This watermark ({subject}) comes from the local clock, but is compared with timestamps from other machines.',
       why: 'A row written with a slower clock, or committed late, falls behind the watermark and is never read.',
-      fix: 'Resume from the highest value already read, or from a database sequence.',
+      fix: cures.cursor.fix,
     },
     monotonicAcross: {
       what: 'This monotonic clock reading ({subject}) is compared with one from another process.',
       why: 'Monotonic clocks have no common starting point, so the comparison is meaningless.',
-      fix: 'Order by a sequence from a single source, or by a logical clock.',
+      fix: cures.storeVersion.fix,
     },
   },
   options: {

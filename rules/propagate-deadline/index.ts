@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, withCaution, type SiteVerdict } from '../define-rule.ts';
 import type { DeadlineHandOff } from '../../src/link/program-facts.ts';
 
@@ -15,12 +16,12 @@ export default defineRule<object, MessageId>({
     signal: {
       what: 'This function receives {given} but does not pass it to {callee}.',
       why: 'The call keeps running after the caller cancels, so work piles up when the server is slow.',
-      fix: 'Pass it on: {fix}.',
+      fix: cures.passDeadline.variants.option,
     },
     time: {
       what: 'This function receives {given} but does not pass it to {callee}, which has no timeout of its own.',
       why: 'The caller expects a result within that time but may wait forever.',
-      fix: 'Pass it on: {fix}.',
+      fix: cures.passDeadline.variants.option,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { asClause, cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
 import { whySlowEnough } from '../slow-retries.ts';
@@ -149,7 +150,7 @@ function messageData({ what, library, attempts, remedy }: RetryConstruct, ms?: n
     library: library?.title ?? '',
     times: attemptsNote(attempts),
     figure: ms === undefined ? 'delay' : duration(ms),
-    remedy: remedy?.backoff === undefined ? 'Add capped exponential backoff with full jitter' : `Use ${remedy.backoff}`,
+    remedy: remedy?.backoff === undefined ? asClause(cures.backoff.fix) : `Use ${remedy.backoff}`,
   };
 }
 

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
@@ -15,17 +16,17 @@ export default defineRule<object, MessageId>({
     noExpiry: {
       what: '{what} registers an instance with no TTL or health check.',
       why: 'After a crash, clients keep getting its address.',
-      fix: '{advice}, and remove the instance on SIGTERM.',
+      fix: cures.deregistration.variants.expiry,
     },
     notRemoved: {
       what: 'The instance that {what} registers is not removed on SIGTERM.',
       why: 'After each deployment, clients call a stopped instance until the registry notices.',
-      fix: 'Use {advice} in a SIGTERM handler, then drain and exit.',
+      fix: cures.deregistration.variants.handler,
     },
     hooksDisabled: {
       what: 'The instance that {what} registers is removed in a NestJS shutdown hook, but the hooks are not enabled.',
       why: 'SIGTERM ends the process without running them, so clients call a stopped instance until the registry notices.',
-      fix: 'Call app.enableShutdownHooks() before app.listen().',
+      fix: cures.deregistration.variants.nest,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

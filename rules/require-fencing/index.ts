@@ -1,7 +1,8 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
 import type { Severity } from '../finding.ts';
-import { isKv, KV_LOCK_FIX } from '../kv-locks.ts';
+import { isKv } from '../kv-locks.ts';
 import { judgeLocks } from '../verdicts.ts';
 
 export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv';
@@ -18,27 +19,27 @@ export default defineRule<object, MessageId>({
     unfenced: {
       what: '{effect} runs under a lock ({what}) but still succeeds after {lease} has expired.',
       why: 'If a pause or a slow call outlasts the lease, a second process takes the lock and both write.',
-      fix: 'Make the store reject it: test a version or status that the write changes, test and store a fencing token, or use a unique key.',
+      fix: cures.fence.variants.statements,
     },
     otherConnection: {
       what: '{effect} runs on a different connection than the lock taken by {what}.',
       why: "If the lock's connection drops, the lock is released but the write still succeeds.",
-      fix: 'Write through the connection or transaction that holds the lock, or add a version check to the write.',
+      fix: cures.lockConnection.fix,
     },
     nothingHanded: {
       what: '{what} takes a lock but passes no fencing token to the code it protects.',
       why: 'Neither that code nor the store it writes to can tell when {lease} {ended}.',
-      fix: 'Pass the callback a fencing token for its writes to test, or the transaction that holds the lock.',
+      fix: cures.fence.variants.callback,
     },
     twoSteps: {
       what: '{what} takes a lock after checking in a separate step that it is free.',
       why: 'Two processes can both find it free and both run {effect}.',
-      fix: 'Take the lock atomically (SET with NX and a TTL), check the result, and guard the write as well.',
+      fix: cures.fence.variants.atomicLock,
     },
     kv: {
       what: '{what} takes a lock after checking in a separate step that it is free.',
       why: 'Two processes can both find it free and both run {effect}.',
-      fix: KV_LOCK_FIX,
+      fix: cures.durableObjectLock.fix,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
 import { judgeWebhook } from '../webhooks.ts';
@@ -22,47 +23,47 @@ export default defineRule<Options, MessageId>({
     none: {
       what: '{callee} is retried by {what} without an idempotency key.',
       why: 'If an attempt succeeds but its response is lost, the retry creates a duplicate.',
-      fix: 'Create a key before the first attempt and send it every time (an Idempotency-Key header or a client-generated id), or upsert on a unique key.',
+      fix: cures.idempotencyKey.variants.retry,
     },
     redelivered: {
       what: '{callee} has no idempotency key, and runs again whenever {what} redelivers the job.',
       why: 'If the job fails after this call, the next attempt creates a duplicate.',
-      fix: "Derive a key from the job's id or payload and send it with the call, or record completed work and check it first.",
+      fix: cures.idempotencyKey.variants.job,
     },
     perAttempt: {
       what: '{callee} gets a new idempotency key each time {what} retries it.',
       why: 'The receiver treats every attempt as a new request, so the key prevents no duplicates.',
-      fix: 'Create the key once, outside the retry, or derive it from the payload.',
+      fix: cures.idempotencyKey.variants.operation,
     },
     constant: {
       what: '{callee} is retried by {what} with an idempotency key that all operations share.',
       why: 'The receiver takes the next operation for a duplicate of the first, and skips or rejects it.',
-      fix: 'Give each operation a key of its own, created before the first attempt or derived from its id.',
+      fix: cures.idempotencyKey.variants.operation,
     },
     misplaced: {
       what: '{callee} is retried by {what}, and its idempotency key is not where the library reads it.',
       why: 'The key is dropped or sent as ordinary data, so it prevents no duplicates.',
-      fix: 'Pass the key in the options argument of the call; for an HTTP request, in the headers of those options.',
+      fix: cures.idempotencyKey.variants.inOptions,
     },
     outsideStep: {
       what: '{callee} is outside a step, so it runs again when the function resumes after {what}.',
       why: 'The function runs from its start on every resume and retry, and only completed steps are skipped.',
-      fix: "Move it into a step of its own: await step.run('name', () => …). A failed step is retried, so also send a key derived from the event.",
+      fix: cures.idempotencyKey.variants.step,
     },
     unasked: {
-      what: '{callee} has no idempotency key, and {library} retries it by default ({times}).',
+      what: '{callee} has no idempotency key, and {library} retries it by default ({times}{off}).',
       why: 'If an attempt succeeds but its response is lost, the retry creates a duplicate.',
-      fix: 'Send an idempotency key (an Idempotency-Key header or a client-generated id) or upsert on a unique key{off}.',
+      fix: cures.idempotencyKey.variants.retry,
     },
     webhook: {
       what: '{callee} runs again whenever this {sender} webhook is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
-      fix: 'Insert the event id under a unique key in the same transaction and stop if it exists, or send it as an idempotency key.',
+      fix: cures.deduplication.fix,
     },
     webhookD1: {
       what: '{callee} runs again whenever this {sender} webhook is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
-      fix: 'Insert the event id under a unique key in one batch() with the write, and treat a violation of that key as success.',
+      fix: cures.deduplication.variants.d1,
     },
   },
   options: {
@@ -174,7 +175,7 @@ function judgeDefaultRetry({ location, library, attempts, runs, related, remedy 
     library: library?.title ?? first.library.title,
     times:
       attempts.kind === 'finite' && attempts.count !== undefined ? `up to ${String(attempts.count)} attempts` : 'no known attempt limit',
-    off: remedy?.none === undefined ? '' : `, or turn retries off with ${remedy.none}`,
+    off: remedy?.none === undefined ? '' : `, unless you set ${remedy.none}`,
   };
   return breaks(location, 'unasked', data, {
     severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'medium',

@@ -1,3 +1,4 @@
+import { asClause, cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
 import { whySlowEnough } from '../slow-retries.ts';
@@ -83,7 +84,7 @@ function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | un
     what,
     library: library?.title ?? '',
     line: String(branch?.start.line ?? ''),
-    remedy: remedy?.jitter === undefined ? 'Add full jitter (Math.random() * delay)' : `Use ${remedy.jitter}`,
+    remedy: remedy?.jitter === undefined ? asClause(cures.backoff.variants.jitter) : `Use ${remedy.jitter}`,
   };
   return breaks(location, messageId, data, {
     related: branch ? [{ location: branch, message: 'this delay has no jitter' }, ...related] : related,

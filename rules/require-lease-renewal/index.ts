@@ -1,12 +1,8 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LeaderLease, Unknown } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'notRenewed' | 'lossIgnored' | 'workContinues' | 'holderOverwritten' | 'updateRejected';
-
-const CHECK_DEADLINE =
-  'Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent.';
-const STOP_WORK = `${CHECK_DEADLINE} Also stop {advice}, and fence the leader's writes.`;
-const SEND_VERSION = 'Send the metadata.resourceVersion of the Lease whose holder you checked, and treat status 409 as a lost election.';
 
 export default defineRule<object, MessageId>({
   id: 'require-lease-renewal',
@@ -20,27 +16,27 @@ export default defineRule<object, MessageId>({
     notRenewed: {
       what: '{what} creates {noun} for leadership, and nothing renews it.',
       why: 'When its TTL ends, another instance is elected while this one still acts as leader.',
-      fix: `Call {member} at least every third of the TTL. ${CHECK_DEADLINE} Fence the leader's writes.`,
+      fix: cures.leaderElection.variants.renew,
     },
     lossIgnored: {
       what: '{what} creates {noun} for leadership, and nothing stops the leader when it is lost.',
       why: 'After a pause or a network partition, another instance is elected and both act as leader.',
-      fix: STOP_WORK,
+      fix: cures.leaderElection.variants.stop,
     },
     workContinues: {
       what: '{what} creates {noun} for leadership, and {running} when it is lost.',
       why: 'After a pause or a network partition, another instance is elected and both act as leader.',
-      fix: STOP_WORK,
+      fix: cures.leaderElection.variants.stop,
     },
     holderOverwritten: {
       what: '{what} sets the holder of {noun} without a resourceVersion.',
       why: 'The patch succeeds for every candidate, so several instances act as leader.',
-      fix: SEND_VERSION,
+      fix: cures.versionCheck.variants.kubernetes,
     },
     updateRejected: {
       what: '{what} replaces {noun} without a resourceVersion.',
       why: 'The server rejects that with status 422, so this call can neither renew the Lease nor take it over.',
-      fix: SEND_VERSION,
+      fix: cures.versionCheck.variants.kubernetes,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

@@ -1,6 +1,7 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition, LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
-import { isKv, KV_LOCK_FIX } from '../kv-locks.ts';
+import { isKv } from '../kv-locks.ts';
 
 export type MessageId = 'plainDelete' | 'constantOwner' | 'readThenDelete' | 'kv';
 
@@ -24,22 +25,22 @@ export default defineRule<object, MessageId>({
     plainDelete: {
       what: '{what} deletes the lock without checking who holds it.',
       why: "If the lock has expired and another process has taken it, this releases that process's lock.",
-      fix: 'Store a random token when taking the lock, then compare and delete in one script or statement.',
+      fix: cures.ownerCheckedRelease.variants.storeToken,
     },
     constantOwner: {
       what: "{what} checks the lock's owner against a value that all holders share.",
       why: 'The check also passes when another process holds the lock.',
-      fix: 'Generate a random owner token (randomUUID()) each time the lock is taken, and compare with that.',
+      fix: cures.ownerCheckedRelease.variants.randomToken,
     },
     readThenDelete: {
       what: '{what} deletes the lock in a separate step from the owner check.',
       why: "The lock can expire and be taken in between, so this can release another process's lock.",
-      fix: 'Compare and delete atomically, with a Lua script, a transaction or a DELETE conditional on the owner.',
+      fix: cures.ownerCheckedRelease.fix,
     },
     kv: {
       what: '{what} deletes the lock, whoever holds it at that moment.',
       why: "If the lock has expired and another process has taken it, this releases that process's lock.",
-      fix: KV_LOCK_FIX,
+      fix: cures.durableObjectLock.fix,
     },
   },
   options: {

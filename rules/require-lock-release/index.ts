@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
 
@@ -20,22 +21,22 @@ export default defineRule<object, MessageId>({
     somePaths: {
       what: '{what} takes a lock that is not released if the code exits at line {line}.',
       why: 'Other processes then wait {until}.',
-      fix: 'Release the lock in a finally block, or use the callback form of the lock.',
+      fix: cures.lockExpiry.variants.release,
     },
     pooled: {
       what: '{what} takes a session lock through a pool, so the release may run on a different connection.',
       why: 'The lock then stays held by a pooled connection and blocks other processes.',
-      fix: 'Check out one connection for both lock and unlock, or use a transaction lock (pg_advisory_xact_lock).',
+      fix: cures.sessionLock.variants.pooled,
     },
     pooledUnlock: {
       what: '{what} takes a session lock on one connection, but line {line} sends the unlock through a pool.',
       why: 'On another connection the unlock does nothing, so the lock stays held and blocks other processes.',
-      fix: 'Unlock on the connection that took the lock, before returning it to the pool.',
+      fix: cures.sessionLock.variants.pooledUnlock,
     },
     never: {
       what: '{what} takes a lock that is never released.',
       why: 'It is held until its connection closes, and a pooled connection can live as long as the process.',
-      fix: 'Release it in a finally block on the same connection, or use a transaction lock (pg_advisory_xact_lock).',
+      fix: cures.sessionLock.fix,
     },
   },
   options: {

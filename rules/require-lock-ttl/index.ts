@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
@@ -16,22 +17,22 @@ export default defineRule<object, MessageId>({
     none: {
       what: '{what} takes a lock that never expires{because}.',
       why: 'If the holder crashes or is redeployed, the lock stays until someone removes it manually.',
-      fix: 'Set a TTL longer than the work in the command that takes the lock, such as SET key owner NX PX 30000.',
+      fix: cures.lockExpiry.variants.ttl,
     },
     later: {
       what: '{what} takes a lock whose TTL is set by a separate command.',
       why: 'If the holder crashes between the two, the lock stays until someone removes it manually.',
-      fix: 'Set the TTL in the command that takes the lock, such as SET key owner NX PX 30000.',
+      fix: cures.lockExpiry.variants.sameCommand,
     },
     session: {
       what: '{what} takes a lock with a session that has no TTL.',
       why: 'The session lasts as long as the agent, so the lock stays after its holder crashes.',
-      fix: "Create the session with ttl: '30s', and renew it if the work can take longer.",
+      fix: cures.lockExpiry.variants.session,
     },
     row: {
       what: '{what} takes a lock row that never expires{because}.',
       why: 'If the holder crashes, the row blocks other processes until someone deletes it manually.',
-      fix: 'Store an expiry time from the database clock, and let the next holder take over an expired row.',
+      fix: cures.lockExpiry.variants.row,
     },
   },
   options: {

@@ -1,3 +1,4 @@
+import { cures } from '../cures.ts';
 import { defineRule } from '../define-rule.ts';
 import { judgeUsage } from '../usage.ts';
 
@@ -15,12 +16,12 @@ export default defineRule<object, MessageId>({
     unchecked: {
       what: 'The response of {what} is used without a status check.',
       why: 'The call also resolves on 4xx and 5xx, so an error body is taken for data.',
-      fix: 'Test the {advice} property of the result first, and handle the failure.',
+      fix: cures.responseCheck.variants.property,
     },
     errorIgnored: {
       what: 'The {advice} that {what} resolves with is never read.',
       why: 'The call does not throw when it fails, so the code continues as if it had worked.',
-      fix: 'Test the {advice} property of the result, and throw or handle it.',
+      fix: cures.responseCheck.variants.property,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

@@ -1,3 +1,4 @@
+import { asClause, cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
 import { isSlowEnoughToRunForever } from '../slow-retries.ts';
@@ -27,7 +28,7 @@ export default defineRule<object, MessageId>({
     keeper: {
       what: 'This retry reconnects forever without slowing down.',
       why: 'Every instance keeps calling at full rate while the service is down.',
-      fix: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
+      fix: cures.backoff.variants.reconnect,
     },
   },
   options: {
@@ -108,7 +109,7 @@ function breaksAt(retry: RetryConstruct): SiteVerdict<MessageId> {
   const data = {
     what,
     library: library?.title ?? '',
-    remedy: remedy?.limit === undefined ? 'Limit the number of attempts or the total time' : `Use ${remedy.limit}`,
+    remedy: remedy?.limit === undefined ? asClause(cures.retryLimit.fix) : `Use ${remedy.limit}`,
   };
   return breaks(location, purpose === 'contention' ? 'contention' : 'endless', data, { related, ...lowIfPerProcess(retry) });
 }

@@ -10,7 +10,7 @@ describe('require-retry-limit', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'endless', severity: 'high' });
     expect(judgement.message).toContain('This retry never gives up.');
-    expect(judgement.message).toContain('Limit the number of attempts or the total time, and propagate the last error.');
+    expect(judgement.message).toContain('Limit the number of attempts, and propagate the last error.');
     expect(judge({ remedy: { limit: 'maxAttempts: 4' } }).message).toContain('Use maxAttempts: 4, and propagate the last error.');
   });
 

@@ -1,0 +1,477 @@
+/** The advice of rules and risks, from which docs/cures.md is generated. The options of each library are in the catalog. */
+
+export interface Cure {
+  /** One cure, with no placeholder. Alternatives belong on the rule's page. */
+  readonly fix: string;
+  /** The same cure for one store or situation. `{name}` is filled in from the finding. */
+  readonly variants?: Readonly<Record<string, string>>;
+  /** What must be true for it to work. */
+  readonly condition: string;
+  /** What would otherwise happen to work. Such a cure needs a proof under an overlap and a crash. */
+  readonly prevents?: 'lost' | 'repeated' | 'reordered';
+  /** Ids in `lab hazards`, or why none can run it. */
+  readonly proof?: { readonly scenarios: readonly [string, ...string[]] } | { readonly whyNotRun: string };
+}
+
+export const cures = {
+  // Messages and requests that are lost or repeated.
+  outbox: {
+    fix: 'Write the message to an outbox table in the same transaction, and publish it from there.',
+    variants: { d1: 'Insert the message into an outbox table in one batch() with the write, and publish it from there.' },
+    condition: 'A relay publishes each row before it removes it, and the receiver deduplicates.',
+    prevents: 'lost',
+    proof: { scenarios: ['outbox'] },
+  },
+  idempotencyKey: {
+    fix: 'Send one idempotency key per operation, to a receiver that deduplicates.',
+    variants: {
+      retry:
+        'Create a key before the first attempt and send it every time, to a receiver that deduplicates on it (an Idempotency-Key header, a unique column).',
+      job: "Derive a key from the job's id and send it with the call, to a receiver that deduplicates on it.",
+      operation: "Derive the key from the operation's id, so that its attempts share a key and no other operation has it.",
+      event: "Derive the key from the event's id.",
+      inOptions: 'Pass the key in the options argument of the call; for an HTTP request, in the headers of those options.',
+      step: "Move it into a step of its own: await step.run('name', () => …). A failed step is retried, so also send a key derived from the event's id.",
+    },
+    condition:
+      'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key.',
+    prevents: 'repeated',
+    proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
+  },
+  deduplication: {
+    fix: 'Insert the event id under a unique key in the same transaction and stop if it exists; send it as an idempotency key with any call to another service.',
+    variants: { d1: 'Insert the event id under a unique key in one batch() with the write, and treat a violation of that key as success.' },
+    condition:
+      'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
+    prevents: 'repeated',
+    proof: { scenarios: ['deduplication', 'webhook-key'] },
+  },
+  claim: {
+    fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
+    variants: {
+      oneStep: 'Test and write in one step. {advice}',
+      kv: 'KV has no conditional write, so keep the record in a Durable Object.',
+      script: 'Do both in one script, and stop if it refuses.',
+      limit: 'Repeat the limit in the filter of the update, and stop if no row changed.',
+      payment:
+        "Claim first: put the expected {field} in the filter of the update, and stop if no row changed. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
+      transaction:
+        'Claim first: put the expected {field} in the filter of the update, and stop if no row changed. Then move the value in the same transaction.',
+      dynamodbLimit: 'Repeat the limit in a ConditionExpression, and stop if it fails.',
+      dynamodbPayment:
+        "Claim first: put the expected {field} in a ConditionExpression, and stop if it fails. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
+      dynamodbTransaction:
+        'Claim first: put the expected {field} in a ConditionExpression, and stop if it fails. Send the claim and the movement in one TransactWriteItems request.',
+      supabasePayment:
+        "Claim first: update with .eq() on the expected {field} and .select(), and stop if no row comes back. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
+      supabaseTransaction:
+        'In one database function called with rpc(), update with the expected {field} in the filter, and move the value only if a row changed.',
+    },
+    condition:
+      'The update changes the value that it tests. If the work is outside the transaction, a recovery job repeats unfinished claims with the same key.',
+    prevents: 'repeated',
+    proof: { scenarios: ['claim-before-acting'] },
+  },
+  permanentClaim: {
+    fix: 'Delete the claim only when the work certainly did not happen.',
+    condition: 'The work may run at most once: a crash after the claim loses it. A timeout does not show that the work did not happen.',
+    prevents: 'repeated',
+    proof: { scenarios: ['permanent-claim'] },
+  },
+  scheduleClaim: {
+    fix: 'Insert a row with a unique key for the period in the same transaction as the work, and stop if it exists.',
+    condition: 'All the work is in that transaction. A claim that commits first loses the run after a crash.',
+    prevents: 'repeated',
+    proof: { scenarios: ['cron-claim'] },
+  },
+  lateAcknowledgement: {
+    fix: 'Acknowledge only after the work succeeds, and rethrow failures.',
+    variants: {
+      setting: 'Use {setting} and acknowledge after the work has succeeded.',
+      reorder: 'Acknowledge after the work has succeeded, and make the work safe to repeat.',
+      awaited: 'Await the call in the handler.',
+      rethrow: 'Rethrow unexpected errors so that the message is not acknowledged, and limit redelivery with a dead-letter queue.',
+      webhook: 'Answer with 5xx and make the work safe to repeat.',
+    },
+    condition: 'The work is safe to repeat, because a crash before the acknowledgement delivers the message again.',
+    prevents: 'lost',
+    proof: {
+      whyNotRun: 'Redelivery is up to the broker, and the hazard scenarios have none. `lab acks` measures what acknowledges a message.',
+    },
+  },
+  awaitSend: {
+    fix: 'Await the publish and handle its failure.',
+    variants: {
+      inLoop: 'Await it (in for...of, not forEach).',
+      beforeReturn: 'Await it before answering (not in forEach or a timer).',
+      inCallers: 'Have every caller await the send.',
+      beforeResponse: 'Await it before sending the response.',
+    },
+    condition: 'The caller repeats a request that failed.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'Awaiting reports a failed send, but does not survive a crash. That takes an outbox.' },
+  },
+  itemFailures: {
+    fix: 'Enable ReportBatchItemFailures on the event source.',
+    condition: 'The handler returns the id of every failed message.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'It needs AWS Lambda.' },
+  },
+  deadLetters: {
+    fix: 'Limit deliveries and move failures to a dead-letter queue.',
+    condition: 'Someone monitors the queue and replays its messages.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'It is a setting of the deployed broker.' },
+  },
+  durableBroker: {
+    fix: 'Store messages on a persistent volume.',
+    condition: 'The queues are durable and the messages persistent.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'It needs the deployed broker and its volume.' },
+  },
+  visibilityTimeout: {
+    fix: "Set the visibility timeout to several times the handler's limit.",
+    condition: 'The work is still safe to repeat: this only makes repeats rarer.',
+    prevents: 'repeated',
+    proof: { whyNotRun: 'It needs Amazon SQS.' },
+  },
+
+  // Concurrent writes and the use of clocks.
+  atomicUpdate: {
+    fix: 'Let the database compute the value in one atomic update.',
+    variants: {
+      supabase: 'Compute the value in one UPDATE, in a function called with rpc().',
+      kv: 'KV has no atomic update, so keep the value in D1 and change it in one UPDATE.',
+    },
+    condition: 'The store can compute the value. A repeated call still applies twice, unless it is deduplicated.',
+    prevents: 'lost',
+    proof: { scenarios: ['atomic-update'] },
+  },
+  versionCheck: {
+    fix: 'Increment a version on every write, and have the store reject writes based on an older version.',
+    variants: {
+      dynamodb: 'Add a ConditionExpression on the old value, and read again if it fails.',
+      etcd: "Read with get(key).exec(), write with if(key, 'Mod', '==', mod_revision).then(put).commit(), and read again unless it succeeded.",
+      zookeeper: 'Pass the stat.version of that read to setData, and read again on BAD_VERSION.',
+      consul: 'Pass the ModifyIndex of that read as cas, and read again if kv.set gives false.',
+      kubernetes: 'Send the metadata.resourceVersion of the Lease whose holder you checked, and treat status 409 as a lost election.',
+      insteadOfLock: 'Replace the lock with a conditional write that the store rejects on a conflict.',
+      insteadOfRead: 'Decide with a conditional write.',
+    },
+    condition: 'Every writer raises the version, and a rejected writer reads again.',
+    prevents: 'lost',
+    proof: { scenarios: ['version-check'] },
+  },
+  compareAndSet: {
+    fix: 'Compare and write in one atomic step, such as a Lua script.',
+    variants: { keys: 'Change the value in the store in one atomic step (a command such as INCRBY, a Lua script).' },
+    condition: 'Every writer of the key does so, and compared versions come from one source.',
+    prevents: 'reordered',
+    proof: { scenarios: ['compare-and-set'] },
+  },
+  storeVersion: {
+    fix: 'Order by a version that a single store assigns.',
+    variants: { increment: 'Increment it in the database, in the update itself: version = GREATEST($1, version + 1).' },
+    condition: 'One store assigns every version of the record. This orders the writes to one record, not the commits of a table.',
+    prevents: 'reordered',
+    proof: { scenarios: ['version-in-store'] },
+  },
+  cursor: {
+    fix: 'Page by time and id, start each run earlier by a margin that covers late commits and clock skew, and make the work safe to repeat.',
+    condition:
+      'The margin exceeds the longest transaction plus the clock skew. Without a margin, both a time and a serial id skip rows that commit late.',
+    prevents: 'lost',
+    proof: { scenarios: ['cursor'] },
+  },
+  randomId: {
+    fix: 'Use randomUUID().',
+    condition: 'The id is created once, outside any retry.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'A collision depends on the number of random bits, not on an overlap or a crash.' },
+  },
+  insertResult: {
+    fix: 'Have the database report whether it inserted the row.',
+    condition: 'The row has a unique key.',
+    prevents: 'repeated',
+    proof: { scenarios: ['deduplication'] },
+  },
+  monotonicClock: {
+    fix: 'Measure elapsed time with performance.now().',
+    variants: { readings: 'Use performance.now() for both readings. Keep Date.now() for any time that is stored or sent.' },
+    condition: 'Both readings come from one process.',
+  },
+
+  // Locks, leases and leaders.
+  fence: {
+    fix: 'Test and store a fencing token in both the read and the write.',
+    variants: {
+      statements: 'Make the store reject it: test and store a fencing token when reading (UPDATE … RETURNING), and again in the write.',
+      callback: 'Pass the callback a fencing token to test and store in both its reads and its writes.',
+      atomicLock: 'Take the lock atomically (SET with NX and a TTL), check the result, and guard the write as well.',
+    },
+    condition:
+      'The token grows with each holder, and the store that holds the data tests it. A call to another service needs an idempotency key.',
+    prevents: 'lost',
+    proof: { scenarios: ['fence-at-read'] },
+  },
+  lockConnection: {
+    fix: 'Write through the connection that holds the lock.',
+    condition: 'The lock and the data are in one database. Outside BEGIN, a transaction lock ends with its own statement.',
+    prevents: 'lost',
+    proof: { scenarios: ['advisory-lock'] },
+  },
+  sessionLock: {
+    fix: 'Release it in a finally block on the same connection, and close that connection if the unlock fails.',
+    variants: {
+      pooled: 'Check out one connection for both lock and unlock, and close it if the unlock fails.',
+      pooledUnlock: 'Unlock on the connection that took the lock, before returning it to the pool.',
+    },
+    condition: 'No proxy pools by transaction. An unlock fails inside a failed transaction, but closing the connection frees the lock.',
+    proof: { scenarios: ['session-lock'] },
+  },
+  ownerCheckedRelease: {
+    fix: 'Compare the owner and delete in one atomic step (a Lua script, a conditional DELETE).',
+    variants: {
+      storeToken: 'Store a random token when taking the lock, then compare and delete in one atomic step.',
+      randomToken: 'Generate a random owner token (randomUUID()) each time the lock is taken, and compare with that.',
+    },
+    condition: 'Each acquisition has its own owner token. A holder that outlasts its lease still needs a fence.',
+    prevents: 'repeated',
+    proof: { scenarios: ['owner-checked-release'] },
+  },
+  lockExpiry: {
+    fix: 'Give the lock an expiry, and release it in a finally block with an atomic owner check.',
+    variants: {
+      ttl: 'Set a TTL longer than the work in the command that takes the lock, such as SET key owner NX PX 30000, and release it with an atomic owner check.',
+      sameCommand: 'Set the TTL in the command that takes the lock, such as SET key owner NX PX 30000.',
+      session: "Create the session with ttl: '30s', and renew it if the work can take longer.",
+      row: 'Store an expiry time from the database clock, and let the next holder take over an expired row.',
+      release: 'Release the lock in a finally block.',
+    },
+    condition:
+      "The key is a lock, not a permanent claim. Once it can expire, a release that ignores the owner can delete the next holder's lock.",
+    proof: { scenarios: ['owner-checked-release'] },
+  },
+  storeLease: {
+    fix: 'Let the store check expiry with its own clock (expires_at < now() in the query), and fence the writes.',
+    condition: 'Each run has its own owner, even on one node.',
+    prevents: 'repeated',
+    proof: { scenarios: ['lease-owner', 'fence-at-read'] },
+  },
+  longerLease: {
+    fix: 'Make the lease longer than the worst case of the work.',
+    variants: { raise: 'Raise the TTL above the worst case.', timeout: 'Give that call a timeout shorter than the TTL.' },
+    condition: 'The writes are fenced too: this only makes a second holder rarer.',
+    prevents: 'repeated',
+    proof: { whyNotRun: 'No lease outlasts every pause, so a forced overlap always defeats it.' },
+  },
+  leaderElection: {
+    fix: "Elect through a quorum service, and fence the leader's writes.",
+    variants: {
+      quorum:
+        "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), check a monotonic deadline shorter than the lease before each action, and fence the leader's writes.",
+      keep: 'Renew the lease, check a monotonic deadline before each action, and fence the writes.',
+      renew:
+        "Call {member} at least every third of the TTL. Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent. Fence the leader's writes.",
+      stop: "Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent. Also stop {advice}, and fence the leader's writes.",
+    },
+    condition: 'The store tests the fence, because a leader can pause after checking its deadline.',
+    prevents: 'repeated',
+    proof: {
+      whyNotRun: 'It needs etcd, ZooKeeper or Consul, which the hazard scenarios do not start. `lab leaders` runs those elections.',
+    },
+  },
+  durableObjectLock: {
+    fix: 'KV has no conditional write, so keep the lock in a Durable Object.',
+    condition: 'Every contender asks the same object.',
+    prevents: 'repeated',
+    proof: { whyNotRun: 'It needs Cloudflare Workers.' },
+  },
+  lockLibrary: {
+    fix: 'Use a lock library.',
+    condition: 'Writes under an expiring lock are still fenced.',
+  },
+  shortSection: {
+    fix: 'Move the call outside the transaction.',
+    variants: {
+      recorded:
+        'Move the call outside the transaction; if it must follow the commit, record the request in the transaction so it can be retried.',
+      unused: 'Move the call outside the transaction, and pass the transaction to the writes.',
+      lock: 'Make the call before taking the lock, and hold the lock only for work that must be exclusive.',
+    },
+    condition: 'The call need not be atomic with the writes. If it must follow them, use an outbox.',
+  },
+  offCoordinator: {
+    fix: 'Watch the keys and serve them from memory.',
+    variants: { writes: 'Keep data that requests change in a database.' },
+    condition: 'Requests tolerate a slightly stale copy.',
+  },
+
+  // Slow, failing and numerous remote calls.
+  timeout: {
+    fix: "Give each call a timeout shorter than its caller's.",
+    condition: 'The limit exceeds the slowest healthy call. A request that timed out may still take effect.',
+  },
+  nestedTimeouts: {
+    fix: 'Shorten the inner timeouts and retries to fit.',
+    variants: { retry: 'Fit the attempts and delays into {outer}.', call: 'Set the inner timeout below {outer}.' },
+    condition: 'Healthy calls still fit the inner limit.',
+  },
+  passDeadline: {
+    fix: "Pass the caller's deadline on.",
+    variants: { option: 'Pass it on: {fix}.' },
+    condition: 'The work may stop when its caller gives up.',
+  },
+  backoff: {
+    fix: 'Add capped exponential backoff with full jitter.',
+    variants: {
+      jitter: 'Add full jitter (Math.random() * delay).',
+      reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
+    },
+    condition: 'Every retry path waits.',
+  },
+  retryLimit: {
+    fix: 'Limit the number of attempts.',
+    condition: 'The call is safe to repeat, and the caller handles the last error.',
+  },
+  singleRetryLayer: {
+    fix: 'Retry at one layer only, and let the others propagate the error.',
+    variants: { option: 'Retry at one layer only: set {off} for {library}.' },
+    condition: 'The default retries of libraries count as a layer.',
+  },
+  transientRetries: {
+    fix: 'Check the error, and retry only network errors, timeouts, 429 and 5xx.',
+    variants: {
+      status: 'Test the status, and retry only network errors, timeouts, 429 and 5xx.',
+      smtp: 'Rethrow if error.responseCode is 500 or more, and retry only connection errors and SMTP 4xx replies.',
+    },
+    condition: 'The call is safe to repeat, because a request with no response may have succeeded.',
+    proof: { scenarios: ['retry-conditions'] },
+  },
+  breaker: {
+    fix: 'Put the call behind a circuit breaker.',
+    variants: {
+      failures: 'Let failures reach the breaker, with the retry and timeout inside it.',
+      filter: 'Use a synchronous filter that excludes only expected errors, such as 4xx.',
+      rethrow: 'Rethrow the error, and apply the fallback outside the breaker.',
+      status: 'Throw inside the action if response.status is 500 or more.',
+      threshold: 'Use a lower threshold, such as 50.',
+      reset: 'Use a finite time, such as 30000 ms.',
+      timeout: 'Give the call a timeout. The order from the outside in is breaker, retry, timeout.',
+      order: 'Nest from the outside in: breaker, retry, timeout.',
+    },
+    condition: 'Calls to one dependency share the breaker, and their failures reach it.',
+  },
+  sharedInstance: {
+    fix: 'Create it once, such as at module level, and share it between calls.',
+    variants: { policy: 'Share one client and one retry helper.' },
+    condition: 'The platform lets requests share it.',
+  },
+  propagateError: {
+    fix: 'Log the error, then rethrow it.',
+    condition: 'A caller handles the error.',
+  },
+  responseCheck: {
+    fix: 'Check the status before reading the body.',
+    variants: { property: 'Test the {advice} property of the result first, and handle the failure.' },
+    condition: 'The check is inside any retry or breaker.',
+    proof: { scenarios: ['response-check'] },
+  },
+  boundedConcurrency: {
+    fix: 'Limit the concurrency (p-limit, p-map with concurrency, fixed-size chunks).',
+    variants: { loop: 'If order does not matter, run the calls with bounded concurrency.' },
+    condition: 'The order of the calls does not matter.',
+  },
+  boundedRead: {
+    fix: 'Read it in pages.',
+    variants: { body: 'Set it to the largest size that you expect.' },
+    condition: 'The parts are not all kept in memory.',
+  },
+  event: {
+    fix: 'Replace one of the calls with an event.',
+    condition: 'The caller needs no immediate answer.',
+  },
+
+  // Addresses, discovery and deployment.
+  configuredAddress: {
+    fix: 'Read the address from configuration.',
+    variants: {
+      hostName: 'Read the host name from configuration, and resolve it through DNS.',
+      variable: 'Read it from configuration (process.env.SERVICE_URL), with no fallback in production.',
+      required: 'Fail at start-up if the variable is unset.',
+    },
+    condition: 'Each environment sets the value.',
+  },
+  freshAddress: {
+    fix: 'Look the address up again for each connection.',
+    variants: { hostName: 'Give the client the host name.', registry: 'Refresh the answer on a timer.' },
+    condition: 'Connections to the old address are closed eventually.',
+  },
+  tls: {
+    fix: 'Use TLS with certificate checks.',
+    variants: {
+      option: 'Remove it, and trust a private certificate authority with NODE_EXTRA_CA_CERTS.',
+      url: 'Write {verified} instead, and trust a private certificate authority with NODE_EXTRA_CA_CERTS.',
+      scheme: 'Use {secure} with the TLS port of the server.',
+    },
+    condition: 'The server has a certificate for that host name.',
+  },
+  resumeWatch: {
+    fix: 'Resume the watch whenever it ends, from the last index.',
+    variants: {
+      rearm: 'Repeat the read from the watcher, and pass the watcher again.',
+      onClose: 'In the done callback, list and watch again after a delay.',
+      onError: "In an 'error' listener, reload the state and start the watch again, with capped exponential backoff.",
+      revision: 'Read the keys again, and watch from the revision after that read.',
+      index: 'Pass that index to the next query.',
+    },
+    condition: 'The reader needs the current state, not every change that led to it.',
+    prevents: 'lost',
+    proof: {
+      whyNotRun: 'It needs etcd, ZooKeeper or Consul, which the hazard scenarios do not start. `lab coordination` runs their watches.',
+    },
+  },
+  deregistration: {
+    fix: 'Let the registration expire, and deregister on SIGTERM.',
+    variants: {
+      expiry: '{advice}, and remove the instance on SIGTERM.',
+      handler: 'Use {advice} in a SIGTERM handler, then drain and exit.',
+      nest: 'Call app.enableShutdownHooks() before app.listen().',
+    },
+    condition: 'The registration also expires, because a crash runs no handler.',
+  },
+  healthyInstances: {
+    fix: 'Ask the registry for healthy instances only.',
+    condition: 'The instances have health checks.',
+  },
+  readiness: {
+    fix: 'Add a readiness probe that fails while the service cannot work.',
+    variants: {
+      dependencies: 'Check dependencies in the readiness probe only.',
+      liveness: 'Return 200 without calling anything here, and check dependencies in the readiness handler.',
+    },
+    condition: 'The platform routes traffic by the readiness probe.',
+  },
+  drain: {
+    fix: 'On SIGTERM, stop accepting work, finish what is running, then exit.',
+    variants: {
+      gracePeriod: 'Raise the grace period above the time that the shutdown takes.',
+      preStop: 'Add a preStop sleep of a few seconds.',
+    },
+    condition: 'The signal reaches the process, and the work ends within the grace period.',
+  },
+  redundancy: {
+    fix: 'Run at least two replicas, with a memory limit and a disruption budget.',
+    variants: { quorum: 'Run an odd number of members, at least three.' },
+    condition: 'The instances run on different machines.',
+  },
+  decisionRecords: {
+    fix: 'Record decisions, with dates, in docs/adr.',
+    condition: 'A changed decision gets a new record.',
+  },
+} satisfies Record<string, Cure>;
+
+/** A cure without its full stop, for a message that continues the sentence. */
+export function asClause(fix: string): string {
+  return fix.replace(/\.$/, '');
+}
