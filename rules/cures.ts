@@ -164,7 +164,10 @@ export const cures = {
   },
   compareAndSet: {
     fix: 'Compare and write in one atomic step, such as a Lua script.',
-    variants: { keys: 'Change the value in the store in one atomic step (a command such as INCRBY, a Lua script).' },
+    variants: {
+      keys: 'Change the value in the store in one atomic step (a command such as INCRBY, a Lua script).',
+      rows: 'Repeat the comparison in the condition of the write, such as WHERE version < $2.',
+    },
     condition: 'Every writer of the key does so, and compared versions come from one source.',
     prevents: 'reordered',
     proof: { scenarios: ['compare-and-set'] },
@@ -206,6 +209,7 @@ export const cures = {
     fix: 'Test and store a fencing token in both the read and the write.',
     variants: {
       statements: 'Make the store reject it: test and store a fencing token when reading (UPDATE … RETURNING), and again in the write.',
+      read: 'Store the token when reading too (UPDATE … SET fence = $2 WHERE … fence <= $2 RETURNING …), and let the write accept an equal token.',
       callback: 'Pass the callback a fencing token to test and store in both its reads and its writes.',
       atomicLock: 'Take the lock atomically (SET with NX and a TTL), check the result, and guard the write as well.',
     },

@@ -2,7 +2,7 @@ import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb' | 'etcd' | 'zookeeper' | 'consul';
+export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb' | 'etcd' | 'zookeeper' | 'consul' | 'compared';
 
 const WHY = 'Two concurrent runs read the same value, and the second write erases the first.';
 
@@ -60,6 +60,11 @@ export default defineRule<object, MessageId>({
       why: WHY,
       fix: cures.versionCheck.variants.consul,
     },
+    compared: {
+      what: '{callee} overwrites a value after comparing its {compared} in a separate step.',
+      why: 'Two concurrent runs both pass the comparison, and the older value can be written last.',
+      fix: '{advice}',
+    },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.updates.map(judge),
@@ -70,6 +75,18 @@ const PROTECTIONS = {
   isolation: 'a row lock or the isolation level excludes a second writer',
   lock: 'a lock is taken before the read',
   watch: 'the key is watched before the read',
+};
+
+const ATOMIC_COMPARISONS: Readonly<Record<ReadModifyWrite['store'], string>> = {
+  rows: cures.compareAndSet.variants.rows,
+  d1: cures.compareAndSet.variants.rows,
+  supabase: cures.compareAndSet.variants.rows,
+  keys: cures.compareAndSet.fix,
+  kv: cures.atomicUpdate.variants.kv,
+  dynamodb: cures.versionCheck.variants.dynamodb,
+  etcd: cures.versionCheck.variants.etcd,
+  zookeeper: cures.versionCheck.variants.zookeeper,
+  consul: cures.versionCheck.variants.consul,
 };
 
 const DOUBTS = {
@@ -89,6 +106,7 @@ function judge({
   store,
   protection,
   doubt,
+  compared,
 }: ReadModifyWrite): SiteVerdict<MessageId> {
   if (protection === 'possible')
     return unknown(location, { reason: 'a lock or condition was found, but may not exclude every other writer' });
@@ -96,5 +114,6 @@ function judge({
   if (doubt !== undefined) return unknown(location, { reason: DOUBTS[doubt] });
   const related = [{ location: read, message: 'the value is read here' }];
   if (write !== undefined) related.push({ location: write, message: 'the value is written here' });
+  if (compared !== undefined) return breaks(location, 'compared', { callee, compared, advice: ATOMIC_COMPARISONS[store] }, { related });
   return breaks(location, store, { callee, field }, { related, sharedFix: columnKey });
 }

@@ -5,7 +5,7 @@ import type { Severity } from '../finding.ts';
 import { isKv } from '../kv-locks.ts';
 import { judgeLocks } from '../verdicts.ts';
 
-export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv';
+export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv' | 'unfencedRead';
 
 export default defineRule<object, MessageId>({
   id: 'require-fencing',
@@ -25,6 +25,11 @@ export default defineRule<object, MessageId>({
       what: '{effect} runs on a different connection than the lock taken by {what}.',
       why: "If the lock's connection drops, the lock is released but the write still succeeds.",
       fix: cures.lockConnection.fix,
+    },
+    unfencedRead: {
+      what: '{effect} writes back a value that was read under a lock ({what}) before the fencing token was stored.',
+      why: "After {lease} {ended}, the old holder can still write between the new holder's read and write, and its update is lost.",
+      fix: cures.fence.variants.read,
     },
     nothingHanded: {
       what: '{what} takes a lock but passes no fencing token to the code it protects.',
@@ -160,7 +165,7 @@ function isRarelyLost(lock: LockAcquisition): boolean {
 function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly SectionEffect[]): SiteVerdict<MessageId> {
   return breaks(
     lock.location,
-    isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced',
+    first.unfencedRead === true ? 'unfencedRead' : isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced',
     { ...messageData(lock), effect: first.callee },
     {
       severity: severityUnder(lock, [first, ...others]),

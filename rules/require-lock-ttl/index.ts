@@ -44,7 +44,7 @@ export default defineRule<object, MessageId>({
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, purpose, scope, ttl } = lock;
-  if (purpose === 'claim') return notApplicable(location, 'a permanent claim, not a lock');
+  if (purpose === 'claim') return notApplicable(location, `a permanent claim, not a lock. ${cures.permanentClaim.fix}`);
   if (purpose === 'for-callers' && !isSetLater(lock)) return notApplicable(location, 'it is checked at each caller');
   const mayOutliveHolder = lock.sessionExpires === true && ttl.kind !== 'bound';
   if ((scope === 'session' || scope === 'transaction') && !mayOutliveHolder) return holds(location, `it ends with its ${scope}`);

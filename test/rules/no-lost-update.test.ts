@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { callerPaths } from '../../bench/scale/caller-paths.ts';
+import { analyse } from '../../src/index.ts';
 import { runCase } from '../support/run-case.ts';
+import { scratch } from '../support/scratch.ts';
 
 async function verdictsOn(code: string) {
   const { judgements } = await runCase({ rule: 'no-lost-update', files: new Map([['main.ts', code]]), marks: [] });
@@ -22,5 +25,17 @@ describe('an update with a trillion call paths', () => {
     ['a cycle of callers without the lock', 'unknown', locked + cycle],
   ])('with %s is %s', async (_title, verdict, code) => {
     expect(await verdictsOn(code)).toEqual([verdict]);
+  });
+});
+
+describe('the message of a write that is not atomic with its read', () => {
+  it.each([
+    ['no-lost-update', 'compare-then-set', 'redis.set overwrites a value after comparing its version', 'Lua script'],
+    ['no-lost-update', 'compare-then-set', 'pool.query overwrites a value after comparing its version', 'WHERE version < $2'],
+    ['require-fencing', 'token-at-read', 'before the fencing token was stored', 'RETURNING'],
+  ])('%s in %s says: %s', async (rule, fixture, fault, cure) => {
+    const code = readFileSync(new URL(`../../fixtures/rules/${rule}/${fixture}.ts`, import.meta.url), 'utf8');
+    const { findings } = await analyse({ root: scratch({ 'main.ts': code }), rules: [rule] });
+    expect(findings.find(({ message }) => message.includes(fault))?.message).toContain(cure);
   });
 });
