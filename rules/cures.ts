@@ -28,8 +28,10 @@ export const cures = {
       retry:
         'Create a key before the first attempt and send it every time, to a receiver that deduplicates on it (an Idempotency-Key header, a unique column).',
       job: "Derive a key from the job's id and send it with the call, to a receiver that deduplicates on it.",
-      operation: "Derive the key from the operation's id, so that its attempts share a key and no other operation has it.",
+      operation:
+        "Derive the key from the operation's id, created outside the retry, so that its attempts share a key that no other operation has.",
       event: "Derive the key from the event's id.",
+      underLock: "Give it a key from the operation's id, on which the receiver deduplicates (an Idempotency-Key header, a unique column).",
       inOptions: 'Pass the key in the options argument of the call; for an HTTP request, in the headers of those options.',
       step: "Move it into a step of its own: await step.run('name', () => …). A failed step is retried, so also send a key derived from the event's id.",
     },
@@ -150,6 +152,8 @@ export const cures = {
   versionCheck: {
     fix: 'Increment a version on every write, and have the store reject writes based on an older version.',
     variants: {
+      lastWrite:
+        'Increment a version on every write and have the store reject writes based on an older one; for data from another system, use its version.',
       dynamodb: 'Add a ConditionExpression on the old value, and read again if it fails.',
       etcd: "Read with get(key).exec(), write with if(key, 'Mod', '==', mod_revision).then(put).commit(), and read again unless it succeeded.",
       zookeeper: 'Pass the stat.version of that read to setData, and read again on BAD_VERSION.',
@@ -200,7 +204,7 @@ export const cures = {
   },
   monotonicClock: {
     fix: 'Measure elapsed time with performance.now().',
-    variants: { readings: 'Use performance.now() for both readings. Keep Date.now() for any time that is stored or sent.' },
+    variants: { readings: 'Use performance.now() for both readings. Keep Date.now() for any time that leaves the process.' },
     condition: 'Both readings come from one process.',
   },
 

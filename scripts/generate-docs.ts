@@ -1,11 +1,13 @@
 // Writes the generated pages under docs/. `--check` writes nothing and fails when one is out of date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cures } from '../rules/cures.ts';
 import { rules } from '../rules/registry.ts';
 import { catalog } from '../src/catalog/index.ts';
 import { catalogPage } from './catalog-page/page.ts';
+import { curesPage } from './cures-page.ts';
 import { ruleIndex } from './rule-index.ts';
 
-const pages = { 'docs/catalog.md': catalogPage(catalog), 'docs/rules.md': ruleIndex(rules) };
+const pages = { 'docs/catalog.md': catalogPage(catalog), 'docs/cures.md': curesPage(cures), 'docs/rules.md': ruleIndex(rules) };
 
 for (const [name, text] of Object.entries(pages)) {
   const file = new URL(`../${name}`, import.meta.url);

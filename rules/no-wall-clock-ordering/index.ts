@@ -40,7 +40,7 @@ export default defineRule<object, MessageId>({
     lastWriteWins: {
       what: 'The write with the later {subject} wins, but each writer uses its own clock.',
       why: 'A writer whose clock runs ahead can overwrite newer data.',
-      fix: cures.versionCheck.fix,
+      fix: cures.versionCheck.variants.lastWrite,
     },
     version: {
       what: 'This version ({subject}) comes from the wall clock.',

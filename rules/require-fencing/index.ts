@@ -19,7 +19,7 @@ export default defineRule<object, MessageId>({
     unfenced: {
       what: '{effect} runs under a lock ({what}) but still succeeds after {lease} has expired.',
       why: 'If a pause or a slow call outlasts the lease, a second process takes the lock and both write.',
-      fix: cures.fence.variants.statements,
+      fix: '{advice}',
     },
     otherConnection: {
       what: '{effect} runs on a different connection than the lock taken by {what}.',
@@ -166,13 +166,18 @@ function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly 
   return breaks(
     lock.location,
     first.unfencedRead === true ? 'unfencedRead' : isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced',
-    { ...messageData(lock), effect: first.callee },
+    { ...messageData(lock), effect: first.callee, advice: adviceFor(first) },
     {
       severity: severityUnder(lock, [first, ...others]),
       related: [first, ...others].map(({ location, callee }) => ({ location, message: `${callee} is not fenced` })).concat(lock.related),
       ...(lock.purpose === 'leadership' && { yieldsTo: { rules: ['no-homegrown-leader-election'], at: [lock.location] } }),
     },
   );
+}
+
+/** A fencing token cannot stop an insert or a payment from running twice. */
+function adviceFor({ late }: SectionEffect): string {
+  return late === 'duplicate' ? cures.idempotencyKey.variants.underLock : cures.fence.variants.statements;
 }
 
 function judgeCallerSection(lock: LockAcquisition): SiteVerdict<MessageId> {

@@ -197,7 +197,7 @@ export const readConsistency: readonly ConsistencyFacts[] = [
     staleByDefault: true,
     settings: {},
     confirmedBy: ['sync', 'a_sync', 'create', 'a_create', 'setData', 'a_set', 'transaction'],
-    advice: 'Decide by creating an ephemeral node, or call sync first if the client has it',
+    advice: 'Decide by creating an ephemeral node',
     evidence: [
       {
         kind: 'documented',

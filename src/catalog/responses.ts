@@ -34,7 +34,7 @@ export interface KeyScan extends ApiCalls {
 
 /** Reads of a whole key space. */
 export const keyScans: readonly KeyScan[] = [
-  { packages: REDIS, methods: ['keys'], ignoresPrefix: true, advice: 'Iterate with SCAN, or keep the keys in a set' },
+  { packages: REDIS, methods: ['keys'], ignoresPrefix: true, advice: 'Iterate with SCAN' },
   { packages: ['etcd3'], methods: ['getAll'], advice: 'Read one page at a time with limit()' },
   { packages: ['consul'], methods: ['keys'], advice: 'Read a narrow prefix' },
   { packages: ['consul'], methods: ['get'], requires: 'recurse', advice: 'Read a narrow prefix' },

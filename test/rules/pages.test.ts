@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { rules } from '../../rules/registry.ts';
 import { blocks, HEADINGS, metadataLine, section } from '../support/page.ts';
-import { runCase } from '../support/run-case.ts';
+import { findingsOf, runCase } from '../support/run-case.ts';
 
 const pageOf = (id: string) => readFileSync(new URL(`../../rules/${id}/index.md`, import.meta.url), 'utf8');
 
@@ -51,9 +51,27 @@ const BESIDE: Readonly<Record<string, readonly (readonly [string, string])[]>> =
   ],
 };
 
+/** The rules named between a Right example and the next one, each with a reason. */
+function statedExceptions(id: string, number: number): readonly string[] {
+  const text = section(pageOf(id), 'Right').split(/^```ts$/m)[number] ?? '';
+  return [...text.matchAll(/^\[`([a-z-]+)`\]\(\S+\) still reports this example: \S/gm)].map(([, rule = '']) => rule);
+}
+
+async function reportingRules(id: string, text: string, preset?: 'all'): Promise<readonly string[]> {
+  const files = new Map([['service.ts', text], ...(BESIDE[id] ?? [])]);
+  const findings = preset === undefined ? (await runCase({ rule: id, files, marks: [] })).findings : await findingsOf(files, { preset });
+  return [...new Set(findings.map(({ rule }) => rule))].sort();
+}
+
 describe('a program on a page', () => {
   it.each(programs)('$id: $heading $number', async ({ id, heading, text }) => {
-    const { findings } = await runCase({ rule: id, files: new Map([['service.ts', text], ...(BESIDE[id] ?? [])]), marks: [] });
-    expect(findings.length > 0).toBe(heading === 'Wrong');
+    expect(await reportingRules(id, text)).toEqual(heading === 'Wrong' ? [id] : []);
   });
+
+  it.each(programs.filter(({ heading }) => heading === 'Right'))(
+    '$id: Right $number breaks exactly the rules stated beside it',
+    async ({ id, number, text }) => {
+      expect(await reportingRules(id, text, 'all')).toEqual(statedExceptions(id, number).toSorted());
+    },
+  );
 });

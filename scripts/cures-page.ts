@@ -1,0 +1,36 @@
+import type { Cure } from '../rules/cures.ts';
+
+/** The text of docs/cures.md. */
+export function curesPage(cures: Readonly<Record<string, Cure>>): string {
+  const all = Object.values(cures);
+  return `# Cures
+
+<!-- Generated from rules/cures.ts by \`npm run generate\`. -->
+
+A finding or risk advises one cure. This page gives the condition under which each works. The [rule pages](rules.md) have examples and
+alternatives, and [timeout advice](advice.md) has its own page.
+
+In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL and Redis, with a stand-in for other services.
+It does not run the forms of a cure for other stores, such as DynamoDB, D1 and Supabase.
+
+## Against lost, repeated or reordered work
+
+Each scenario runs the cure while two processes overlap, and while one crashes.
+
+${table(all.filter(({ prevents }) => prevents !== undefined))}
+
+## Other cures
+
+${table(all.filter(({ prevents }) => prevents === undefined))}
+`;
+}
+
+function table(cures: readonly Cure[]): string {
+  const rows = cures.map(({ fix, condition, proof }) => `| ${fix} | ${condition} | ${proofText(proof)} |`);
+  return ['| Cure | Works if | Scenarios |', '|---|---|---|', ...rows].join('\n');
+}
+
+function proofText(proof: Cure['proof']): string {
+  if (proof === undefined) return 'None.';
+  return 'scenarios' in proof ? proof.scenarios.map((id) => `\`${id}\``).join(', ') : `None. ${proof.whyNotRun}`;
+}
