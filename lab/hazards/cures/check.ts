@@ -13,8 +13,7 @@ const LIMIT_MS = 120_000;
 
 /** Prints the outcomes, and returns the problem if there is one. */
 export async function checkCure(id: string, scenario: CureScenario, ports: Ports, shouldUpdate: boolean): Promise<string | undefined> {
-  const variants: Record<string, Outcomes> = {};
-  for (const variant of [...scenario.flawed, ...scenario.advised]) variants[variant] = await runVariant(id, scenario, variant, ports);
+  const variants = await runVariants(id, scenario, ports);
   console.log(`${id} (${scenario.rule})\n${formatTable(scenario, variants)}\n`);
   const problem = problemOf(scenario, variants);
   if (problem !== undefined) return problem;
@@ -23,18 +22,24 @@ export async function checkCure(id: string, scenario: CureScenario, ports: Ports
   return isDeepStrictEqual(result, readCureResults()[id]) ? undefined : 'the run differs from the stored one; --update accepts it';
 }
 
-async function runVariant(id: string, scenario: CureScenario, variant: string, ports: Ports): Promise<Outcomes> {
-  const { file, name } = locate(id, variant);
+async function runVariants(id: string, scenario: CureScenario, ports: Ports): Promise<Record<string, Outcomes>> {
   const [stores, provider] = await Promise.all([connect(ports), startProvider()]);
-  const [a, b] = await Promise.all([createReplica(file, name, ports, provider.port), createReplica(file, name, ports, provider.port)]);
+  const [a, b] = await Promise.all([createReplica(ports, provider.port), createReplica(ports, provider.port)]);
   try {
     await stores.pool.query(CREATE);
-    const outcomes: Record<string, readonly string[]> = {};
-    for (const [fault, trial] of Object.entries(scenario.trials)) {
-      const stuck = sleep(LIMIT_MS, undefined, { ref: false }).then(() => Promise.reject(new Error(`${variant} is stuck under: ${fault}`)));
-      outcomes[fault] = await Promise.race([runTrial(scenario, trial, { ...stores, a, b, provider }), stuck]);
+    const variants: Record<string, Outcomes> = {};
+    for (const variant of [...scenario.flawed, ...scenario.advised]) {
+      for (const replica of [a, b]) await replica.use(locate(id, variant));
+      const outcomes: Record<string, readonly string[]> = {};
+      for (const [fault, trial] of Object.entries(scenario.trials)) {
+        const stuck = sleep(LIMIT_MS, undefined, { ref: false }).then(() =>
+          Promise.reject(new Error(`${variant} is stuck under: ${fault}`)),
+        );
+        outcomes[fault] = await Promise.race([runTrial(scenario, trial, { ...stores, a, b, provider }), stuck]);
+      }
+      variants[variant] = outcomes;
     }
-    return outcomes;
+    return variants;
   } finally {
     provider.close();
     await Promise.all([a.close(), b.close(), stores.close()]);

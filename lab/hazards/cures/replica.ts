@@ -12,6 +12,8 @@ export interface Call {
 }
 
 export interface Replica {
+  /** Chooses the variant. The process is kept if it has loaded that file. */
+  readonly use: (variant: { readonly file: string; readonly name: string }) => Promise<void>;
   /** Calls the variant, or another export. An error fails the scenario. */
   readonly call: (args: Arguments, name?: string) => Promise<unknown>;
   readonly attempt: (args: Arguments) => Promise<boolean>;
@@ -24,7 +26,7 @@ export interface Replica {
 
 const STEP = /SELECT|INSERT|UPDATE|DELETE|COMMIT|POST|\n(?:get|set|incr|del|eval)\r/;
 
-export async function createReplica(file: string, variant: string, ports: Ports, providerPort: number): Promise<Replica> {
+export async function createReplica(ports: Ports, providerPort: number): Promise<Replica> {
   const gate: Gate = {};
   const proxies = await Promise.all([startProxy(ports.postgres, gate), startProxy(ports.redis, gate), startProxy(providerPort, gate)]);
   const [postgres, redis, provider] = proxies;
@@ -33,6 +35,8 @@ export async function createReplica(file: string, variant: string, ports: Ports,
     REDIS_URL: `redis://127.0.0.1:${redis.port}`,
     PROVIDER_URL: `http://127.0.0.1:${provider.port}`,
   };
+  let file = '';
+  let variant = '';
   let running: Promise<ExampleProcess> | undefined;
   const started = (): Promise<ExampleProcess> => (running ??= startCompiled(file, env));
   const attempt: Replica['attempt'] = async (args) => (await started()).attempt(variant, ...args);
@@ -43,6 +47,10 @@ export async function createReplica(file: string, variant: string, ports: Ports,
   return {
     attempt,
     kill,
+    use: async (next) => {
+      if (next.file !== file) await kill();
+      ({ file, name: variant } = next);
+    },
     call: async (args, name = variant) => (await started()).call(name, ...args),
     begin: (args, steps, step = STEP) => pauseAfter(gate, steps, step, attempt(args)),
     close: () => {

@@ -45,6 +45,7 @@ const failedTransaction: Trial = {
     // The server needs a moment to notice a closed connection.
     if ((await context.a.call([], 'openConnections')) === 0) await untilNone(context, locks);
     await context.record((await context.select(`SELECT count(*) FROM ${locks}`)) === '0' ? 'lock free' : 'lock held');
+    await context.a.kill(); // Frees a leaked lock for the next variant.
   },
 };
 
