@@ -42,7 +42,7 @@ function entryOf(members: readonly [Member, ...Member[]]): TimeoutEntry {
     covered: findingsBy(members.filter(isCovered), ({ caution = '' }) => caution),
     apart: findingsBy(others, ({ kind, finding }) => {
       const [what = '', , ...ownFix] = sentencesOf(finding);
-      return [kind === undefined ? what : `${kind}.`, ...ownFix].join(' ');
+      return [kind === undefined ? what : `${kind}, with a duration that suits each.`, ...ownFix].join(' ');
     }),
   };
 }

@@ -33,9 +33,9 @@ describe('missing timeouts in the terminal', () => {
     });
     const output = await run(root, 'check');
     expect(output).toContain('The fix covers 3:');
-    expect(output).toMatch(/Fix separately: payments\..*\n {4}pay\.js:1/);
-    expect(output).toMatch(/Fix separately: streams and transfers\..*\n {4}feed\.js:1/);
-    expect(output).toMatch(/Fix separately: slow calls\. Use signal: AbortSignal\.timeout\(300000\).*\n {4}ask\.js:1/);
+    expect(output).toMatch(/Fix separately: payments,.*\n {4}pay\.js:1/);
+    expect(output).toMatch(/Fix separately: streams and transfers,.*\n {4}feed\.js:1/);
+    expect(output).toMatch(/Fix separately: slow calls,.* Use signal: AbortSignal\.timeout\(300000\).*\n {4}ask\.js:1/);
   });
 
   it.each([
