@@ -11,6 +11,7 @@ import { addReview } from './commands/review.ts';
 import { addRules } from './commands/rules.ts';
 import { useCompileCache } from './compile-cache.ts';
 import { addConfigOption } from './config-option.ts';
+import { guardOutputs } from './output-guard.ts';
 import type { Session } from './session.ts';
 
 const EPILOGUE = `
@@ -35,5 +36,6 @@ export function createProgram(session: Session): Command {
     .showSuggestionAfterError();
   for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules]) add(program, session);
   addConfigOption(program, session);
+  program.hook('preAction', (_, command) => guardOutputs(command, session.io));
   return program;
 }

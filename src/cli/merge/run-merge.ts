@@ -1,7 +1,5 @@
-import path from 'node:path';
 import { mergeReviews } from '../../../checklist/index.ts';
 import { readMergeableReview } from '../../api/mergeable-review.ts';
-import { InputError } from '../../base/input-error.ts';
 import { toMergedHtml, toMergedMarkdown } from '../../report/index.ts';
 import { deliver } from '../deliver.ts';
 import type { Io } from '../io.ts';
@@ -18,9 +16,6 @@ export interface MergeCommandOptions {
 /** `fallacies merge`: writes one page from stored reviews. It reads no source file. */
 export async function runMerge(files: readonly string[], options: MergeCommandOptions, io: Io): Promise<void> {
   const { format, expiringWithin, date, output } = options;
-  if (output !== undefined && files.some((file) => path.resolve(io.cwd, file) === path.resolve(io.cwd, output))) {
-    throw new InputError(`--output would overwrite the report ${output}`);
-  }
   const reports = files.map((file) => ({ file, review: readMergeableReview(file, io.cwd) }));
   const merged = mergeReviews(reports, { date: reviewDate(date, io), expiringWithin });
   await deliver(format === 'html' ? toMergedHtml(merged) : toMergedMarkdown(merged), output, io);
