@@ -4,6 +4,7 @@ import { lstatSync, mkdirSync, readdirSync, rmSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { buildId } from './build-id.ts';
 import { cacheDirectory, isInCheckout, type LocationRequest } from './location.ts';
+import { createPrivateFolder } from './private-folders.ts';
 
 const MAX_INSTALLATIONS = 8;
 /** Only directories with such a name are ever removed. */
@@ -19,8 +20,7 @@ export function prepareCompileCache(request: LocationRequest): string | undefine
   // Unlike results, code is not read from the checkout even if the user names a directory there.
   if (isInCheckout(parent, request.root)) return undefined;
   try {
-    mkdirSync(location, { recursive: true });
-    mkdirSync(parent, { recursive: true, mode: OWNER_ONLY });
+    createPrivateFolder(location, path.basename(parent));
     if (!isPrivateDirectory(parent)) return undefined;
     // Node names its entries by the path of each module, so those of one installation are a fixed set.
     const directory = path.join(parent, hash('sha256', `${buildId()} ${import.meta.url}`));

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { createPrivateFolder } from './private-folders.ts';
 
 /** Each kind of entry has its own folder and limits, so that one kind cannot evict another. */
 export interface StoreOptions {
@@ -33,7 +34,7 @@ export class Store<Entry extends { readonly key: string }> {
   constructor(location: string, options: StoreOptions) {
     this.#options = options;
     this.#directory = path.join(location, options.folder);
-    mkdirSync(this.#directory, { recursive: true });
+    createPrivateFolder(location, options.folder);
     // Inside a repository, this keeps the entries out of commits and out of their own inputs.
     const ignoreFile = path.join(this.#directory, '.gitignore');
     if (!existsSync(ignoreFile)) this.#publish(ignoreFile, '*\n', this.#newName('0'.repeat(64)));
@@ -69,7 +70,7 @@ export class Store<Entry extends { readonly key: string }> {
   #publish(file: string, content: string | Buffer, temporaryName: string): void {
     const temporary = `${temporaryName}.tmp`;
     try {
-      writeFileSync(temporary, content, { flag: 'wx' });
+      writeFileSync(temporary, content, { flag: 'wx', mode: 0o600 });
       renameSync(temporary, file);
     } catch (error) {
       rmSync(temporary, { force: true });

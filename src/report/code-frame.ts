@@ -1,4 +1,5 @@
 import type { Location } from '../link/program-facts.ts';
+import { maskedSlice } from './mask-secrets.ts';
 import type { Palette } from './palette.ts';
 import { visible } from './visible.ts';
 
@@ -8,7 +9,7 @@ const SHOWN = 110;
 const MARGIN = 9;
 
 /** The line of a place with the line before and after it, and a caret under it; undefined where the text does not reach so far. */
-export function codeFrame(text: string, { start, end }: Location, palette: Palette, columns = Infinity): string | undefined {
+export function codeFrame(text: string, { path, start, end }: Location, palette: Palette, columns = Infinity): string | undefined {
   if (start.offset > text.length || start.column - 1 > start.offset) return undefined;
   const from = start.offset - (start.column - 1);
   const line = lineFrom(text, from);
@@ -16,19 +17,21 @@ export function codeFrame(text: string, { start, end }: Location, palette: Palet
   const width = String(start.line + 1).length;
   const shown = Math.min(SHOWN, columns - MARGIN - width);
   const window = line.length <= shown ? 0 : Math.max(0, start.column - 1 - Math.min(BEFORE, Math.floor(shown / 2)));
-  const lead = drawn(line.slice(window, start.column - 1), window > 0);
-  const marked = drawn(line.slice(start.column - 1, Math.min(start.column - 1 + span, window + shown)));
-  const rest = drawn(line.slice(start.column - 1 + span, window + shown));
+  const part = (first: number, last: number): string => maskedSlice(path, text, from + first, from + Math.min(last, line.length));
+  const lead = drawn(part(window, start.column - 1), window > 0);
+  const marked = drawn(part(start.column - 1, Math.min(start.column - 1 + span, window + shown)));
+  const rest = drawn(part(start.column - 1 + span, window + shown));
   const cut = line.length > window + shown ? '…' : '';
   const rows = [
-    ...neighbour(text, from, -1).map((code) => row(start.line - 1, code)),
+    ...neighbour(text, from, -1).map((offset) => row(start.line - 1, offset)),
     `${palette.bold('>')} ${String(start.line).padStart(width)} ${palette.dim('│')} ${lead}${palette.bold(marked)}${rest}${cut}`,
     `  ${' '.repeat(width)} ${palette.dim('│')} ${' '.repeat(lengthOf(lead))}${palette.red('^'.repeat(Math.max(1, lengthOf(marked))))}`,
-    ...neighbour(text, from + line.length, 1).map((code) => row(start.line + 1, code)),
+    ...neighbour(text, from + line.length, 1).map((offset) => row(start.line + 1, offset)),
   ];
   return rows.join('\n');
 
-  function row(number: number, code: string): string {
+  function row(number: number, offset: number): string {
+    const code = maskedSlice(path, text, offset, offset + Math.min(lineFrom(text, offset).length, shown + 1));
     return palette.dim(`  ${String(number).padStart(width)} │ ${drawn(code.slice(0, shown))}${code.length > shown ? '…' : ''}`.trimEnd());
   }
 }
@@ -40,16 +43,16 @@ function lineFrom(text: string, from: number): string {
   return text.slice(from, BREAK.exec(text)?.index ?? text.length);
 }
 
-/** The line before (from its successor's start) or after (from its predecessor's end); none at the edges of the file. */
-function neighbour(text: string, offset: number, direction: -1 | 1): readonly string[] {
+/** The offset of the line before (from its successor's start) or after (from its predecessor's end); none at the edges of the file. */
+function neighbour(text: string, offset: number, direction: -1 | 1): readonly number[] {
   if (direction === 1) {
     if (offset >= text.length) return [];
-    return [lineFrom(text, offset + (text.startsWith('\r\n', offset) ? 2 : 1))];
+    return [offset + (text.startsWith('\r\n', offset) ? 2 : 1)];
   }
   if (offset === 0) return [];
-  const end = offset - (text.startsWith('\r\n', offset - 2) ? 2 : 1);
-  const start = Math.max(...['\n', '\r', '\u2028', '\u2029'].map((mark) => (end === 0 ? -1 : text.lastIndexOf(mark, end - 1)))) + 1;
-  return [text.slice(start, end)];
+  let start = offset - (text.startsWith('\r\n', offset - 2) ? 2 : 1);
+  while (start > 0 && !'\n\r\u2028\u2029'.includes(text.charAt(start - 1))) start--;
+  return [start];
 }
 
 function drawn(code: string, cut = false): string {

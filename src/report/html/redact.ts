@@ -8,6 +8,8 @@ const HIDDEN = '…';
 const SECRET_NAME = /secret|pass|pwd|token|credential|auth|key|salt|pin\b/i;
 const ROUTE = /^(?:\/(?:[a-z-]{0,15}|v\d|:[a-zA-Z]{1,20}))+$/;
 const KEYWORD = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|SIGTERM|SIGINT|NX|EX|PX|error|message|close|connect|)$/;
+const STATUS =
+  /^(?:new|open|closed|pending|queued|scheduled|started|running|processing|processed|in[_-]progress|done|completed?|finished|ok|success|succeeded|failed|failure|cancell?ed|expired|(?:in)?active|(?:un)?paid|charged|refunded|sending|sent|shipped|delivered|approved|rejected|accepted|confirmed|created|updated|deleted|archived|draft|published|ready|idle|waiting|loading|retrying|reserved|claimed|(?:un)?locked|settled)$/i;
 const SQL_VERB = /^(?:SELECT|INSERT INTO|UPDATE|DELETE FROM) /;
 const SQL_CLAUSE =
   /^(?:SELECT|INSERT INTO|UPDATE|DELETE FROM|WITH|FROM|JOIN|SET|VALUES|WHERE|AND|OR|ON CONFLICT|ORDER BY|LIMIT|RETURNING) /i;
@@ -18,7 +20,7 @@ const MANIFEST_QUANTITY = /replicas|port|timeout|seconds|threshold|attempts|coun
 
 /** The redacted lines of a file, or undefined for a kind of file that cannot be redacted. */
 export function redactedLines(path: string, source: string): readonly string[] | undefined {
-  if (/\.(?:ya?ml|tf)$/.test(path)) return source.split(/\r\n?|\n/).map(redactManifestLine);
+  if (/\.(?:ya?ml|tf)$/.test(path)) return redactManifest(source.split(/\r\n?|\n/));
   if (!/\.[cm]?[jt]sx?$/.test(path)) return undefined;
   try {
     return redactScript(source.replace(/\r\n?|[\u2028\u2029]/g, '\n'), !path.endsWith('ts'));
@@ -74,13 +76,37 @@ function replacementOf({ type, value }: Token | JSXToken, nearSecret: boolean): 
 
 function redactString(content: string, nearSecret: boolean): string {
   if (content.includes('\n')) return hideLines(content, SQL_CLAUSE);
-  if (KEYWORD.test(content) || (!nearSecret && ROUTE.test(content))) return content;
+  if (KEYWORD.test(content) || (!nearSecret && (ROUTE.test(content) || STATUS.test(content)))) return content;
   return (SQL_VERB.exec(content)?.[0] ?? '') + HIDDEN;
 }
 
 /** Marks each hidden line, which would otherwise look blank. It keeps its indentation, and a start that matches `harmlessStart`. */
 function hideLines(text: string, harmlessStart?: RegExp): string {
   return text.replace(/\S.*/g, (line) => (harmlessStart?.exec(line)?.[0] ?? '') + HIDDEN);
+}
+
+/** The lines of a multi-line string and the values under `data` are hidden, even if they look like harmless entries. */
+function redactManifest(lines: readonly string[]): readonly string[] {
+  let scalarColumn = Infinity;
+  let dataColumn = Infinity;
+  let heredocEnd: string | undefined;
+  return lines.map((line) => {
+    const column = line.search(/\S/);
+    if (column === -1) return line;
+    if (heredocEnd !== undefined || column > scalarColumn || /^\s*(?:#|\{\{)/.test(line)) {
+      if (line.trim() === heredocEnd) heredocEnd = undefined;
+      return hideLines(line);
+    }
+    heredocEnd = /<<-?(\w+)\s*$/.exec(line)?.[1];
+    const opener = /(:|-|^) (?:[&!]\S* ){0,2}(?:[|>][\d+-]{0,2}(?:\s+#.*|\s*)|"(?:[^"\\]|\\.)*\\?|'[^']*)$/.exec(
+      line.replace(/[ \t]+/g, ' '),
+    )?.[1];
+    if (opener === undefined) scalarColumn = Infinity;
+    else scalarColumn = opener === ':' ? line.search(/[^\s-]/) : column - (opener === '' ? 1 : 0);
+    if (column <= dataColumn) dataColumn = /^\s*["']?(?:data|stringData|binaryData)["']? *[:=]/.test(line) ? column : Infinity;
+    const redacted = redactManifestLine(line);
+    return column >= dataColumn ? redacted.replace(/([:=] +)(?![{|>]$)\S.*/, `$1${HIDDEN}`) : redacted;
+  });
 }
 
 /** Works on lines, because Helm templates are not valid YAML. */
