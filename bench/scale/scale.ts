@@ -12,6 +12,8 @@ const FACTOR = 10;
 const LIMIT = 20;
 const SINGLE_FINDING_LIMIT = 2;
 const FORMATS = ['terminal', 'json'];
+/** Start-up dominates the small run, so `LIMIT` would let quadratic ranking or grouping of these findings pass. */
+const RANKING_LIMITS: Readonly<Record<string, number>> = { calls: FACTOR, functions: FACTOR };
 const FIGURES = [
   ['seconds', 's wall'],
   ['cpuSeconds', 's CPU'],
@@ -45,7 +47,7 @@ async function compareSizes(shape: Shape, format: string): Promise<void> {
   const small = await measureShape(shape, shape.size, format);
   const large = await measureShape(shape, shape.size * FACTOR, format);
   console.log(`${shape.id}, ${format}: sizes ${shape.size} and ${shape.size * FACTOR}`);
-  const limit = shape.singleFinding === undefined ? LIMIT : SINGLE_FINDING_LIMIT;
+  const limit = shape.singleFinding === undefined ? (RANKING_LIMITS[shape.id] ?? LIMIT) : SINGLE_FINDING_LIMIT;
   for (const [figure, unit] of FIGURES) {
     const ratio = large[figure] / small[figure];
     console.log(`  ${ratio.toFixed(1)} times (at most ${limit}): ${small[figure].toFixed(1)} and ${large[figure].toFixed(1)} ${unit}`);
@@ -82,6 +84,6 @@ function writeService(directory: string, files: Record<string, string>): void {
 
 function isComplete(report: string, format: string, size: number): boolean {
   if (format === 'terminal') return new RegExp(`^${size} \\w+ in \\d+ files?$`, 'm').test(report);
-  const { findings, warnings } = JSON.parse(report) as { findings: unknown[]; warnings: unknown[] };
-  return findings.length === size && warnings.length === 0;
+  const { findings, warnings } = JSON.parse(report) as { findings: { rank?: number }[]; warnings: unknown[] };
+  return findings.length === size && findings.every(({ rank }) => rank !== undefined) && warnings.length === 0;
 }

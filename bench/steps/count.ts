@@ -8,7 +8,7 @@ import type { Analysis } from '../../src/engine/result.ts';
 import type { StepCount } from './record.ts';
 import { writeService } from './service.ts';
 
-/** Runs every rule and the search for hotspots, without a cache. */
+/** Runs every rule, the ranking and the search for hotspots, without a cache. */
 export async function countSteps(): Promise<{ count: StepCount; analysis: Analysis }> {
   const root = mkdtempSync(path.join(tmpdir(), 'fallacies-steps-'));
   try {

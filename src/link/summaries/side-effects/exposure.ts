@@ -3,9 +3,11 @@ import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
 import { callersOf } from '../../callgraph/callers.ts';
 import { directCalls } from '../../ir/calls.ts';
 import { contains } from '../../ir/span.ts';
+import { SpanIndex } from '../../ir/span-index.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { ExposedCall, Exposure, ExposureRequest, Location } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
+import { defineLocalQuery } from '../../query/query.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees } from '../../values/callee.ts';
@@ -20,7 +22,7 @@ import { valueMovedBy } from './value-movement.ts';
 
 interface Code {
   readonly unit: FileUnit;
-  readonly span: Span;
+  readonly calls: readonly CallRef[];
   /** The innermost function around it. */
   readonly fn: FunctionFacts;
 }
@@ -53,18 +55,21 @@ export function countCallers(program: Program, { location, evidence }: ExposureR
   });
 }
 
+const functionIndex = defineLocalQuery((unit: FileUnit) => new SpanIndex(unit.facts.functions));
+const callIndex = defineLocalQuery((fn: FunctionFacts, unit: FileUnit) => new SpanIndex(directCalls(unit, fn.id)));
+
 function codeAt(program: Program, { path, start, end }: Location): Code | undefined {
   const unit = program.unit(path);
+  if (unit === undefined) return undefined;
   const span: Span = [start.offset, end.offset];
-  const fn = unit?.facts.functions.findLast((one) => one.kind === 'module' || contains(one.span, span));
-  return unit && fn && { unit, span, fn };
-}
-
-/** A location may cover only the head of a call. */
-function callsIn({ unit, span, fn }: Code): readonly CallRef[] {
-  return directCalls(unit, fn.id)
-    .filter((call) => call.span[0] === span[0] || contains(span, call.span))
-    .map((call) => ({ unit, call }));
+  const functions = functionIndex(unit).near(span);
+  const fn = functions.findLast((one) => contains(one.span, span)) ?? unit.facts.functions.find(({ kind }) => kind === 'module');
+  if (fn === undefined) return undefined;
+  const candidates = callIndex(fn, unit).near(span);
+  program.effort.step(functions.length + candidates.length);
+  // A location may cover only the head of a call.
+  const calls = candidates.filter((call) => call.span[0] === span[0] || contains(span, call.span));
+  return { unit, fn, calls: calls.map((call) => ({ unit, call })) };
 }
 
 function effectsOf(program: Program, calls: readonly CallRef[], maxHops: number): readonly SideEffect[] {
@@ -78,18 +83,20 @@ function effectsOfFunction(program: Program, { unit, fn }: Code): readonly SideE
 
 /** A call that is reached from the finding has the arguments of its wrappers, so that view of it is preferred. */
 function effectsShown(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
-  const behind = effectsOf(program, callsIn(own), limits.summaries.exposureDepth);
-  const shown = [...related, own].flatMap(callsIn).flatMap((ref) => {
-    const reached = behind.filter((effect) => effect.ref.call === ref.call);
-    return reached.length > 0 ? reached : effectsOf(program, [ref], 0);
-  });
+  const behind = effectsOf(program, own.calls, limits.summaries.exposureDepth);
+  const shown = [...related, own]
+    .flatMap(({ calls }) => calls)
+    .flatMap((ref) => {
+      const reached = behind.filter((effect) => effect.ref.call === ref.call);
+      return reached.length > 0 ? reached : effectsOf(program, [ref], 0);
+    });
   return shown.length > 0 ? shown : behind;
 }
 
 /** A helper that saves a counter may also move money elsewhere, which the lost update does not touch. */
 function effectsWritingBack(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
-  const writes = effectsOf(program, callsIn(own), limits.summaries.exposureDepth).filter(isWrite);
-  const evidence = related.flatMap(callsIn);
+  const writes = effectsOf(program, own.calls, limits.summaries.exposureDepth).filter(isWrite);
+  const evidence = related.flatMap(({ calls }) => calls);
   const shown = writes.filter(({ ref }) => evidence.some(({ call }) => call === ref.call));
   if (shown.length > 0) return shown;
   const tables = effectsOf(program, evidence, 0).flatMap((read) => tableNameOf(read) ?? []);
@@ -100,7 +107,7 @@ function effectsWritingBack(program: Program, own: Code, related: readonly Code[
 /** `redis.set('rates', rates);`: code that does not wait for its write of one fixed key relies on the next write to repair it. */
 function isRefresh(program: Program, own: Code, { ref }: SideEffect, { target, change }: ExposedCall): boolean {
   if (target !== 'key-value' || change === 'value') return false;
-  return callsIn(own).some(({ call }) => call.used === 'dropped') && argument(program, ref, 0)?.is === 'constant';
+  return own.calls.some(({ call }) => call.used === 'dropped') && argument(program, ref, 0)?.is === 'constant';
 }
 
 /** A chain such as `redis.multi().set(…).exec` is named by its library and its last method: `ioredis exec`. */
@@ -123,7 +130,7 @@ function changeOf(program: Program, effect: SideEffect): ExposedCall['change'] {
 
 /** A client with no known use still has a purpose. */
 function clientsCreated(program: Program, code: Code): readonly ExposedCall[] {
-  return callsIn(code).flatMap((ref) =>
+  return code.calls.flatMap((ref) =>
     callees(program, ref).flatMap((callee): ExposedCall[] =>
       callee.is === 'operation' && callee.operation.is === 'client'
         ? [
