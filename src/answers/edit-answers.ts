@@ -33,10 +33,42 @@ export function editAnswers(name: string, text: string, edits: readonly EntryEdi
     refuse(whyRefused(file, change));
     apply(editor, change);
     const result = parseAnswers(name, editor.text);
-    refuse(result.problems[0]?.message ?? unintendedEffect(file, result.file, change));
+    refuse(result.problems[0]?.message ?? unintendedEffect(file, result.file, [change]));
     file = result.file;
   }
   return editor.text;
+}
+
+/**
+ * Adds the new entries that no other edit touches in one pass, and returns the remaining edits.
+ * If anything is refused it changes nothing, so that `editAnswers` can name the entry.
+ */
+export function addNewEntries(name: string, text: string, edits: readonly EntryEdit[]): { text: string; remaining: readonly EntryEdit[] } {
+  const unchanged = { text, remaining: edits };
+  const file = parseValidAnswers(name, text);
+  const changes = edits.map((edit) => resolve(file, edit));
+  const uses = new Map<string, number>();
+  for (const id of [...storedEntries(file), ...changes].flatMap(({ covers }) => covers)) uses.set(id, (uses.get(id) ?? 0) + 1);
+  const editor = openEditor(text);
+  const isNew = (change: Change): boolean =>
+    change.covers.every((id) => uses.get(id) === 1) &&
+    whyRefused(file, change) === undefined &&
+    !editor.source.member(entryPath(editor.source, change));
+  const added = changes.filter(isNew);
+  if (added.length < 2) return unchanged;
+  for (const section of new Set(added.map((change) => change.section))) {
+    const parent = editor.source.pathOf([], section);
+    const { length } = editor.source.members(parent);
+    const entries = added.filter((change) => change.section === section);
+    editor.append(
+      parent,
+      entries.map(({ id, values = {} }, index) => [section === 'risks' ? length + index : id, contentOf(section, id, values)]),
+    );
+  }
+  const result = parseAnswers(name, editor.text);
+  if (result.problems.length > 0 || unintendedEffect(file, result.file, added) !== undefined) return unchanged;
+  const addedIds = new Set(added.map(({ id }) => id));
+  return { text: editor.text, remaining: edits.filter(({ id }) => !addedIds.has(id)) };
 }
 
 /** A file without keys keeps its comments and gains the version. */
@@ -111,10 +143,10 @@ function updateKeys(editor: YamlEditor, entry: Path, content: Content, keys: rea
   }
 }
 
-function unintendedEffect(before: AnswersFile, after: AnswersFile, { section, id, covers, values }: Change): string | undefined {
+function unintendedEffect(before: AnswersFile, after: AnswersFile, changes: readonly Change[]): string | undefined {
   const expected = contentsById(storedEntries(before));
   const actual = contentsById(storedEntries(after));
-  for (const covered of covers) {
+  for (const { section, id, covered, values } of changes.flatMap((change) => change.covers.map((one) => ({ ...change, covered: one })))) {
     const key = `${section} ${covered}`;
     if (values && !actual.has(key)) return section === 'triage' ? 'it needs `dismissed`, `owner` or `due`' : 'it has no answer';
     if (!isDeepStrictEqual(actual.get(key), values && contentOf(section, id, { ...values, also: [] }))) {

@@ -1,4 +1,4 @@
-export { editAnswers } from './edit-answers.ts';
+export { addNewEntries, editAnswers } from './edit-answers.ts';
 export { parseValidAnswers } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
 export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';

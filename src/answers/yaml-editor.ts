@@ -31,7 +31,25 @@ export class YamlEditor {
     if (existing) this.#replace(parent, existing, value);
     else if (last === undefined) this.set(parent, addition);
     else if (this.source.isFlow(parent)) this.#appendToFlow(last, oneLine(key, value));
-    else this.#appendToBlock(parent, last, this.#blockMember(parent, last, key, value));
+    else this.#appendToBlock(parent, last, [this.#blockMember(parent, last, key, value)]);
+  }
+
+  /** Adds new members to a collection, without parsing the text again for each. */
+  append(parent: Path, members: readonly (readonly [key: Path[number], value: Value])[]): void {
+    // The first two settle the layout that the others follow.
+    for (const [key, value] of members.slice(0, 2)) this.set([...parent, key], value);
+    const rest = members.slice(2);
+    const last = this.source.members(parent).at(-1);
+    if (last === undefined || rest.length === 0) return;
+    if (this.source.isFlow(parent)) {
+      const separator = this.source.startsLine(last.start) ? `,${newLine(this.source.column(last.start))}` : ', ';
+      this.#appendToFlow(last, rest.map(([key, value]) => oneLine(key, value)).join(separator));
+    } else
+      this.#appendToBlock(
+        parent,
+        last,
+        rest.map(([key, value]) => this.#blockMember(parent, last, key, value)),
+      );
   }
 
   rename(path: Path, key: string): void {
@@ -87,14 +105,14 @@ export class YamlEditor {
     return block(typeof key === 'string' ? { [key]: value } : [value], this.source.indentStep());
   }
 
-  #appendToBlock(parent: Path, last: Member, lines: readonly string[]): void {
+  #appendToBlock(parent: Path, last: Member, members: readonly (readonly string[])[]): void {
     const { source } = this;
     const column = source.column(last.start);
     let end = source.lineEnd(last.end);
     while (isCommentDeeperThan(column, source.restOfLine(end + 1))) end = source.lineEnd(end + 1);
     const previous = source.members(parent).at(-2);
     const hasBlankLines = previous !== undefined && source.text.slice(previous.end, last.start).includes('\n\n');
-    this.#insert(end, (hasBlankLines ? '\n' : '') + indented(lines, column));
+    this.#insert(end, members.map((lines) => (hasBlankLines ? '\n' : '') + indented(lines, column)).join(''));
   }
 
   #appendToFlow(last: Member, text: string): void {

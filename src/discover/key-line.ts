@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
 import { lineInJsonc } from './jsonc.ts';
+import { parseLimitedYaml } from './limited-yaml.ts';
 import { lineAt } from './line-at.ts';
 
 /** Names and indexes that lead to a value. */
@@ -18,8 +19,8 @@ export function lineOfKey(name: string, text: string, keys: KeyPath): number {
 }
 
 function offsetInYaml(text: string, keys: KeyPath): number {
-  const { isMap, isNode, isPair, isScalar, isSeq, parseDocument } = load('yaml') as typeof Yaml;
-  let node: unknown = parseDocument(text).contents;
+  const { isMap, isNode, isPair, isScalar, isSeq } = load('yaml') as typeof Yaml;
+  let node: unknown = parseLimitedYaml(text).documents[0]?.contents;
   let offset = 0;
   for (const key of keys) {
     const child: unknown = isMap(node)

@@ -10,7 +10,7 @@ export interface LimitedYaml {
   readonly targets: ReadonlyMap<Yaml.Alias, Yaml.Node | undefined>;
 }
 
-/** Parses YAML, allowing repeated keys. Throws a `LimitError` as soon as its size, nesting or aliases pass a limit. */
+/** Parses YAML, allowing repeated keys. Throws a `LimitError` as soon as its size, tokens, nesting or aliases pass a limit. */
 export function parseLimitedYaml(text: string, lineCounter?: Yaml.LineCounter): LimitedYaml {
   checkSize(text.length, LIMITS.yamlSize);
   const yaml = load('yaml') as typeof Yaml;
@@ -18,7 +18,11 @@ export function parseLimitedYaml(text: string, lineCounter?: Yaml.LineCounter): 
   lineCounter?.addNewLine(0);
 
   function* tokens(): Generator<Yaml.CST.Token> {
+    let count = 0;
     for (const lexeme of new yaml.Lexer().lex(text)) {
+      // The lexer puts a marker before each plain scalar.
+      if (lexeme !== yaml.CST.SCALAR && ++count > LIMITS.yamlTokens)
+        throw new LimitError(`it has more than ${LIMITS.yamlTokens} YAML tokens`);
       yield* parser.next(lexeme);
       // The stack also holds the document and the current scalar.
       checkNesting(parser.stack.length - 2);

@@ -13,6 +13,7 @@ export const LIMITS = {
   yamlSize: 5 * MIB,
   tomlSize: MIB,
   gitIndexSize: 256 * MIB,
+  yamlTokens: 500_000,
   nesting: 200,
   aliases: 5000,
   aliasedNodes: 500_000,

@@ -51,8 +51,13 @@ export function toRequest(entry: object): Request {
 
 /** As in the file, text is trimmed and one value can stand for a list. */
 function normalised(key: string, value: unknown): unknown {
+  if (membersOf(value).flatMap(membersOf).flatMap(membersOf).length > 0) throw new InputError(`${key} is nested too deeply`);
   if (LIST_KEYS.includes(key)) return [value].flat();
   return typeof value === 'string' ? value.trim() : value;
+}
+
+function membersOf(value: unknown): readonly unknown[] {
+  return typeof value === 'object' && value !== null ? Object.values(value) : [];
 }
 
 /** The entries of `--stdin`. `--by` is their default author, and `--proposed` makes all of them drafts. */
