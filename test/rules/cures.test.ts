@@ -74,4 +74,20 @@ describe('a message', () => {
     const findings = await findingsOf(new Map([['service.ts', text]]), { rules: ['require-fencing'] });
     expect(findings.map(({ message }) => message.split('. ').at(-1))).toEqual(fixes);
   });
+
+  it.each([
+    [60_000, [cures.cursor.fix]],
+    [3_600_000, []],
+  ])('names a margin that clears the finding: %i ms', async (margin, fixes) => {
+    const text = `import { PrismaClient } from '@prisma/client';
+      const prisma = new PrismaClient();
+      let lastSync = 0;
+      export async function sync() {
+        const rows = await prisma.order.findMany({ where: { updatedAt: { gt: new Date(lastSync - ${String(margin)}) } } });
+        await prisma.copy.createMany({ data: rows, skipDuplicates: true });
+        lastSync = Date.now();
+      }`;
+    const findings = await findingsOf(new Map([['service.ts', text]]), { rules: ['no-wall-clock-ordering'] });
+    expect(findings.map(({ message }) => message.split('. ').at(-1))).toEqual(fixes);
+  });
 });
