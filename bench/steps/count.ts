@@ -2,9 +2,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { buildCheckReport, timeoutGroupsOf } from '../../src/cli/check/build-check-report.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import { provenanceOf } from '../../src/engine/provenance.ts';
 import type { Analysis } from '../../src/engine/result.ts';
+import { toTerminal } from '../../src/report/index.ts';
 import type { StepCount } from './record.ts';
 import { writeService } from './service.ts';
 
@@ -25,6 +27,20 @@ export async function countSteps(): Promise<{ count: StepCount; analysis: Analys
 function stepsOf(analysis: Analysis): StepCount {
   const steps = provenanceOf(analysis)?.world.steps;
   if (steps === undefined) throw new Error('The analysis has no linked program.');
-  const searches = [...steps.byKind].sort(([a], [b]) => a.localeCompare(b, 'en'));
-  return { total: steps.total, bySearch: Object.fromEntries(searches) };
+  const grouping = groupingSteps(analysis);
+  const searches = [...steps.byKind, ['grouping', grouping] as const].sort(([a], [b]) => a.localeCompare(b, 'en'));
+  return { total: steps.total + grouping, bySearch: Object.fromEntries(searches) };
+}
+
+/** Grouping and printing run no query, so each read of a finding's field counts as a step. */
+function groupingSteps(analysis: Analysis): number {
+  let reads = 0;
+  const get = (target: object, key: string | symbol): unknown => {
+    reads += 1;
+    return Reflect.get(target, key);
+  };
+  const watched = { ...analysis, findings: analysis.findings.map((finding) => new Proxy<typeof finding>(finding, { get })) };
+  const report = buildCheckReport(watched, { contexts: ['server'], unknown: false });
+  toTerminal(report, { colours: false, quiet: false, source: () => undefined, timeoutGroups: timeoutGroupsOf(watched) });
+  return reads;
 }
