@@ -51,12 +51,12 @@ readonly delayChanges?: readonly DelayChange[];
 export interface TimeoutGroup {
   readonly library: string;
   readonly packageDirectory: string;
-  /** The shared fix. Absent if it must not cover this call, which then needs the fix in its own message. */
+  /** The shared fix. Absent if it must not cover this call. */
   readonly fix?: string;
-  /** How the shared fix could fail healthy traffic here. */
+  /** How a timeout could fail healthy traffic here. */
   readonly caution?: string;
-  /** The kind of call that needs its own duration, such as `payments`. */
-  readonly kind?: string;
+  /** For a payment, a stream or a slow call: its kind and what to write. */
+  readonly ownFix?: string;
 }
 
 /** One cause, one finding: the rules that speak first, and the places that they would have to report. */

@@ -1,14 +1,14 @@
 /** Says how a missing timeout can be fixed together with the others of its library. */
-import { sharedTimeouts } from '../../src/link/index.ts';
+import { advisedMs, sharedTimeouts, SLOW_MS, withDuration } from '../../src/link/index.ts';
 import type { DeadlineSite, SpecialCall } from '../../src/link/program-facts.ts';
 import type { TimeoutGroup } from '../finding.ts';
 import type { MessageId } from './messages.ts';
 
 const LABELS: Readonly<Record<SpecialCall, string>> = {
-  payment: 'payments',
-  'keyless-payment': 'payments',
+  payment: 'possible payments',
+  'keyless-payment': 'possible payments',
   transfer: 'streams and transfers',
-  slow: 'slow calls',
+  slow: 'possibly slow calls',
 };
 
 /** With the other messages, the code has a setting that would override a shared one, or needs more than a timeout. */
@@ -17,9 +17,12 @@ const OMISSIONS: ReadonlySet<MessageId> = new Set(['call', 'letGo', 'client', 'w
 export function timeoutGroupOf(site: DeadlineSite, messageId: MessageId): TimeoutGroup {
   const { library, remedy, packageDirectory = '' } = site;
   const group = { library: library.title, packageDirectory };
-  if (remedy.special !== undefined) return { ...group, kind: LABELS[remedy.special] };
+  const caution = remedy.warning !== undefined && { caution: remedy.warning };
   if (!OMISSIONS.has(messageId) || remedy.written !== undefined) return group;
-  return { ...group, fix: sharedFixOf(site), ...(remedy.warning !== undefined && { caution: remedy.warning }) };
+  if (remedy.special === undefined) return { ...group, ...caution, fix: sharedFixOf(site) };
+  // The ordinary duration would be a guess.
+  const fix = advisedMs(remedy.fix) >= SLOW_MS ? remedy.fix : withDuration(remedy.fix, '<its longest healthy time>');
+  return { ...group, ...caution, ownFix: `${LABELS[remedy.special]}. Use ${fix}.` };
 }
 
 function sharedFixOf({ library, remedy, subject, sharedFix }: DeadlineSite): string {

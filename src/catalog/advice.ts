@@ -4,7 +4,7 @@
 export const ORDINARY_MS = 5000;
 
 /** Advice of this duration or more is for calls that are slow when healthy, so no setting shortens it. */
-const SLOW_MS = 30_000;
+export const SLOW_MS = 30_000;
 
 /** How much longer a client waits than its server, so that the server's own timeout is reported first. */
 export const SERVER_MARGIN_MS = 1000;

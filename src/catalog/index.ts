@@ -1,6 +1,6 @@
 export { webFrameworks } from './web-frameworks.ts';
 export { sharedTimeouts, type SharedTimeout } from './shared-timeouts.ts';
-export { advisedMs, ORDINARY_MS, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
+export { advisedMs, ORDINARY_MS, SLOW_MS, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
 export * from './local-packages.ts';
 export * from './schema.ts';
 export { intervalTimer, schedulers, type SchedulerFacts } from './schedulers.ts';

@@ -9,7 +9,7 @@ export { lazySites, noSites, type Site } from './lazy-sites.ts';
 export { sitesOf } from './sites.ts';
 export type * from './program-facts.ts';
 export { nonServerSpansIn } from './concepts/deadlines/browser/parts.ts';
-export { advisedMs, sharedTimeouts, withDuration, withSuggestedTimeout } from '../catalog/index.ts';
+export { advisedMs, sharedTimeouts, SLOW_MS, withDuration, withSuggestedTimeout } from '../catalog/index.ts';
 export { productAtHost, productNamed } from './summaries/products.ts';
 export { nestTransports, type Product } from '../catalog/index.ts';
 export { workerBindings, type BindingKind } from '../catalog/index.ts';

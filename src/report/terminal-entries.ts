@@ -53,9 +53,9 @@ function worstFirst(findings: readonly Finding[]): readonly Finding[] {
 }
 
 /** The shared fix, one frame, the places that the fix covers, and then those that it must not. */
-function timeoutLines({ library, packageDirectory, findings, fix, covered, apart }: TimeoutEntry, printer: Printer): readonly string[] {
+function timeoutLines({ library, packageDirectory, findings, fix, sections }: TimeoutEntry, printer: Printer): readonly string[] {
   const { palette, width } = printer;
-  const [example] = worstFirst(covered.size === 0 ? findings : [...covered.values()].flat());
+  const [example] = worstFirst(sections[0]?.findings ?? []);
   if (example === undefined) return [];
   const scope = packageDirectory === '' ? '' : ` in ${packageDirectory}`;
   const title = `${findings.length} uses of ${library}${scope} have no timeout.`;
@@ -73,11 +73,11 @@ function timeoutLines({ library, packageDirectory, findings, fix, covered, apart
     paragraph(fix === undefined ? title : `${title} ${fix}`),
     ...why.map(paragraph),
     ...frameLines(example, printer),
-    ...[...covered].flatMap(([caution, group]) => [
-      paragraph(`The fix covers ${group.length}${caution === '' ? '' : ` (caution: ${caution})`}:`),
-      ...places(group),
+    ...sections.flatMap((section) => [
+      paragraph(section.heading),
+      ...places(section.findings),
+      ...(section.cautions.length === 0 ? [] : [wrap(`    Caution: ${visible(section.cautions.join('; '))}.`, width, '    ')]),
     ]),
-    ...[...apart].flatMap(([advice, group]) => [paragraph(`Fix separately: ${advice}`), ...places(group)]),
     ...(helpers.length === 0 ? [] : [listItem(`Some go through your own code at ${[...new Set(helpers)].join(', ')}`, width)]),
     ...nextSteps(findings, printer),
   ];
@@ -110,7 +110,7 @@ function causeLines(findings: readonly Finding[], shared: Place | undefined, pri
   ];
 }
 
-/** The first sentence names the code and is always kept. A fix that an earlier entry gives becomes a reference, if that is shorter. */
+/** The first sentence names the code and is always kept. A fix that an earlier entry gives becomes a reference, if that is much shorter. */
 function newSentences(finding: Finding, inEntry: Set<string>, printer: Printer): readonly string[] {
   return sentencesOf(finding).flatMap((sentence, index, { length }) => {
     if (index === 0) return sentence;
@@ -120,7 +120,7 @@ function newSentences(finding: Finding, inEntry: Set<string>, printer: Printer):
     if (index < length - 1) return [];
     const { path, start } = (printer.printed.get(sentence) ?? finding).location;
     const reference = `Fix as for ${path}:${start.line}.`;
-    return reference.length < sentence.length ? reference : sentence;
+    return 2 * reference.length < sentence.length ? reference : sentence;
   });
 }
 

@@ -32,7 +32,11 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   }
   const blocks = [...terminalEntries(report, palette, options)];
   if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
-  else if (blocks.length === 0) blocks.push(...openHotspots.slice(0, FIRST_HOTSPOTS).map((one) => hotspotBlock(one, palette, width)));
+  else if (blocks.length === 0 && openHotspots.length > 0)
+    blocks.push(
+      wrap('These are questions for a reviewer, and do not fail the run:', width),
+      ...openHotspots.slice(0, FIRST_HOTSPOTS).map((one) => hotspotBlock(one, palette, width)),
+    );
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report)
     .split('\n')

@@ -12,10 +12,15 @@ export interface TimeoutEntry {
   readonly findings: readonly Finding[];
   /** Undefined if every call is set apart. */
   readonly fix: string | undefined;
-  /** The findings that the fix covers, by the caution that applies to them. The key is empty where there is none. */
-  readonly covered: ReadonlyMap<string, readonly Finding[]>;
-  /** The others, by their kind and their own fix. */
-  readonly apart: ReadonlyMap<string, readonly Finding[]>;
+  /** First the findings that the fix covers, then the others by their own fix. */
+  readonly sections: readonly Section[];
+}
+
+interface Section {
+  readonly heading: string;
+  readonly findings: readonly Finding[];
+  /** The clauses of the cautions, each of which applies to some of the findings. */
+  readonly cautions: readonly string[];
 }
 
 interface Member extends TimeoutGroup {
@@ -33,21 +38,31 @@ function entryOf(members: readonly [Member, ...Member[]]): TimeoutEntry {
   // The advice for one library can differ, as for pools with and without transactions.
   const [fix] = [...groupBy(ordinary, (member) => member.fix ?? '')].sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
   const isCovered = (member: Member): boolean => fix !== undefined && member.fix === fix;
-  const others = members.filter((member) => !isCovered(member));
+  const covered = members.filter(isCovered);
+  const others = groupBy(
+    members.filter((member) => !isCovered(member)),
+    ownFixOf,
+  );
   return {
     library: members[0].library,
     packageDirectory: members[0].packageDirectory,
     findings: members.map(({ finding }) => finding),
     fix,
-    covered: findingsBy(members.filter(isCovered), ({ caution = '' }) => caution),
-    apart: findingsBy(others, ({ kind, finding }) => {
-      const [what = '', , ...ownFix] = sentencesOf(finding);
-      return [kind === undefined ? what : `${kind}, with a duration that suits each.`, ...ownFix].join(' ');
-    }),
+    sections: [
+      ...(covered.length === 0 ? [] : [sectionOf(`The fix covers ${covered.length}:`, covered)]),
+      ...[...others].map(([ownFix, group]) => sectionOf(`Fix separately: ${ownFix}`, group)),
+    ],
   };
 }
 
-function findingsBy(members: readonly Member[], keyOf: (member: Member) => string): ReadonlyMap<string, readonly Finding[]> {
-  const groups = [...groupBy(members, keyOf)].sort(([a], [b]) => (a < b ? -1 : 1));
-  return new Map(groups.map(([key, group]) => [key, group.map(({ finding }) => finding)]));
+function ownFixOf({ ownFix, fix, finding }: Member): string {
+  const [what = '', , ...advice] = sentencesOf(finding);
+  return ownFix ?? fix ?? [what, ...advice].join(' ');
+}
+
+function sectionOf(heading: string, members: readonly Member[]): Section {
+  // A clause that several cautions end with stays last, and one that another extends is dropped.
+  const clauses = [...new Set(members.flatMap(({ caution }) => caution?.split('; ') ?? []).reverse())].reverse();
+  const cautions = clauses.filter((clause) => !clauses.some((other) => other !== clause && other.startsWith(clause)));
+  return { heading, findings: members.map(({ finding }) => finding), cautions };
 }

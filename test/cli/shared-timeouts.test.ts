@@ -33,9 +33,9 @@ describe('missing timeouts in the terminal', () => {
     });
     const output = await run(root, 'check');
     expect(output).toContain('The fix covers 3:');
-    expect(output).toMatch(/Fix separately: payments,.*\n {4}pay\.js:1/);
-    expect(output).toMatch(/Fix separately: streams and transfers,.*\n {4}feed\.js:1/);
-    expect(output).toMatch(/Fix separately: slow calls,.* Use signal: AbortSignal\.timeout\(300000\).*\n {4}ask\.js:1/);
+    expect(output).toMatch(/Fix separately: possible payments\..*<its longest healthy time>.*\n {4}pay\.js:1/);
+    expect(output).toMatch(/Fix separately: streams and transfers\..*\n {4}feed\.js:1/);
+    expect(output).toMatch(/Fix separately: possibly slow calls\. Use signal: AbortSignal\.timeout\(300000\).*\n {4}ask\.js:1/);
   });
 
   it.each([
@@ -91,6 +91,7 @@ describe('the duration of an edit', () => {
 
   it.each([
     PAY,
+    PAY.replace('charges', 'payments/7/confirm'),
     "import axios from 'axios';\nconst pay = (http) => http.post('/transfers', {});\nexport const run = () => pay(axios.create());\n",
     "import axios from 'axios';\nconst bank = axios.create();\nexport const pay = (amount) => bank.post('/stk/push', { amount });\n",
   ])('is not guessed for a payment without a key: %s', async (code) => {

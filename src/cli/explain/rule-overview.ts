@@ -15,7 +15,8 @@ export function withOverview(page: string): string {
   const [wrong, right] = [firstExample(body('Wrong')), firstExample(body('Right'))];
   const rest = sections.filter((section) => !section.startsWith('## Why\n')).map((section) => section.trim());
   const overview = [`Why: ${why}`, `Wrong:\n${excerpt(wrong, right)}`, `Right:\n${excerpt(right, wrong)}`];
-  return `${[name, description, ...overview, '---', ...facts, ...moreWhy, ...rest].join('\n\n')}\n`;
+  const suppression = `To accept one finding: // fallacies-ignore-next-line ${name.replace('# ', '')} -- the reason`;
+  return `${[name, description, ...overview, '---', suppression, ...facts, ...moreWhy, ...rest].join('\n\n')}\n`;
 }
 
 function firstExample(section: string): readonly string[] {

@@ -70,7 +70,11 @@ function requestViolations(traits: RequestTraits, { unit, call }: CallRef, isLib
   // `fetch(signedUrl, { method: 'PUT', body })`
   const putsToGivenUrl = traits.hasDynamicUrl && hasMethod(traits, 'put') && !options.some((option) => option.includes('json'));
   return {
-    'no-upload': traits.sendsBinary || putsToGivenUrl || anyMatch(UPLOAD_WORDS, names) || anyMatch(UPLOAD_OPTION, options),
+    'no-upload':
+      traits.sendsBinary ||
+      putsToGivenUrl ||
+      anyMatch(UPLOAD_WORDS, names) ||
+      (!hasMethod(traits, 'get') && anyMatch(UPLOAD_OPTION, options)),
     'no-download': anyMatch(BINARY_READER, reads) || anyMatch(DOWNLOAD_WORDS, names) || anyMatch(DOWNLOAD_OPTION, options),
     'no-stream': traits.streams || anyMatch(STREAM_WORDS, names) || anyMatch(STREAM_OPTION, options),
     'no-long-poll': anyMatch(LONG_POLL_WORDS, names) || anyMatch(LONG_POLL_QUERY, texts) || anyMatch(LONG_POLL_OPTION, options),

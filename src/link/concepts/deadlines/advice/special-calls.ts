@@ -1,7 +1,7 @@
 /** Recognises the calls that an ordinary timeout must not cover blindly: payments, streams and slow calls. */
 import { advisedMs } from '../../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../../catalog/schema.ts';
-import { AMOUNT_OPTION } from '../../../heuristics/long-calls.ts';
+import { AMOUNT_OPTION, PAYMENT_SEGMENT } from '../../../heuristics/long-calls.ts';
 import type { SpecialCall } from '../../../program-facts.ts';
 import { operationsByCallers } from '../../../summaries/parameter-callees.ts';
 import { purposeOf } from '../../../summaries/side-effects/purpose.ts';
@@ -14,7 +14,7 @@ import { isRemote } from '../model/callees.ts';
 import { adviceAt } from './advice.ts';
 import { violatedByCall } from './long-calls.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
-import { traitsOf } from './request-traits.ts';
+import { traitsOf, type RequestTraits } from './request-traits.ts';
 
 const TRANSFERS: readonly Precondition[] = ['no-upload', 'no-download', 'no-stream'];
 const LONG_WAITS: readonly Precondition[] = ['no-long-poll', 'no-remote-job', 'no-long-statement'];
@@ -34,15 +34,19 @@ export function specialCallAt(program: Program, facts: DeadlineFacts, ref: CallR
   return advisedMs(fix) > advisedMs(facts.fix) ? 'slow' : undefined;
 }
 
-/** This only withholds a guess, so any write to a payment provider or of an amount counts. */
+/** This only withholds a guess, so any write to a payment provider, to such a path or of an amount counts. */
 function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
   const callee = callees(program, ref).find(isRemote) ?? operationsByCallers(program, ref).find(isRemote);
   if (callee === undefined) return [];
   const mayPay = (write: CallRef): boolean =>
     isPayment(program, sideEffectOf(program, write, callee)) ||
     purposeOf(program, write, callee) === 'payments' ||
-    traitsOf(program, write).options.some((option) => AMOUNT_OPTION.test(option));
+    mentionsPayment(traitsOf(program, write));
   return possibleWrites(program, ref, callee)
     .filter((write) => mayPay(write) && !isIdempotent(program, write, callee))
     .map((write) => (hasStableKey(program, write, callee, undefined) ? 'payment' : 'keyless-payment'));
+}
+
+function mentionsPayment({ options, texts }: RequestTraits): boolean {
+  return options.some((option) => AMOUNT_OPTION.test(option)) || texts.some((text) => PAYMENT_SEGMENT.test(text));
 }
