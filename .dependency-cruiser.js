@@ -187,7 +187,7 @@ const LINK_FOLDERS = within('src/link', [
   'values',
   'callgraph',
   'dataflow',
-  ...within('summaries', ['.', 'side-effects', 'entries']),
+  ...within('summaries', ['.', ...within('side-effects', ['requests', 'statements', 'results', 'holds', 'idempotency', '.']), 'entries']),
   ...within('concepts', [
     'changes',
     'addresses',

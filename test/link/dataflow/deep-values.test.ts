@@ -2,7 +2,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { throwsUntilQuantityReached } from '../../../src/link/concepts/retries/attempts/polling.ts';
 import { messageTextsOf } from '../../../src/link/concepts/retries/conditions/log-messages.ts';
 import { keywordsIn } from '../../../src/link/concepts/retries/conditions/keywords.ts';
-import { memberRef } from '../../../src/link/summaries/side-effects/payload.ts';
+import { memberRef } from '../../../src/link/summaries/side-effects/requests/payload.ts';
 import { isBreakerCall } from '../../../src/link/concepts/topology/call-graph.ts';
 import { sitesOf } from '../../../src/link/index.ts';
 import { isSameSyntax } from '../../../src/link/ir/same.ts';

@@ -4,7 +4,7 @@ import { mentionsLeader } from '../../heuristics/lock-leadership.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { HotspotSite } from '../../program-facts.ts';
-import { keyText } from '../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { libraryCallees } from '../../values/callee.ts';

@@ -10,8 +10,8 @@ import { enclosing, isInFinally } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
 import { defineQuery } from '../../query/query.ts';
 import { SHARED_LOCK_MODE } from '../../sql/isolation.ts';
-import { argumentsAt, enteredFunctions, finalUses, waitsForCallback } from '../../summaries/side-effects/callback-uses.ts';
-import { defineHeld } from '../../summaries/side-effects/held.ts';
+import { argumentsAt, enteredFunctions, finalUses, waitsForCallback } from '../../summaries/side-effects/statements/callback-uses.ts';
+import { defineHeld } from '../../summaries/side-effects/holds/held.ts';
 import {
   alwaysCompletes,
   decoratorsAround,
@@ -20,13 +20,13 @@ import {
   outlivesCaller,
   refusalOfSql,
   refusalStops,
-} from '../../summaries/side-effects/hold-order.ts';
-import { NOTHING, REJECTED, type MissValue } from '../../summaries/side-effects/miss-values.ts';
-import { claimOf } from '../../summaries/side-effects/miss.ts';
-import { accessOf } from '../../summaries/side-effects/operation.ts';
-import type { HeldLock } from '../../summaries/side-effects/protection.ts';
-import { recordKeysOf, sqlInputs } from '../../summaries/side-effects/selectors.ts';
-import { databaseCallee, databaseLockAt, statementText } from '../../summaries/side-effects/session-commands.ts';
+} from '../../summaries/side-effects/holds/hold-order.ts';
+import { NOTHING, REJECTED, type MissValue } from '../../summaries/side-effects/results/miss-values.ts';
+import { claimOf } from '../../summaries/side-effects/results/miss.ts';
+import { accessOf } from '../../summaries/side-effects/statements/operation.ts';
+import type { HeldLock } from '../../summaries/side-effects/holds/protection.ts';
+import { recordKeysOf, sqlInputs } from '../../summaries/side-effects/statements/selectors.ts';
+import { databaseCallee, databaseLockAt, statementText } from '../../summaries/side-effects/holds/session-commands.ts';
 import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';

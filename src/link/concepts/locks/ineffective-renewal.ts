@@ -9,7 +9,7 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { Related } from '../../program-facts.ts';
-import { areDisjointKeys, keyText } from '../../summaries/side-effects/key-text.ts';
+import { areDisjointKeys, keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef, Frame } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { libraryCallees } from '../../values/callee.ts';

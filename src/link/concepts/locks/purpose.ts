@@ -3,7 +3,7 @@ import { forwardSlice } from '../../dataflow/index.ts';
 import { mentionsDoneMarker, mentionsInProgress, mentionsLock, TIME_WINDOW_KEY } from '../../heuristics/lock-names.ts';
 import { snakeCase } from '../../heuristics/tokenise.ts';
 import type { LockAcquisition } from '../../program-facts.ts';
-import { keyText } from '../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';

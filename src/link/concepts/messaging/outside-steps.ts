@@ -8,7 +8,7 @@ import { conditionsKnownAt } from '../../ir/guards.ts';
 import { EXPRESSION } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import type { RepeatedEffect } from '../../program-facts.ts';
-import { handlerAsAttempt } from '../../summaries/side-effects/fresh-values.ts';
+import { handlerAsAttempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';

@@ -4,7 +4,7 @@ import { PROMISE_CHAIN_METHOD } from '../../heuristics/callbacks.ts';
 import { methodCalls } from '../../ir/calls.ts';
 import { functionLiteral } from '../../ir/literals.ts';
 import { usesOf } from '../../ir/uses.ts';
-import { isResultUsed } from '../../summaries/side-effects/result-use.ts';
+import { isResultUsed } from '../../summaries/side-effects/results/result-use.ts';
 import { firstMethodCallOnResult, isInBackground, settlesAwaitedPromise } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeOf } from '../../values/callee.ts';

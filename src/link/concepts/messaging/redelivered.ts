@@ -6,7 +6,7 @@ import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { handlerArguments } from '../../summaries/entries/handlers.ts';
-import { handlerAsAttempt, type Attempt } from '../../summaries/side-effects/fresh-values.ts';
+import { handlerAsAttempt, type Attempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
 import { argumentsFrom } from '../../values/arguments.ts';
 import { calleeName } from '../../values/name.ts';

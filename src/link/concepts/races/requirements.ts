@@ -9,7 +9,7 @@ import { functionBody } from '../../ir/enclosing.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import { arrayElements } from '../../ir/literals.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
-import { passedValue } from '../../summaries/side-effects/column-tests.ts';
+import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';

@@ -2,7 +2,7 @@
 export { isErrorClass } from './attempts/failure-values.ts';
 export { StatusEvaluator } from './conditions/status-evaluator.ts';
 export { hasWait, waitsOf } from './delays/wait.ts';
-export { classifyIdempotencyKey } from '../../summaries/side-effects/idempotency.ts';
+export { classifyIdempotencyKey } from '../../summaries/side-effects/idempotency/idempotency.ts';
 export { enclosingWrapper } from './effects/request-wrappers.ts';
 export { attemptsAllowedBy } from './iterations/count.ts';
 export { loopIteration } from './loops/loop.ts';
@@ -10,7 +10,7 @@ export { layerChainsByCall, requestsOfLayer } from './nested/call-paths.ts';
 export { codeLayersIn, inProcessLayersIn, mayHoldLayer } from './nested/code-layers.ts';
 export type { CodeLayer } from './nested/layer.ts';
 export { libraryLayer, libraryRetry } from './nested/library-layer.ts';
-export { memberRef } from '../../summaries/side-effects/payload.ts';
+export { memberRef } from '../../summaries/side-effects/requests/payload.ts';
 export type { RetryConfig } from './options/config.ts';
 export { configuredAttempts } from './options/attempt-limit.ts';
 export { configuredDelayTimes } from './options/effective-delay.ts';

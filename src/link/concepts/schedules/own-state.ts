@@ -10,7 +10,7 @@ import { operands } from '../../ir/operands.ts';
 import { isSameSyntax } from '../../ir/same.ts';
 import { insertedValues } from '../../sql/clauses.ts';
 import { boundSql } from '../../summaries/bound-sql.ts';
-import { passedValue } from '../../summaries/side-effects/column-tests.ts';
+import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { projectCallees } from '../../values/callee.ts';

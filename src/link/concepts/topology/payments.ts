@@ -1,6 +1,6 @@
 /** Calls of a vendor SDK that move money. */
 import type { OperationCallee } from '../../callgraph/search.ts';
-import { enclosingFunctionAsAttempt } from '../../summaries/side-effects/fresh-values.ts';
+import { enclosingFunctionAsAttempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
 import { isFullRefund, isPayment } from '../../summaries/side-effects/value-movement.ts';
 import type { CallRef } from '../../values/abstract.ts';

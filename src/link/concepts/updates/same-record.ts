@@ -1,11 +1,11 @@
 /** Whether a write goes to the row or key that was read. */
 import { tokenise } from '../../heuristics/tokenise.ts';
 import { isSameSyntax } from '../../ir/same.ts';
-import { isMemberPart, keyText } from '../../summaries/side-effects/key-text.ts';
-import type { Access } from '../../summaries/side-effects/operation.ts';
-import { builderTable, selectorsOf, storedRecord } from '../../summaries/side-effects/selectors.ts';
-import { normaliseColumnName } from '../../summaries/side-effects/statement.ts';
-import { mayBeSameStore, receiverName } from '../../summaries/side-effects/store.ts';
+import { isMemberPart, keyText } from '../../summaries/side-effects/statements/key-text.ts';
+import type { Access } from '../../summaries/side-effects/statements/operation.ts';
+import { builderTable, selectorsOf, storedRecord } from '../../summaries/side-effects/statements/selectors.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
+import { mayBeSameStore, receiverName } from '../../summaries/side-effects/statements/store.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { bindingNameOf } from '../../values/worker-stores.ts';

@@ -1,7 +1,7 @@
 /** Groups stores by the safeguards that they offer, which decides the advice. */
 import type { StoreKind } from '../../facts/updates.ts';
-import type { Access } from '../../summaries/side-effects/operation.ts';
-import { isPostgrestQuery } from '../../summaries/side-effects/postgrest.ts';
+import type { Access } from '../../summaries/side-effects/statements/operation.ts';
+import { isPostgrestQuery } from '../../summaries/side-effects/statements/postgrest.ts';
 
 export function storeKindOf({ callee, statement }: Access): StoreKind {
   if (statement.item !== undefined) return 'dynamodb';

@@ -2,7 +2,7 @@
 import { versionedKeys, type VersionedKeyFacts } from '../../../catalog/index.ts';
 import { callsWithin, functionArguments } from '../../ir/calls.ts';
 import { chainOf, methodOf } from '../../ir/chain.ts';
-import type { Access } from '../../summaries/side-effects/operation.ts';
+import type { Access } from '../../summaries/side-effects/statements/operation.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../values/fields.ts';

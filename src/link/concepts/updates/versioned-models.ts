@@ -2,7 +2,7 @@
 import { methodCalls } from '../../ir/calls.ts';
 import { classAround } from '../../ir/class-around.ts';
 import { rootOf } from '../../ir/operands.ts';
-import type { Access } from '../../summaries/side-effects/operation.ts';
+import type { Access } from '../../summaries/side-effects/statements/operation.ts';
 import type { Abstract, CallRef } from '../../values/abstract.ts';
 import { fieldsOf } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';

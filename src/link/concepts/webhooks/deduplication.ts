@@ -10,7 +10,7 @@ import type { FileUnit } from '../../ir/unit.ts';
 import { senderVerifiedBy } from '../../summaries/entries/webhooks.ts';
 import { duplicateCheckOf } from '../../summaries/side-effects/duplicate-check.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
-import { skipsDuplicates } from '../../summaries/side-effects/unique.ts';
+import { skipsDuplicates } from '../../summaries/side-effects/statements/unique.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';

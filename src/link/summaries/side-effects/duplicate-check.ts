@@ -12,16 +12,16 @@ import { libraryCallees } from '../../values/callee.ts';
 import { fieldsOf } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';
 import { boundSql } from '../bound-sql.ts';
-import { forkOf, pathOf, precedes, runsOnFailure } from './effect-order.ts';
-import { hasFreshTarget } from './fresh-target.ts';
-import { differsPerAttempt, type Attempt } from './fresh-values.ts';
-import { areDisjointKeys, keyText } from './key-text.ts';
-import { constant, NOTHING, UNKNOWN, type MissValue } from './miss-values.ts';
-import { claimOf, claimStops, missStops } from './miss.ts';
-import { memberRef } from './payload.ts';
+import { forkOf, pathOf, precedes, runsOnFailure } from './idempotency/effect-order.ts';
+import { hasFreshTarget } from './idempotency/fresh-target.ts';
+import { differsPerAttempt, type Attempt } from './requests/fresh-values.ts';
+import { areDisjointKeys, keyText } from './statements/key-text.ts';
+import { constant, NOTHING, UNKNOWN, type MissValue } from './results/miss-values.ts';
+import { claimOf, claimStops, missStops } from './results/miss.ts';
+import { memberRef } from './requests/payload.ts';
 import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import { involvesMoney, type SideEffect } from './side-effect.ts';
-import { isRowStore } from './store.ts';
+import { isRowStore } from './statements/store.ts';
 
 /** From best to worst. */
 const CHECKS = [

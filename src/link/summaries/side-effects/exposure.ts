@@ -14,9 +14,9 @@ import { callees } from '../../values/callee.ts';
 import { calleeName, lastSegment } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { callsRunNow } from '../run-now.ts';
-import { productOf, purposeOf } from './purpose.ts';
+import { productOf, purposeOf } from './requests/purpose.ts';
 import { sideEffectsOfCalls } from './reached.ts';
-import { tableNameOf } from './selectors.ts';
+import { tableNameOf } from './statements/selectors.ts';
 import { isReadModifyWrite, isWrite, type SideEffect } from './side-effect.ts';
 import { valueMovedBy } from './value-movement.ts';
 

@@ -10,15 +10,15 @@ import type { Program } from '../../values/program.ts';
 import { wordsWithin } from '../../values/words.ts';
 import { meetsUniqueKey } from '../unique-keys.ts';
 import { unseenStore } from '../unresolved-clients.ts';
-import { guardOfCondition } from './conditions.ts';
-import { enclosingFunctionAsAttempt } from './fresh-values.ts';
-import { assessIdempotencyKey, isOpen } from './idempotency.ts';
-import { isProtectedByTransaction } from './protection.ts';
-import type { Access } from './operation.ts';
-import { argumentsBehind, memberSent } from './payload.ts';
-import { normaliseColumnName, type Statement } from './statement.ts';
-import { isRowStore } from './store.ts';
-import { isUnique, isVersioned } from './unique.ts';
+import { guardOfCondition } from './statements/conditions.ts';
+import { enclosingFunctionAsAttempt } from './requests/fresh-values.ts';
+import { assessIdempotencyKey, isOpen } from './idempotency/idempotency.ts';
+import { isProtectedByTransaction } from './holds/protection.ts';
+import type { Access } from './statements/operation.ts';
+import { argumentsBehind, memberSent } from './requests/payload.ts';
+import { normaliseColumnName, type Statement } from './statements/statement.ts';
+import { isRowStore } from './statements/store.ts';
+import { isUnique, isVersioned } from './statements/unique.ts';
 
 export function guardOf(program: Program, access: Access): WriteGuard {
   const { ref, callee, statement, operation, repeated } = access;

@@ -11,7 +11,7 @@ import { passedByName } from '../passed-functions.ts';
 import { callsRunNow } from '../run-now.ts';
 import { isUnresolvedCallee } from '../unresolved-clients.ts';
 import { awaitsUnresolved } from '../unresolved-waits.ts';
-import { effectCallees } from './callees.ts';
+import { effectCallees } from './statements/callees.ts';
 import { sideEffectOf, type SideEffect } from './side-effect.ts';
 
 export interface ReachedEffect {

@@ -9,20 +9,20 @@ import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { variableNamesOf, wordOf } from '../../values/words.ts';
 import { isWaitedFor } from '../waited.ts';
-import { columnTestsOf, type ColumnTest } from './column-tests.ts';
-import { guardOfCondition } from './conditions.ts';
-import type { Certainty } from './connections.ts';
-import { readBehind } from './earlier-read.ts';
-import { pathOf } from './effect-order.ts';
-import { alwaysCompletes, knownCallPath, mayPrecede } from './hold-order.ts';
-import { keyText } from './key-text.ts';
-import type { Access } from './operation.ts';
-import { isProtectedByTransaction } from './protection.ts';
+import { columnTestsOf, type ColumnTest } from './statements/column-tests.ts';
+import { guardOfCondition } from './statements/conditions.ts';
+import type { Certainty } from './holds/connections.ts';
+import { readBehind } from './statements/earlier-read.ts';
+import { pathOf } from './idempotency/effect-order.ts';
+import { alwaysCompletes, knownCallPath, mayPrecede } from './holds/hold-order.ts';
+import { keyText } from './statements/key-text.ts';
+import type { Access } from './statements/operation.ts';
+import { isProtectedByTransaction } from './holds/protection.ts';
 import { sideEffectsOfCalls, type ReachedEffects } from './reached.ts';
-import { selectorsOf } from './selectors.ts';
+import { selectorsOf } from './statements/selectors.ts';
 import type { SideEffect } from './side-effect.ts';
-import { normaliseColumnName } from './statement.ts';
-import { mayBeSameStore } from './store.ts';
+import { normaliseColumnName } from './statements/statement.ts';
+import { mayBeSameStore } from './statements/store.ts';
 
 /** Whether older holders are kept out from the read onwards. Undefined unless the write relies on `SET fence = $3 WHERE fence <= $3`. */
 export function isReadFenced(program: Program, write: SideEffect, knownRead?: Access): Certainty | undefined {

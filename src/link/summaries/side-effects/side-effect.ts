@@ -6,11 +6,11 @@ import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { earlierReadOf, type EarlierRead } from './earlier-read.ts';
+import { earlierReadOf, type EarlierRead } from './statements/earlier-read.ts';
 import { guardOf } from './guard.ts';
-import { transactionItems } from './item.ts';
-import { accessOf, type Access } from './operation.ts';
-import { addressText } from './safe-posts.ts';
+import { transactionItems } from './statements/item.ts';
+import { accessOf, type Access } from './statements/operation.ts';
+import { addressText } from './requests/safe-posts.ts';
 
 /** A remote call with the guard that rejects a late or repeated write, and the read that its written value comes from. */
 export interface SideEffect extends Access {

@@ -6,12 +6,12 @@ import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { incrementsOf } from './increments.ts';
-import type { Access } from './operation.ts';
-import { memberSent } from './payload.ts';
-import { databaseFunctionOf } from './postgrest.ts';
-import { addressText } from './safe-posts.ts';
-import { tableNameOf } from './selectors.ts';
+import { incrementsOf } from './statements/increments.ts';
+import type { Access } from './statements/operation.ts';
+import { memberSent } from './requests/payload.ts';
+import { databaseFunctionOf } from './statements/postgrest.ts';
+import { addressText } from './requests/safe-posts.ts';
+import { tableNameOf } from './statements/selectors.ts';
 
 export type MovedValue = 'money' | 'balance' | 'stock';
 

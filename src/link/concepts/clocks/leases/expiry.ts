@@ -13,7 +13,7 @@ import type { ClockDecision } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { MODIFIES_ROWS } from '../../../sql/time-conditions.ts';
 import { projectCallees } from '../../../values/callee.ts';
-import { isOneWayClaim } from '../../../summaries/side-effects/one-way-claim.ts';
+import { isOneWayClaim } from '../../../summaries/side-effects/statements/one-way-claim.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';

@@ -4,7 +4,7 @@ import type { DeadlineFacts, Precondition } from '../../../../catalog/schema.ts'
 import { AMOUNT_OPTION, PAYMENT_SEGMENT } from '../../../heuristics/long-calls.ts';
 import type { SpecialCall } from '../../../program-facts.ts';
 import { operationsByCallers } from '../../../summaries/parameter-callees.ts';
-import { purposeOf } from '../../../summaries/side-effects/purpose.ts';
+import { purposeOf } from '../../../summaries/side-effects/requests/purpose.ts';
 import { sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
 import { isPayment } from '../../../summaries/side-effects/value-movement.ts';
 import type { CallRef } from '../../../values/abstract.ts';

@@ -9,7 +9,7 @@ import { callsOnReceiver } from '../../../ir/lookups.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
-import { purposeOf } from '../../../summaries/side-effects/purpose.ts';
+import { purposeOf } from '../../../summaries/side-effects/requests/purpose.ts';
 import { isOutcomeConsumed, isWaitedFor } from '../../../summaries/waited.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';

@@ -16,7 +16,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import type { LeaderLease } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { outgoingOfCall } from '../../../summaries/outgoing.ts';
-import { columnTestsOf } from '../../../summaries/side-effects/column-tests.ts';
+import { columnTestsOf } from '../../../summaries/side-effects/statements/column-tests.ts';
 import { sideEffectOf, type SideEffect } from '../../../summaries/side-effects/side-effect.ts';
 import { isUnresolvedCallee } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../../values/abstract.ts';

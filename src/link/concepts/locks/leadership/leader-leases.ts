@@ -14,7 +14,7 @@ import { enclosing, isInFinally } from '../../../ir/enclosing.ts';
 import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LeaderLease } from '../../../program-facts.ts';
-import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText, type KeyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';

@@ -8,7 +8,7 @@ import { DONE_MARKER, EXCLUSION_KEY, IN_PROGRESS_SUFFIX, LOCK_OR_LEADER, mention
 import { snakeCase } from '../../../heuristics/tokenise.ts';
 import { enclosing, isInCatch } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText, type KeyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';

@@ -8,7 +8,7 @@ import { isLiteral } from '../../../ir/literals.ts';
 import { locate } from '../../../ir/unit.ts';
 import { advisoryKey, sqlUnlock } from '../../../sql/locks.ts';
 import { BOUND_VALUE, boundSql } from '../../../summaries/bound-sql.ts';
-import { areDisjointKeys, keyText } from '../../../summaries/side-effects/key-text.ts';
+import { areDisjointKeys, keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { libraryCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

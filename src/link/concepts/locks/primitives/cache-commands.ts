@@ -11,7 +11,7 @@ import {
 } from '../../../heuristics/lock-stores.ts';
 import { isLiteral } from '../../../ir/literals.ts';
 import { reachOfCall } from '../../../summaries/reach.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { callees, libraryCallees, projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

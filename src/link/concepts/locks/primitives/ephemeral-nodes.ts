@@ -4,7 +4,7 @@ import { mentionsLeader } from '../../../heuristics/lock-leadership.ts';
 import { mentionsLock } from '../../../heuristics/lock-names.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
 import { functionName } from '../../../ir/functions.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

@@ -4,7 +4,7 @@ import { ACQUIRE_CANDIDATE } from '../../../heuristics/lock-names.ts';
 import { chainOf } from '../../../ir/chain.ts';
 import { sqlLocks } from '../../../sql/locks.ts';
 import { isCustomCommand, lockFacts, lockScript } from '../../../summaries/scripts.ts';
-import { calleesOrQuery } from '../../../summaries/side-effects/query-wrappers.ts';
+import { calleesOrQuery } from '../../../summaries/side-effects/statements/query-wrappers.ts';
 import type { CallRef, LibraryValue, Ref } from '../../../values/abstract.ts';
 import { argument, argumentRef } from '../../../values/arguments.ts';
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';

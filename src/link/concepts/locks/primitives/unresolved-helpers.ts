@@ -28,7 +28,7 @@ import { chainOf } from '../../../ir/chain.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import { continuationOf, isCallbackName } from '../../../summaries/continuation.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import { isUnresolvedCallee } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';

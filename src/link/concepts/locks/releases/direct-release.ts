@@ -9,7 +9,7 @@ import { enclosing } from '../../../ir/enclosing.ts';
 import { isLiteral } from '../../../ir/literals.ts';
 import { sqlUnlock } from '../../../sql/locks.ts';
 import { releaseScript, scriptAt } from '../../../summaries/scripts.ts';
-import { calleesOrQuery } from '../../../summaries/side-effects/query-wrappers.ts';
+import { calleesOrQuery } from '../../../summaries/side-effects/statements/query-wrappers.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argumentsFrom } from '../../../values/arguments.ts';
 import { callees, type OperationCallee } from '../../../values/callee.ts';

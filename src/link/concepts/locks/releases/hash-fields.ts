@@ -9,7 +9,7 @@ import { callsNamed } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LockRelease } from '../../../program-facts.ts';
 import { scriptAt } from '../../../summaries/scripts.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argumentsFrom } from '../../../values/arguments.ts';
 import { libraryCallees } from '../../../values/callee.ts';

@@ -9,7 +9,7 @@ import { directCalls } from '../../../ir/calls.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
-import type { KeyText } from '../../../summaries/side-effects/key-text.ts';
+import type { KeyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import type { Acquisition } from '../model/acquisition.ts';

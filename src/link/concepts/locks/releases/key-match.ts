@@ -19,7 +19,7 @@ import { functionName, parameterIds } from '../../../ir/functions.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { sameKey, isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { variableNamesOf, textOf, wordOf } from '../../../values/words.ts';

@@ -3,7 +3,7 @@ import { GET_COMMAND, TOKEN_GENERATOR } from '../../../heuristics/lock-stores.ts
 import { sameKey } from '../../../ir/same.ts';
 import { contains } from '../../../ir/span.ts';
 import { scriptAt } from '../../../summaries/scripts.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

@@ -12,7 +12,7 @@ import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { LockAcquisition } from '../../../program-facts.ts';
 import { AGE_COMPARISON } from '../../../sql/locks.ts';
-import { normaliseColumnName } from '../../../summaries/side-effects/statement.ts';
+import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { libraryRef } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';

@@ -23,7 +23,7 @@ import { methodOf } from '../../../ir/chain.ts';
 import { whereClause } from '../../../sql/clauses.ts';
 import { CONDITIONAL_INSERT, emptyColumns } from '../../../sql/locks.ts';
 import { UPDATES_ON_CONFLICT } from '../../../sql/verbs.ts';
-import { normaliseColumnName } from '../../../summaries/side-effects/statement.ts';
+import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitingFunction } from '../model/position.ts';

@@ -6,7 +6,7 @@ import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { STATE_SUFFIX, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { assignments, whereClause } from '../../../sql/clauses.ts';
-import { normaliseColumnName } from '../../../summaries/side-effects/statement.ts';
+import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { wordOf } from '../../../values/words.ts';

@@ -3,7 +3,7 @@ import { allUnits } from '../../../callgraph/callers.ts';
 import { MODEL_SUFFIX } from '../../../heuristics/lock-columns.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../../query/query.ts';
-import { normaliseColumnName } from '../../../summaries/side-effects/statement.ts';
+import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf, textOf, wordOf } from '../../../values/words.ts';
 import { followsAgeTest, selectsOldRows } from './age-conditions.ts';

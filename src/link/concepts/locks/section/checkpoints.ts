@@ -6,10 +6,10 @@
  *     await charge(id);                                                                // protected
  */
 import { limits } from '../../../query/limits.ts';
-import { anyClaimStops, bestOf, claimOf, type Claim, type Stops } from '../../../summaries/side-effects/miss.ts';
-import { isResultUsed } from '../../../summaries/side-effects/result-use.ts';
+import { anyClaimStops, bestOf, claimOf, type Claim, type Stops } from '../../../summaries/side-effects/results/miss.ts';
+import { isResultUsed } from '../../../summaries/side-effects/results/result-use.ts';
 import type { SideEffect } from '../../../summaries/side-effects/side-effect.ts';
-import { isRowStore } from '../../../summaries/side-effects/store.ts';
+import { isRowStore } from '../../../summaries/side-effects/statements/store.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import type { Fence } from './fence.ts';

@@ -2,13 +2,13 @@
 import { Mentions } from '../../../dataflow/mentions.ts';
 import type { SectionEffect, WriteGuard } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
-import { testsValueOfHolder } from '../../../summaries/side-effects/conditions.ts';
-import type { Certainty } from '../../../summaries/side-effects/connections.ts';
+import { testsValueOfHolder } from '../../../summaries/side-effects/statements/conditions.ts';
+import type { Certainty } from '../../../summaries/side-effects/holds/connections.ts';
 import { testsOwner } from '../../../summaries/side-effects/guard.ts';
-import { queryHelperOperation } from '../../../summaries/side-effects/query-wrappers.ts';
+import { queryHelperOperation } from '../../../summaries/side-effects/statements/query-wrappers.ts';
 import { isReadFenced } from '../../../summaries/side-effects/read-fence.ts';
 import type { SideEffect } from '../../../summaries/side-effects/side-effect.ts';
-import { mayBeSameStore } from '../../../summaries/side-effects/store.ts';
+import { mayBeSameStore } from '../../../summaries/side-effects/statements/store.ts';
 import { unseenStore } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argumentRef } from '../../../values/arguments.ts';

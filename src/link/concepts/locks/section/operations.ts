@@ -9,7 +9,7 @@ import { FOR_UPDATE } from '../../../sql/locks.ts';
 import { SESSION_CONTROL } from '../../../sql/verbs.ts';
 import { scriptAt, scriptEffect, type Script } from '../../../summaries/scripts.ts';
 import { testsOwner } from '../../../summaries/side-effects/guard.ts';
-import { keyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import { involvesMoney, sideEffectOf, type SideEffect } from '../../../summaries/side-effects/side-effect.ts';
 import { valueMovedBy } from '../../../summaries/side-effects/value-movement.ts';
 import type { CallRef } from '../../../values/abstract.ts';

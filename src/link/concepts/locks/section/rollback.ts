@@ -7,7 +7,7 @@
  */
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { locate } from '../../../ir/unit.ts';
-import { callsRejectedBy, type Claim } from '../../../summaries/side-effects/miss.ts';
+import { callsRejectedBy, type Claim } from '../../../summaries/side-effects/results/miss.ts';
 import type { SideEffect } from '../../../summaries/side-effects/side-effect.ts';
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import { locationKey } from '../model/site-fields.ts';

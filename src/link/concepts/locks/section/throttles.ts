@@ -7,7 +7,7 @@ import { OUTCOME_PROPERTY } from '../../../heuristics/lock-names.ts';
 import { RELEASE_WORD } from '../../../heuristics/lock-releases.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { usesOf } from '../../../ir/uses.ts';
-import { areDisjointKeys } from '../../../summaries/side-effects/key-text.ts';
+import { areDisjointKeys } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { returnsOf } from '../../../values/result.ts';

@@ -2,10 +2,10 @@
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { SectionEffect } from '../../../program-facts.ts';
-import type { Claim, Stops } from '../../../summaries/side-effects/miss.ts';
+import type { Claim, Stops } from '../../../summaries/side-effects/results/miss.ts';
 import { sideEffectsOfCalls, sideEffectsOfFunction } from '../../../summaries/side-effects/reached.ts';
 import type { SideEffect } from '../../../summaries/side-effects/side-effect.ts';
-import type { Store } from '../../../summaries/side-effects/store.ts';
+import type { Store } from '../../../summaries/side-effects/statements/store.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';

@@ -18,7 +18,7 @@ import { exceeds } from '../../../query/truncation.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
 import { registersCallback } from '../../../summaries/run-now.ts';
 import { scriptAt } from '../../../summaries/scripts.ts';
-import { keyText, type KeyText } from '../../../summaries/side-effects/key-text.ts';
+import { keyText, type KeyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
 import { frameOfCall } from '../../../values/frames.ts';

@@ -1,8 +1,8 @@
 /** Rows that record an attempt, such as its cost. Each attempt is meant to add one, so a shared key would lose rows. */
 import { ATTEMPT_RECORD_WORD } from '../../../heuristics/retry-idempotency.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
-import { accessOf } from '../../../summaries/side-effects/operation.ts';
-import { tableNameOf } from '../../../summaries/side-effects/selectors.ts';
+import { accessOf } from '../../../summaries/side-effects/statements/operation.ts';
+import { tableNameOf } from '../../../summaries/side-effects/statements/selectors.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

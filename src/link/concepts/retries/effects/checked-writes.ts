@@ -2,8 +2,8 @@
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
 import { duplicateCheckOf, type DuplicateCheck } from '../../../summaries/side-effects/duplicate-check.ts';
-import { pathOf } from '../../../summaries/side-effects/effect-order.ts';
-import { runsInAttempt, type Attempt } from '../../../summaries/side-effects/fresh-values.ts';
+import { pathOf } from '../../../summaries/side-effects/idempotency/effect-order.ts';
+import { runsInAttempt, type Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import { sideEffectsOfFunction, type ReachedEffects } from '../../../summaries/side-effects/reached.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';

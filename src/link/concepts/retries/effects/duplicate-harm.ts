@@ -6,7 +6,7 @@ import { ADMIN_PREFIX, BULK_METHOD, BULK_PATH, GENERIC_REQUEST_METHOD, SEND_METH
 import { tokenise } from '../../../heuristics/tokenise.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
-import { addsAmount, addsFixedStep } from '../../../summaries/side-effects/additive-writes.ts';
+import { addsAmount, addsFixedStep } from '../../../summaries/side-effects/requests/additive-writes.ts';
 import {
   isCollection,
   namesRepeatableWrite,
@@ -14,16 +14,16 @@ import {
   namesDelivery,
   namesMessage,
   namesPayment,
-} from '../../../summaries/side-effects/effect-names.ts';
+} from '../../../summaries/side-effects/requests/effect-names.ts';
 import {
   commandOf,
   lastUrlSegment,
   proceduresAt,
   firstNameShowingPurpose,
   wordsOfAddress,
-} from '../../../summaries/side-effects/non-idempotent.ts';
-import { sendsPaymentOrMessage } from '../../../summaries/side-effects/payload-effect.ts';
-import { addressText } from '../../../summaries/side-effects/safe-posts.ts';
+} from '../../../summaries/side-effects/requests/non-idempotent.ts';
+import { sendsPaymentOrMessage } from '../../../summaries/side-effects/requests/payload-effect.ts';
+import { addressText } from '../../../summaries/side-effects/requests/safe-posts.ts';
 import { isPatch } from '../../../values/effect.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';

@@ -7,7 +7,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
-import type { Attempt } from '../../../summaries/side-effects/fresh-values.ts';
+import type { Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';

@@ -14,8 +14,8 @@ import type { Location, RepeatedEffect, RetryConstruct } from '../../../program-
 import { limits } from '../../../query/limits.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { exceeds, sitesAt, upToLimit } from '../../../query/truncation.ts';
-import { passesIdempotencyField } from '../../../summaries/side-effects/idempotency.ts';
-import { isGenericSenderName } from '../../../summaries/side-effects/non-idempotent.ts';
+import { passesIdempotencyField } from '../../../summaries/side-effects/idempotency/idempotency.ts';
+import { isGenericSenderName } from '../../../summaries/side-effects/requests/non-idempotent.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import { calleeName } from '../../../values/name.ts';

@@ -10,7 +10,7 @@ import { EXPRESSION, OBJECT } from '../../../ir/operands.ts';
 import { variableReadBy } from '../../../ir/same-value.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { differsPerAttempt } from '../../../summaries/side-effects/fresh-values.ts';
+import { differsPerAttempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, namesInChain as chainWordsOf } from '../../../values/words.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';

@@ -9,7 +9,7 @@ import { isSameSyntax } from '../../../ir/same.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { reachOfCall } from '../../../summaries/reach.ts';
-import { isPopCommand } from '../../../summaries/side-effects/harmless-duplicates.ts';
+import { isPopCommand } from '../../../summaries/side-effects/requests/harmless-duplicates.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

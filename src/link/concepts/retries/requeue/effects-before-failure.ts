@@ -11,7 +11,7 @@ import { conditionsKnownAt } from '../../../ir/guards.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
 import type { Location, RepeatedEffect } from '../../../program-facts.ts';
 import { exceeds } from '../../../query/truncation.ts';
-import { handlerAsAttempt, type Attempt } from '../../../summaries/side-effects/fresh-values.ts';
+import { handlerAsAttempt, type Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

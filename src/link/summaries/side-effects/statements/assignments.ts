@@ -1,0 +1,107 @@
+/** The values that a write stores. */
+import type { Value, ValueId } from '../../../../extract/file-facts.ts';
+import { ADDITIVE_OPERATOR } from '../../../heuristics/call-effects.ts';
+import { SAVE_METHOD } from '../../../heuristics/lock-queries.ts';
+import { functionBody } from '../../../ir/enclosing.ts';
+import { returnsOf } from '../../../ir/exits.ts';
+import { setClauses } from '../../../sql/clauses.ts';
+import type { CallRef, Ref } from '../../../values/abstract.ts';
+import { fieldsOf } from '../../../values/fields.ts';
+import type { Program } from '../../../values/program.ts';
+import { calledName, callOf, receiverOf } from '../../../values/words.ts';
+import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
+import { normaliseColumnName, type Statement } from './statement.ts';
+
+/** One column or field of a write. */
+export interface Assignment {
+  readonly column: string;
+  /** The expressions that the new value is computed from. */
+  readonly values: readonly Ref[];
+  readonly constant?: unknown;
+  /** The store computes it from the stored value: `n = n + 1`, `{ $inc: … }`. */
+  readonly relative: boolean;
+}
+
+/** Empty if the columns are unresolved, or the resource has none. */
+export function assignmentsOf(program: Program, ref: CallRef, { sql, written }: Statement): readonly Assignment[] {
+  if (sql !== undefined) return sqlAssignments(program, ref, sql);
+  const fields = written
+    .filter(({ onInsert }) => onInsert !== true)
+    .map(({ name, value, added }): Assignment => ({
+      column: name,
+      values: value === undefined ? [] : [value],
+      constant: constantOf(program, value),
+      relative: added === true || ADDITIVE_OPERATOR.test(name) || (value !== undefined && isRelative(program, value, name)),
+    }));
+  return fields.length > 0 ? fields : entityAssignments(program, ref);
+}
+
+function constantOf(program: Program, ref: Ref | undefined): unknown {
+  const value = ref && program.evaluate(ref);
+  return value?.is === 'constant' ? value.value : undefined;
+}
+
+function sqlAssignments(program: Program, ref: CallRef, sql: string): readonly Assignment[] {
+  const bound = boundSql(program, ref);
+  return setClauses(bound?.text ?? sql).map(({ column, value }) => {
+    const values = [...value.matchAll(BOUND_VALUE)].flatMap(([, index]) => bound?.values[Number(index)] ?? []);
+    const literal = /^true$/i.test(value) || /^'([^'?]*)'/.exec(value)?.[1];
+    const expression = value.replaceAll(/'[^']*'/g, '').split(/\bselect\b/i)[0] ?? '';
+    const namesItself = expression.split(/\W+/).some((word) => normaliseColumnName(word) === normaliseColumnName(column));
+    return {
+      column,
+      values,
+      constant: literal ?? constantOf(program, values[0]),
+      relative: namesItself && /[+*]|-\s*[\w?$(]/.test(expression),
+    };
+  });
+}
+
+/** `{ increment: 1 }`, `` sql`${t.count} + 1` ``, `db.raw('count + 1')`, `FieldValue.increment(1)`. */
+function isRelative(program: Program, ref: Ref, column: string): boolean {
+  if (fieldsOf(program, ref).some(({ key }) => ADDITIVE_OPERATOR.test(key))) return true;
+  const call = callOf(ref.unit, ref.id);
+  if (call === undefined) return returnsSumOf(ref, column);
+  const name = calledName(ref.unit, call) ?? '';
+  if (!call.tagged && !/^(?:raw|literal|sql)$/.test(name)) return name === 'increment';
+  return addsInSql(ref.unit.facts.values[call.arguments[0]?.value ?? -1]);
+}
+
+/** The text in TypeORM's `{ stock: () => 'stock - 1' }`. */
+export function returnedSql({ unit, id }: Ref): ValueId | undefined {
+  const value = unit.facts.values[id];
+  return value?.kind === 'function' ? returnsOf(functionBody(unit, value.function))[0]?.value : undefined;
+}
+
+/** The text must name the column: `NOW() + :delay` does not depend on the stored value. */
+function returnsSumOf(ref: Ref, column: string): boolean {
+  const text = ref.unit.facts.values[returnedSql(ref) ?? -1];
+  if (text?.kind !== 'template' && text?.kind !== 'constant') return false;
+  const sql = text.kind === 'template' ? text.quasis.join(' ') : String(text.value);
+  return addsInSql(text) && normaliseColumnName(sql).includes(normaliseColumnName(column));
+}
+
+function addsInSql(text: Value | undefined): boolean {
+  if (text?.kind === 'template') return text.quasis.some((part) => /[+-]\s*\d*$|^\s*[+-]/.test(part));
+  return text?.kind === 'constant' && /[\w"`]\s*[+-]\s*[\w?:]/.test(String(text.value));
+}
+
+/** `account.balance -= amount; await account.save()`. */
+function entityAssignments(program: Program, ref: CallRef): readonly Assignment[] {
+  const { unit, call, frame } = ref;
+  return savedEntities(ref).flatMap((entity) =>
+    (unit.index.memberWrites.get(entity) ?? [])
+      .filter(({ event }) => event.span[1] <= call.span[0])
+      .map(({ property, event: { operator, value } }): Assignment => {
+        const id = operator === '=' ? value : entity;
+        const values = id === undefined ? [] : [{ unit, id, frame }];
+        return { column: String(property), values, constant: constantOf(program, values[0]), relative: false };
+      }),
+  );
+}
+
+/** `order` in `order.save()` and `repository.save(order)`. */
+export function savedEntities({ unit, call }: CallRef): readonly ValueId[] {
+  if (!SAVE_METHOD.test(calledName(unit, call) ?? '')) return [];
+  return [receiverOf(unit, call), ...call.arguments.map(({ value }) => value)].filter((id) => id !== undefined);
+}

@@ -1,0 +1,104 @@
+/** Does a write's condition protect it? Only if this write, or every new holder of a lock, changes the tested value. */
+import { CLAIM_OWNER_COLUMN, VERSION_COLUMN } from '../../../heuristics/lock-sections.ts';
+import { AUTOMATIC_REVISION, HOLDER_COLUMN, OWNER_WORD } from '../../../heuristics/misses.ts';
+import type { WriteGuard } from '../../../program-facts.ts';
+import { beforeWhere, whereClause } from '../../../sql/clauses.ts';
+import type { CallRef } from '../../../values/abstract.ts';
+import type { Program } from '../../../values/program.ts';
+import { unseenStore } from '../../unresolved-clients.ts';
+import type { Assignment } from './assignments.ts';
+import { columnTestsOf, type ColumnTest } from './column-tests.ts';
+import { disjunctionsOf } from './disjunctions.ts';
+import { differsPerAttempt, enclosingFunctionAsAttempt } from '../requests/fresh-values.ts';
+import type { Access } from './operation.ts';
+import { bodiesOf, spreadsOf } from '../requests/payload.ts';
+import { normaliseColumnName } from './statement.ts';
+import { mayBeSameStore } from './store.ts';
+
+const BY_STRENGTH = ['version', 'condition', 'unknown'] as const;
+
+/** The protection that follows from the write alone. */
+export function guardOfCondition(program: Program, access: Access, ignoredColumn?: string): WriteGuard {
+  const tests = columnTestsOf(program, access)
+    .filter(({ column }) => column !== ignoredColumn)
+    .map((test) => ({
+      ...test,
+      guard: test.stores === 'nothing' ? guardOfUnwrittenColumn(program, access, test) : guardOfWrittenColumn(access, test),
+    }));
+  if (tests.every(({ guard }) => guard === 'none')) return 'none';
+  const changing = tests.filter(({ guard, stores }) => guard !== 'none' || stores !== 'nothing').map(({ column }) => column);
+  const bypassed = bypassedColumns(program, access, changing);
+  const guards = tests.map(({ column, guard }) => (bypassed.includes(column) ? 'unknown' : guard));
+  return BY_STRENGTH.find((guard) => guards.includes(guard)) ?? 'none';
+}
+
+/** In `version = $2 OR buyer = $3`, one alternative tests nothing that changes, so a stale write may still match. */
+function bypassedColumns(program: Program, access: Access, changing: readonly string[]): readonly string[] {
+  return disjunctionsOf(program, access)
+    .filter((alternatives) => alternatives.some((names) => !names.some((name) => changing.includes(name))))
+    .flat(2);
+}
+
+function guardOfWrittenColumn({ assignments }: Access, { column, relation, stores }: ColumnTest): WriteGuard {
+  if (relation === 'equal') return stores === 'other' ? 'version' : 'none';
+  if (relation === 'different') return 'version';
+  if (relation === 'below') return 'condition';
+  // `SET fence = $2 WHERE fence > $2` admits only stale tokens, and `version >= $2` admits every newer row.
+  if (stores === 'operand' || VERSION_COLUMN.test(column)) return 'none';
+  // `WHERE balance >= $1` bounds a decrement, but still admits a stale total.
+  return assignments.some((one) => one.relative && normaliseColumnName(one.column) === column) ? 'condition' : 'unknown';
+}
+
+function guardOfUnwrittenColumn(program: Program, access: Access, { column, relation, operand }: ColumnTest): WriteGuard {
+  const { statement, callee } = access;
+  if (AUTOMATIC_REVISION.test(column) && relation === 'equal') {
+    // Outside an ORM, `updated_at` changes only if there is a trigger.
+    return column !== 'updatedat' || (statement.sql === undefined && SETS_TIMESTAMPS.test(callee.library.id)) ? 'condition' : 'unknown';
+  }
+  if (CLAIM_OWNER_COLUMN.test(column)) return 'unknown';
+  const putsUnresolvedFields = statement.item?.record !== undefined && statement.written.length === 0;
+  if (putsUnresolvedFields && operand !== undefined) return 'unknown';
+  if (!VERSION_COLUMN.test(column)) return 'none';
+  if (statement.verb === 'delete') return 'condition';
+  const holderMaySetIt = HOLDER_COLUMN.test(column) && relation === 'equal';
+  return holderMaySetIt || mayWriteOtherColumns(program, access, column) ? 'unknown' : 'none';
+}
+
+const SETS_TIMESTAMPS = /prisma|mongoose|sequelize|typeorm/;
+
+/** The data is unresolved or has an unresolved spread, or the ORM may raise a version column itself. */
+function mayWriteOtherColumns(program: Program, { ref, callee: { library }, statement }: Access, column: string): boolean {
+  if (statement.written.length === 0) return true;
+  if (statement.sql !== undefined) return /,\s*\?/.test(beforeWhere(statement.sql));
+  if (column.endsWith('version') && (library === unseenStore || library.id.includes('typeorm'))) return true;
+  return statement.chain
+    .flatMap((call) => call.arguments.flatMap(({ value: id }) => bodiesOf(program, { ...ref, id })))
+    .flatMap(spreadsOf)
+    .some((spread) => program.evaluate(spread).is !== 'object');
+}
+
+/**
+ * Whether the write tests a value that each holder of a lock changes first: `WHERE epoch = $3` after `SET epoch = epoch + 1`.
+ * `holderWrites` are the acquisition and the earlier writes under the lock.
+ */
+export function testsValueOfHolder(program: Program, write: Access, holderWrites: readonly Access[]): boolean {
+  const tests = columnTestsOf(program, write).filter(({ relation }) => relation === 'equal' || relation === 'below');
+  const tablesInCondition = whereClause(write.statement.sql ?? '')
+    .toLowerCase()
+    .split(/\W+/);
+  return holderWrites
+    .filter(({ resource }) => mayBeSameStore(resource, write.resource) || tablesInCondition.includes(resource.table ?? '?'))
+    .some(({ ref, assignments }) =>
+      assignments.some(
+        (one) => tests.some(({ column }) => column === normaliseColumnName(one.column)) && differsPerHolder(program, ref, one),
+      ),
+    );
+}
+
+/** A constant, such as the status 'running', is the same for the next holder. */
+function differsPerHolder(program: Program, ref: CallRef, { column, relative, constant, values }: Assignment): boolean {
+  if (relative || constant !== undefined) return relative;
+  const name = normaliseColumnName(column);
+  if (HOLDER_COLUMN.test(name) || OWNER_WORD.test(name)) return true;
+  return values.some((value) => differsPerAttempt(program, value, enclosingFunctionAsAttempt(ref)));
+}

@@ -1,0 +1,119 @@
+/** Finds claims that no second process can repeat, because they move a row out of a state to which nothing returns it. */
+import { allUnits } from '../../../callgraph/callers.ts';
+import { STATE_SUFFIX, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
+import { argumentIds } from '../../../ir/calls.ts';
+import { methodOf } from '../../../ir/chain.ts';
+import type { FileUnit } from '../../../ir/unit.ts';
+import { defineQuery } from '../../../query/query.ts';
+import { assignedString, requiredString } from '../../../sql/string-constants.ts';
+import type { CallRef, Ref } from '../../../values/abstract.ts';
+import { callees } from '../../../values/callee.ts';
+import { effectOf } from '../../../values/effect.ts';
+import { fieldsOf } from '../../../values/fields.ts';
+import type { Program } from '../../../values/program.ts';
+import { calleesOrQuery } from './query-wrappers.ts';
+import { normaliseColumnName, statementOf, type Named, type Statement } from './statement.ts';
+import { isRowStore, storeOf } from './store.ts';
+
+interface Update extends Statement {
+  readonly ref: CallRef;
+  readonly table: string | undefined;
+}
+
+interface Claim extends Update {
+  readonly column: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+const EQUALITY_OPERATORS = new Set(['=', 'eq', 'where', 'andWhere']);
+
+/** Matches `SET status = 'running' WHERE status = 'queued'`, if no other update in the program can requeue or take over the row. */
+export const isOneWayClaim = defineQuery(
+  (program: Program, ref: CallRef): boolean => {
+    const claim = claimAt(program, ref);
+    if (claim === undefined || program.files === undefined) return false;
+    return !allUnits(program).some((unit) => fileMayReopen(program, unit, claim));
+  },
+  { initial: false, key: (_program, { call }) => call },
+);
+
+function claimAt(program: Program, { unit, call }: CallRef): Claim | undefined {
+  const update = updateAt(program, { unit, call });
+  const state = update?.written.find(({ name }) => STATE_SUFFIX.test(name));
+  if (update?.table === undefined || state === undefined) return undefined;
+  const from = requiredState(program, update, state.name);
+  const to = writtenState(program, update, state);
+  if (from === undefined || to === undefined) return undefined;
+  // The opposite move, from `running` to `queued`, is itself a takeover.
+  const startsWork = WORKING_STATE.test(to) && !WORKING_STATE.test(from);
+  return startsWork ? { ...update, column: state.name, from, to } : undefined;
+}
+
+function updateAt(program: Program, ref: CallRef): Update | undefined {
+  const callee = [...callees(program, ref), ...calleesOrQuery(program, ref)]
+    .filter((candidate) => candidate.is === 'operation')
+    .find((candidate) => candidate.operation.is === 'remote-call' && isRowStore(program, ref, candidate));
+  if (callee === undefined || effectOf(program, ref, callee) === 'read') return undefined;
+  const statement = statementOf(program, ref, callee);
+  const isSqlUpsert = statement.verb === 'insert' && /\bupdate\b/i.test(statement.sql ?? '');
+  if (statement.verb !== 'other' && !isSqlUpsert) return undefined;
+  const { table } = storeOf(program, ref, callee, statement);
+  return { ...statement, ref, table: table && normaliseColumnName(table).replace(/s$/, '') };
+}
+
+function fileMayReopen(program: Program, unit: FileUnit, claim: Claim): boolean {
+  const { memberWrites, objects, texts } = unit.index;
+  const assignments = [...memberWrites.values()].flat().filter(({ property }) => property === claim.column);
+  if (assignments.some(({ event }) => event.value !== undefined && stringOf(program, { unit, id: event.value }) === claim.from))
+    return true;
+  const mentionsColumn = claim.written.some(
+    ({ name }) =>
+      texts.some((text) => text.includes(name)) ||
+      objects.some(({ members }) => members.some((member) => member.kind === 'property' && member.key === name)),
+  );
+  const mayUseTable = mentionsColumn || unit.index.callsNamed.has('update');
+  if (!mayUseTable) return false;
+  return unit.facts.calls.some((call) => {
+    const update = claim.chain.includes(call) ? undefined : updateAt(program, { unit, call });
+    return update !== undefined && mayReopen(program, update, claim);
+  });
+}
+
+function mayReopen(program: Program, update: Update, claim: Claim): boolean {
+  if (update.table !== undefined && update.table !== claim.table) return false;
+  if (requiredState(program, update, claim.column) === claim.from) return false;
+  const hasUnresolvedData = update.table !== undefined && update.written.length === 0;
+  const testsLease = claim.written.some(({ name }) => name !== claim.column && columnsNamed(update.condition, name).length > 0);
+  if (hasUnresolvedData || testsLease) return true;
+  return columnsNamed(update.written, claim.column)
+    .map((column) => writtenState(program, update, column))
+    .some((state) => state === undefined || state === claim.from || state === claim.to);
+}
+
+/** The state that every matching row has. A test under `OR` or `NOT` requires none. */
+function requiredState(program: Program, { sql, condition, chain, ref: { unit } }: Update, column: string): string | undefined {
+  if (sql !== undefined) return requiredString(sql, column);
+  const [test] = columnsNamed(condition, column);
+  const hasAlternative = chain.some((call) => methodOf(unit, call)?.startsWith('orWhere'));
+  if (test === undefined || hasAlternative || !EQUALITY_OPERATORS.has(test.operator ?? '=')) return undefined;
+  const args = chain.flatMap((call) => argumentIds(call)).map((id) => ({ unit, id }));
+  const fields = args
+    .flatMap((arg) => fieldsOf(program, arg))
+    .flatMap((field) => (field.key === 'where' ? fieldsOf(program, field.ref) : [field]));
+  const isTopLevel = [...args, ...fields.map(({ ref }) => ref)].some((ref) => ref.unit === test.value?.unit && ref.id === test.value.id);
+  return isTopLevel ? stringOf(program, test.value) : undefined;
+}
+
+function writtenState(program: Program, { sql }: Update, { name, value }: Named): string | undefined {
+  return sql === undefined ? stringOf(program, value) : assignedString(sql, name);
+}
+
+function columnsNamed(columns: readonly Named[], wanted: string): readonly Named[] {
+  return columns.filter(({ name }) => normaliseColumnName(name) === normaliseColumnName(wanted));
+}
+
+function stringOf(program: Program, ref: Ref | undefined): string | undefined {
+  const value = ref && program.evaluate(ref);
+  return value?.is === 'constant' && typeof value.value === 'string' ? value.value : undefined;
+}

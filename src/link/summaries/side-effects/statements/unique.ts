@@ -1,0 +1,147 @@
+/** Recognises inserts whose duplicate the store rejects or skips. */
+import type { CallEvent, Span } from '../../../../extract/file-facts.ts';
+import { CONFLICT_METHOD } from '../../../heuristics/lock-queries.ts';
+import { DUPLICATE_KEY_ERROR } from '../../../heuristics/lock-sections.ts';
+import { callsWithin, enclosingCallbackCalls } from '../../../ir/calls.ts';
+import { methodOf } from '../../../ir/chain.ts';
+import { enclosing } from '../../../ir/enclosing.ts';
+import type { FileUnit } from '../../../ir/unit.ts';
+import { CONDITIONAL_INSERT } from '../../../sql/repeated-writes.ts';
+import { HANDLES_CONFLICT } from '../../../sql/verbs.ts';
+import { possibleValuesOf, type CallRef, type LibraryValue, type Ref } from '../../../values/abstract.ts';
+import { argumentRef } from '../../../values/arguments.ts';
+import { fieldIn, fieldsOf } from '../../../values/fields.ts';
+import type { Program } from '../../../values/program.ts';
+import { calledName } from '../../../values/words.ts';
+import { continuationOf } from '../../continuation.ts';
+import type { Statement } from './statement.ts';
+
+/** Whether a second insert of the same row is rejected or skipped, as far as the code shows. */
+export function isUnique(program: Program, ref: CallRef, on: LibraryValue | undefined, statement: Statement): boolean {
+  return skipsDuplicates(program, ref, statement) || expectsDuplicates(ref) || hasUniqueIndex(program, on);
+}
+
+/** `ON CONFLICT DO NOTHING`, `.onConflict('id').ignore()`, `skipDuplicates: true`: a duplicate is no error. */
+export function skipsDuplicates(program: Program, ref: CallRef, { chain, sql = '' }: Statement): boolean {
+  if (chain.some((one) => CONFLICT_METHOD.test(methodOf(ref.unit, one) ?? '') || addsOnlyNew(ref.unit, one))) return true;
+  if (HANDLES_CONFLICT.test(sql) || CONDITIONAL_INSERT.test(sql)) return true;
+  return ref.call.arguments
+    .flatMap(({ value: id }) => fieldsOf(program, { ...ref, id }))
+    .some(({ key, ref: option }) => {
+      const value = program.catalog.terms('skips-duplicates').has(key) ? program.evaluate(option) : undefined;
+      return value !== undefined && (value.is !== 'constant' || value.value === true);
+    });
+}
+
+/** `.with('added', (query) => query.insertInto(…).onConflict(…).returning('id'))`: what follows is done for rows that were not there. */
+function addsOnlyNew(unit: FileUnit, one: CallEvent): boolean {
+  return (
+    methodOf(unit, one) === 'with' &&
+    one.arguments.some(({ value }) => {
+      const written = unit.facts.values[value];
+      return (
+        written?.kind === 'function' &&
+        callsWithin(unit, written.function).some((inner) => CONFLICT_METHOD.test(methodOf(unit, inner) ?? ''))
+      );
+    })
+  );
+}
+
+// ------------------------------------------------------------------------------------------------ who expects a duplicate
+
+/**
+ * Whoever hears of its failure knows the store's error for a key that is there already; an insert may stand in the callback of a
+ * transaction.
+ */
+function expectsDuplicates({ unit, call }: CallRef): boolean {
+  return [call, ...enclosingCallbackCalls(unit, call, 0).slice(0, 1)]
+    .flatMap((one) => handlersOf(unit, one))
+    .some((span) => namesDuplicate(unit, span));
+}
+
+/** The catch around it, its callback, and what is chained to it by `.catch`. */
+function handlersOf(unit: FileUnit, call: CallEvent): readonly Span[] {
+  const caught = enclosing(unit, call).flatMap(({ region, block }) =>
+    region.kind === 'try' && block === region.block && region.catch !== undefined ? [region.catch.span] : [],
+  );
+  const chained = (unit.index.callsNamed.get('catch') ?? [])
+    .filter(({ span }) => span[0] === call.span[0] && span[1] > call.span[1])
+    .map(({ span }): Span => [call.span[1], span[1]]);
+  const answered = continuationOf(unit, call);
+  return [...caught, ...chained, ...(answered === undefined ? [] : [answered.span])];
+}
+
+function namesDuplicate(unit: FileUnit, [start, end]: Span): boolean {
+  if (
+    unit.facts.calls.some((call) => call.span[0] >= start && call.span[1] <= end && DUPLICATE_KEY_ERROR.test(calledName(unit, call) ?? ''))
+  )
+    return true;
+  return unit.facts.values.some((value) => {
+    if (value.span[0] < start || value.span[1] > end) return false;
+    if (value.kind === 'constant') return DUPLICATE_KEY_ERROR.test(String(value.value));
+    if (value.kind === 'regexp') return (value.text.match(/\w+/g) ?? []).some((word) => DUPLICATE_KEY_ERROR.test(word));
+    if (value.kind === 'import' || value.kind === 'global') return DUPLICATE_KEY_ERROR.test(value.name);
+    return value.kind === 'member' && typeof value.property === 'string' && DUPLICATE_KEY_ERROR.test(value.property);
+  });
+}
+
+// ------------------------------------------------------------------------------------------------ unique indexes of a schema
+
+/** The model's schema, made with `unique: true` or given a unique index. */
+function hasUniqueIndex(program: Program, on: LibraryValue | undefined): boolean {
+  const schema = schemaOf(program, on);
+  if (schema === undefined) return false;
+  const [definition] = schema.call.arguments;
+  if (
+    definition !== undefined &&
+    fieldsOf(program, { ...schema, id: definition.value }).some((field) => isUniqueField(program, field.key, field.ref))
+  )
+    return true;
+  return schema.unit.facts.calls.some(
+    (call) =>
+      methodOf(schema.unit, call) === 'index' &&
+      isOn(program, { unit: schema.unit, call }, schema) &&
+      isTrue(program, optionOf(program, { unit: schema.unit, call }, 1, 'unique')),
+  );
+}
+
+/** A document whose schema asks that nobody has saved it since it was read. */
+export function isVersioned(program: Program, on: LibraryValue | undefined): boolean {
+  const schema = schemaOf(program, on);
+  return schema !== undefined && isTrue(program, optionOf(program, schema, 1, 'optimisticConcurrency'));
+}
+
+function isUniqueField(program: Program, key: string, ref: Ref): boolean {
+  return key !== 'id' && key !== '_id' && isTrue(program, fieldIn(fieldsOf(program, ref), 'unique')?.ref);
+}
+
+function optionOf(program: Program, ref: CallRef, position: number, name: string): Ref | undefined {
+  const found = argumentRef(ref, position);
+  return found === undefined || found === 'spread' ? undefined : fieldIn(fieldsOf(program, found), name)?.ref;
+}
+
+function isTrue(program: Program, ref: Ref | undefined): boolean {
+  const value = ref && program.evaluate(ref);
+  return value?.is === 'constant' && value.value === true;
+}
+
+function isOn(program: Program, ref: CallRef, schema: CallRef): boolean {
+  const callee = ref.unit.facts.values[ref.call.callee];
+  return (
+    callee?.kind === 'member' &&
+    possibleValuesOf(program.evaluate({ unit: ref.unit, id: callee.object })).some(
+      (one) => one.is === 'library' && one.creation?.call === schema.call,
+    )
+  );
+}
+
+/** `model('Name', schema)` of the model that the call is made on, or that the document was made with. */
+function schemaOf(program: Program, on: LibraryValue | undefined): CallRef | undefined {
+  for (let at = on; at !== undefined; at = at.from) {
+    const made = at.creation === undefined ? undefined : argumentRef(at.creation, 1);
+    if (made === undefined || made === 'spread') continue;
+    for (const value of possibleValuesOf(program.evaluate(made)))
+      if (value.is === 'library' && value.kind === 'schema') return value.creation;
+  }
+  return undefined;
+}
