@@ -93,6 +93,7 @@ export const cures = {
       reorder: 'Acknowledge after the work has succeeded, and make the work safe to repeat.',
       awaited: 'Await the call in the handler.',
       rethrow: 'Rethrow unexpected errors so that the message is not acknowledged, and limit redelivery with a dead-letter queue.',
+      storeFirst: 'Put the event in a durable queue before answering, and let a worker retry the work.',
       webhook: 'Answer with 5xx and make the work safe to repeat.',
     },
     condition: 'The work is safe to repeat, because a crash before the acknowledgement delivers the message again.',

@@ -3,7 +3,7 @@ import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } f
 import type { Acknowledgement } from '../../src/link/program-facts.ts';
 import { judgeWebhook } from '../webhooks.ts';
 
-export type MessageId = 'webhook' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
+export type MessageId = 'webhook' | 'webhookBeforeWork' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
 
 export default defineRule<object, MessageId>({
   id: 'no-early-ack',
@@ -34,6 +34,11 @@ export default defineRule<object, MessageId>({
       why: 'A brief outage then loses it: it is neither retried nor dead-lettered.',
       fix: cures.lateAcknowledgement.variants.rethrow,
     },
+    webhookBeforeWork: {
+      what: 'This {sender} webhook is answered with 2xx before {callee} runs.',
+      why: 'If that call fails or the process stops, the event is lost.',
+      fix: cures.lateAcknowledgement.variants.storeFirst,
+    },
     webhook: {
       what: 'This {sender} webhook is answered with 2xx even when {callee} fails.',
       why: 'The sender takes the event as delivered, so a brief outage loses it.',
@@ -41,7 +46,10 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: (sites) => [...sites.acknowledgements.map(judge), ...(sites.webhookFailures ?? []).map((site) => judgeWebhook(site, 'webhook'))],
+  judge: (sites) => [
+    ...sites.acknowledgements.map(judge),
+    ...(sites.webhookFailures ?? []).map((site) => judgeWebhook(site, site.answeredFirst === true ? 'webhookBeforeWork' : 'webhook')),
+  ],
 });
 
 const messageIds = { 'before-work': 'beforeWork', 'not-awaited': 'notAwaited', swallowed: 'swallowed' } as const;

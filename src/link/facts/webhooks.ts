@@ -8,6 +8,8 @@ export interface WebhookSite {
   readonly callee: string;
   /** It writes to Cloudflare D1, whose only transaction is a batch. */
   readonly inD1?: boolean;
+  /** The response is sent before the side effect starts. */
+  readonly answeredFirst?: boolean;
   /** 'suspect' is unknown, and worth a question. */
   readonly outcome: { readonly kind: 'unsafe' } | { readonly kind: 'safe' | 'unknown' | 'suspect'; readonly reason: string };
   readonly related: readonly { readonly location: Location; readonly message: string }[];

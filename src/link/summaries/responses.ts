@@ -20,7 +20,12 @@ export function answersAfter(unit: FileUnit, call: CallEvent, handler: FunctionI
 export function isLeftAfterAnswer(unit: FileUnit, call: CallEvent): boolean {
   const last = lastOfChain(unit, call);
   if (last.used === 'awaited' || last.used === 'returned' || isAwaitedLater(unit, last)) return false;
-  return (unit.index.callsOf.get(call.function) ?? []).some((one) => isAnswer(unit, one) && dominates(unit, one, call));
+  return responseBefore(unit, call) !== undefined;
+}
+
+/** The call that sends the response on every path to this one. */
+export function responseBefore(unit: FileUnit, call: CallEvent): CallEvent | undefined {
+  return unit.index.callsOf.get(call.function)?.find((one) => isAnswer(unit, one) && dominates(unit, one, call));
 }
 
 function isAwaitedLater(unit: FileUnit, { used, result }: CallEvent): boolean {

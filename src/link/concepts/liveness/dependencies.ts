@@ -3,6 +3,7 @@ import type { Category } from '../../../catalog/schema.ts';
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../dataflow/mentions.ts';
 import { conditionsUpTo } from '../../ir/guards.ts';
+import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { Unknown } from '../../program-facts.ts';
 import { isOutgoingTruncated, outgoingOfCall, type Outgoing } from '../../summaries/outgoing.ts';
@@ -44,9 +45,16 @@ export function checkedBy(program: Program, { unit, function: id }: FunctionValu
 const local = new Set<Category>(['logging', 'runtime', 'clock', 'delay']);
 
 function dependencyOf(program: Program, at: CallRef, handler: FunctionId): Outgoing | undefined {
-  const waits = isWaitedFor(at);
+  const waits = isWaitedFor(at) && !isOnlyNegated(at);
   if (!waits && !answersAfter(at.unit, at.call, handler)) return undefined;
   return outgoingOfCall(program, at, 'any').find((one) => isDependency(one) && (waits ? one.waited : isWaitedForInside(one)));
+}
+
+/** `!!connect()` tests the promise itself, and waits for nothing. */
+function isOnlyNegated({ unit, call }: CallRef): boolean {
+  return unit.facts.values.some(
+    (value) => value.kind === 'unary' && value.operator === '!' && value.operand === call.result && contains(value.span, call.span),
+  );
 }
 
 /** The handler does not wait for the call itself; all that the call does waits. */

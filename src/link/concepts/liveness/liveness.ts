@@ -12,6 +12,7 @@ import { libraryRef } from '../../values/effect.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { checkedBy, type Checked, type Dependency } from './dependencies.ts';
+import { isMountUnseen, prefixesOf } from './mounts.ts';
 import { probesAbove } from './probes.ts';
 
 export function livenessOf(program: Program, unit: FileUnit): readonly LivenessCheck[] {
@@ -46,9 +47,16 @@ function ofEntry(program: Program, unit: FileUnit, entry: Entry, beside: boolean
   const path = entry.paths[Math.max(0, says.includes('live') ? says.indexOf('live') : says.indexOf('open'))] ?? '';
   const certain = says.includes('live') ? ({ by: 'path' } as const) : byNames(unit, path, handler, beside);
   const checked = checkedByAll(program, entry);
-  const known = certain ?? (checked.dependencies.length > 0 ? byProbe(program, unit, path) : undefined);
-  return known === undefined ? [] : [siteOf(program, unit, entry, path, known, checked)];
+  const isUnseen = certain === undefined && entry.call !== undefined && isMountUnseen(program, { unit, call: entry.call });
+  const known = certain ?? (checked.dependencies.length > 0 ? byProbe(program, unit, entry, path, isUnseen) : undefined);
+  if (known === undefined) return [];
+  return [siteOf(program, unit, entry, path, known, isUnseen ? MOUNT_UNSEEN : checked)];
 }
+
+const MOUNT_UNSEEN: Checked = {
+  dependencies: [],
+  unknown: { kind: 'unknown', reason: 'another file may mount the router under a prefix', seen: 'only-from-importers' },
+};
 
 /** `/healthz` whose handler is called livenessHandler; `/live` in a file that is about health, or beside `/ready`. */
 function byNames(unit: FileUnit, path: string, { unit: at, function: id }: FunctionValue, beside: boolean): Known | undefined {
@@ -59,8 +67,10 @@ function byNames(unit: FileUnit, path: string, { unit: at, function: id }: Funct
   return namesLiveness(name) ? { by: 'handler', name } : undefined;
 }
 
-function byProbe(program: Program, unit: FileUnit, path: string): Known | undefined {
-  const probe = probesAbove(program, unit.path).find((one) => one.path === path);
+function byProbe(program: Program, unit: FileUnit, { call }: Entry, path: string, anyPrefix: boolean): Known | undefined {
+  const probes = probesAbove(program, unit.path).filter((one) => one.path.endsWith(path));
+  const prefixes = call === undefined || probes.length === 0 ? [''] : prefixesOf(program, { unit, call });
+  const probe = probes.find((one) => anyPrefix || prefixes.some((prefix) => one.path === prefix + path));
   return probe && { by: 'manifest', at: probe.file };
 }
 
@@ -92,7 +102,7 @@ function siteOf(
   const calls = elsewhere ? describeCallPath(found) : describeCallPath(found).slice(1);
   return {
     ...base,
-    ...(byProbe(program, unit, path) && { probed: true }),
+    ...(byProbe(program, unit, entry, path, false) && { probed: true }),
     location: elsewhere ? route : locate(at.unit, at.call.span),
     checks: { kind: 'dependency', callee, reaches: reached },
     related: [...(elsewhere ? [] : [{ location: route, message: `handles ${path}` }]), ...calls, ...others.map((one) => also(one))],

@@ -10,6 +10,7 @@ import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { WebhookSite } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../summaries/entries/webhooks.ts';
+import { responseBefore } from '../../summaries/responses.ts';
 import { isWrite } from '../../summaries/side-effects/side-effect.ts';
 import { awaitsUnresolved } from '../../summaries/unresolved-waits.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -59,7 +60,13 @@ function failuresOf(program: Program, unit: FileUnit, entry: WebhookEntry): read
         sender,
         callee: step.name,
         outcome: reason === undefined ? { kind: 'unsafe' } : { kind: 'unknown', reason },
-        related: [{ location: locate(catcher.unit, catcher.span), message: 'the failure is caught here' }],
+        ...evidenceOf(
+          program,
+          step.path,
+          catcher.unit === unit
+            ? { location: locate(unit, spanIn(unit, entry, step)), message: 'the event is handled here' }
+            : { location: locate(catcher.unit, catcher.span), message: 'the failure is caught here' },
+        ),
       },
     ];
   });
@@ -82,10 +89,30 @@ function unresolvedFailures(program: Program, unit: FileUnit, { handlers, delive
   if (call === undefined || others.length > 0 || !awaitsUnresolved(program, { unit, call })) return [];
   const catcher = swallowerOf(program, { path: [{ unit, call }] });
   if (catcher?.unit !== unit) return [];
-  const related = [{ location: locate(unit, call.span), message: 'the event is handled here' }];
+  const evidence = evidenceOf(program, [{ unit, call }], { location: locate(unit, call.span), message: 'the event is handled here' });
   return [
-    { location: locate(unit, catcher.span), sender: delivery.title, callee: calleeName(unit, call), outcome: { kind: 'unsafe' }, related },
+    {
+      location: locate(unit, catcher.span),
+      sender: delivery.title,
+      callee: calleeName(unit, call),
+      outcome: { kind: 'unsafe' },
+      ...evidence,
+    },
   ];
+}
+
+/** Adds the success response that is sent on every path to the work. After it, no status can report the failure. */
+function evidenceOf(
+  program: Program,
+  path: readonly CallRef[],
+  work: WebhookSite['related'][number],
+): Pick<WebhookSite, 'related' | 'answeredFirst'> {
+  for (const { unit, call } of path) {
+    const response = responseBefore(unit, call);
+    if (response === undefined || !answersSuccess(program, unit, response)) continue;
+    return { answeredFirst: true, related: [{ location: locate(unit, response.span), message: 'the response is sent here' }, work] };
+  }
+  return { related: [work] };
 }
 
 /** `redis.set(eventId, 1, 'NX')` keeps nothing from which the event could be replayed. */

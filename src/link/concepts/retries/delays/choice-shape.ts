@@ -54,8 +54,12 @@ function ternaryShape(context: ShapeContext, test: Ref, whenTrue: Shape, whenFal
 
 /** The result of a condition on an option, if all resolved values of the option (such as its default) agree. */
 export function optionTruth({ program }: ShapeContext, test: Ref): boolean | undefined {
+  const values = possibleValuesOf(program.evaluate(test));
+  // In `strategies[kind] ?? strategies.missing`, the absent fallback says nothing about the unresolved strategy.
+  const isUnresolved = values.some(({ is }) => is === 'unknown');
   const truths = new Set(
-    possibleValuesOf(program.evaluate(test))
+    values
+      .filter(({ is }) => !isUnresolved || is !== 'undefined')
       .map(truthOf)
       .filter((truth) => truth !== undefined),
   );

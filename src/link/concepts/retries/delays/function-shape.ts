@@ -10,7 +10,7 @@ import { returnsOf } from '../../../values/result.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { OPTION_SELECTS_DELAY, selectedByOption, stringComparison } from './choice-shape.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
-import { worstShape, grows, serverShape, unknownShape, type Shape } from './shape.ts';
+import { DELAY_FROM_ATTEMPT, worstShape, grows, serverShape, unknownShape, type Shape } from './shape.ts';
 import { steppedShape, type DelayStep } from './stepped-shape.ts';
 
 /** The callee's file, with the arguments of the call. */
@@ -89,6 +89,10 @@ function combineReturns(context: ShapeContext, shapes: readonly Shape[], conditi
   // `if (retryAfter) return retryAfter; return 1000;`
   const setByClient = shapes.filter(({ fromServer }) => !fromServer);
   if (setByClient.length < shapes.length && !setByClient.some(grows)) return serverShape;
+
+  // `if (error.delay) return error.delay; return 2 ** attempt;`: the backoff lacks jitter whatever the error holds.
+  const computed = setByClient.filter(({ growthUnknown }) => growthUnknown !== DELAY_FROM_ATTEMPT);
+  if (computed.length > 0 && computed.every((shape) => grows(shape) && !shape.random)) return worstShape(computed);
 
   // `if (max <= min) return min; return random(min, max);`: nothing shows that the return without jitter is ever taken.
   const isPartlyRandom = shapes.some(({ random }) => random) && setByClient.some(({ random }) => !random);

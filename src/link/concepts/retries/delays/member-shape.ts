@@ -6,11 +6,11 @@ import { rootOf } from '../../../ir/operands.ts';
 import { possibleValuesOf, type Abstract, type Ref } from '../../../values/abstract.ts';
 import { frameOf } from '../../../values/frames.ts';
 import type { Expression } from '../conditions/expressions.ts';
-import { changeOf } from '../iterations/changes.ts';
+import { argumentInFrame, changeOf } from '../iterations/changes.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { invariantShape, isFixedSetting, isLoadedBeforeRetry, listShape } from './inputs.ts';
 import { isServerDelayMember } from './retry-after.ts';
-import { worstShape, grows, mayShrink, serverShape, fixedShape, unknownShape, type Shape } from './shape.ts';
+import { DELAY_FROM_ATTEMPT, worstShape, grows, mayShrink, serverShape, fixedShape, unknownShape, type Shape } from './shape.ts';
 import { nextArgumentRef, updatedShape } from './updated-shape.ts';
 
 const attemptNumberShape: Shape = { ...fixedShape, growth: 'linear' };
@@ -28,7 +28,7 @@ export function memberShape(context: ShapeContext, ref: Ref, member: Expression<
   if (change !== undefined) return updatedShape(context, ref, change);
   const fromLiteral = literalPropertyShape(context, object, property);
   if (fromLiteral !== undefined) return fromLiteral;
-  return mayComeFromAttempt(context, object) ? unknownShape('the delay comes from a response or an error') : invariantShape(context, ref);
+  return mayComeFromAttempt(context, object) ? unknownShape(DELAY_FROM_ATTEMPT) : invariantShape(context, ref);
 }
 
 /** `delays[attempt]` moves through the list, whereas `delays[0]` is fixed. */
@@ -105,6 +105,8 @@ function mayComeFromAttempt(context: ShapeContext, object: Ref): boolean {
     matches: (value, id) => {
       const argument = value.kind === 'parameter' ? nextArgumentRef(context, object.unit, value) : undefined;
       if (argument !== undefined) return !UNCHANGED_ARGUMENT_KINDS.has(argument.unit.facts.values[argument.id]?.kind);
+      const passed = value.kind === 'parameter' ? argumentInFrame(object, value) : undefined;
+      if (passed?.unit.facts.values[passed.id]?.kind === 'caught') return true;
       const source = { ...object, id };
       return RUN_TIME_KINDS.has(value.kind) && !isLoadedBeforeRetry(context, source) && !isFixedSetting(context, source);
     },

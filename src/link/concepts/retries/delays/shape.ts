@@ -39,6 +39,7 @@ export const constantShape = (value: number): Shape => ({ ...fixedShape, first: 
 export const unknownShape = (reason: string): Shape => ({ ...fixedShape, growthUnknown: reason, jitterUnknown: reason });
 
 export const DELAY_READS_CLOCK = 'the delay depends on the clock';
+export const DELAY_FROM_ATTEMPT = 'the delay comes from a response or an error';
 export const DELAY_MAY_SHRINK = 'the delay changes with each attempt and may shrink';
 
 /** Whether the value changes between attempts. The change is upwards unless {@link mayShrink} holds. */
