@@ -1,6 +1,7 @@
 /** Where the outcome of an asynchronous call goes within its file. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callersOf } from '../callgraph/callers.ts';
+import { isNegation } from '../ir/negation.ts';
 import { sameValue } from '../ir/same-value.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { usesOf, type Use } from '../ir/uses.ts';
@@ -42,9 +43,7 @@ export function isTested(unit: FileUnit, { ids, uses }: Derived): boolean {
   return (
     uses.some(({ as }) => as === 'test') ||
     unit.index.comparisons.some(({ event }) => ids.has(event.value)) ||
-    unit.facts.values.some((value) =>
-      value.kind === 'unary' ? value.operator === '!' && ids.has(value.operand) : value.kind === 'choice' && ids.has(value.test ?? -1),
-    )
+    unit.facts.values.some((value) => (isNegation(value) ? ids.has(value.operand) : value.kind === 'choice' && ids.has(value.test ?? -1)))
   );
 }
 

@@ -2,6 +2,7 @@
 import type { BranchRegion, ValueId } from '../../extract/file-facts.ts';
 import { DEVELOPMENT_FLAG, NODE_ENV_NAME } from '../heuristics/development-mode.ts';
 import { limits } from '../query/limits.ts';
+import { isNegation } from './negation.ts';
 import type { FileUnit } from './unit.ts';
 
 const STAGES = new Map([
@@ -23,7 +24,7 @@ function whenDeployed(unit: FileUnit, id: ValueId, depth: number): boolean | und
     case 'import':
       return DEVELOPMENT_FLAG.test(value.name) ? false : undefined;
     case 'unary':
-      return value.operator === '!' ? not(whenDeployed(unit, value.operand, depth + 1)) : undefined;
+      return isNegation(value) ? not(whenDeployed(unit, value.operand, depth + 1)) : undefined;
     case 'binary':
       return compared(value.operator, isProduction(unit, value.left, value.right) ?? isProduction(unit, value.right, value.left));
     case 'choice':

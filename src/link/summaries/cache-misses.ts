@@ -7,6 +7,7 @@ import { methodCalls } from '../ir/calls.ts';
 import { guardsUpTo } from '../ir/guards.ts';
 import { nodesIn } from '../ir/nodes.ts';
 import { returnsOf } from '../ir/exits.ts';
+import { isNegation } from '../ir/negation.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { valueName } from '../values/name.ts';
 import { callOf, receiverOf, wordOf } from '../values/words.ts';
@@ -23,7 +24,7 @@ export function isOnCacheMiss({ unit, call, frame }: Step): boolean {
 function missing(unit: FileUnit, test: ValueId, wanted: boolean): readonly ValueId[] {
   const next = (part: TestPart): readonly TestPart[] => {
     const value = unit.facts.values[part.id];
-    if (value?.kind === 'unary' && value.operator === '!') return [{ id: value.operand, wanted: !part.wanted }];
+    if (isNegation(value)) return [{ id: value.operand, wanted: !part.wanted }];
     return value?.kind === 'choice' && value.test === undefined ? value.options.map((id) => ({ ...part, id })) : [];
   };
   const { visited } = search([{ id: test, wanted }], { next, key: (part) => `${String(part.id)} ${String(part.wanted)}` });

@@ -1,5 +1,6 @@
 /** Evaluates operators, templates and conditions over abstract values. */
 import type { Value } from '../../extract/file-facts.ts';
+import { isNegation } from '../ir/negation.ts';
 import { limits } from '../query/limits.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
 
@@ -106,7 +107,7 @@ export function unaryOf(ref: Ref, value: Of<'unary'>, evaluate: Evaluate): Abstr
   const operand = evaluate(value.operand);
   if (value.operator === 'void') return absent;
   if (value.operator === 'typeof' && isEverywhere(ref, value.operand)) return { is: 'constant', value: 'function' };
-  const truth = value.operator === '!' ? truthOf(operand) : undefined;
+  const truth = isNegation(value) ? truthOf(operand) : undefined;
   if (truth !== undefined) return { is: 'constant', value: !truth };
   if (operand.is !== 'constant') return value.operator === '+' ? operand : { is: 'computed', ref };
   switch (value.operator) {

@@ -1,6 +1,7 @@
 /** What a function writes on the object that it was given, and gives back: `config.timeout = 5000; return config;`. */
 import type { BranchRegion, FunctionFacts, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import { enclosuresOf } from '../ir/enclosing.ts';
+import { isNegation } from '../ir/negation.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { choose, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
 import type { Program } from './program.ts';
@@ -70,7 +71,7 @@ function missing(unit: FileUnit, { form, test }: BranchRegion, property: string)
   };
   if (form === '??' || form === '||') return isIt(test) ? (form === '??' ? isNothing : isFalse) : undefined;
   const asked = values[test];
-  if (asked?.kind === 'unary') return asked.operator === '!' && isIt(asked.operand) ? isFalse : undefined;
+  if (isNegation(asked)) return isIt(asked.operand) ? isFalse : undefined;
   if (asked?.kind !== 'binary' || !/^===?$/.test(asked.operator) || !isIt(asked.left)) return undefined;
   const other = values[asked.right];
   return other?.kind === 'undefined' || (other?.kind === 'constant' && other.value === null) ? isNothing : undefined;

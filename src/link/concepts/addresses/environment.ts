@@ -3,6 +3,7 @@ import type { Block, BranchRegion, CallEvent, ValueId } from '../../../extract/f
 import { foldOperands } from '../../dataflow/index.ts';
 import { PRODUCTION_STAGE, STAGE_VARIABLE } from '../../heuristics/addresses.ts';
 import { GuardSearch } from '../../ir/guards.ts';
+import { isNegation } from '../../ir/negation.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineLocalQuery } from '../../query/query.ts';
@@ -12,7 +13,7 @@ export function inProduction(unit: FileUnit, test: ValueId): boolean | undefined
   return foldOperands<boolean>(unit, test, ['unary', 'choice'], (value, _, truthOf) => {
     switch (value.kind) {
       case 'unary': {
-        const inner = value.operator === '!' ? truthOf(value.operand) : undefined;
+        const inner = isNegation(value) ? truthOf(value.operand) : undefined;
         return inner === undefined ? undefined : !inner;
       }
       case 'binary':

@@ -3,6 +3,7 @@ import type { Category } from '../../../catalog/schema.ts';
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../dataflow/mentions.ts';
 import { conditionsUpTo } from '../../ir/guards.ts';
+import { isNegation } from '../../ir/negation.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { Unknown } from '../../program-facts.ts';
@@ -53,7 +54,7 @@ function dependencyOf(program: Program, at: CallRef, handler: FunctionId): Outgo
 /** `!!connect()` tests the promise itself, and waits for nothing. */
 function isOnlyNegated({ unit, call }: CallRef): boolean {
   return unit.facts.values.some(
-    (value) => value.kind === 'unary' && value.operator === '!' && value.operand === call.result && contains(value.span, call.span),
+    (value) => value.kind === 'unary' && isNegation(value) && value.operand === call.result && contains(value.span, call.span),
   );
 }
 

@@ -8,6 +8,7 @@ import { atomsOf } from '../../ir/atoms.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import { arrayElements } from '../../ir/literals.ts';
+import { isNegation } from '../../ir/negation.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
 import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
@@ -64,8 +65,7 @@ export function functionsCalledBy(program: Program, ref: CallRef): readonly Func
 function partsOf(program: Program, { ref, truth }: Test): readonly Test[] {
   const { facts } = ref.unit;
   const value = facts.values[ref.id];
-  if (value?.kind === 'unary' && value.operator === '!')
-    return atomsOf(facts, ref.id, truth).map((atom) => ({ ref: { ...ref, id: atom.value }, truth: atom.truth }));
+  if (isNegation(value)) return atomsOf(facts, ref.id, truth).map((atom) => ({ ref: { ...ref, id: atom.value }, truth: atom.truth }));
   const call = value?.kind === 'result' ? facts.calls[value.call] : undefined;
   if (call === undefined) return value === undefined ? [] : operands(facts, value, ALIAS).map((id) => ({ ref: { ...ref, id }, truth }));
   return functionsCalledBy(program, { ...ref, call }).flatMap(({ unit, function: fn, frame }) =>

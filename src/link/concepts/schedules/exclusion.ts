@@ -7,6 +7,7 @@ import { spacedWords } from '../../heuristics/tokenise.ts';
 import { argumentIds, callsWithin, directCalls, enclosingCallbackCalls, hasCallback } from '../../ir/calls.ts';
 import { dominates } from '../../ir/dominance.ts';
 import { parameterIds } from '../../ir/functions.ts';
+import { withoutNegation } from '../../ir/negation.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
@@ -128,9 +129,9 @@ export function dependsOnSetting(ref: CallRef): boolean {
   });
 }
 
-function provesLeader(program: Program, unit: FileUnit, test: ValueId, wanted: boolean): boolean {
+function provesLeader(program: Program, unit: FileUnit, condition: ValueId, isTrue: boolean): boolean {
+  const [test, wanted] = withoutNegation(unit.facts, condition, isTrue);
   const value = unit.facts.values[test];
-  if (value?.kind === 'unary' && value.operator === '!') return provesLeader(program, unit, value.operand, !wanted);
   if (value?.kind === 'choice') {
     return value.operator === (wanted ? '&&' : '||') && value.options.some((one) => provesLeader(program, unit, one, wanted));
   }

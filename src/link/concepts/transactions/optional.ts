@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { TRANSACTION_HANDLE } from '../../heuristics/transactions.ts';
 import { guardsUpTo } from '../../ir/guards.ts';
+import { withoutNegation } from '../../ir/negation.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { Step } from '../../summaries/feasible-paths.ts';
 import { valueName } from '../../values/name.ts';
@@ -24,15 +25,13 @@ export function opensOnlyIfAbsent(program: Program, unit: FileUnit, call: CallEv
 }
 
 /** `manager ? work(manager) : source.transaction(work)`: whatever it is called, it is declared to be of a database's library. */
-function lacksHandle(program: Program, unit: FileUnit, test: ValueId, wanted: boolean): boolean {
-  const written = unit.facts.values[test];
-  if (written?.kind === 'unary' && written.operator === '!') return lacksHandle(program, unit, written.operand, !wanted);
+function lacksHandle(program: Program, unit: FileUnit, condition: ValueId, isTrue: boolean): boolean {
+  const [test, wanted] = withoutNegation(unit.facts, condition, isTrue);
   const value = wanted ? undefined : program.evaluate({ unit, id: test });
   return value?.is === 'library' && value.injected && value.library.category === 'database';
 }
 
-function asksForNone(unit: FileUnit, test: ValueId, wanted: boolean): boolean {
-  const value = unit.facts.values[test];
-  if (value?.kind === 'unary' && value.operator === '!') return asksForNone(unit, value.operand, !wanted);
+function asksForNone(unit: FileUnit, condition: ValueId, isTrue: boolean): boolean {
+  const [test, wanted] = withoutNegation(unit.facts, condition, isTrue);
   return !wanted && TRANSACTION_HANDLE.test(valueName(unit, test).split('.').at(-1) ?? '');
 }

@@ -5,6 +5,7 @@ import { flowsFrom, mentions } from '../../../dataflow/index.ts';
 import { methodCalls } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { exitsOf } from '../../../ir/exits.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { innerBlocks, isRegion } from '../../../ir/regions.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -72,7 +73,7 @@ function testsForAbsence(unit: FileUnit, test: ValueId, results: ReadonlySet<Val
     edges: ['choice'],
     barrier: (value) => value.kind === 'choice' && value.operator !== '||',
     matches: (value) => {
-      if (value.kind === 'unary') return value.operator === '!' && mentions(unit, value.operand, results);
+      if (isNegation(value)) return mentions(unit, value.operand, results);
       const sides = value.kind === 'binary' && ['==', '==='].includes(value.operator) ? [value.left, value.right] : [];
       return sides.some((id) => mentions(unit, id, results)) && sides.some((id) => isNullishOrZero(unit.facts.values[id]));
     },

@@ -4,6 +4,7 @@ import { flowsFrom } from '../../../dataflow/index.ts';
 import { ADDS_ELEMENT, EXPECTED_ERROR_CODE, OUTAGE_ERROR_CLASS } from '../../../heuristics/job-failures.ts';
 import { methodName } from '../../../ir/chain.ts';
 import { arrayElements, literalProperties } from '../../../ir/literals.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { CONTENTS, EXPRESSION, rootOf, type Edges } from '../../../ir/operands.ts';
 import { contains } from '../../../ir/span.ts';
@@ -103,7 +104,7 @@ export class FailureState {
       case 'awaited':
         return completionOf(evaluate(value.value)).result ?? UNKNOWN;
       case 'unary':
-        return value.operator === '!' ? fromTruth(negate(truthOf(evaluate(value.operand)))) : UNKNOWN;
+        return isNegation(value) ? fromTruth(negate(truthOf(evaluate(value.operand)))) : UNKNOWN;
       case 'binary':
         return fromTruth(this.#compare(value, evaluate));
       case 'choice':

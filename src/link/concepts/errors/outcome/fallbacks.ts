@@ -6,6 +6,7 @@ import { PROBE_FUNCTION, THROWING_LOOKUP } from '../../../heuristics/error-handl
 import { functionBody } from '../../../ir/enclosing.ts';
 import { containsThrow, returnsOf } from '../../../ir/exits.ts';
 import { functionLiteral } from '../../../ir/literals.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ReachedCall } from '../../../summaries/reach.ts';
@@ -108,7 +109,7 @@ function isFalseARealResult(program: Program, handler: Handler): boolean {
     isNamedAsPredicate(fn) ||
     successResults(program, handler).some(({ unit, value }) => {
       const test = unit.facts.values[value ?? -1];
-      return (test?.kind === 'binary' && /^([<>]=?|!==?)$/.test(test.operator)) || (test?.kind === 'unary' && test.operator === '!');
+      return (test?.kind === 'binary' && /^([<>]=?|!==?)$/.test(test.operator)) || isNegation(test);
     })
   );
 }

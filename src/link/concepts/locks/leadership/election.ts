@@ -19,6 +19,7 @@ import { enclosingClassName } from '../../../ir/class-around.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { functionName } from '../../../ir/functions.ts';
 import { isLiteral } from '../../../ir/literals.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
@@ -101,10 +102,10 @@ function isResultAsBoolean(unit: FileUnit, start: ValueId, results: ReadonlySet<
   const isResult = (id: ValueId): boolean => comesFrom(unit, id, results);
   return flowsFrom(unit, start, {
     edges: ['unary', 'choice'],
-    barrier: (value) => value.kind === 'unary' && value.operator !== '!',
+    barrier: (value) => value.kind === 'unary' && !isNegation(value),
     matches: (value, id) => {
       if (value.kind === 'binary') return isResult(value.left) || isResult(value.right);
-      if (value.kind === 'unary') return value.operator === '!' && isResult(value.operand);
+      if (isNegation(value)) return isResult(value.operand);
       const callee = unit.facts.values[callOf(unit, id)?.callee ?? -1];
       return callee?.kind === 'global' && callee.name === 'Boolean' && isResult(id);
     },

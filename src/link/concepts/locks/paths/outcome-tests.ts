@@ -3,6 +3,7 @@ import type { CallEvent, Value, ValueId } from '../../../../extract/file-facts.t
 import { flowsFrom } from '../../../dataflow/index.ts';
 import { SUCCESS_PROPERTY } from '../../../heuristics/lock-names.ts';
 import { isLiteral } from '../../../ir/literals.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { EXPRESSION } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
@@ -30,7 +31,7 @@ export function truthWhenAcquired(acquire: CallRef, test: ValueId, depth = 0): b
   const evaluate = (operand: ValueId): boolean | undefined => truthWhenAcquired(acquire, operand, depth + 1);
   switch (value.kind) {
     case 'unary': {
-      const operand = value.operator === '!' ? evaluate(value.operand) : undefined;
+      const operand = isNegation(value) ? evaluate(value.operand) : undefined;
       return operand === undefined ? undefined : !operand;
     }
     case 'choice':

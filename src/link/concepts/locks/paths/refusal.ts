@@ -3,6 +3,7 @@ import type { CallEvent, Value, ValueId } from '../../../../extract/file-facts.t
 import { comesFrom } from '../../../dataflow/index.ts';
 import { ACQUIRED_PROPERTY } from '../../../heuristics/lock-names.ts';
 import { guardsUpTo } from '../../../ir/guards.ts';
+import { withoutNegation } from '../../../ir/negation.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Acquisition } from '../model/acquisition.ts';
@@ -22,10 +23,10 @@ export function runsOnlyWhenRefused({ unit, call: acquire }: CallRef, call: Call
 }
 
 /** Whether the lock must have been refused if the test has this truth value. */
-function impliesRefusal(outcome: Outcome, test: ValueId, truth: boolean): boolean {
+function impliesRefusal(outcome: Outcome, condition: ValueId, isTrue: boolean): boolean {
   const { unit, results, isFromWrapper } = outcome;
+  const [test, truth] = withoutNegation(unit.facts, condition, isTrue);
   const value = unit.facts.values[test];
-  if (value?.kind === 'unary' && value.operator === '!') return impliesRefusal(outcome, value.operand, !truth);
   if (value?.kind === 'choice' && value.operator !== '?:') {
     // Only a true `&&` or a false `||` determines its operands.
     return (value.operator === '&&') === truth && value.options.some((operand) => impliesRefusal(outcome, operand, truth));

@@ -16,6 +16,7 @@ import type { Program } from '../../../values/program.ts';
 import { callName, wordOf } from '../../../values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { framesBinding } from '../../../callgraph/caller-frames.ts';
+import { withoutNegation } from '../../../ir/negation.ts';
 import { endsBefore } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import { acquiredHere, describeCall, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
@@ -59,8 +60,8 @@ export function isUndoByWinner({ unit, call: acquire }: CallRef, release: CallEv
   if (release.function !== acquire.function || !isInCatch(unit, release)) return false;
   const results = resultValues(unit, acquire);
   return guardsUpTo(unit, release, release.function).some(({ test, wanted }) => {
-    const value = unit.facts.values[test];
-    return value?.kind === 'unary' && value.operator === '!' ? !wanted && results.has(value.operand) : wanted && results.has(test);
+    const [id, runsIfTrue] = withoutNegation(unit.facts, test, wanted);
+    return runsIfTrue && results.has(id);
   });
 }
 
@@ -113,8 +114,7 @@ function isFallbackForScript(unit: FileUnit, call: CallEvent): boolean {
 /** The `del` in `if (owner) return compareAndDelete(key, owner); return del(key);`, if every caller passes an owner. */
 export function isUnusedFallback(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return guardsUpTo(unit, call, call.function).some(({ test, wanted }) => {
-    const value = unit.facts.values[test];
-    const [id, runsIfTrue] = value?.kind === 'unary' && value.operator === '!' ? [value.operand, !wanted] : [test, wanted];
+    const [id, runsIfTrue] = withoutNegation(unit.facts, test, wanted);
     if (runsIfTrue || !OWNER_VALUE.test(wordOf(unit, id) ?? '')) return false;
     return framesBinding(program, { unit, id }).every(
       (frame) => frame !== undefined && isOwnerGiven(program.evaluate({ unit, id, frame })),

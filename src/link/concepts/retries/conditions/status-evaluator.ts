@@ -7,6 +7,7 @@ import { factsOf } from '../../../callgraph/callers.ts';
 import { flowsFrom } from '../../../dataflow/index.ts';
 import { HTTP_STATUS_FIELD, NO_RESPONSE_ERROR } from '../../../heuristics/retry-error-filters.ts';
 import { exitsOf } from '../../../ir/exits.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { getOrCreate } from '../../../query/get-or-create.ts';
 import { limits } from '../../../query/limits.ts';
 import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
@@ -71,7 +72,9 @@ export class StatusEvaluator {
       case 'member':
         return this.#member(ref, value);
       case 'unary':
-        return unaryResult(value.operator, this.#evaluate({ ...ref, id: value.operand }));
+        return isNegation(value)
+          ? negate(toTruth(this.#evaluate({ ...ref, id: value.operand })))
+          : unaryResult(value.operator, this.#evaluate({ ...ref, id: value.operand }));
       case 'binary':
         return this.#binary(ref, value);
       case 'choice':
@@ -238,7 +241,6 @@ export function allOf(truths: readonly Truth[]): Truth {
 }
 
 function unaryResult(operator: string, operand: Result): Result {
-  if (operator === '!') return negate(toTruth(operand));
   if (operator !== 'typeof') return 'other';
   if (operand === 'failure') return { constant: 'object' };
   return typeof operand === 'object' ? { constant: typeof operand.constant } : 'other';

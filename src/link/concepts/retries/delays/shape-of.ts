@@ -1,5 +1,6 @@
 /** Computes the shape of a delay expression: `100 * 2 ** attempt` is exponential, `1000 + Math.random()` is fixed and random. */
 import type { Value } from '../../../../extract/file-facts.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { limits } from '../../../query/limits.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
@@ -53,7 +54,7 @@ function valueShape(context: ShapeContext, ref: Ref, value: Value): Shape {
     case 'binary':
       return binaryShape(context, ref, value);
     case 'unary':
-      return value.operator === '!' ? fixedShape : context.shapeOf({ ...ref, id: value.operand });
+      return isNegation(value) ? fixedShape : context.shapeOf({ ...ref, id: value.operand });
     case 'choice':
       return choiceShape(context, ref, value);
     case 'awaited':

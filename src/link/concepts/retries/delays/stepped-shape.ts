@@ -1,6 +1,7 @@
 /** The shape of a delay that the attempt number selects: `attempt < 3 ? 100 : 1000`, or a function with one `return` for each step. */
 import type { Enclosure } from '../../../ir/enclosing.ts';
 import type { Guard } from '../../../ir/guards.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { impliesEqual, isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import type { ShapeContext } from './context.ts';
@@ -78,7 +79,7 @@ function isUsedBefore(scope: Scope, step: DelayStep, next: DelayStep): boolean |
 function selectsEarlyAttempts(scope: Scope, { test, wanted }: Guard): boolean | undefined {
   const { unit, frame, shapeOf } = scope;
   const value = unit.facts.values[test];
-  if (value?.kind === 'unary' && value.operator === '!') return selectsEarlyAttempts(scope, { test: value.operand, wanted: !wanted });
+  if (isNegation(value)) return selectsEarlyAttempts(scope, { test: value.operand, wanted: !wanted });
   // A bare `attempt` is false only at zero.
   if (value?.kind !== 'binary') return selectsStartOfCount(scope, { unit, frame, id: test }, !wanted);
   if (!isComparisonOperator(value.operator)) return undefined;

@@ -16,6 +16,7 @@ import {
 } from '../../../heuristics/retry-error-filters.ts';
 import type { Atom } from '../../../ir/atoms.ts';
 import { stepsIn } from '../../../ir/guards.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import { possibleValuesOf, type FunctionValue, type Ref } from '../../../values/abstract.ts';
@@ -70,7 +71,7 @@ function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, de
       // `return false` admits no failure at all.
       return Boolean(value.value) !== truth;
     case 'unary':
-      return value.operator === '!' && impliesSafeFailure(program, { ...condition, id: value.operand }, !truth, depth);
+      return isNegation(value) && impliesSafeFailure(program, { ...condition, id: value.operand }, !truth, depth);
     case 'awaited':
       return operandImplies(value.value);
     case 'choice': {

@@ -2,6 +2,7 @@
 import type { BindingId, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
 import { atomsOf } from '../../../ir/atoms.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { limits } from '../../../query/limits.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
@@ -64,7 +65,7 @@ export function boundOf(program: Program, ref: Ref, truth: boolean, iteration: I
     case 'member':
       return propertyBound(condition, value);
     case 'unary':
-      return value.operator === '!' ? boundOf(program, { ...ref, id: value.operand }, !truth, iteration, depth) : undefined;
+      return isNegation(value) ? boundOf(program, { ...ref, id: value.operand }, !truth, iteration, depth) : undefined;
     case 'result':
       return predicateBound(condition);
     case 'choice':

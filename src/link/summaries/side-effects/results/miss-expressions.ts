@@ -2,6 +2,7 @@
 import type { BindingId, CallEvent, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { DUPLICATE_KEY_ERROR } from '../../../heuristics/lock-sections.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
+import { isNegation } from '../../../ir/negation.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { EXPRESSION, operands } from '../../../ir/operands.ts';
 import { contains } from '../../../ir/span.ts';
@@ -79,7 +80,7 @@ function evaluateValue(scope: MissScope, assigned: Assigned, value: Value, evalu
     }
     case 'unary': {
       const operand = value.operand === scope.promise ? constant(true) : evaluate(value.operand);
-      const truth = value.operator === '!' ? truthOf(operand) : undefined;
+      const truth = isNegation(value) ? truthOf(operand) : undefined;
       if (truth === undefined) return computedFrom([operand]);
       return dependsOnMiss(operand) ? constant(!truth) : literal(!truth);
     }
