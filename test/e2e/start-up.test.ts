@@ -77,6 +77,7 @@ it('check loads the bare compiler and the engine, and neither on a cache hit', (
     'picomatch',
     'resolve.exports',
     'semver',
+    'sql-highlight',
   ]);
   expect(cold.scripts.filter((url) => url.includes('/@ts-morph/')).map((url) => path.posix.basename(url))).toEqual(['typescript.js']);
   expect(definedIn(cold, STAGES)).toEqual(['runCheck', 'extract']);

@@ -9,6 +9,7 @@ import { analyseSync } from '../../src/engine/analyse.ts';
 import { extract } from '../../src/extract/index.ts';
 import { createBinder } from '../../src/link/index.ts';
 import { assignments, insertedValues, parseSql } from '../../src/link/sql/clauses.ts';
+import { withoutComments } from '../../src/link/sql/comments.ts';
 import { effectOfStatement } from '../../src/link/sql/effect.ts';
 import { leaseInterval } from '../../src/link/sql/intervals.ts';
 import { keysOfMigrations } from '../../src/link/sql/migrations.ts';
@@ -98,7 +99,7 @@ export async function f(id) { for (;;) try { return await new Pool().query(${JSO
 }
 
 function readSql(text: string): unknown {
-  const readers = [parseSql, assignments, insertedValues, effectOfStatement, boundColumns, keysOfPrismaSchema];
+  const readers = [withoutComments, parseSql, assignments, insertedValues, effectOfStatement, boundColumns, keysOfPrismaSchema];
   const matches = sqlPatterns.map((pattern) => text.search(pattern));
   return [matches, readers.map((reader) => reader(text)), leaseInterval(text, () => true), keysOfMigrations([text])];
 }
@@ -133,7 +134,7 @@ describe('no reader crashes or hangs', { timeout: 3_600_000 }, () => {
 
   it('on many comments before an SQL statement', () => {
     check(fc.constant('/* a */ '.repeat(60)), 1, (comments) => {
-      expect(['VACUUM', 'SELECT 1'].map((statement) => ANY_STATEMENT.test(comments + statement))).toEqual([false, true]);
+      expect(['VACUUM', 'SELECT 1'].map((statement) => ANY_STATEMENT.test(withoutComments(comments + statement)))).toEqual([false, true]);
     });
   });
 

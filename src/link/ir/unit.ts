@@ -11,8 +11,10 @@ import type {
   WriteEvent,
 } from '../../extract/file-facts.ts';
 import type { Location, Position } from '../program-facts.ts';
+import { withoutCommentsIfSql } from '../sql/comments.ts';
 import { heightsOf } from './heights.ts';
 import { membersAsWritten } from './held.ts';
+import { withoutSqlComments } from './templates.ts';
 import { walk } from './walk.ts';
 import { wordIn } from './word.ts';
 
@@ -123,8 +125,8 @@ function indexValues({ values }: FileFacts): Pick<FileIndex, 'objects' | 'texts'
   values.forEach((value, id) => {
     const { kind } = value;
     if (kind === 'object') objects.push({ id, members: membersAsWritten(value) });
-    else if (kind === 'constant' && typeof value.value === 'string') texts.push(value.value);
-    else if (kind === 'template') for (const text of value.quasis) texts.push(text);
+    else if (kind === 'constant' && typeof value.value === 'string') texts.push(withoutCommentsIfSql(value.value));
+    else if (kind === 'template') for (const text of withoutSqlComments(value).quasis) texts.push(text);
     else if (kind === 'binary' && value.operator === '-') differences.push(value);
   });
   return { objects, texts, differences };

@@ -1,29 +1,89 @@
-/** Extracts clauses, tables and columns from SQL text with patterns. */
+/** The table, the condition and the written values of a statement. */
+import { memoiseByText } from './memo.ts';
+import { clausesOf, hasClause, queriesIn, writesIn, type Clause, type Query } from './queries.ts';
+import { sourceOf, splitTokens, tokensOf, type Token } from './tokens.ts';
 
-/** The columns that an SQL statement compares and sets, as far as a pattern tells. */
+/** The columns that an SQL statement compares and sets. */
 export interface SqlParts {
   readonly condition: readonly string[];
   readonly written: readonly string[];
 }
 
-const column = String.raw`(?:["\`]?\w+["\`]?\.)?["\`]?(\w+)["\`]?`;
-const compared = new RegExp(String.raw`${column}\s*(?:=|<>|!=|<=|>=|<|>|\bis\b|\bin\b|\bbetween\b)`, 'gi');
-const assigned = new RegExp(String.raw`(?:^|,)\s*${column}\s*=`, 'gi');
-const removed = /[^-]-\s*'(\w+)'/g;
-
-/** Everything after the first WHERE, or the empty string. */
-export function whereClause(text: string): string {
-  return /\bwhere\b([\s\S]*)$/i.exec(text)?.[1] ?? '';
+export interface ColumnValue {
+  /** Without quotes and table. */
+  readonly column: string;
+  readonly value: string;
+  /** The offset of the value in the statement. */
+  readonly at: number;
 }
 
-/** Everything before the first WHERE. */
-export function beforeWhere(text: string): string {
-  return text.split(/\bwhere\b/i)[0] ?? '';
+const COMPARED = /\b(\w+)["`]? ?(?:[=<>]|!=|\b(?:is|in|between)\b)/gi;
+const REMOVED_KEY = /[^-]- ?'(\w+)'/g;
+
+/** The query that a text is about: its update, or else another write, or else the outermost read. */
+function mainQuery(sql: string): Query | undefined {
+  const writes = writesIn(sql);
+  const all = queriesIn(sql).toSorted((a, b) => a.depth - b.depth);
+  return writes.find((query) => hasClause(query, 'set')) ?? writes[0] ?? all.find((query) => hasClause(query, 'from', 'where')) ?? all[0];
 }
 
-/** The first table after FROM, INTO or UPDATE, in lower case and without its schema. */
-export function firstTable(text: string): string | undefined {
-  return /\b(?:from|into|update)\s+(?:only\s+)?["`]?(?:\w+["`]?\.["`]?)?(\w+)/i.exec(text)?.[1]?.toLowerCase();
+/** The main query, and the CTEs and derived tables from which it takes its rows. */
+const rowSources = memoiseByText((sql): readonly Query[] => {
+  const ctes = new Map(queriesIn(sql).map((query) => [query.name, query]));
+  const main = mainQuery(sql);
+  const sources = new Set(main && [main]);
+  for (const query of sources) {
+    for (const { keyword, tokens, subqueries } of clausesOf(query, 'update', 'from', 'using', 'where')) {
+      if (keyword !== 'where') for (const subquery of subqueries) sources.add(subquery);
+      // The tokens of a derived table were searched with those of the query around it.
+      if (query !== main && query.name === undefined) continue;
+      tokens().forEach(({ text }, index, all) => {
+        const namesTable = /^(?:from|using|join|,)$/.test(all[index - 1]?.text ?? keyword);
+        const cte = namesTable ? ctes.get(unquoted(text)) : undefined;
+        if (cte !== undefined) sources.add(cte);
+      });
+    }
+  }
+  return [...sources];
+});
+
+/** The condition that selects the statement's rows, or ''. It includes those of its row sources, but not of subqueries in SET or SELECT. */
+export const whereClause = memoiseByText((sql): string => {
+  const conditions = rowSources(sql).flatMap((query) => clausesOf(query, 'where').map(({ tokens }) => tokens()));
+  const needsBrackets = (tokens: readonly Token[]): boolean => conditions.length > 1 && splitTokens(tokens, 'or').length > 1;
+  return conditions.map((tokens) => (needsBrackets(tokens) ? `(${sourceOf(sql, tokens)})` : sourceOf(sql, tokens))).join(' AND ');
+});
+
+/** The main query's own WHERE as written, with its offset, for readers that count placeholders. */
+export function ownCondition(sql: string): { readonly condition: string; readonly start: number } {
+  const tokens = clausesOf(mainQuery(sql), 'where').at(-1)?.tokens() ?? [];
+  const start = tokens[0]?.start ?? 0;
+  return { condition: sql.slice(start, tokens.at(-1)?.end ?? 0), start };
+}
+
+/** The table that is written, or else read, in lower case and without its schema. Undefined if it is interpolated. */
+export function firstTable(sql: string): string | undefined {
+  return /^\w+/.exec(tableReference(sql))?.[0];
+}
+
+/** As `firstTable`, but an interpolated table gives its placeholder, and no table gives ''. */
+export function tableReference(sql: string): string {
+  if (!/\b(?:from|into|update)\b/i.test(sql)) return '';
+  const [write] = writesIn(sql);
+  if (write !== undefined) return tableIn(sql, clausesOf(write, 'update', 'into', 'from')[0]);
+  const ctes = new Set(queriesIn(sql).map(({ name }) => name));
+  for (const query of rowSources(sql)) {
+    const table = tableIn(sql, clausesOf(query, 'from')[0] ?? clausesOf(query, 'into')[0]);
+    if (table !== '' && !ctes.has(table)) return table;
+  }
+  return '';
+}
+
+function tableIn(sql: string, clause: Clause | undefined): string {
+  const tokens = clause?.tokens() ?? [];
+  if (tokens[0]?.text === '(') return '';
+  const text = unquoted(sourceOf(sql, tokens)).toLowerCase();
+  return /^(?:(?:only|ignore|low_priority|or \w+) )?\s*(?:[\w?-]+\s*\.\s*)*([\w?]+)/.exec(text)?.[1] ?? '';
 }
 
 /** The columns that a condition bounds from above: `lease_expires_at < now()`, `coalesce(locked_at, 0) < $1`. */
@@ -31,66 +91,82 @@ export function upperBoundedColumns(condition: string): readonly string[] {
   return namesIn(condition, /\b(\w{1,64})["`]?(?:, ?0\))?\s*<(?!>)/g);
 }
 
-/** `data ->> 'lockedAt'` counts as a column of that name, as does `data - 'lockedAt'` among what is set. */
-export function parseSql(text: string): SqlParts {
-  const set = /\bset\b([\s\S]*?)(?:\bwhere\b|\breturning\b|\bfrom\b|$)/i.exec(text)?.[1] ?? '';
-  const keys = whereClause(text).replaceAll(/->>?\s*'(\w+)'\)?(?:::\w+)?/g, ' $1');
-  return { condition: namesIn(keys, compared), written: [...namesIn(set, assigned), ...namesIn(set, removed)] };
-}
+/** `data ->> 'lockedAt'` and `data #>> '{job,lockedAt}'` count as a column of that name, as does `data - 'lockedAt'` among what is set. */
+export const parseSql = memoiseByText((sql): SqlParts => {
+  const keys = whereClause(sql).replaceAll(/[-#]>>? ?'(?:\{(?:\w+, ?)*)?(\w+)\}?'\)?(?:::\w+)?/g, ' $1');
+  return {
+    condition: namesIn(keys.replaceAll(/'[^']*'/g, "''"), COMPARED),
+    written: assignments(sql).flatMap(({ column, value }) => [column, ...namesIn(value, REMOVED_KEY)]),
+  };
+});
 
 function namesIn(text: string, pattern: RegExp): readonly string[] {
-  return [...text.matchAll(pattern)].flatMap(([, name]) => (name === undefined ? [] : [name]));
+  return [...text.matchAll(pattern)].flatMap(([, name]) => name ?? []);
 }
 
-/** The SET clause, split at its commas: `balance = balance - ?`. */
-export function assignments(text: string): readonly string[] {
-  const set = /\bset\b([\s\S]*?)(?:\bwhere\b|\breturning\b|$)/i.exec(text)?.[1] ?? '';
-  return set.split(',').map((part) => part.trim());
+const unquoted = (name: string): string => name.replaceAll(/["`[\]]/g, '');
+
+function setItems(query: Query | undefined): readonly (readonly Token[])[] {
+  return clausesOf(query, 'set').flatMap(({ tokens }) => splitTokens(tokens()));
+}
+
+/** The items of SET or ON DUPLICATE KEY UPDATE, as written. `(a, b) = ($1, $2)` gives two. */
+export function assignments(sql: string): readonly ColumnValue[] {
+  return /\b(?:set|duplicate)\b/i.test(sql) ? readAssignments(sql) : [];
+}
+
+const readAssignments = memoiseByText((sql) => assignmentsOfQuery(sql, mainQuery(sql)));
+
+/** Those of every write in the text. */
+export const allAssignments = memoiseByText((sql): readonly ColumnValue[] =>
+  writesIn(sql).flatMap((query) => assignmentsOfQuery(sql, query)),
+);
+
+function assignmentsOfQuery(sql: string, query: Query | undefined): readonly ColumnValue[] {
+  return setItems(query).flatMap((item) => {
+    const [target = []] = splitTokens(item, '=');
+    const value = item.slice(target.length + 1);
+    if (target[0]?.text !== '(') return columnValue(sql, target, value);
+    const row = value[1]?.text === 'select' ? undefined : listIn(value);
+    return listIn(target).flatMap((column, index) => columnValue(sql, column, row?.[index] ?? value));
+  });
+}
+
+/** `SET name = $1, ${changes}`. */
+export function setsInterpolatedColumns(sql: string): boolean {
+  return setItems(mainQuery(sql)).some(([first]) => first?.text.includes('?'));
+}
+
+/** The assignments, with the inserted value in place of `EXCLUDED.x`. */
+export function setClauses(sql: string): readonly ColumnValue[] {
+  const inserted = (_: string, name: string): string => insertedValues(sql).find(({ column }) => column === name)?.value ?? '?';
+  return assignments(sql).map((one) => ({ ...one, value: one.value.replaceAll(/\bexcluded\."?(\w+)"?/gi, inserted) }));
 }
 
 /** The SQL expression that an INSERT writes to the first column that matches the pattern. */
-export function insertedValue(text: string, column: RegExp): string | undefined {
-  return insertedValues(text).find((one) => column.test(one.column))?.value;
+export function insertedValue(sql: string, column: RegExp): string | undefined {
+  return insertedValues(sql).find((one) => column.test(one.column))?.value;
 }
 
 /** The columns of an INSERT with the values of its first row, as written. */
-export function insertedValues(text: string): readonly { readonly column: string; readonly value: string }[] {
-  const [, columns, row = ''] = /\binto\s+[^\s(]+\s*\(([^)]*)\)\s*values\s*\(([\s\S]*)\)/i.exec(text) ?? [];
-  const values = splitValues(row);
-  return (columns?.split(',') ?? []).flatMap((name, index) => {
-    const value = values[index];
-    return value === undefined ? [] : [{ column: name.trim(), value: value.trim() }];
-  });
+export const insertedValues = memoiseByText((sql): readonly ColumnValue[] => {
+  const insert = queriesIn(sql).find((query) => hasClause(query, 'values'));
+  const [columns = [], values = []] = clausesOf(insert, 'into', 'values').map(({ tokens }) => listIn(tokens()));
+  return columns.flatMap((column, index) => columnValue(sql, column, values[index] ?? []));
+});
+
+/** The items in the first pair of brackets. */
+function listIn(tokens: readonly Token[]): readonly (readonly Token[])[] {
+  const open = tokens.findIndex(({ text }) => text === '(');
+  return open < 0 ? [] : splitTokens(tokens.slice(open + 1));
 }
 
-/** Splits at commas outside brackets and quotes, up to the bracket that closes the list. */
-export function splitValues(text: string): readonly string[] {
-  const found: string[] = [];
-  let depth = 0;
-  let quoted = false;
-  let start = 0;
-  for (let at = 0; at < text.length; at += 1) {
-    const char = text[at];
-    if (char === "'") quoted = !quoted;
-    else if (quoted) continue;
-    else if (char === '(') depth += 1;
-    else if (char === ')' && depth === 0) return [...found, text.slice(start, at)];
-    else if (char === ')') depth -= 1;
-    else if (char === ',' && depth === 0) {
-      found.push(text.slice(start, at));
-      start = at + 1;
-    }
-  }
-  return [...found, text.slice(start)];
+function columnValue(sql: string, target: readonly Token[], value: readonly Token[]): readonly ColumnValue[] {
+  const column = /^(?:\w+\.)*(#?\w+)$/.exec(unquoted(sourceOf(sql, target)))?.[1];
+  return column === undefined || value[0] === undefined ? [] : [{ column, value: sourceOf(sql, value), at: value[0].start }];
 }
 
-/** The columns of a SET or ON DUPLICATE KEY UPDATE clause with their expressions. `EXCLUDED.x` gives the inserted value. */
-export function setClauses(text: string): readonly { readonly column: string; readonly value: string }[] {
-  const clause = /\b(?:set|duplicate\s+key\s+update)\b([\s\S]*?)(?:\bwhere\b|\breturning\b|$)/i.exec(text)?.[1] ?? '';
-  const inserted = new Map(insertedValues(text).map((one) => [one.column.replaceAll(/["`]/g, ''), one.value]));
-  return splitValues(clause).flatMap((part) => {
-    const [name] = namesIn(part, assigned);
-    const value = part.slice(part.indexOf('=') + 1).replaceAll(/\bexcluded\."?(\w+)"?/gi, (_, from: string) => inserted.get(from) ?? '?');
-    return name === undefined ? [] : [{ column: name, value: value.trim() }];
-  });
+/** Splits at a separator outside brackets and quotes, up to the bracket that closes the list. */
+export function splitValues(text: string, separator = ','): readonly string[] {
+  return splitTokens(tokensOf(text), separator).map((item) => sourceOf(text, item));
 }

@@ -1,7 +1,9 @@
 import type { PlainEffect } from '../program-facts.ts';
+import { allAssignments } from './clauses.ts';
+import { clausesOf, writesIn } from './queries.ts';
 
 const UPSERT = /on\s+conflict|on\s+duplicate\s+key/i;
-const RELATIVE_UPDATE = /\bset\b.*[\w"]\s*=\s*(?:[\w".]+|coalesce\([^()]*\))\s*[+-]/is;
+const SUM = /^\(?(?:[\w"`.]+|coalesce\([^()]*\)) ?(?:\+|-(?!>))/i;
 
 /** What running the statement twice would do. */
 export function effectOfStatement(text: string): PlainEffect {
@@ -15,7 +17,7 @@ export function effectOfStatement(text: string): PlainEffect {
     case 'delete':
       return 'idempotent';
     case 'update':
-      return RELATIVE_UPDATE.test(text) ? 'write' : 'idempotent';
+      return allAssignments(text).some(({ value }) => SUM.test(value)) ? 'write' : 'idempotent';
     default:
       return 'unknown';
   }
@@ -23,11 +25,7 @@ export function effectOfStatement(text: string): PlainEffect {
 
 /** Of `WITH … UPDATE …` what it comes to: the queries in front only bring rows, unless one of them writes. */
 function verbOf(text: string): string | undefined {
-  const [first] = /^\s*(?:\/\*.*?\*\/\s*)?\w+/.exec(text) ?? [];
-  const verb = first?.split(/\W/).at(-1)?.toLowerCase();
+  const verb = /^\s*(\w+)/.exec(text)?.[1]?.toLowerCase();
   if (verb !== 'with') return verb;
-  return (
-    /\binsert\s+into\b|\bdelete\s+from\b|(?<!\b(?:for|do|key)\s+)\bupdate\s+["`\w]/i.exec(text)?.[0].toLowerCase().split(/\s/)[0] ??
-    'select'
-  );
+  return clausesOf(writesIn(text)[0], 'insert', 'update', 'delete', 'merge')[0]?.keyword ?? 'select';
 }

@@ -1,5 +1,6 @@
 /** The unique keys that a sequence of SQL migrations leaves in place. */
 import { splitValues } from './clauses.ts';
+import { regionsOf } from './regions.ts';
 
 /** A primary key, unique constraint or unique index. Names are in the form that `schemaName` gives. */
 export interface UniqueKey {
@@ -26,15 +27,15 @@ export function keysOfMigrations(migrations: readonly string[]): readonly Unique
 }
 
 const ROLLBACK_SECTION = /^--[ \t]*(?:migrate:|\+goose |\+migrate )?down(?: migration)?[ \t]*$/im;
-const COMMENT_OR_STRING = /--.*|\/\*[\s\S]*?(?:\*\/|$)|'[^']*'/g;
 const MODIFIER = / (?:if (?:not )?exists|concurrently|only|unlogged|nulls (?:not )?distinct|using \w+)\b/g;
 
 /** In lower case, with single spaces, and without comments, strings, quotes and modifiers. */
 export function statementsOf(migration: string): readonly string[] {
   const [forward = ''] = migration.split(ROLLBACK_SECTION);
-  return forward
+  return regionsOf(forward)
+    .map(({ kind, text }) => (kind === 'code' || kind === 'name' ? text : ' '))
+    .join('')
     .toLowerCase()
-    .replaceAll(COMMENT_OR_STRING, ' ')
     .replaceAll(/["`]/g, '')
     .replaceAll('(', ' (')
     .replaceAll(/\s+/g, ' ')

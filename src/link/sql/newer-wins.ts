@@ -1,5 +1,5 @@
 /** Statements that write a row only if one of its columns grows, and the column that a query is ordered by. */
-import { assignments, insertedValues, setClauses, splitValues, whereClause } from './clauses.ts';
+import { assignments, insertedValues, ownCondition, setClauses, splitValues, whereClause } from './clauses.ts';
 import { placeholderIndexAt } from './placeholders.ts';
 
 export interface GrowingColumn {
@@ -14,7 +14,6 @@ const STORED_IS_LESS = /<=? ?(?:excluded\.|values ?\()(\w{1,64})/gi;
 const SAME_COLUMN = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?\1\b/g;
 const DIFFERING_COLUMN = /\b(\w{1,64})(?: is distinct from | ?<> ?| ?!= ?)(?:\w{1,64}\.)?\1\b/gi;
 const COLUMN_PAIR = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?(\w+)/g;
-const ASSIGNED = /\b(\w{1,64}) ?= ?(\?|[$:@]\w+)/g;
 const BOUNDED = /\b(\w{1,64})(?:, ?[\w'-]{1,20}\))? ?<=? ?(\?|[$:@]\w+)|(\?|[$:@]\w{1,64}) ?>=? ?(?:\w{1,64}\.)?(\w+)/g;
 const DATABASE_CLOCK = /^(?:now\(|current_timestamp|clock_timestamp|default|getdate)/i;
 
@@ -34,8 +33,8 @@ export function growingColumns(statement: string): readonly GrowingColumn[] {
     .filter(({ column }) => inserted.length === 0 || inserted.some((one) => one.column === column && !DATABASE_CLOCK.test(one.value)));
   // A column that is written alone, or that only selects its own value, is a running maximum.
   return [...proposed, ...boundedByNewValue(text)].filter(({ column }) => {
-    const conditional = written.filter((part) => /[<>]/.test(part));
-    return (conditional.length > 0 ? conditional : written).some((part) => part.split(/[ =]/)[0] !== column);
+    const conditional = written.filter((part) => /[<>]/.test(part.value));
+    return written.length === 0 || (conditional.length > 0 ? conditional : written).some((part) => part.column !== column);
   });
 }
 
@@ -50,27 +49,24 @@ export function storesEveryChange(statement: string): boolean {
   if (/\b(?:and|not)\b/i.test(condition)) return false;
   const differing = [...condition.matchAll(DIFFERING_COLUMN)].map(([, column]) => column);
   const tested = [...differing, ...[...condition.matchAll(SAME_COLUMN)].map(([, column]) => column)];
-  return differing.length > 0 && assignments(text).every((part) => tested.includes(part.split(/[ =]/)[0]));
+  return differing.length > 0 && assignments(text).every((part) => tested.includes(part.column));
 }
 
 function boundedByNewValue(text: string): readonly GrowingColumn[] {
-  const set = text.search(/\bset\b/i);
-  const where = text.search(/\bwhere\b/i);
+  const { condition, start } = ownCondition(text);
   // Without a key in the condition it sweeps all older rows.
-  if (set < 0 || where < set || !(UPSERT.test(text) || /[^<>!]=/.test(text.slice(where)))) return [];
-  const assigned = [...text.slice(0, where).matchAll(ASSIGNED)];
-  return [...text.matchAll(BOUNDED)]
-    .filter(({ index }) => index > where)
-    .flatMap((bound): GrowingColumn[] => {
-      const column = bound[1] ?? bound[4] ?? '';
-      const compared = bound[2] ?? bound[3] ?? '';
-      const write = assigned.find((one) => one[1] === column);
-      if (write?.[2] === undefined) return [];
-      if (compared !== '?' && compared === write[2]) return [{ column }];
-      if (!/^(?:\?|\$\d)/.test(compared)) return [];
-      const position = (match: RegExpExecArray, mark: string): number => placeholderIndexAt(text, match.index + match[0].indexOf(mark));
-      return [{ column, parameters: [position(write, write[2]), position(bound, compared)] }];
-    });
+  if (!UPSERT.test(text) && !/[^<>!]=/.test(condition)) return [];
+  return [...condition.matchAll(BOUNDED)].flatMap((bound): GrowingColumn[] => {
+    const column = bound[1] ?? bound[4] ?? '';
+    const compared = bound[2] ?? bound[3] ?? '';
+    const write = assignments(text).find((one) => one.column === column);
+    const written = /^(?:\?|[$:@]\w+)/.exec(write?.value ?? '')?.[0];
+    if (write === undefined || written === undefined) return [];
+    if (compared !== '?' && compared === written) return [{ column }];
+    if (!/^(?:\?|\$\d)/.test(compared)) return [];
+    const comparedAt = start + bound.index + bound[0].indexOf(compared);
+    return [{ column, parameters: [placeholderIndexAt(text, write.at), placeholderIndexAt(text, comparedAt)] }];
+  });
 }
 
 /** The first column of ORDER BY. Later ones only break ties. */
@@ -88,10 +84,7 @@ export function columnsComparedWith(statement: string, column: string): readonly
 
 /** Returns `updated_at` for `SET label = $1, updated_at = now()`. */
 export function columnsSetToNow(statement: string): readonly string[] {
-  return assignments(normalise(statement)).flatMap((part) => {
-    const [column = '', value = ''] = part.split(/ ?= ?/);
-    return DATABASE_CLOCK.test(value) ? [column] : [];
-  });
+  return assignments(statement).flatMap(({ column, value }) => (DATABASE_CLOCK.test(value) ? [column] : []));
 }
 
 /** `SET version = GREATEST($1, version + 1)`: the column grows, whatever value is sent. */

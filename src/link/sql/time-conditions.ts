@@ -1,10 +1,8 @@
 // Patterns of statements that compare or assign timestamps.
+import { ownCondition } from './clauses.ts';
 
 export const TABLE_NAMES = /\b(?:update|from|into)\s+["`]?([\w.]{1,64})/gi;
-export const COLUMNS_SET_TO_PARAMETER_OR_NOW = /\b(\w{1,64})["`]? ?= ?(?:[$?:@]|now\(|current_timestamp)/gi;
-export const STATE_ASSIGNMENT = /(?:status|state)["`]?\s*=\s*'(\w+)'/i;
-export const SET_CLAUSE_BEFORE_WHERE = /\bset\b([\s\S]*?)\bwhere\b/i;
-export const SET_CLAUSE = /\bset\b([\s\S]*?)(?:\bwhere\b|$)/i;
+export const PARAMETER_OR_NOW = /^(?:[$?:@]|now\(|current_timestamp)/i;
 export const HAS_COMPARISON = /(?:^|[\w"`)]) ?[<>]=? ?(?:[$?:@{]|(?:to_timestamp|from_unixtime)\()|(?:^|[\w"`)]) [<>]=? $|\.[gl]te?\.$/i;
 /** `at < $1`, `COALESCE(at, 0) < $1`, `at::timestamptz < $1`, `at < to_timestamp($1)`; and `at.lt.?` of PostgREST. */
 export const COLUMN_COMPARISONS =
@@ -19,12 +17,12 @@ export const UPSERT_IF_NEWER = /\b(?:where\s+excluded\.|(?:if\s*\(\s*|when\s+)(?
 export const USING_TIMESTAMP = /\b(?:using|using ttl \S+ and) timestamp\s+\?/i;
 export const DELETE_STATEMENT = /^\s*delete\b/i;
 
-const PARAMETER = String.raw`(?:\$\d+|\?|:\w+|excluded\.)`;
-/** `SET … WHERE at < $1`; captures the column. */
-export const UPDATE_IF_OLDER = new RegExp(String.raw`\bset\b[\s\S]*\bwhere\b[\s\S]*?\b(\w{1,64})["\`]?\s*<=?\s*${PARAMETER}`, 'i');
-
-/** All `WHERE` clauses, those of a `WITH` included; the whole text if it has none. */
-export function whereClauses(text: string): string {
-  const [whole = '', ...conditions] = text.split(/\bwhere\b/i);
-  return conditions.length === 0 ? whole : conditions.map((condition) => condition.split(/\b(?:set|select)\b/i)[0]).join(' ');
+/** The column in `SET … WHERE at < $1`, and the offset of its placeholder if that is positional. */
+export function updateIfOlder(sql: string): { readonly column: string; readonly at: number | undefined } | undefined {
+  if (!/\bset\b/i.test(sql)) return undefined;
+  const { condition, start } = ownCondition(sql);
+  const match = /\b(\w{1,64})["`]?\s*<=?\s*(?:(\$\d+|\?)|:\w|excluded\.)/i.exec(condition);
+  if (match === null) return undefined;
+  const [whole, column = '', placeholder] = match;
+  return { column, at: placeholder === undefined ? undefined : start + match.index + whole.length - placeholder.length };
 }

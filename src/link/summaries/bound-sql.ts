@@ -1,4 +1,5 @@
 /** A statement together with the values of its placeholders. */
+import { regionsOf } from '../sql/regions.ts';
 import { ANY_STATEMENT } from '../sql/statement-start.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 import { argument } from '../values/arguments.ts';
@@ -24,11 +25,14 @@ export function boundSql(program: Program, ref: CallRef): BoundSql | undefined {
   const written = sqlParts(program, preparingCall(program, ref, 'sql') ?? { ...ref, call: tagged ?? call });
   if (written === undefined || !ANY_STATEMENT.test(written.text)) return undefined;
   let anonymous = 0;
-  const text = written.text.replaceAll(/\?\d+\?|[$?]\d+|\?/g, (mark) => {
+  const numbered = (mark: string): string => {
     if (mark !== '?' && mark.endsWith('?')) return mark;
     const position = mark === '?' ? anonymous++ : Number(mark.slice(1)) - 1;
     return `?${String(written.parts.length + position)}?`;
-  });
+  };
+  const text = regionsOf(written.text)
+    .map((one) => (one.kind === 'code' ? one.text.replaceAll(/\?\d+\?|[$?]\d+|\?/g, numbered) : one.text))
+    .join('');
   return { text, values: [...written.parts, ...parametersOf(program, ref)] };
 }
 

@@ -1,6 +1,8 @@
 /** Finds the SQL text that a call sends. */
 import { returnsOf } from '../ir/exits.ts';
+import { withoutSqlComments } from '../ir/templates.ts';
 import { exceeds } from '../query/truncation.ts';
+import { withoutComments } from '../sql/comments.ts';
 import { ANY_STATEMENT } from '../sql/statement-start.ts';
 import { possibleValuesOf, type CallRef, type Ref } from './abstract.ts';
 import { callees } from './callee.ts';
@@ -67,11 +69,12 @@ export function sqlParts(program: Program, ref: CallRef): { readonly text: strin
   const [first] = ref.call.arguments;
   if (first === undefined) return undefined;
   for (const value of possibleValuesOf(program.evaluate({ unit: ref.unit, id: first.value, frame: ref.frame }))) {
-    if (value.is === 'constant' && typeof value.value === 'string') return { text: value.value, parts: [] };
+    if (value.is === 'constant' && typeof value.value === 'string') return { text: withoutComments(value.value), parts: [] };
     const template = value.is === 'template' ? value.ref.unit.facts.values[value.ref.id] : undefined;
     if (value.is !== 'template' || template?.kind !== 'template') continue;
-    const text = template.quasis.reduce((sum, quasi, index) => (index === 0 ? quasi : `${sum}?${String(index - 1)}?${quasi}`), '');
-    return { text, parts: template.parts.map((id) => ({ ...value.ref, id })) };
+    const { quasis, parts } = withoutSqlComments(template);
+    const text = quasis.reduce((sum, quasi, index) => (index === 0 ? quasi : `${sum}?${String(index - 1)}?${quasi}`), '');
+    return { text, parts: parts.map((id) => ({ ...value.ref, id })) };
   }
   return undefined;
 }

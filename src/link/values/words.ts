@@ -1,10 +1,12 @@
 /** Reads the names and parts of calls and values, by syntax alone. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { operands } from '../ir/operands.ts';
+import { withoutSqlComments } from '../ir/templates.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { wordIn } from '../ir/word.ts';
 import { limits } from '../query/limits.ts';
 import { defineLocalQuery } from '../query/query.ts';
+import { withoutCommentsIfSql } from '../sql/comments.ts';
 
 /** The name of the called function or method: `now` for `clock.now()`. Undefined if the callee has no name. */
 export function calledName(unit: FileUnit, call: CallEvent): string | undefined {
@@ -74,10 +76,10 @@ function operandsOf(unit: FileUnit, value: Value): readonly ValueId[] {
   ];
 }
 
-/** The text of a string literal or template, with `?` for each interpolation. Undefined for any other value. */
+/** The text of a string literal or template, with `?` for each interpolation and no SQL comments. Undefined for any other value. */
 export function textOf(value: Value | undefined): string | undefined {
-  if (value?.kind === 'template') return value.quasis.join('?');
-  return value?.kind === 'constant' && typeof value.value === 'string' ? value.value : undefined;
+  if (value?.kind === 'template') return withoutSqlComments(value).quasis.join('?');
+  return value?.kind === 'constant' && typeof value.value === 'string' ? withoutCommentsIfSql(value.value) : undefined;
 }
 
 interface WrittenText {

@@ -1,20 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import {
-  assignments,
-  beforeWhere,
-  firstTable,
-  insertedValue,
-  parseSql,
-  upperBoundedColumns,
-  whereClause,
-} from '../../../src/link/sql/clauses.ts';
+import { assignments, firstTable, insertedValue, parseSql, upperBoundedColumns, whereClause } from '../../../src/link/sql/clauses.ts';
 
 const claim = 'UPDATE app."Jobs" SET owner = $1, locked_at = now() WHERE id <> $2 AND locked_at < $3';
 
 describe('SQL clauses', () => {
   it('splits a statement at WHERE', () => {
-    expect(beforeWhere('DELETE FROM jobs WHERE id = 1')).toBe('DELETE FROM jobs ');
-    expect(whereClause('DELETE FROM jobs WHERE id = 1')).toBe(' id = 1');
+    expect(whereClause('DELETE FROM jobs WHERE id = 1')).toBe('id = 1');
     expect(whereClause('DELETE FROM elsewhere')).toBe('');
   });
 
@@ -25,7 +16,7 @@ describe('SQL clauses', () => {
 
   it('separates compared columns from written ones', () => {
     expect(parseSql(claim)).toEqual({ condition: ['id', 'locked_at'], written: ['owner', 'locked_at'] });
-    expect(assignments(claim)).toEqual(['owner = $1', 'locked_at = now()']);
+    expect(assignments(claim).map(({ column, value }) => `${column} = ${value}`)).toEqual(['owner = $1', 'locked_at = now()']);
   });
 
   it('treats JSON keys as columns', () => {

@@ -3,6 +3,7 @@ import type { FunctionId, Value, ValueId } from '../../../../extract/file-facts.
 import { isTimeColumn } from '../../../heuristics/time-names.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import { arrayElements, literalProperties, literalProperty } from '../../../ir/literals.ts';
+import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { exceeds } from '../../../query/truncation.ts';
 import { placeholderIndexAt } from '../../../sql/placeholders.ts';
@@ -52,9 +53,10 @@ function resolveAlias(unit: FileUnit, alias: string): string | undefined {
 /** The expression that a template interpolates at an offset of its text, where each interpolation takes one character. */
 function interpolationAt(template: Value, offset: number): ValueId | undefined {
   if (template.kind !== 'template') return undefined;
+  const { quasis, parts } = withoutSqlComments(template);
   let literalLength = 0;
-  for (const [index, part] of template.parts.entries()) {
-    literalLength += template.quasis[index]?.length ?? 0;
+  for (const [index, part] of parts.entries()) {
+    literalLength += quasis[index]?.length ?? 0;
     if (literalLength + index === offset) return part;
   }
   return undefined;

@@ -10,7 +10,7 @@ import type { ClockDecision } from '../../../program-facts.ts';
 import { exceeds } from '../../../query/truncation.ts';
 import { storesEveryChange } from '../../../sql/newer-wins.ts';
 import { placeholderIndexAt } from '../../../sql/placeholders.ts';
-import { UPDATE_IF_OLDER, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../sql/time-conditions.ts';
+import { updateIfOlder, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
 import { argumentId } from '../code/calls.ts';
 import { statementText } from '../storage/sql-parameters.ts';
@@ -37,7 +37,7 @@ function decidingColumn(sql: string): string | undefined {
   if (USING_TIMESTAMP.test(sql)) return 'timestamp';
   const upsertColumn = UPSERT_IF_NEWER.exec(sql)?.[1];
   if (upsertColumn !== undefined && TIMESTAMP.test(upsertColumn)) return upsertColumn;
-  const column = UPDATE_IF_OLDER.exec(sql)?.[1];
+  const column = updateIfOlder(sql)?.column;
   if (column === undefined || !TIMESTAMP.test(column)) return undefined;
   // With a lower bound as well, the statement updates a time window.
   return new RegExp(String.raw`\b${column}["\`]?\s*>`).test(sql) ? undefined : column;
@@ -45,10 +45,9 @@ function decidingColumn(sql: string): string | undefined {
 
 /** The value that is bound to `$2` in `updated_at < $2`. If it is known, readings in the other parameters are irrelevant. */
 function comparedParameter(unit: FileUnit, call: CallEvent, sql: string): ValueId | undefined {
-  const clause = USING_TIMESTAMP.exec(sql) ?? UPDATE_IF_OLDER.exec(sql);
-  const placeholder = /(?:\$\d+|\?)$/.exec(clause?.[0] ?? '');
-  if (clause === null || placeholder === null) return undefined;
-  return arrayElements(unit, argumentId(call, 1))?.[placeholderIndexAt(sql, clause.index + placeholder.index)];
+  const clause = USING_TIMESTAMP.exec(sql);
+  const at = clause === null ? updateIfOlder(sql)?.at : clause.index + clause[0].indexOf('?');
+  return at === undefined ? undefined : arrayElements(unit, argumentId(call, 1))?.[placeholderIndexAt(sql, at)];
 }
 
 /** The elements of the call's array arguments and the properties of its object arguments. */

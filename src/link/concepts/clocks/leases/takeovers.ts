@@ -31,7 +31,8 @@ import { callsWithin } from '../../../ir/calls.ts';
 import { literalAt } from '../../../ir/literals.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { COLUMNS_SET_TO_PARAMETER_OR_NOW, SET_CLAUSE_BEFORE_WHERE, STATE_ASSIGNMENT, whereClauses } from '../../../sql/time-conditions.ts';
+import { assignments, whereClause } from '../../../sql/clauses.ts';
+import { PARAMETER_OR_NOW } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, wordOf } from '../../../values/words.ts';
 import { literalFieldsIn } from '../code/fields.ts';
@@ -134,7 +135,7 @@ function mentionsRunningState(unit: FileUnit, id: ValueId): boolean {
   const property = accessedProperty(unit, id);
   if (property !== undefined) return IN_PROGRESS_STATE.test(property.replace(FLAG_PREFIX, ''));
   const text = stringAt(unit, id) ?? '';
-  const sqlStrings = [...whereClauses(text).matchAll(/'(\w+)'/g)].map(([, content = '']) => content);
+  const sqlStrings = [...(whereClause(text) || text).matchAll(/'(\w+)'/g)].map(([, content = '']) => content);
   return [text, ...sqlStrings].some((state) => IN_PROGRESS_STATE.test(state));
 }
 
@@ -158,8 +159,8 @@ function statesWrittenByCallers({ program, unit, scope, functionName, queryCalls
 
 /** Returns `pending` for `"UPDATE jobs SET status = 'pending' WHERE …"`. */
 function stateSetBySql(unit: FileUnit, statement: ValueId): string | undefined {
-  const setClause = SET_CLAUSE_BEFORE_WHERE.exec(stringAt(unit, statement) ?? '')?.[1];
-  return STATE_ASSIGNMENT.exec(setClause ?? '')?.[1];
+  const states = assignments(stringAt(unit, statement) ?? '').filter(({ column }) => /(?:status|state)$/i.test(column));
+  return states.flatMap(({ value }) => /^'(\w+)'/.exec(value)?.[1] ?? [])[0];
 }
 
 /** A query only cleans up if it deletes the old rows, or if its file never writes the checked column. */
@@ -179,7 +180,5 @@ function renewsTimestamp(check: AgeCheck): boolean {
 
 /** The columns that the function's SQL sets to a parameter or to `now()`. */
 function sqlColumnsSet({ unit, scope }: AgeCheck): readonly string[] {
-  return setClausesIn(unit, scope.span)
-    .flatMap((clause) => [...clause.matchAll(COLUMNS_SET_TO_PARAMETER_OR_NOW)])
-    .map(([, column = '']) => column);
+  return setClausesIn(unit, scope.span).flatMap(({ column, value }) => (PARAMETER_OR_NOW.test(value) ? [column] : []));
 }

@@ -5,7 +5,7 @@ import { CONDITION_KEY, KEY_OR_ROW_DELETE, STORE_WRITE, UPDATE_OPTION, WRITTEN_V
 import { literalProperties } from '../../../ir/literals.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { SET_CLAUSE } from '../../../sql/time-conditions.ts';
+import { assignments, type ColumnValue } from '../../../sql/clauses.ts';
 import { lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, textOf } from '../../../values/words.ts';
@@ -22,13 +22,13 @@ interface ColumnWrite extends Property {
 export function writesColumn(program: Program, unit: FileUnit, column: string, span = WHOLE_FILE): boolean {
   return (
     columnWritesIn(program, unit, span).some(({ key }) => key === column) ||
-    setClausesIn(unit, span).some((clause) => clause.split(/\W+/).includes(column))
+    setClausesIn(unit, span).some((clause) => clause.column === column || clause.value.split(/\W+/).includes(column))
   );
 }
 
-/** The text between `SET` and `WHERE` of each SQL statement in `span`. */
-export function setClausesIn(unit: FileUnit, span: Span): readonly string[] {
-  return unit.facts.values.flatMap((value) => (contains(span, value.span) ? (SET_CLAUSE.exec(textOf(value) ?? '')?.[1] ?? []) : []));
+/** The assignments of each SQL statement in `span`. */
+export function setClausesIn(unit: FileUnit, span: Span): readonly ColumnValue[] {
+  return unit.facts.values.flatMap((value) => (contains(span, value.span) ? assignments(textOf(value) ?? '') : []));
 }
 
 /** Finds `update({ data: { column: value } })` and `row.column = value` in `span`. */

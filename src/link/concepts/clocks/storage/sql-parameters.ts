@@ -4,6 +4,7 @@ import { operationsIn } from '../../../callgraph/search.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { chainOf } from '../../../ir/chain.ts';
 import { arrayElements } from '../../../ir/literals.ts';
+import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { alwaysRaises } from '../../../sql/newer-wins.ts';
@@ -50,7 +51,7 @@ function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): r
 
 /** The interpolations of a tagged template, or the elements of an array. A spread makes the positions unknown. */
 function positionalValues(call: CallEvent, container: Value | undefined): readonly ValueId[] {
-  if (container?.kind === 'template' && call.tagged) return container.parts;
+  if (container?.kind === 'template' && call.tagged) return withoutSqlComments(container).parts;
   if (container?.kind !== 'array' || container.elements.some(({ spread }) => spread)) return [];
   return container.elements.map(({ value }) => value);
 }

@@ -10,6 +10,7 @@ import {
 } from '../../../heuristics/clock-watermarks.ts';
 import { isChangeTime, isEventTime } from '../../../heuristics/time-names.ts';
 import { arrayElements, literalAt } from '../../../ir/literals.ts';
+import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Use } from '../../../ir/uses.ts';
 import { LOWER_BOUND_AT_END, SCHEDULED_STATE } from '../../../sql/time-conditions.ts';
@@ -87,7 +88,10 @@ function isInterpolatedAsSince(program: Program, unit: FileUnit, time: ValueId, 
 
 function textBefore(unit: FileUnit, part: ValueId, string: ValueId): string | undefined {
   const value = unit.facts.values[string];
-  if (value?.kind === 'template') return value.quasis[value.parts.indexOf(part)];
+  if (value?.kind === 'template') {
+    const { quasis, parts } = withoutSqlComments(value);
+    return quasis[parts.indexOf(part)];
+  }
   return value?.kind === 'binary' && value.right === part ? literalText(unit, value.left) : undefined;
 }
 

@@ -122,7 +122,7 @@ const callsInFinally = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): rea
 
 /** `locked_at = NULL`, `{ locked: false }`, `$unset`, `{ lockedAt: new Date(0) }`. */
 function isCleared(program: Program, { name, value, unset }: Named, { sql, written }: Statement): boolean {
-  if (unset === true || assignments(sql ?? '').some((assignment) => clearsInSql(assignment, name))) return true;
+  if (unset === true || assignments(sql ?? '').some((one) => one.column === name && CLEARED_LITERAL.test(one.value))) return true;
   if (value === undefined) return false;
   // If the statement also sets a new state, the old timestamp schedules the row's next step and releases nothing.
   if (isEpoch(value) || isImportedEpoch(program, value))
@@ -135,11 +135,6 @@ export function isEmptyValue(program: Program, ref: Ref): boolean {
   return possibleValuesOf(program.evaluate(ref)).every(
     (option) => option.is === 'undefined' || (option.is === 'constant' && (option.value === null || option.value === false)),
   );
-}
-
-function clearsInSql(assignment: string, column: string): boolean {
-  const [left = '', right = ''] = assignment.split('=').map((side) => side.trim());
-  return normaliseColumnName(left) === normaliseColumnName(column) && CLEARED_LITERAL.test(right);
 }
 
 /** `new Date(0)` or `new Date(0).toISOString()`, which is older than any lease. */

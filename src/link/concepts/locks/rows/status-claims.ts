@@ -33,7 +33,7 @@ function columnSetToWorking(program: Program, { written, sql = '' }: RowStatemen
   const column = written.find(({ name, value }) => {
     if (!STATE_SUFFIX.test(name)) return false;
     if (value !== undefined) return isWorkingState(program, value);
-    return assignments(sql).some((assignment) => assignment.includes(name) && hasWorkingState(assignment));
+    return assignments(sql).some((assignment) => assignment.column === name && hasWorkingState(assignment.value));
   });
   return column && normaliseColumnName(column.name);
 }

@@ -17,7 +17,9 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineLocalQuery } from '../../../query/query.ts';
-import { addsOnConflict, INSERT_COLUMNS_AND_VALUES } from '../../../sql/repeated-writes.ts';
+import { insertedValues } from '../../../sql/clauses.ts';
+import { placeholderIndexAt } from '../../../sql/placeholders.ts';
+import { addsOnConflict, INSERT_STATEMENT } from '../../../sql/repeated-writes.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../values/abstract.ts';
 import { argument, argumentRef, optionsArgument } from '../../../values/arguments.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
@@ -355,14 +357,9 @@ export function insertedId(program: Program, ref: CallRef, { operation }: Operat
 
 /** Among the parameters. */
 function placeOfId(sql: string): number | undefined {
-  if (addsOnConflict(sql)) return undefined;
-  const [columns = [], values = []] = (INSERT_COLUMNS_AND_VALUES.exec(sql)?.slice(1) ?? []).map((list) =>
-    list.split(',').map((one) => one.trim()),
-  );
-  const at = columns.findIndex((column) => ID_COLUMN.test(column));
-  const value = values[at] ?? '';
-  if (/^[$?]\d/.test(value)) return Number.parseInt(value.slice(1), 10) - 1;
-  return value.startsWith('?') ? values.slice(0, at).filter((one) => one.includes('?')).length : undefined;
+  if (!INSERT_STATEMENT.test(sql) || addsOnConflict(sql)) return undefined;
+  const id = insertedValues(sql).find(({ column }) => ID_COLUMN.test(column));
+  return id !== undefined && /^(?:\$\d|\?)/.test(id.value) ? placeholderIndexAt(sql, id.at) : undefined;
 }
 
 function parameterAt(program: Program, list: Ref | 'spread' | undefined, place: number): Ref | undefined {

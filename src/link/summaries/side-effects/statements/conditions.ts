@@ -2,7 +2,7 @@
 import { CLAIM_OWNER_COLUMN, VERSION_COLUMN } from '../../../heuristics/lock-sections.ts';
 import { AUTOMATIC_REVISION, HOLDER_COLUMN, OWNER_WORD } from '../../../heuristics/misses.ts';
 import type { WriteGuard } from '../../../program-facts.ts';
-import { beforeWhere, whereClause } from '../../../sql/clauses.ts';
+import { setsInterpolatedColumns, whereClause } from '../../../sql/clauses.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { unseenStore } from '../../unresolved-clients.ts';
@@ -69,7 +69,7 @@ const SETS_TIMESTAMPS = /prisma|mongoose|sequelize|typeorm/;
 /** The data is unresolved or has an unresolved spread, or the ORM may raise a version column itself. */
 function mayWriteOtherColumns(program: Program, { ref, callee: { library }, statement }: Access, column: string): boolean {
   if (statement.written.length === 0) return true;
-  if (statement.sql !== undefined) return /,\s*\?/.test(beforeWhere(statement.sql));
+  if (statement.sql !== undefined) return setsInterpolatedColumns(statement.sql);
   if (column.endsWith('version') && (library === unseenStore || library.id.includes('typeorm'))) return true;
   return statement.chain
     .flatMap((call) => call.arguments.flatMap(({ value: id }) => bodiesOf(program, { ...ref, id })))
