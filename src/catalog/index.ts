@@ -12,6 +12,7 @@ export { libraries as catalog } from './registry.ts';
 export { isDurationParser } from './duration-parsers.ts';
 export { ephemeralNodeLock, versionedKeys, type VersionedKeyFacts } from './coordination-keys.ts';
 export { handedIn, type CallShape, type ClientFamily, type HandedClient } from './handed-in.ts';
+export { statementArguments, type ArgumentFacts } from './statement-arguments.ts';
 export { implicitTransactionSwitches, isolationFacts, type IsolationFacts } from './isolation.ts';
 export { kubernetesLeaseWrites, leases, type LeaseFacts, type LeaseWriteFacts } from './leases.ts';
 export { listTerms, type Term } from './meanings.ts';

@@ -26,7 +26,7 @@ export const INSERT_METHOD = heuristic(
 );
 export const BUILDER_VERB = heuristic(/^(insert(Into)?|delete(From)?)$/, ['insertInto', 'deleteFrom'], ['selectFrom']);
 export const TABLE_METHOD = heuristic(
-  /^(from|into|table|insertInto|updateTable|deleteFrom|insert|update|delete)$/,
+  /^(from|selectFrom|into|table|insertInto|updateTable|deleteFrom|insert|update|delete)$/,
   ['from', 'insertInto'],
   ['where'],
 );

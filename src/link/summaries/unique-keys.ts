@@ -1,10 +1,9 @@
 /** Inserts that a declared unique key rejects when they run twice. */
 import { flowsFromRef } from '../dataflow/index.ts';
-import { TABLE_METHOD } from '../heuristics/lock-queries.ts';
 import { FRESH_VALUE_CALL, SURROGATE_KEY } from '../heuristics/schema-files.ts';
-import { chainOf, methodOf } from '../ir/chain.ts';
+import { chainOf } from '../ir/chain.ts';
 import { ALIAS, OPERATOR } from '../ir/operands.ts';
-import { firstTable, insertedValues } from '../sql/clauses.ts';
+import { insertedValues } from '../sql/clauses.ts';
 import { schemaName } from '../sql/migrations.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../values/abstract.ts';
 import { argument } from '../values/arguments.ts';
@@ -13,7 +12,7 @@ import { fieldIn, fieldsOf } from '../values/fields.ts';
 import { frameOf } from '../values/frames.ts';
 import type { Program } from '../values/program.ts';
 import { isNullish } from '../values/telling.ts';
-import { calledName, callOf, receiverOf, wordOf } from '../values/words.ts';
+import { calledName, callOf } from '../values/words.ts';
 import { boundSql, type BoundSql } from './bound-sql.ts';
 import { uniqueKeysOf } from './schema-files.ts';
 
@@ -24,12 +23,11 @@ type Row = ReadonlyMap<string, Ref | 'literal' | undefined>;
  * Whether an insert fills every column of a unique key with a value that a second run would use again.
  * A key on the row's own id does not count: ids are usually generated, often by a caller that is not in the frame.
  */
-export function meetsUniqueKey(program: Program, ref: CallRef, table?: string): boolean {
+export function meetsUniqueKey(program: Program, ref: CallRef, table: string | undefined): boolean {
   const sql = boundSql(program, ref);
   const row = sql === undefined ? rowOfBuilder(program, ref) : rowOfSql(sql);
-  const name = table ?? (sql === undefined ? tableOfBuilder(program, ref) : firstTable(sql.text));
-  if (name === undefined || row.size === 0) return false;
-  return uniqueKeysOf(program, ref.unit.path, name).some(({ columns }) =>
+  if (table === undefined || row.size === 0) return false;
+  return uniqueKeysOf(program, ref.unit.path, table).some(({ columns }) =>
     columns.every((column) => {
       const value = row.get(column);
       return value !== undefined && !SURROGATE_KEY.test(column) && (value === 'literal' || isRepeatable(program, value));
@@ -55,20 +53,6 @@ function rowOfBuilder(program: Program, { unit, call, frame }: CallRef): Row {
     return data === undefined ? own : [...own, ...fieldsOf(program, data.ref)];
   });
   return new Map(fields.map(({ key, ref }) => [schemaName(key), ref]));
-}
-
-/** `db('orders')`, `db.insertInto('orders')`, `db.insert(orders)`, `db.order.create()`. */
-function tableOfBuilder(program: Program, ref: CallRef): string | undefined {
-  const { unit } = ref;
-  for (const call of chainOf(program, unit, ref.call).toReversed()) {
-    const method = methodOf(unit, call);
-    if (call.construct || (method !== undefined && !TABLE_METHOD.test(method))) continue;
-    const name = argument(program, { ...ref, call }, 0);
-    if (name?.is === 'constant') return String(name.value);
-    const written = unit.facts.values[call.arguments[0]?.value ?? -1];
-    if (method !== undefined && written?.kind === 'import') return written.name;
-  }
-  return wordOf(unit, receiverOf(unit, ref.call) ?? -1);
 }
 
 /** Nulls never collide, and neither do random values or clock readings. */

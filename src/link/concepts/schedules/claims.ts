@@ -100,8 +100,8 @@ function directClaims(program: Program, ref: CallRef, callee: Callee): readonly 
 const SECOND_INCREMENT = constant(2);
 
 /** Saving a loaded entity updates its row on every replica, unless the ORM tests a version. */
-function savesOverRow(program: Program, { callee, repeated }: SideEffect): boolean {
-  return callee.name === 'save' && repeated !== 'write' && !isVersioned(program, callee.on);
+function savesOverRow(program: Program, { ref, callee, repeated }: SideEffect): boolean {
+  return callee.name === 'save' && repeated !== 'write' && !isVersioned(program, ref, callee);
 }
 
 /** Sent to a pool, `SELECT … SKIP LOCKED` or a transaction's advisory lock ends with the statement. */

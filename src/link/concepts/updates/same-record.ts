@@ -3,7 +3,7 @@ import { tokenise } from '../../heuristics/tokenise.ts';
 import { isSameSyntax } from '../../ir/same.ts';
 import { isMemberPart, keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import type { Access } from '../../summaries/side-effects/statements/operation.ts';
-import { builderTable, selectorsOf, storedRecord } from '../../summaries/side-effects/statements/selectors.ts';
+import { namesTableOf, recordKeysOf, selectorsOf, storedRecord } from '../../summaries/side-effects/statements/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import { mayBeSameStore, receiverName } from '../../summaries/side-effects/statements/store.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
@@ -41,10 +41,12 @@ export function isSameRecord(
   if (effect !== undefined && record !== undefined) return isSameTable(read, effect) && hasKeyOfRead(program, read, effect, record);
   if (entity !== undefined) return fromRead(entity, ['id']).some(({ change }) => change === 'none');
   if (effect === undefined || key !== undefined) return false;
+  // A joined row does not show which table each of its fields came from.
+  if (joinsTable(read, effect) && recordKeysOf(program, effect).some((value) => fromRead(value).length > 0)) return undefined;
   if (!isSameTable(read, effect)) {
     // An included relation: `db.card.update({ where: { id: order.card.id }, … })`.
-    const isOwnId = ({ path }: Origin): boolean => path.at(-1) === 'id' && path.at(-2) === effect.resource.table;
-    const isOwnField = fromRead(stored).some(({ path }) => path.length > 1 && path.at(-2) === effect.resource.table);
+    const isOwnId = ({ path }: Origin): boolean => path.at(-1) === 'id' && namesTableOf(path.at(-2), effect);
+    const isOwnField = fromRead(stored).some(({ path }) => namesTableOf(path.at(-2), effect));
     return isOwnField && selectorsOf(program, effect).some(({ value }) => value !== undefined && fromRead(value).some(isOwnId));
   }
   const asked = selectorsOf(program, read);
@@ -118,8 +120,12 @@ function isSameValue(program: Program, a: Ref, b: Ref): boolean {
 }
 
 function isSameTable(read: Access, write: Access): boolean {
-  const [from, to] = [builderTable(read), builderTable(write)];
   // A raw query and an ORM call may name one table differently.
   const isMixed = (read.statement.sql === undefined) !== (write.statement.sql === undefined);
-  return (isMixed || mayBeSameStore(read.resource, write.resource)) && (from === undefined || to === undefined || from === to);
+  return isMixed || mayBeSameStore(read.resource, write.resource);
+}
+
+/** Whether the read's SQL names the written table after another one. */
+function joinsTable(read: Access, write: Access): boolean {
+  return !namesTableOf(read.resource.table, write) && (read.statement.sql?.split(/\W+/) ?? []).some((word) => namesTableOf(word, write));
 }

@@ -16,8 +16,8 @@ import { callsProducing, parameterSources } from '../../summaries/side-effects/s
 import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import type { Access } from '../../summaries/side-effects/statements/operation.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
-import { builderTable } from '../../summaries/side-effects/statements/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
+import { tableKey } from '../../summaries/side-effects/statements/table.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
@@ -152,9 +152,9 @@ function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWr
 }
 
 function columnKeyOf(program: Program, read: Access, { effect, field }: FieldWrite): string | undefined {
-  const table = effect?.resource.table ?? read.resource.table ?? builderTable(read);
+  const table = effect?.resource.table ?? read.resource.table;
   if (table === undefined || field === undefined) return undefined;
-  return [program.binder.packageOf(read.ref.unit.path), table, normaliseColumnName(field)].join('\n');
+  return [program.binder.packageOf(read.ref.unit.path), tableKey(table), normaliseColumnName(field)].join('\n');
 }
 
 function doubtAbout({ read, change }: Origin): ReadModifyWrite['doubt'] {

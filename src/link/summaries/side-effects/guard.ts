@@ -16,6 +16,7 @@ import { assessIdempotencyKey, isOpen } from './idempotency/idempotency.ts';
 import { isProtectedByTransaction } from './holds/protection.ts';
 import type { Access } from './statements/operation.ts';
 import { argumentsBehind, memberSent } from './requests/payload.ts';
+import { tableNameOf } from './statements/selectors.ts';
 import { normaliseColumnName, type Statement } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
 import { isUnique, isVersioned } from './statements/unique.ts';
@@ -29,7 +30,7 @@ export function guardOf(program: Program, access: Access): WriteGuard {
   const mayInsert = operation === 'insert' || (operation === 'unknown' && statement.verb === 'insert');
   if (mayInsert && hasUniqueKey(program, access)) return 'unique-key';
   if (byCondition === 'condition' || (repeated !== 'write' && setsFixedValues(access) && countsChanges(program, ref))) return 'condition';
-  if (operation === 'overwrite' && callee.name === 'save' && isVersioned(program, callee.on)) return 'version';
+  if (operation === 'overwrite' && callee.name === 'save' && isVersioned(program, ref, callee)) return 'version';
   const byTransaction = isProtectedByTransaction(program, access);
   if (byTransaction === 'yes') return 'row-lock';
   if (byTransaction === 'maybe') return 'unknown';
@@ -42,8 +43,9 @@ export function testsOwner({ condition }: Statement): boolean {
   return condition.some(({ name }) => CLAIM_OWNER_COLUMN.test(normaliseColumnName(name)));
 }
 
-function hasUniqueKey(program: Program, { ref, callee, statement, resource, repeated }: Access): boolean {
-  return repeated === 'idempotent' || isUnique(program, ref, callee.on, statement) || meetsUniqueKey(program, ref, resource.table);
+function hasUniqueKey(program: Program, access: Access): boolean {
+  const { ref, callee, statement, repeated } = access;
+  return repeated === 'idempotent' || isUnique(program, ref, callee.on, statement) || meetsUniqueKey(program, ref, tableNameOf(access));
 }
 
 function idempotencyGuard(program: Program, { ref, callee }: Access): WriteGuard {

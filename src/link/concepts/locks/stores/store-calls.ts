@@ -22,7 +22,7 @@ import { limits } from '../../../query/limits.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { DELETE_STATEMENT, WRITES_NO_ROWS } from '../../../sql/verbs.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
-import { isClientFactoryCall } from '../../../summaries/side-effects/statements/store.ts';
+import { isClientFactoryCall } from '../../../summaries/side-effects/statements/table.ts';
 import { isOutcomeConsumed } from '../../../summaries/waited.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';

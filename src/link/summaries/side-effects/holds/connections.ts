@@ -9,7 +9,7 @@ import { functionBody } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
 import { ALIAS, operands } from '../../../ir/operands.ts';
 import type { Abstract, CallRef, Ref } from '../../../values/abstract.ts';
-import { libraryCallees, projectCallees, type OperationCallee } from '../../../values/callee.ts';
+import { projectCallees } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import { frameOf } from '../../../values/frames.ts';
 import { valueName } from '../../../values/name.ts';
@@ -17,6 +17,7 @@ import type { Program } from '../../../values/program.ts';
 import { callName, callOf, previousCallInChain, receiverOf, wordOf } from '../../../values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
 import { isOutcomeConsumed } from '../../waited.ts';
+import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt, enteredFunctions, finalUses, memberPathKeys, type MemberPath } from '../statements/callback-uses.ts';
 
 /** One place that a connection may come from. */
@@ -82,23 +83,10 @@ function handlesOf(program: Program, ref: CallRef, options: readonly string[]): 
     const given = argumentsAt({ unit, call: one, frame });
     const method = methodName(unit, one);
     if (CONNECTION_METHOD.test(method) || (method === 'execute' && previousCallInChain(unit, one)?.tagged === true)) return given;
-    return given
-      .slice(optionsPosition(program, { ...ref, call: one }))
-      .flatMap((value) => fieldsOf(program, value))
-      .flatMap((field) => (options.includes(field.key) ? field.ref : []));
+    return optionsOf(program, { ...ref, call: one }).flatMap((field) => (options.includes(field.key) ? field.ref : []));
   });
   const handles = passed.length > 0 ? passed : [{ unit, id: receiverOf(unit, call) ?? call.callee, frame }];
   return handles.map((handle) => ({ ref: handle, path: [] }));
-}
-
-/** In Mongoose, `findById(id, { session })` passes a projection, and `updateOne(filter, { session })` an update. */
-function optionsPosition(program: Program, ref: CallRef): number {
-  const isModelQuery = ({ library, on, name }: OperationCallee): boolean =>
-    library.id.includes('mongoose') &&
-    on?.kind === 'model' &&
-    (name.startsWith('find') || name.startsWith('update')) &&
-    !name.endsWith('Delete');
-  return libraryCallees(program, ref).some(isModelQuery) ? 2 : 0;
 }
 
 function stepBack(program: Program, step: MemberPath): readonly Step[] {

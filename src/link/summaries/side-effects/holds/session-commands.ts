@@ -22,6 +22,7 @@ import type { Program } from '../../../values/program.ts';
 import { sqlOf, sqlParts } from '../../../values/sql-text.ts';
 import { callName } from '../../../values/words.ts';
 import { controlOf, transactionAt } from '../../transaction-controls.ts';
+import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { effectCallees } from '../statements/callees.ts';
 import type { Certainty } from './connections.ts';
@@ -103,8 +104,7 @@ function lockModes(program: Program, ref: CallRef): readonly string[] {
   const method = methodName(ref.unit, ref.call);
   const given = argumentsAt(ref);
   if (ROW_LOCK_METHOD.test(method)) return [given[0] === undefined || EXCLUSIVE_MODE.test(method) ? method : optionText(program, given[0])];
-  return given
-    .flatMap((value) => fieldsOf(program, value))
+  return optionsOf(program, ref)
     .filter((field) => ROW_LOCK_OPTION.test(field.key) && program.evaluate(field.ref).is !== 'undefined')
     .map((field) => fieldsOf(program, field.ref).find(({ key }) => key === 'mode' || key === 'level') ?? field)
     .map((field) => optionText(program, field.ref));

@@ -3,9 +3,9 @@ import { directCalls } from '../../../ir/calls.ts';
 import { methodName } from '../../../ir/chain.ts';
 import { LISTS_ROWS, SESSION_SETTING, TABLE_LOCK } from '../../../sql/isolation.ts';
 import type { CallRef } from '../../../values/abstract.ts';
-import { fieldIn, fieldsOf } from '../../../values/fields.ts';
+import { fieldIn } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { argumentsAt } from '../statements/callback-uses.ts';
+import { optionsOf } from '../statements/arguments.ts';
 import { connectionOf, isResolvedConnection, runsOn, type Certainty, type Connection } from './connections.ts';
 import type { HeldQuery } from './held.ts';
 import { isTakenAfter, mayPrecede, type Hold } from './hold-order.ts';
@@ -144,6 +144,6 @@ function mayLockInUnresolvedTransaction({ program, read, site, isHeld }: Questio
 }
 
 function hasSession(program: Program, { ref, statement }: Access): boolean {
-  const options = argumentsAt(ref).flatMap((value) => fieldsOf(program, value));
+  const options = optionsOf(program, ref);
   return fieldIn(options, 'session') !== undefined || statement.chain.some((call) => methodName(ref.unit, call) === 'session');
 }

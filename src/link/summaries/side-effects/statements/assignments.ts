@@ -2,14 +2,13 @@
 import type { Value, ValueId } from '../../../../extract/file-facts.ts';
 import { ADDITIVE_OPERATOR } from '../../../heuristics/call-effects.ts';
 import { SAVE_METHOD } from '../../../heuristics/lock-queries.ts';
-import { functionBody } from '../../../ir/enclosing.ts';
-import { returnsOf } from '../../../ir/exits.ts';
 import { setClauses } from '../../../sql/clauses.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';
 import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
+import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { normaliseColumnName, type Statement } from './statement.ts';
 
 /** One column or field of a write. */
@@ -31,7 +30,7 @@ export function assignmentsOf(program: Program, ref: CallRef, { sql, written }: 
       column: name,
       values: value === undefined ? [] : [value],
       constant: constantOf(program, value),
-      relative: added === true || ADDITIVE_OPERATOR.test(name) || (value !== undefined && isRelative(program, value, name)),
+      relative: added === true || ADDITIVE_OPERATOR.test(name) || (value !== undefined && isRelative(program, passedValue(value), name)),
     }));
   return fields.length > 0 ? fields : entityAssignments(program, ref);
 }
@@ -60,6 +59,7 @@ function sqlAssignments(program: Program, ref: CallRef, sql: string): readonly A
 /** `{ increment: 1 }`, `` sql`${t.count} + 1` ``, `db.raw('count + 1')`, `FieldValue.increment(1)`. */
 function isRelative(program: Program, ref: Ref, column: string): boolean {
   if (fieldsOf(program, ref).some(({ key }) => ADDITIVE_OPERATOR.test(key))) return true;
+  if (builderSumOf(program, ref, column) !== undefined) return true;
   const call = callOf(ref.unit, ref.id);
   if (call === undefined) return returnsSumOf(ref, column);
   const name = calledName(ref.unit, call) ?? '';
@@ -67,15 +67,18 @@ function isRelative(program: Program, ref: Ref, column: string): boolean {
   return addsInSql(ref.unit.facts.values[call.arguments[0]?.value ?? -1]);
 }
 
-/** The text in TypeORM's `{ stock: () => 'stock - 1' }`. */
-export function returnedSql({ unit, id }: Ref): ValueId | undefined {
-  const value = unit.facts.values[id];
-  return value?.kind === 'function' ? returnsOf(functionBody(unit, value.function))[0]?.value : undefined;
+/** Kysely's `eb('stock', '-', amount)`, or a callback that returns it. */
+export function builderSumOf(program: Program, ref: Ref, column: string): { subtracts: boolean; amount: Ref | undefined } | undefined {
+  const call = callOf(ref.unit, returnedBy(ref) ?? ref.id);
+  const [left, operator, amount] = call?.arguments.length === 3 ? argumentsAt({ ...ref, call }) : [];
+  const sign = constantOf(program, operator);
+  const isSum = (sign === '+' || sign === '-') && String(constantOf(program, left)).split('.').at(-1) === column;
+  return isSum ? { subtracts: sign === '-', amount } : undefined;
 }
 
 /** The text must name the column: `NOW() + :delay` does not depend on the stored value. */
 function returnsSumOf(ref: Ref, column: string): boolean {
-  const text = ref.unit.facts.values[returnedSql(ref) ?? -1];
+  const text = ref.unit.facts.values[returnedBy(ref) ?? -1];
   if (text?.kind !== 'template' && text?.kind !== 'constant') return false;
   const sql = text.kind === 'template' ? text.quasis.join(' ') : String(text.value);
   return addsInSql(text) && normaliseColumnName(sql).includes(normaliseColumnName(column));

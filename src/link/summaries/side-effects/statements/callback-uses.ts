@@ -1,10 +1,13 @@
 /** Follows arguments into project functions, and parameters back to their callers. */
+import type { ValueId } from '../../../../extract/file-facts.ts';
 import { factsOf, type FunctionRef } from '../../../callgraph/callers.ts';
 import { search } from '../../../dataflow/index.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
-import { enclosingTries } from '../../../ir/enclosing.ts';
+import { functionBody, enclosingTries } from '../../../ir/enclosing.ts';
+import { returnsOf } from '../../../ir/exits.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
+import { frameOf } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { refKeys } from '../../../values/ref-keys.ts';
 import { isWaitedFor } from '../../waited.ts';
@@ -72,4 +75,17 @@ export function waitsForCallback({ ref }: CallbackUse): boolean {
   const cleansUpEarly =
     call.used === 'returned' && enclosingTries(unit, call).some((region) => region.finally !== undefined && region.span[0] < call.span[0]);
   return isWaitedFor(ref) && !cleansUpEarly;
+}
+
+/** For a parameter, the argument that the callers pass down. */
+export function passedValue(ref: Ref): Ref {
+  const value = ref.unit.facts.values[ref.id];
+  const passed = value?.kind === 'parameter' ? frameOf(ref.frame, ref.unit, value.function)?.arguments[value.index] : undefined;
+  return passed === undefined || passed.spread ? ref : passedValue(passed.ref);
+}
+
+/** What a function literal returns, such as the text in TypeORM's `{ stock: () => 'stock - 1' }`. */
+export function returnedBy({ unit, id }: Ref): ValueId | undefined {
+  const value = unit.facts.values[id];
+  return value?.kind === 'function' ? returnsOf(functionBody(unit, value.function))[0]?.value : undefined;
 }

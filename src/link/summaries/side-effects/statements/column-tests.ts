@@ -6,10 +6,10 @@ import { insertedValues, setClauses, whereClause } from '../../../sql/clauses.ts
 import { comparisonsIn } from '../../../sql/comparisons.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
-import { frameOf } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, wordOf } from '../../../values/words.ts';
 import { boundSql } from '../../bound-sql.ts';
+import { passedValue } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 import { normaliseColumnName, type Named } from './statement.ts';
 
@@ -129,9 +129,4 @@ function textOf(program: Program, operand: Operand): string | undefined {
   return value.is === 'constant' ? String(value.value) : undefined;
 }
 
-/** For a parameter, the argument that the callers pass down. */
-export function passedValue(ref: Ref): Ref {
-  const value = ref.unit.facts.values[ref.id];
-  const passed = value?.kind === 'parameter' ? frameOf(ref.frame, ref.unit, value.function)?.arguments[value.index] : undefined;
-  return passed === undefined || passed.spread ? ref : passedValue(passed.ref);
-}
+export { passedValue };

@@ -34,7 +34,8 @@ export function guardOfCondition(program: Program, access: Access, ignoredColumn
 
 /** In `version = $2 OR buyer = $3`, one alternative tests nothing that changes, so a stale write may still match. */
 function bypassedColumns(program: Program, access: Access, changing: readonly string[]): readonly string[] {
-  return disjunctionsOf(program, access)
+  const inCallbacks = access.statement.condition.filter(({ optional }) => optional).map(({ name }) => [normaliseColumnName(name)]);
+  return [...disjunctionsOf(program, access), inCallbacks]
     .filter((alternatives) => alternatives.some((names) => !names.some((name) => changing.includes(name))))
     .flat(2);
 }

@@ -5,8 +5,8 @@ import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
-import { returnedSql, type Assignment } from './assignments.ts';
-import { argumentsAt } from './callback-uses.ts';
+import { builderSumOf, type Assignment } from './assignments.ts';
+import { returnedBy, argumentsAt } from './callback-uses.ts';
 import { passedValue } from './column-tests.ts';
 import type { Access } from './operation.ts';
 
@@ -55,9 +55,11 @@ function decreases(program: Program, { column, values: [value] }: Assignment, sq
     return subtracts !== isNegative(program, value);
   }
   if (value === undefined) return false;
+  const sum = builderSumOf(program, value, column);
+  if (sum !== undefined) return sum.subtracts !== isNegative(program, sum.amount);
   const [operator] = fieldsOf(program, value);
   if (operator !== undefined) return (operator.key === 'decrement') !== isNegative(program, operator.ref);
-  const operand = callOf(value.unit, value.id)?.arguments[0]?.value ?? returnedSql(value) ?? value.id;
+  const operand = callOf(value.unit, value.id)?.arguments[0]?.value ?? returnedBy(value) ?? value.id;
   const text = value.unit.facts.values[operand];
   if (text?.kind === 'template') return text.quasis.some((part) => part.includes('-'));
   return text?.kind === 'constant' ? String(text.value).includes('-') : isNegative(program, { ...value, id: operand });

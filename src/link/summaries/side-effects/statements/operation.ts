@@ -19,6 +19,7 @@ import { addsByExpression } from '../requests/additive-writes.ts';
 import { assignmentsOf, type Assignment } from './assignments.ts';
 import { enclosingFunctionAsAttempt, differsPerAttempt } from '../requests/fresh-values.ts';
 import { isCounter, isPopCommand } from '../requests/harmless-duplicates.ts';
+import { argumentsAt, passedValue } from './callback-uses.ts';
 import type { ItemRequest } from './item.ts';
 import { memberSent } from '../requests/payload.ts';
 import { statementOf, type Statement } from './statement.ts';
@@ -81,6 +82,7 @@ function classifyRowWrite(program: Program, parsed: Parsed, effect: PlainEffect)
   }
   if (/^up(?:date|sert)$/.test(name) && createsRelatedRow(program, assignments)) return ['unknown', 'write'];
   if (isUpsert(parsed)) return ['overwrite', 'idempotent'];
+  if (isPlainInsert && name === 'execute' && sql === undefined && effect === 'unknown') return ['insert', 'write'];
   if (isPlainInsert && (effect !== 'unknown' || name === 'insert')) return ['insert', effect];
   if (effect === 'write' && (sql === undefined || assignments.length === 0)) {
     return [sql !== undefined || OVERWRITE_METHOD.test(name) ? 'increment' : 'insert', 'write'];
@@ -144,8 +146,7 @@ function isUpsert({ ref, statement: { sql = '', chain } }: Parsed): boolean {
  * Undefined for an entity that was loaded or has a known id.
  */
 function classifyNewEntity(program: Program, ref: CallRef): Classified | undefined {
-  const { unit, call, frame } = ref;
-  const entity = call.arguments.at(-1)?.value ?? receiverOf(unit, call) ?? -1;
+  const { unit, id: entity, frame } = passedValue(argumentsAt(ref).at(-1) ?? { ...ref, id: receiverOf(ref.unit, ref.call) ?? -1 });
   const creation = callOf(unit, entity);
   if (creation === undefined || !(creation.construct || calledName(unit, creation) === 'create')) return undefined;
   const isId = (key: unknown): boolean => key === 'id' || key === '_id';
@@ -153,7 +154,9 @@ function classifyNewEntity(program: Program, ref: CallRef): Classified | undefin
   if (id !== undefined) return differsPerAttempt(program, id.ref, enclosingFunctionAsAttempt(ref)) ? ['insert', 'write'] : undefined;
   if ((unit.index.memberWrites.get(entity) ?? []).some(({ property }) => isId(property))) return undefined;
   const isLiteral = creation.arguments.every(({ value }) => {
-    const fields = unit.facts.values[value];
+    if (program.evaluate({ unit, id: value, frame }).is === 'class') return true;
+    const passed = passedValue({ unit, id: value, frame });
+    const fields = passed.unit.facts.values[passed.id];
     return fields?.kind === 'object' && fields.members.every((member) => member.kind === 'property');
   });
   return isLiteral ? ['insert', 'write'] : ['unknown', 'unknown'];

@@ -1,25 +1,16 @@
 /** The table and the values by which a statement selects its record. */
-import { TABLE_METHOD } from '../../../heuristics/fanout-queries.ts';
-import { methodOf } from '../../../ir/chain.ts';
 import { whereClause } from '../../../sql/clauses.ts';
-import { schemaName } from '../../../sql/migrations.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { callOf, wordOf } from '../../../values/words.ts';
 import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
+import { argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 import { isPostgrestQuery } from './postgrest.ts';
 import { comparedIn, type Named } from './statement.ts';
 import { receiverName } from './store.ts';
-
-/** `cards` in `db.select().from(cards)` and `db.update(cards).set(…)`. */
-export function builderTable({ ref: { unit }, statement: { chain } }: Access): string | undefined {
-  const call = chain.find((one) => one.arguments.length === 1 && TABLE_METHOD.test(methodOf(unit, one) ?? ''));
-  const id = call?.arguments[0]?.value ?? -1;
-  return callOf(unit, id) && wordOf(unit, id);
-}
+import { tableKey } from './table.ts';
 
 /** `WHERE id = $1`, `{ where: { id } }`, `{ where: eq(cards.id, id) }`, `findOne({ id })`, `findById(id)`. */
 export function selectorsOf(program: Program, { ref, callee, statement: { sql, condition, item } }: Access): readonly Named[] {
@@ -32,12 +23,10 @@ export function selectorsOf(program: Program, { ref, callee, statement: { sql, c
     });
   }
   if (condition.length > 0) return condition.flatMap((one) => compoundParts(program, one));
-  // An entity manager takes the entity's class before the filter.
-  const first = (callee.on?.kind === 'manager' ? ref.call.arguments[1] : undefined) ?? ref.call.arguments[0];
-  if (first === undefined) return [];
-  const value = { unit: ref.unit, id: first.value, frame: ref.frame };
+  const [value] = argumentsAfterEntity(ref, callee);
+  if (value === undefined) return [];
   const where = fieldsOf(program, value).find(({ key }) => key === 'where');
-  return where === undefined ? compoundParts(program, { name: 'id', value }) : comparedIn({ ...where.ref, call: ref.call }, where.ref.id);
+  return where === undefined ? compoundParts(program, { name: 'id', value }) : comparedIn(where.ref, where.ref.id);
 }
 
 /** The object of a write that has no filter, since the object holds its own key: `put({ Item: card })`, `upsert(card)`. */
@@ -58,9 +47,6 @@ export function recordKeysOf(program: Program, access: Access): readonly Ref[] {
     const bound = boundSql(program, access.ref);
     return [...whereClause(bound?.text ?? '').matchAll(BOUND_VALUE)].flatMap(([, index]) => bound?.values[Number(index)] ?? []);
   }
-  const [first, filter] = argumentsAt(access.ref);
-  // `manager.findOneBy(Card, { id })`.
-  if (first && filter && access.statement.condition.length === 0 && access.callee.on?.kind === 'manager') return [filter];
   return selectorsOf(program, access).flatMap(({ value }) => value ?? []);
 }
 
@@ -75,14 +61,12 @@ export function sqlInputs(program: Program, ref: CallRef): readonly Ref[] {
 }
 
 /** The table, or else the name of the entity or model in the code. */
-export function tableNameOf(access: Access): string | undefined {
-  const { ref, callee, resource } = access;
-  const entity = callee.on?.kind === 'manager' ? wordOf(ref.unit, ref.call.arguments[0]?.value ?? -1) : undefined;
-  return resource.table ?? builderTable(access) ?? entity ?? receiverName(ref);
+export function tableNameOf({ ref, resource }: Access): string | undefined {
+  return resource.table ?? receiverName(ref);
 }
 
 /** SQL may say `gift_cards` for the model `GiftCard`. */
 export function namesTableOf(name: string | undefined, access: Access): boolean {
-  const [a, b] = [name, tableNameOf(access)].map((one) => one && schemaName(one).replace(/s$/, ''));
+  const [a, b] = [name, tableNameOf(access)].map((one) => one && tableKey(one));
   return a !== undefined && a === b;
 }

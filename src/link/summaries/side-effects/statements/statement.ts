@@ -2,6 +2,8 @@
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { callsBehind, search, sourcesOf } from '../../../dataflow/index.ts';
 import {
+  TABLE_METHOD,
+  WHERE_METHOD,
   BUILDER_VERB,
   COMPARISON_METHOD,
   DELETE_METHOD,
@@ -13,17 +15,20 @@ import {
 } from '../../../heuristics/lock-queries.ts';
 import { ADDITIVE_OPERATOR, MERGING_OPERATOR } from '../../../heuristics/call-effects.ts';
 import { INCREMENT_METHOD } from '../../../heuristics/retry-writes.ts';
+import { callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { chainOf, methodOf } from '../../../ir/chain.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import { parseSql } from '../../../sql/clauses.ts';
 import { comparisonsIn } from '../../../sql/comparisons.ts';
 import { DELETE_OR_TRUNCATE, INSERT_KEYWORD } from '../../../sql/verbs.ts';
-import type { CallRef, Ref } from '../../../values/abstract.ts';
+import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf, type Field } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { sqlOf } from '../../../values/sql-text.ts';
 import { calledName } from '../../../values/words.ts';
+import { appliesTest, argumentsAfterEntity } from './arguments.ts';
+import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { itemRequest, type ItemRequest } from './item.ts';
 import { alternativeFilters } from './postgrest.ts';
 
@@ -49,6 +54,8 @@ export interface Named {
   readonly operator?: string | undefined;
   /** The condition only requires that the field exists. */
   readonly anyValue?: true;
+  /** The test is one of several alternatives in a callback, or is negated there. */
+  readonly optional?: true;
   readonly unset?: true;
   /** Written to a new row alone: what is there stays as it is. */
   readonly onInsert?: true;
@@ -72,8 +79,8 @@ export function statementOf(
   const sql = sqlOf(program, ref);
   const parts = sql === undefined ? undefined : parseSql(sql);
   const own = DELETE_METHOD.test(callee.name)
-    ? erased(program, ref)
-    : (filteredIncrement(program, ref, callee) ?? ownArguments(program, ref, updateAt(callee)));
+    ? erased(program, ref, callee)
+    : (filteredIncrement(program, ref, callee) ?? ownArguments(program, ref, callee));
   // In `await db('cards').where('id', id)`, the call that sends the statement is also its filter.
   const isBuilder = callee.on?.kind === 'builder';
   const byBuilder = isBuilder ? writtenByName(program, ref) : [];
@@ -84,7 +91,7 @@ export function statementOf(
     chain,
     condition: [
       ...(parts?.condition ?? []).map(named),
-      ...own.condition,
+      ...own.condition.filter(({ name }) => appliesTest(callee, name)),
       ...(isBuilder ? chain : others).flatMap((one) => conditionIn(program, { ...ref, call: one })),
     ],
     written: [
@@ -104,7 +111,7 @@ function updateAt({ operation, name }: OperationCallee): number | undefined {
 }
 
 /** By its text, its method, or the one that a builder was told before: `db.insertInto('rows').values(row).execute()`. */
-export function verbOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined): Verb {
+function verbOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined): Verb {
   if (sql !== undefined) return DELETE_OR_TRUNCATE.test(sql) ? 'delete' : INSERT_KEYWORD.test(sql) ? 'insert' : 'other';
   const name = callee.name.startsWith('execute') ? builtAs(program, ref) : callee.name;
   return itemRequest(program, ref, callee)?.verb ?? (DELETE_METHOD.test(name) ? 'delete' : INSERT_METHOD.test(name) ? 'insert' : 'other');
@@ -128,8 +135,8 @@ function filteredIncrement(program: Program, ref: CallRef, { name }: OperationCa
 }
 
 /** What is deleted is asked for and not set. */
-function erased(program: Program, ref: CallRef): Parts {
-  const { condition, written } = ownArguments(program, ref, undefined);
+function erased(program: Program, ref: CallRef, callee: OperationCallee): Parts {
+  const { condition, written } = ownArguments(program, ref, callee);
   return { condition: [...condition, ...written], written: [] };
 }
 
@@ -140,7 +147,8 @@ export const normaliseColumnName = (name: string): string => name.replaceAll(/[_
 
 type Parts = Pick<Statement, 'condition' | 'written'>;
 
-function ownArguments(program: Program, ref: CallRef, update: number | undefined): Parts {
+function ownArguments(program: Program, ref: CallRef, callee: OperationCallee): Parts {
+  const update = updateAt(callee);
   const objects = ref.call.arguments.map(({ value }) => fieldsOf(program, { unit: ref.unit, id: value, frame: ref.frame }));
   const wheres = objects.flatMap((fields) => fieldIn(fields, 'where') ?? []);
   if (wheres.length > 0) {
@@ -152,7 +160,9 @@ function ownArguments(program: Program, ref: CallRef, update: number | undefined
   }
   if (update !== undefined && update > 0)
     return { condition: flatFields(program, objects[update - 1] ?? []), written: operated(program, objects[update] ?? []) };
-  return { condition: [], written: operated(program, objects[0] ?? []) };
+  const [first] = argumentsAfterEntity(ref, callee);
+  const isRead = callee.operation.is === 'remote-call' && callee.operation.effect === 'read';
+  return { condition: [], written: first === undefined || isRead ? [] : operated(program, fieldsOf(program, first)) };
 }
 
 function asNamed({ key, ref }: Field): Named {
@@ -212,6 +222,7 @@ export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
   const [first, ...others] = ref.call.arguments;
   if (first === undefined) return [];
   const value = program.evaluate({ unit: ref.unit, id: first.value, frame: ref.frame });
+  if (value.is === 'function') return /^(?:and|or)?where$/i.test(method) ? conditionInCallback(program, value) : [];
   if (value.is === 'constant')
     return columnsIn(String(value.value)).map((name) => ({
       name,
@@ -219,7 +230,25 @@ export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
       ...(others.length > 0 && { value: at(ref, others.at(-1)?.value ?? first.value) }),
     }));
   const fields = conditionFields(program, at(ref, first.value));
-  return fields.length > 0 ? fields.map((field) => ({ ...field, operator: method })) : comparedIn(ref, first.value);
+  const passed = passedValue(at(ref, first.value));
+  return fields.length > 0 ? fields.map((field) => ({ ...field, operator: method })) : comparedIn(passed, passed.id);
+}
+
+/** Knex's `(q) => q.whereNull('owner').orWhere('until', '<', now)` and Kysely's `(eb) => eb.or([eb('until', '<', now), …])`. */
+function conditionInCallback(program: Program, { unit, function: id, frame }: FunctionValue): readonly Named[] {
+  const calls = callsIncludingCallbacks(unit, id).map((call) => ({ unit, call, frame }));
+  const names = calls.map(({ call }) => calledName(unit, call) ?? '');
+  // A subquery tests the columns of another table.
+  if (names.some((name) => TABLE_METHOD.test(name))) return [];
+  const tests = calls.flatMap((ref, index): readonly Named[] => {
+    const [column, operator] = argumentsAt(ref).map((given) => program.evaluate(given));
+    if (column?.is === 'function') return [];
+    if (WHERE_METHOD.test(names[index] ?? '')) return conditionIn(program, ref);
+    const value = argumentsAt(ref)[2];
+    if (column?.is !== 'constant' || operator?.is !== 'constant' || value === undefined) return [];
+    return columnsIn(String(column.value)).map((name) => ({ name, operator: String(operator.value), value }));
+  });
+  return names.some((name) => /^(?:or|not)$|^orWhere/.test(name)) ? tests.map((test) => ({ ...test, optional: true })) : tests;
 }
 
 /** The `<` of `.where('fence', '<', token)` or `.where('fence < :token')`. */
@@ -228,7 +257,7 @@ function operatorOf({ unit, call }: CallRef, text: string, name: string): string
   return middle?.kind === 'constant' ? String(middle.value) : comparisonsIn(text).find(({ column }) => column === name)?.operator;
 }
 
-function at(ref: CallRef, id: ValueId): Ref {
+function at(ref: Omit<Ref, 'id'>, id: ValueId): Ref {
   return { unit: ref.unit, id, frame: ref.frame };
 }
 
@@ -237,7 +266,7 @@ function columnsIn(text: string): readonly string[] {
 }
 
 /** Columns in calls of an expression builder: `eq(jobs.state, 'open')`. */
-export function comparedIn(ref: CallRef, id: ValueId): readonly Named[] {
+export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly Named[] {
   const { values, calls } = ref.unit.facts;
   const columnOf = (call: CallEvent | undefined) => {
     const first = values[call?.arguments[0]?.value ?? -1];
@@ -268,7 +297,7 @@ function writtenByName(program: Program, ref: CallRef): readonly Named[] {
   const [first, second] = ref.call.arguments;
   const column = ref.unit.facts.values[first?.value ?? -1];
   const byName = column?.kind === 'constant' ? [{ name: String(column.value), ...(second && { value: at(ref, second.value) }) }] : [];
-  if (!INCREMENT_METHOD.test(method)) return method === 'update' && second !== undefined ? byName : [];
+  if (!INCREMENT_METHOD.test(method)) return (method === 'update' || method === 'set') && second !== undefined ? byName : [];
   const byObject = first !== undefined && second === undefined ? fieldsOf(program, at(ref, first.value)).map(asNamed) : [];
   return [...byName, ...byObject].map((field) => ({ ...field, operator: method === 'decrement' ? '-' : '+', added: true }));
 }
@@ -276,9 +305,9 @@ function writtenByName(program: Program, ref: CallRef): readonly Named[] {
 function writtenIn(program: Program, ref: CallRef): readonly Named[] {
   const method = methodOf(ref.unit, ref.call);
   const [first] = ref.call.arguments;
-  if (INCREMENT_METHOD.test(method ?? '')) return writtenByName(program, ref);
+  if (INCREMENT_METHOD.test(method ?? '') || (method === 'set' && ref.call.arguments.length === 2)) return writtenByName(program, ref);
   return method !== undefined && VALUES_METHOD.test(method) && first !== undefined
-    ? operated(program, fieldsOf(program, at(ref, first.value)))
+    ? operated(program, fieldsOf(program, at(ref, returnedBy(at(ref, first.value)) ?? first.value)))
     : [];
 }
 

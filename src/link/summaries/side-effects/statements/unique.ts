@@ -2,18 +2,22 @@
 import type { CallEvent, Span } from '../../../../extract/file-facts.ts';
 import { CONFLICT_METHOD } from '../../../heuristics/lock-queries.ts';
 import { DUPLICATE_KEY_ERROR } from '../../../heuristics/lock-sections.ts';
-import { callsWithin, enclosingCallbackCalls } from '../../../ir/calls.ts';
+import { methodCalls, callsWithin, enclosingCallbackCalls } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
+import { dominates } from '../../../ir/dominance.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { CONDITIONAL_INSERT } from '../../../sql/repeated-writes.ts';
 import { HANDLES_CONFLICT } from '../../../sql/verbs.ts';
 import { possibleValuesOf, type CallRef, type LibraryValue, type Ref } from '../../../values/abstract.ts';
 import { argumentRef } from '../../../values/arguments.ts';
+import type { OperationCallee } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { calledName } from '../../../values/words.ts';
+import { receiverOf, calledName } from '../../../values/words.ts';
 import { continuationOf } from '../../continuation.ts';
+import { argumentFactsOf } from './arguments.ts';
+import { argumentsAt } from './callback-uses.ts';
 import type { Statement } from './statement.ts';
 
 /** Whether a second insert of the same row is rejected or skipped, as far as the code shows. */
@@ -105,10 +109,23 @@ function hasUniqueIndex(program: Program, on: LibraryValue | undefined): boolean
   );
 }
 
-/** A document whose schema asks that nobody has saved it since it was read. */
-export function isVersioned(program: Program, on: LibraryValue | undefined): boolean {
-  const schema = schemaOf(program, on);
-  return schema !== undefined && isTrue(program, optionOf(program, schema, 1, 'optimisticConcurrency'));
+/** Whether saving a document tests its version: by `optimisticConcurrency` in its schema, or after `document.increment()`. */
+export function isVersioned(program: Program, { unit, call }: CallRef, callee: OperationCallee): boolean {
+  const schema = schemaOf(program, callee.on);
+  const versionKey = schema && schemaOption(program, schema, 'versionKey');
+  if (isConstant(program, versionKey, false)) return false;
+  if (isTrue(program, schema && schemaOption(program, schema, 'optimisticConcurrency'))) return true;
+  return methodCalls(unit, argumentFactsOf(callee).requestsVersionCheck ?? '').some(
+    (request) => request.object === receiverOf(unit, call) && dominates(unit, request.call, call),
+  );
+}
+
+/** The last `schema.set(name, value)`, or else the option of the constructor. */
+function schemaOption(program: Program, schema: CallRef, name: string): Ref | undefined {
+  const setter = methodCalls(schema.unit, 'set')
+    .map(({ call }) => ({ ...schema, call }))
+    .findLast((ref) => isConstant(program, argumentsAt(ref)[0], name) && ref.call.arguments.length > 1 && isOn(program, ref, schema));
+  return setter === undefined ? optionOf(program, schema, 1, name) : argumentsAt(setter)[1];
 }
 
 function isUniqueField(program: Program, key: string, ref: Ref): boolean {
@@ -120,9 +137,11 @@ function optionOf(program: Program, ref: CallRef, position: number, name: string
   return found === undefined || found === 'spread' ? undefined : fieldIn(fieldsOf(program, found), name)?.ref;
 }
 
-function isTrue(program: Program, ref: Ref | undefined): boolean {
+const isTrue = (program: Program, ref: Ref | undefined): boolean => isConstant(program, ref, true);
+
+function isConstant(program: Program, ref: Ref | undefined, expected: string | boolean): boolean {
   const value = ref && program.evaluate(ref);
-  return value?.is === 'constant' && value.value === true;
+  return value?.is === 'constant' && value.value === expected;
 }
 
 function isOn(program: Program, ref: CallRef, schema: CallRef): boolean {

@@ -1,0 +1,31 @@
+/** Tells the arguments of an ORM call apart: the entity, the options and the rest. */
+import { statementArguments, type ArgumentFacts } from '../../../../catalog/index.ts';
+import type { CallRef, Ref } from '../../../values/abstract.ts';
+import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
+import { fieldsOf, type Field } from '../../../values/fields.ts';
+import type { Program } from '../../../values/program.ts';
+import { argumentsAt } from './callback-uses.ts';
+
+export function argumentFactsOf({ library, on }: OperationCallee): ArgumentFacts {
+  // A model class has the kind of its base class, `Model`.
+  const kind = on?.kind ?? '';
+  return statementArguments[library.id]?.[library.kinds[kind]?.extends ?? kind] ?? {};
+}
+
+/** Leaves out `Card` in `manager.findOneBy(Card, { id })`. */
+export function argumentsAfterEntity(ref: CallRef, callee: OperationCallee): readonly Ref[] {
+  return argumentsAt(ref).slice(argumentFactsOf(callee).entityFirst === true && ref.call.arguments.length > 1 ? 1 : 0);
+}
+
+/** The options that the library reads. Sequelize ignores those of `findOne({ where }, { lock })`. */
+export function optionsOf(program: Program, ref: CallRef): readonly Field[] {
+  const [position] = libraryCallees(program, ref).flatMap((callee) => argumentFactsOf(callee).options?.[callee.name] ?? []);
+  const isUnknown = position === undefined || ref.call.arguments.some(({ spread }) => spread);
+  return argumentsAt(ref).flatMap((value, index) => (isUnknown || index === position ? fieldsOf(program, value) : []));
+}
+
+/** Mongoose's `findByIdAndUpdate({ _id, status }, …)` does not test `status`. */
+export function appliesTest(callee: OperationCallee, column: string): boolean {
+  const { byId } = argumentFactsOf(callee);
+  return byId?.methods.includes(callee.name) !== true || column === byId.field;
+}
