@@ -8,7 +8,7 @@ import tseslint from 'typescript-eslint';
 // The stages that compute from data alone. Hosts (src/cli, src/eslint), discovery and tooling touch the machine for them.
 const PURE = ['src/{extract,catalog,link,report,contexts,reachability,settings,suppress,base}/**/*.ts', 'src/engine/analyse.ts', 'rules/**/*.ts', 'checklist/**/*.ts'];
 const TESTS = ['test/**/*.ts'];
-const TOOLING = ['scripts/**/*.mjs', 'bench/**/*.mjs', 'test/**/*.mjs', '*.js', '*.config.ts'];
+const TOOLING = ['scripts/**/*.mjs', 'bench/**/*.mjs', 'test/**/*.mjs', 'lab/**/*.mjs', '*.js', '*.config.ts'];
 
 // The project reviews itself with the plugin as it was built last; `npm run lint` builds first.
 const built = new URL('./dist/eslint.js', import.meta.url);
@@ -77,7 +77,7 @@ export default defineConfig(
     extends: [tseslint.configs.disableTypeChecked],
     languageOptions: {
       parserOptions: { projectService: false },
-      globals: Object.fromEntries(['process', 'console', 'performance', 'setTimeout', 'clearTimeout', 'Buffer', 'URL'].map((name) => [name, 'readonly'])),
+      globals: Object.fromEntries(['process', 'console', 'performance', 'setTimeout', 'clearTimeout', 'setInterval', 'AbortController', 'Buffer', 'URL'].map((name) => [name, 'readonly'])),
     },
   },
 );

@@ -134,7 +134,7 @@ describe('the package, installed alone from a git URL', () => {
         expect(stderr).toContain('the prompts need a terminal');
         continue;
       }
-      const hasFindings = command.includes(' check') && stdout.includes('fetch has no timeout');
+      const hasFindings = command.includes(' check') && stdout.includes('high  require-timeout');
       expect(status, `${command}\n${stderr}`).toBe(hasFindings ? 1 : 0);
       expect(stdout + stderr, command).not.toBe('');
     }
