@@ -1,7 +1,7 @@
 /** How two calls of one function are ordered on its paths. */
-import type { Block, CallEvent, Region } from '../../extract/file-facts.ts';
-import { enclosing } from './enclosing.ts';
-import { isExit, endsInReturnOrThrow } from './exits.ts';
+import type { Block, CallEvent, Node, Region } from '../../extract/file-facts.ts';
+import { enclosing, enclosuresOf, functionBody, type Enclosure } from './enclosing.ts';
+import { isExit } from './exits.ts';
 import { contains } from './span.ts';
 import type { FileUnit } from './unit.ts';
 
@@ -15,14 +15,27 @@ export function dominates(unit: FileUnit, first: CallEvent, later: CallEvent): b
   return enclosing(unit, first).every(({ block }, level) => around[level]?.block === block);
 }
 
-/** Whether `later` does not follow `first`: they are in different arms, or the function is left between them. */
-export function cannotFollow(unit: FileUnit, first: CallEvent, later: CallEvent): boolean {
+/** Whether `later` does not follow `first` in one iteration: they are in different arms, or an exit between them skips it. */
+export function cannotFollow(unit: FileUnit, first: Exclude<Node, Region>, later: CallEvent): boolean {
   const aroundLater = new Map(enclosing(unit, later).map(({ region, block }) => [region, block]));
-  return enclosing(unit, first).some(({ region, block }) => {
+  const around = enclosuresOf(functionBody(unit, first.kind === 'call' ? first.function : later.function), first);
+  return around.some(({ region, block }, level) => {
     const blockOfLater = aroundLater.get(region);
-    if (blockOfLater === undefined) return endsInReturnOrThrow(block) && !isInHandlerOf(aroundLater, region);
+    if (blockOfLater === undefined) return skips(block, around.slice(0, level + 1), aroundLater) && !isInHandlerOf(aroundLater, region);
     return blockOfLater !== block && (region.kind === 'branch' || (region.kind === 'switch' && isExit(block.at(-1))));
   });
+}
+
+/** Whether the block ends by leaving the function, or the body of a loop around the later call. */
+function skips(block: Block, around: readonly Enclosure[], aroundLater: ReadonlyMap<Region, Block>): boolean {
+  const last = block.at(-1);
+  if (last?.kind === 'branch') return last.form === 'if' && [last.then, last.else].every((arm) => skips(arm, around, aroundLater));
+  if (last?.kind !== 'continue' && last?.kind !== 'break') return isExit(last);
+  const target = around.findLast(({ region }) => {
+    if (last.label !== undefined) return 'label' in region && region.label === last.label;
+    return region.kind === 'loop' || (region.kind === 'switch' && last.kind === 'break');
+  });
+  return target !== undefined && aroundLater.get(target.region) === target.block;
 }
 
 /** In a `finally` or `catch` that an exit from the region passes. */

@@ -3,6 +3,9 @@ import { search } from '../../dataflow/index.ts';
 import { WHERE_METHOD } from '../../heuristics/lock-queries.ts';
 import { SET_COMMAND } from '../../heuristics/lost-updates.ts';
 import { chainOf, methodOf } from '../../ir/chain.ts';
+import { cannotFollow } from '../../ir/dominance.ts';
+import { enclosing } from '../../ir/enclosing.ts';
+import { contains } from '../../ir/span.ts';
 import { limits } from '../../query/limits.ts';
 import { savedEntities } from '../../summaries/side-effects/statements/assignments.ts';
 import { parameterSources } from '../../summaries/side-effects/statements/earlier-read.ts';
@@ -111,12 +114,21 @@ function assignedFields(program: Program, { unit, call }: CallRef, saved: readon
     key: refKeys(),
     next: (entity) => [...passedAs(entity), ...transactionResults(program, entity)],
   }).visited;
-  return entities.flatMap((entity) =>
-    (entity.unit.index.memberWrites.get(entity.id) ?? []).flatMap(({ property, event, function: id }) => {
-      const isLater = entity.unit === unit && id === call.function && event.span[0] > call.span[0];
-      return typeof property !== 'string' || isLater ? [] : { field: property, value: entity, path: [property], entity };
-    }),
-  );
+  const loop = enclosing(unit, call).findLast(({ region }) => region.kind === 'loop')?.region;
+  return entities.flatMap((entity) => {
+    const writes = entity.unit.index.memberWrites.get(entity.id) ?? [];
+    const local = writes.filter((write) => entity.unit === unit && write.function === call.function);
+    // An object from outside the loop keeps the assignments of earlier iterations.
+    const outlivesIteration = loop !== undefined && !contains(loop.span, entity.unit.facts.values[entity.id]?.span ?? loop.span);
+    const skipped = outlivesIteration ? [] : local.filter(({ event }) => cannotFollow(unit, event, call));
+    return writes.flatMap((write): readonly FieldWrite[] => {
+      const { property: field, event } = write;
+      if (typeof field !== 'string' || skipped.includes(write) || (local.includes(write) && event.span[0] > call.span[0])) return [];
+      // The member stands for all of its assignments, including those on other paths.
+      const id = event.operator === '=' && skipped.some(({ property }) => property === field) ? event.value : undefined;
+      return [id === undefined ? { field, value: entity, path: [field], entity } : { field, value: { ...entity, id }, entity }];
+    });
+  });
 }
 
 function passedAs(ref: Ref): readonly Ref[] {
