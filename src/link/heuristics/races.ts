@@ -10,7 +10,14 @@ export const ASSERTION = heuristic(/^(?:assert|invariant|ok)$/, ['assert', 'inva
 /** Operators, and the methods of decimal libraries. */
 export const IS_LESS = heuristic(/^(?:<=?|lte?|(?:is)?lessThan\w*)$/i, ['<', 'isLessThan'], ['<<']);
 export const IS_GREATER = heuristic(/^(?:>=?|gte?|(?:is)?greaterThan\w*)$/i, ['>=', 'gt'], ['>>']);
-export const SUBTRACTS = heuristic(/^(?:-|minus|sub)$/, ['-', 'minus'], ['substring']);
+export const SUBTRACTS = heuristic(/^(?:-|minus|sub|subtract)$/, ['-', 'minus'], ['substring']);
 export const ADDS = heuristic(/^(?:\+|plus|add)$/, ['+', 'plus'], ['address']);
+export const KEEPS_AMOUNT = heuristic(/^(?:Number|parseFloat|round|floor|ceil|max|toNumber|toFixed)$/, ['round'], ['abs']);
+/** A cap on the uses of an invitation, a code or a licence. */
+export const USE_LIMIT = heuristic(
+  /^(?:max_?(?:uses|usage|redemptions)|(?:uses|usage|redemptions?)_?(?:limit|left|remaining)|remaining_?(?:uses|redemptions))$/i,
+  ['maxUses', 'uses_left'],
+  ['maxRetries'],
+);
 /** A column that usually has a unique index. */
 export const DEDUPLICATING_COLUMN = heuristic(/idempoten|dedup|unique/i, ['idempotencyKey'], ['orderId']);

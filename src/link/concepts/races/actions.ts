@@ -1,7 +1,10 @@
 /** What a function does after a check: the writes of the tested field, and the movements of value. */
-import { flowsFrom } from '../../dataflow/index.ts';
+import { flowsFrom, sourcesOf } from '../../dataflow/index.ts';
 import { ITERATING_METHOD } from '../../heuristics/misses.ts';
 import { enclosingCallbackCalls } from '../../ir/calls.ts';
+import { functionBody } from '../../ir/enclosing.ts';
+import { returnsOf } from '../../ir/exits.ts';
+import { ALIAS } from '../../ir/operands.ts';
 import type { ReadModifyWrite } from '../../program-facts.ts';
 import { savedEntities } from '../../summaries/side-effects/statements/assignments.ts';
 import { pathOf } from '../../summaries/side-effects/idempotency/effect-order.ts';
@@ -38,9 +41,9 @@ export function isGuardedBy({ guarded }: Check, { unit, call }: CallRef): boolea
   return [call, ...enclosingCallbackCalls(unit, call, 0)].some((one) => guarded.includes(one));
 }
 
-/** The side effects that move value again when they run again. Stored value is left to `no-lost-update` where that reports it. */
+/** The side effects that move value again when they run again. A lost update counts too: made atomic, it still runs twice. */
 export function movementsAmong(program: Program, effects: readonly ReachedEffect[]): readonly Movement[] {
-  const movements = effects.flatMap((reached): readonly Movement[] => {
+  return effects.flatMap((reached): readonly Movement[] => {
     const { effect } = reached;
     const value = valueMovedBy(program, effect);
     if (value === undefined || isFullRefund(program, effect.ref, effect.callee)) return [];
@@ -49,9 +52,8 @@ export function movementsAmong(program: Program, effects: readonly ReachedEffect
       effect.operation !== 'increment' &&
       effect.operation !== 'insert' &&
       databaseFunctionOf(program, effect) === undefined;
-    return setsTotal && updatesAt(program, pathOf(reached)).length === 0 ? [] : [{ ...reached, value }];
+    return setsTotal && updatesAt(program, pathOf(reached)).every(({ doubt }) => doubt !== undefined) ? [] : [{ ...reached, value }];
   });
-  return movements.some((one) => losesUpdate(program, pathOf(one))) ? movements.filter(({ value }) => value === 'money') : movements;
 }
 
 function updatesAt(program: Program, path: readonly CallRef[]): readonly ReadModifyWrite[] {
@@ -60,8 +62,11 @@ function updatesAt(program: Program, path: readonly CallRef[]): readonly ReadMod
   );
 }
 
-export function losesUpdate(program: Program, path: readonly CallRef[]): boolean {
-  return updatesAt(program, path).some(({ protection, doubt }) => protection === 'none' && doubt === undefined);
+/** Whether `no-lost-update` reports this statement at the site. A helper may contain other writes too. */
+export function losesUpdate(program: Program, site: CallRef, { unit, call }: CallRef = site): boolean {
+  return updatesAt(program, [site])
+    .filter(({ write }) => write === undefined || (write.path === unit.path && write.start.offset === call.span[0]))
+    .some(({ protection, doubt }) => protection === 'none' && doubt === undefined);
 }
 
 /** The writes behind a call that make the check fail for a later run. */
@@ -113,7 +118,7 @@ function statusText(program: Program, ref: Ref): string | undefined {
 /** After `if (status === 'banned') return`, storing 'active' stops no later run, so that test was never meant to. */
 function failsCheck(program: Program, { requirement }: Check, stored: string | undefined): boolean {
   if (requirement.kind !== 'status' || stored === undefined) return true;
-  const tested = requirement.values.map((value) => statusText(program, value));
+  const tested = requirement.values.map((value) => (typeof value === 'string' ? value.toLowerCase() : statusText(program, value)));
   if (tested.length === 0) return stored !== 'false' && stored !== 'null';
   return tested.includes(stored) !== requirement.isAmong;
 }
@@ -149,7 +154,10 @@ function isCheckedRecord(program: Program, check: Check, write: FieldWrite): boo
   if (effect === undefined || read.callee.library.category === 'cache') return false;
   const table = tableNameOf(effect);
   const keys = recordKeysOf(program, effect).flatMap((key) => [key, ...fieldsOf(program, key).map((field) => field.ref)]);
-  const keyPaths = keys.flatMap((key) => originsOf(program, key)).filter((origin) => origin.read.ref.call === read.ref.call);
+  const keyPaths = keys
+    .flatMap((key) => [key, ...mappedValues(key)])
+    .flatMap((key) => originsOf(program, key))
+    .filter((origin) => origin.read.ref.call === read.ref.call);
   // `item.product.stock` is tested, and the product is selected by `item.productId` or `item.product.id`.
   const relation = originsOf(program, requirement.subject)[0]?.path.at(-2)?.toLowerCase();
   if (relation !== undefined && table?.toLowerCase().startsWith(relation) === true)
@@ -158,6 +166,14 @@ function isCheckedRecord(program: Program, check: Check, write: FieldWrite): boo
   if (keyPaths.some(({ path }) => normaliseColumnName(path.at(-1) ?? '') === 'id')) return true;
   // One loop tests the stock of each item, and a second one lowers it.
   return requirement.kind === 'limit' && keys.some(isOfListItem);
+}
+
+/** `row.id` in `rows.map((row) => row.id)`. */
+function mappedValues(key: Ref): readonly Ref[] {
+  const { unit, id, frame } = passedValue(key);
+  return sourcesOf(unit, id, { edges: [...ALIAS, 'argument', 'property'] })
+    .values.flatMap((value) => (value.kind === 'function' ? returnsOf(functionBody(unit, value.function)) : []))
+    .flatMap(({ value }) => (value === undefined ? [] : { unit, id: value, frame }));
 }
 
 function isOfListItem(key: Ref): boolean {

@@ -6,13 +6,16 @@ import { callsInBlock, directCalls } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { stepsIn } from '../../ir/guards.ts';
+import { arrayElements } from '../../ir/literals.ts';
 import { nodesIn } from '../../ir/nodes.ts';
+import { requiredString } from '../../sql/string-constants.ts';
 import { argumentsAt } from '../../summaries/side-effects/statements/callback-uses.ts';
+import { columnTestsOf } from '../../summaries/side-effects/statements/column-tests.ts';
 import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import type { Access } from '../../summaries/side-effects/statements/operation.ts';
 import { selectorsOf } from '../../summaries/side-effects/statements/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
-import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
 import { originsOf } from '../updates/index.ts';
@@ -42,7 +45,8 @@ export function checksOf(program: Program, precondition: Precondition): readonly
   const { subject, kind } = precondition.requirement;
   return originsOf(program, subject).flatMap(({ read, path, change }) => {
     if (read.callee.library.category === 'coordination') return [];
-    if (kind === 'found') return path.length === 0 ? checksInFilter(program, precondition, read) : [];
+    if (kind === 'found')
+      return path.length === 0 ? checksInFilter(program, subject, read).map((check) => ({ ...precondition, ...check })) : [];
     const field = path.at(-1) ?? fieldOfKey(program, read);
     if (field === undefined || change === 'remote' || (kind === 'status' && !isStatusName(field))) return [];
     return { ...precondition, read, field };
@@ -50,10 +54,19 @@ export function checksOf(program: Program, precondition: Precondition): readonly
 }
 
 /** `const order = await findOne({ id, status: 'paid' }); if (!order) return`. */
-function checksInFilter(program: Program, { requirement: { subject }, guarded }: Precondition, read: Access): readonly Check[] {
-  return selectorsOf(program, read).flatMap(({ name, value }) => {
-    if (value === undefined || !isStatusName(name)) return [];
-    return { requirement: { kind: 'status', subject, isAmong: true, values: [value] }, guarded, read, field: name };
+export function checksInFilter(program: Program, subject: Ref, read: Access): readonly Omit<Check, 'guarded'>[] {
+  const { sql, condition } = read.statement;
+  const columns = [...selectorsOf(program, read), ...condition].filter(({ name }) => isStatusName(name));
+  return columns.flatMap(({ name, value }) => {
+    const test = columnTestsOf(program, read).find(({ column }) => column === normaliseColumnName(name));
+    const operand = test?.operand ?? value ?? requiredString(sql ?? '', name);
+    if (operand === undefined || test?.relation === 'below' || test?.relation === 'above') return [];
+    const listed = typeof operand === 'string' ? undefined : arrayElements(operand.unit, operand.id)?.map((id) => ({ ...operand, id }));
+    return {
+      requirement: { kind: 'status', subject, isAmong: test?.relation !== 'different', values: listed ?? [operand] },
+      read,
+      field: name,
+    };
   });
 }
 

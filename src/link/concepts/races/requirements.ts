@@ -1,13 +1,14 @@
 /** What a test requires of a status or a quantity. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { search, sourcesOf } from '../../dataflow/index.ts';
-import { ADDS, IS_GREATER, IS_LESS, STATUS_WORD, SUBTRACTS } from '../../heuristics/races.ts';
+import { ADDS, IS_GREATER, IS_LESS, KEEPS_AMOUNT, STATUS_WORD, SUBTRACTS } from '../../heuristics/races.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
 import { AMOUNT_WORD, valueHeldIn } from '../../heuristics/value-movement.ts';
 import { atomsOf } from '../../ir/atoms.ts';
+import { argumentIds } from '../../ir/calls.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { returnsOf } from '../../ir/exits.ts';
-import { arrayElements } from '../../ir/literals.ts';
+import { arrayElements, literalAt } from '../../ir/literals.ts';
 import { isNegation } from '../../ir/negation.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
 import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
@@ -15,7 +16,7 @@ import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { refKeys } from '../../values/ref-keys.ts';
-import { callName, callOf, receiverOf, wordOf } from '../../values/words.ts';
+import { callName, callOf, receiverOf, textOf, wordOf } from '../../values/words.ts';
 
 export interface Test {
   readonly ref: Ref;
@@ -25,8 +26,8 @@ export interface Test {
 export type Requirement =
   /** A lookup by status returned a record. */
   | { readonly kind: 'found'; readonly subject: Ref }
-  /** `values` is empty where they are unresolved. */
-  | { readonly kind: 'status'; readonly subject: Ref; readonly isAmong: boolean; readonly values: readonly Ref[] }
+  /** `values` is empty where they are unresolved. A string is a literal in SQL. */
+  | { readonly kind: 'status'; readonly subject: Ref; readonly isAmong: boolean; readonly values: readonly (Ref | string)[] }
   /** `names` are those on both sides of the comparison. */
   | { readonly kind: 'limit'; readonly subject: Ref; readonly isMinimum: boolean; readonly names: readonly string[] };
 
@@ -41,19 +42,23 @@ export function requirementsOf(program: Program, test: Test): readonly Requireme
     key: ({ ref }) => keyOf(ref),
     maxNodes: 'updates.testParts',
     next: (one) => {
-      if (one.truth && looksUpStatus(one.ref)) found.push({ kind: 'found', subject: one.ref });
+      if (one.truth && one.ref.unit.facts.values[one.ref.id]?.kind === 'awaited' && mentionsStatus(one.ref))
+        found.push({ kind: 'found', subject: one.ref });
       const parts = partsOf(program, one);
-      if (parts.length === 0) found.push(...limitsIn(one), ...statusesIn(one));
+      if (parts.length === 0) found.push(...limitsIn(program, one), ...statusesIn(one));
       return parts;
     },
   });
   return found;
 }
 
-function looksUpStatus({ unit, id }: Ref): boolean {
-  if (unit.facts.values[id]?.kind !== 'awaited') return false;
+/** A cheap test of a query: a key, a column or its text names a status. */
+export function mentionsStatus({ unit, id }: Ref): boolean {
   const { values } = sourcesOf(unit, id, { edges: ['awaited', 'receiver', 'argument', 'property'] });
-  return values.some((value) => value.kind === 'object' && value.members.some((one) => one.kind === 'property' && isStatusName(one.key)));
+  return values.some((value) => {
+    if (value.kind === 'object') return value.members.some((one) => one.kind === 'property' && isStatusName(one.key));
+    return isStatusName(value.kind === 'member' ? String(value.property) : (textOf(value) ?? ''));
+  });
 }
 
 export function functionsCalledBy(program: Program, ref: CallRef): readonly FunctionValue[] {
@@ -73,17 +78,19 @@ function partsOf(program: Program, { ref, truth }: Test): readonly Test[] {
   );
 }
 
-/** `a < b` and `a.lt(b)` in one form. */
+/** `a < b`, `a.lt(b)` and `money.lt(a, b)` in one form. */
 function operationAt(ref: Ref): { readonly operator: string; readonly left: Ref; readonly right: Ref } | undefined {
   const { unit } = ref;
   const at = (id: ValueId): Ref => passedValue({ ...ref, id });
   const value = unit.facts.values[ref.id];
   if (value?.kind === 'binary') return { operator: value.operator, left: at(value.left), right: at(value.right) };
   const call = callOf(unit, ref.id);
-  const [left, right] = [call && receiverOf(unit, call), call?.arguments[0]?.value];
-  return call && left !== undefined && right !== undefined
-    ? { operator: callName(unit, call), left: at(left), right: at(right) }
-    : undefined;
+  if (call === undefined) return undefined;
+  const operator = callName(unit, call);
+  const given = argumentIds(call);
+  const isStatic = given.length === 2 && [ADDS, SUBTRACTS, IS_LESS, IS_GREATER].some((name) => name.test(operator));
+  const [left, right] = isStatic ? given : [receiverOf(unit, call), ...given];
+  return left !== undefined && right !== undefined ? { operator, left: at(left), right: at(right) } : undefined;
 }
 
 function namesIn({ unit, id }: Ref): readonly string[] {
@@ -96,7 +103,7 @@ function namesIn({ unit, id }: Ref): readonly string[] {
 }
 
 /** `capacity - taken >= wanted` sets a minimum for `capacity`, and a maximum for `taken`. */
-function limitsIn({ ref, truth }: Test): readonly Requirement[] {
+function limitsIn(program: Program, { ref, truth }: Test): readonly Requirement[] {
   const comparison = operationAt(ref);
   if (comparison === undefined) return [];
   const { operator, left, right } = comparison;
@@ -105,17 +112,59 @@ function limitsIn({ ref, truth }: Test): readonly Requirement[] {
   if (!excludesZero && !IS_LESS.test(operator) && !IS_GREATER.test(operator)) return [];
   const names = [left, right].flatMap(namesIn);
   if (!names.some(isQuantityName)) return [];
-  const termsOf = (subject: Ref, isMinimum: boolean): readonly Requirement[] => {
-    const sum = operationAt(subject);
-    if (sum === undefined || !(ADDS.test(sum.operator) || SUBTRACTS.test(sum.operator)))
-      return [{ kind: 'limit', subject, isMinimum, names }];
+  const isLeftGreater = excludesZero || IS_GREATER.test(operator) === truth;
+  const keyOf = refKeys();
+  const found: Requirement[] = [];
+  const sides = [
+    { subject: left, isMinimum: isLeftGreater },
+    { subject: right, isMinimum: !isLeftGreater },
+  ];
+  search<Term>(sides, {
+    key: ({ subject }) => keyOf(subject),
+    maxNodes: 'updates.testParts',
+    next: (term) => {
+      const terms = termsOf(program, term);
+      if (terms.length === 0) found.push({ kind: 'limit', ...term, names });
+      return terms;
+    },
+  });
+  return found;
+}
+
+interface Term {
+  readonly subject: Ref;
+  readonly isMinimum: boolean;
+}
+
+/** The operands of a sum or difference, which may be rounded, converted or returned by a helper. */
+function termsOf(program: Program, { subject, isMinimum }: Term): readonly Term[] {
+  const sumAt = (ref: Ref): readonly Term[] => {
+    const sum = operationAt(ref);
+    if (sum === undefined || !(ADDS.test(sum.operator) || SUBTRACTS.test(sum.operator))) return [];
     return [
-      { kind: 'limit', subject: sum.left, isMinimum, names },
-      { kind: 'limit', subject: sum.right, isMinimum: isMinimum === ADDS.test(sum.operator), names },
+      { subject: sum.left, isMinimum },
+      { subject: sum.right, isMinimum: isMinimum === ADDS.test(sum.operator) },
     ];
   };
-  const isLeftGreater = excludesZero || IS_GREATER.test(operator) === truth;
-  return [...termsOf(left, isLeftGreater), ...termsOf(right, !isLeftGreater)];
+  const { visited } = search([subject], {
+    key: refKeys(),
+    maxNodes: 'updates.testParts',
+    next: (ref) => (sumAt(ref).length > 0 ? [] : unwrapped(program, ref).map(passedValue)),
+  });
+  return visited.flatMap(sumAt);
+}
+
+/** `x` in `x / 100`, `Math.round(x)`, `x.toNumber()` and `x.value`, or what a helper returns. */
+function unwrapped(program: Program, ref: Ref): readonly Ref[] {
+  const { unit } = ref;
+  const value = unit.facts.values[ref.id];
+  if (value?.kind === 'member') return value.property === 'value' ? [{ ...ref, id: value.object }] : [];
+  if (value?.kind === 'binary')
+    return ['*', '/'].includes(value.operator) && Number(literalAt(unit, value.right)) > 0 ? [{ ...ref, id: value.left }] : [];
+  const call = callOf(unit, ref.id);
+  if (call === undefined) return [];
+  if (!KEEPS_AMOUNT.test(callName(unit, call))) return partsOf(program, { ref, truth: true }).map((part) => part.ref);
+  return [receiverOf(unit, call) ?? [], argumentIds(call)].flat().map((id) => ({ ...ref, id }));
 }
 
 const EQUALITY = new Map([

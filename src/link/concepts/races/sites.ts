@@ -1,5 +1,6 @@
 /** Finds checks of a stored status or quantity that two runs can pass before either acts. */
 import { callersOf } from '../../callgraph/callers.ts';
+import { USE_LIMIT } from '../../heuristics/races.ts';
 import { valueHeldIn } from '../../heuristics/value-movement.ts';
 import { directCalls } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
@@ -30,9 +31,10 @@ import {
   type Movement,
   type StatusWrite,
 } from './actions.ts';
-import { checksOf, preconditionsIn, type Check, type Precondition, type Scope } from './checks.ts';
+import { checksOf, isCheckedField, preconditionsIn, type Check, type Precondition, type Scope } from './checks.ts';
 import { filtersOnField, limitProtection, statusProtection, strengthOf, type Race } from './protection.ts';
 import { functionsCalledBy } from './requirements.ts';
+import { selectionsIn } from './selections.ts';
 
 /** `if (order.status !== 'paid') return; await refund(order); await setStatus(order.id, 'refunded')`. */
 export const racesOf = defineQuery((program: Program, unit: FileUnit): readonly CheckThenAct[] => {
@@ -40,9 +42,13 @@ export const racesOf = defineQuery((program: Program, unit: FileUnit): readonly 
   const sites = sitesAt(unit, candidates, ({ id }) => racesIn(program, { unit, function: id, frame: undefined }));
   // One protected check of a field suffices for a write, and one unprotected field makes it a race.
   const byField = new Map(sites.toSorted(weakestFirst).map((site) => [`${String(site.location.start.offset)} ${site.field}`, site]));
-  const strongestFirst = [...byField.values()].sort(weakestFirst).reverse();
-  return [...new Map(strongestFirst.map((site) => [site.location.start.offset, site])).values()];
+  return onePerWrite([...byField.values()]);
 });
+
+function onePerWrite(sites: readonly CheckThenAct[]): readonly CheckThenAct[] {
+  const strongestFirst = sites.toSorted(weakestFirst).reverse();
+  return [...new Map(strongestFirst.map((site) => [site.location.start.offset, site])).values()];
+}
 
 const weakestFirst = (a: CheckThenAct, b: CheckThenAct): number => strengthOf(a.protection) - strengthOf(b.protection);
 
@@ -76,7 +82,11 @@ function effectsOf(program: Program, calls: readonly CallRef[]): readonly Reache
 }
 
 function racesAfter(program: Program, scope: Scope, preconditions: readonly Precondition[]): readonly CheckThenAct[] {
-  const checks = preconditions.flatMap((one) => checksOf(program, one));
+  const tested = preconditions.flatMap((one) => checksOf(program, one));
+  const selected = selectionsIn(program, scope).filter(
+    ({ read, field }) => !tested.some((check) => isCheckedField(check, field) && check.read.ref.call === read.ref.call),
+  );
+  const checks = [...tested, ...selected];
   if (checks.length === 0) return [];
   const calls = callsOf(scope);
   const effects = effectsOf(program, calls);
@@ -90,16 +100,17 @@ function limitRaces(program: Program, check: Check, effects: readonly ReachedEff
   if (requirement.kind !== 'limit') return [];
   return effects.flatMap((reached) => {
     const site = siteOf(reached);
-    if (!isGuardedBy(check, site) || !approachesLimit(program, check, reached) || losesUpdate(program, [site])) return [];
+    if (!isGuardedBy(check, site) || !approachesLimit(program, check, reached) || losesUpdate(program, site, reached.effect.ref)) return [];
     // The limit may say what is counted: `enrolled < capacity`.
-    const value = [check.field, ...requirement.names].map((name) => valueHeldIn(name, tableNameOf(reached.effect))).find(Boolean);
+    const held = [check.field, ...requirement.names].map((name) => valueHeldIn(name, tableNameOf(reached.effect))).find(Boolean);
+    const value = held ?? (requirement.names.some((name) => USE_LIMIT.test(name)) ? 'stock' : undefined);
     if (value === undefined) return [];
     const race = { check, effects, movement: { ...reached, value } };
     return { ...describe(race, site), kind: 'limit', protection: limitProtection(program, race, requirement.isMinimum) };
   });
 }
 
-/** Each movement is judged with the best of the writes on its path. The least protected movement gives the site. */
+/** Each movement is judged with the best of the writes on its path. Of those that share a write, the least protected gives the site. */
 function statusRaces(
   program: Program,
   check: Check,
@@ -115,7 +126,7 @@ function statusRaces(
   const sites = movements.flatMap((movement) => {
     const race = { check, effects, movement };
     return writes
-      .filter((write) => isOnOnePath(write, movement) && !losesUpdate(program, [write.site]))
+      .filter((write) => isOnOnePath(write, movement) && !losesUpdate(program, write.site, write.write.effect?.ref))
       .map((write): CheckThenAct => ({
         ...describe(race, write.site),
         kind: write.reached && filtersOnField(check, write.reached.effect) ? 'claim' : 'status',
@@ -124,7 +135,7 @@ function statusRaces(
       .sort((a, b) => weakestFirst(b, a))
       .slice(0, 1);
   });
-  return sites.sort(weakestFirst).slice(0, 1);
+  return onePerWrite(sites);
 }
 
 function isOnOnePath({ site: { unit, call }, reached }: StatusWrite, movement: Movement): boolean {
