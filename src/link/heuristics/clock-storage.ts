@@ -31,7 +31,7 @@ export const CACHE_OR_STORE_WRITE = heuristic(
   ['settle'],
 );
 export const STORE_WRITE = heuristic(
-  /^\$?([hm]?[sS]et|put|patch|save|store|persist|write|update|upsert|create|insert|replace|del|delete|remove|destroy|findOneAnd|findByIdAnd|findAnd|bulk|execute|enqueue|requeue|mark|claim|acquire|release)([A-Z]\w*)?$/,
+  /^\$?([hm]?[sS]et|put|patch|save|store|persist|write|update|nativeUpdate|upsert|create|insert|replace|del|delete|remove|destroy|findOneAnd|findByIdAnd|findAnd|bulk|execute|enqueue|requeue|mark|claim|acquire|release)([A-Z]\w*)?$/,
   ['update', 'markDone'],
   ['market'],
 );

@@ -15,7 +15,10 @@ const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': 
 
 /** `fence < ?0?`, `?0? > fence` and `coalesce(fence, 0) < ?0?` give the same comparison. */
 export function comparisonsIn(condition: string): readonly SqlComparison[] {
-  const text = condition.replaceAll(/["`]|::\w+/g, '').replaceAll(/\s+/g, ' ');
+  const text = condition
+    .replaceAll(/["`]|::\w+/g, '')
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/ is distinct from /gi, ' <> ');
   return [
     ...[...text.matchAll(COLUMN_FIRST)].map(([, column = '', operator = '', operand = '']) => ({
       column,

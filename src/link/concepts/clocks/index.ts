@@ -3,6 +3,7 @@ export { valuesWrittenTo } from './code/fields.ts';
 export { argumentContextOf } from './code/receiving-call.ts';
 export { comparisonsIn } from './comparisons/in-code.ts';
 export { filterConditionsIn } from './comparisons/in-filters.ts';
+export { builderConditionsIn } from './comparisons/in-queries.ts';
 export { conditionUses } from './effects/control-flow.ts';
 export { toleratesCollision } from './ids/roles.ts';
 export { scriptedWritesIn } from './last-write-wins/conditional-writes.ts';

@@ -8,6 +8,7 @@ import type { QueryCondition } from './comparisons/in-filters.ts';
 import { queryConditionsIn } from './comparisons/in-queries.ts';
 import { durationsIn, harmlessComparison, harmlessCondition } from './harmless.ts';
 import { clockIdsIn, timestampAsWriterId } from './ids/clock-ids.ts';
+import { isTimeBypassed } from './last-write-wins/alternatives.ts';
 import { checkThenWrite } from './last-write-wins/check-then-write.ts';
 import { conditionalWritesIn } from './last-write-wins/conditional-writes.ts';
 import { lastWriteWinsInCode } from './last-write-wins/in-code.ts';
@@ -74,7 +75,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...clockIdsIn(program, unit),
     ...writes,
     ...durationsIn(program, unit, inCode),
-  ];
+  ].filter((site) => !isTimeBypassed(program, unit, site));
 }
 
 /** The first hazard that a recogniser finds. If there is none, the first harmless or undecided result. */

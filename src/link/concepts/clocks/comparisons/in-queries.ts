@@ -27,8 +27,10 @@ export const queryConditionsIn = defineQuery(
 );
 
 /** Matches `.where('at', '<', value)`, `.lt('at', value)` and `.where('at').lt(value)`. */
-function builderConditionsIn(unit: FileUnit): readonly QueryCondition[] {
-  return callsNamed(unit, BUILDER_METHODS).flatMap((call): readonly QueryCondition[] => {
+export function builderConditionsIn(unit: FileUnit): readonly QueryCondition[] {
+  // Kysely passes its expression builder to a callback, under any name: `where((is) => is('at', '<', value))`.
+  const built = unit.facts.calls.filter((call) => call.arguments.length === 3 && unit.facts.values[call.callee]?.kind === 'parameter');
+  return [...new Set([...callsNamed(unit, BUILDER_METHODS), ...built])].flatMap((call): readonly QueryCondition[] => {
     const namesColumn = call.arguments.length === 2 || call.arguments.length === 3;
     const column = stringAt(unit, argumentId(namesColumn ? call : previousCallInChain(unit, call), 0));
     const operator = call.arguments.length === 3 ? (stringAt(unit, argumentId(call, 1)) ?? '') : callName(unit, call);

@@ -36,18 +36,28 @@ export function boundsRequestOrFilter(program: Program, unit: FileUnit, time: Va
   );
 }
 
+/** The values that hold the time in the functions that it is passed down to. */
+export function passedDown(program: Program, starts: readonly Ref[]): readonly Ref[] {
+  return search<TrackedTime>(starts, timeFlow(program, false)).visited.filter(({ key }) => key === undefined);
+}
+
 function reaches(program: Program, start: Ref, isBound: (time: Ref) => boolean): boolean {
-  return search<TrackedTime>([start], {
+  return search<TrackedTime>([start], { ...timeFlow(program, true), matches: (time) => time.key === undefined && isBound(time) }).found;
+}
+
+function timeFlow(program: Program, followsReturns: boolean): Parameters<typeof search<TrackedTime>>[1] {
+  return {
     order: 'breadth-first',
     key: ({ unit, id, key = '' }) => `${unit.path}:${String(id)}:${key}`,
-    matches: (time) => time.key === undefined && isBound(time),
     next: (time) =>
-      usesOfValue(time.unit, time.id).flatMap((use) => [
-        ...acrossFunctions(program, time.unit, use).map(({ unit, id }) => ({ ...time, unit, id })),
-        ...(time.key === undefined ? followTime(program, time, use) : followObjectWithTime(time, use)),
-      ]),
+      usesOfValue(time.unit, time.id)
+        .filter((use) => followsReturns || use.as !== 'return')
+        .flatMap((use) => [
+          ...acrossFunctions(program, time.unit, use).map(({ unit, id }) => ({ ...time, unit, id })),
+          ...(time.key === undefined ? followTime(program, time, use) : followObjectWithTime(time, use)),
+        ]),
     maxNodes: 'clocks.watermarkValues',
-  }).found;
+  };
 }
 
 /** Steps from a return value to the callers, and from an argument to the parameter. */

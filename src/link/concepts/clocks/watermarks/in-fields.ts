@@ -3,14 +3,18 @@
  * A row whose timestamp comes from a slower clock falls behind such a watermark and is never fetched.
  */
 import type { ValueId } from '../../../../extract/file-facts.ts';
+import { operationsIn } from '../../../callgraph/search.ts';
 import { PERSISTING_CALL } from '../../../heuristics/clock-storage.ts';
 import { CHECKPOINT_ROW, GENERIC_TIME_FIELD } from '../../../heuristics/clock-watermarks.ts';
+import { callsWithin } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
+import type { Ref } from '../../../values/abstract.ts';
 import { lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, namesInChain } from '../../../values/words.ts';
+import { receivingParameters } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
@@ -20,7 +24,7 @@ import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading, latestReadingInFile } from '../times/latest-reading.ts';
 import { isFromClock, type ClockReading } from '../times/origin.ts';
-import { boundsRequest, boundsRequestOrFilter } from './flow.ts';
+import { boundsRequest, boundsRequestOrFilter, passedDown } from './flow.ts';
 import { calleeFiles, isQueriedColumn, isWatermarkName, readsOfField, relatedFiles } from './reads.ts';
 import { isComparedWithDatabaseTime } from './compared-in-sql.ts';
 
@@ -64,7 +68,7 @@ function isReportedInOtherFile(program: Program, unit: FileUnit, { field, reader
 }
 
 function watermarkWritesIn(program: Program, unit: FileUnit): readonly WatermarkWrite[] {
-  return [inObjectLiterals, inSql, inAssignments, inClassFields]
+  return [inArguments, inObjectLiterals, inSql, inAssignments, inClassFields]
     .flatMap((find) => find(program, unit))
     .flatMap((candidate) => {
       const reader = readerOf(program, unit, candidate);
@@ -128,6 +132,31 @@ function mayBePersisted(program: Program, unit: FileUnit, literal: ValueId): boo
 function inSql(program: Program, unit: FileUnit): readonly Candidate[] {
   const noOwnerNames = (): readonly string[] => [];
   return sqlFieldsIn(program, unit).flatMap((write) => candidatesOf(program, unit, write, noOwnerNames));
+}
+
+/** Matches `repository.saveState(id, new Date())`, where another file stores the argument. */
+function inArguments(program: Program, unit: FileUnit): readonly Candidate[] {
+  const functions = new Set(operationsIn(program, unit, 'clock').map(({ call }) => call.function));
+  const calls = [...functions].flatMap((id) => callsWithin(unit, id)).filter(({ used }) => used === 'awaited' || used === 'returned');
+  return [...new Set(calls)].flatMap((call) =>
+    call.arguments.flatMap(({ value }, index) => {
+      const reading = isFromClock(program, unit, value) ? latestReading(program, unit, value) : undefined;
+      if (reading === undefined) return [];
+      return passedDown(program, receivingParameters(program, unit, call, index))
+        .flatMap((time) => (time.unit === unit ? [] : watermarkFieldsSetTo(program, time)))
+        .map((field) => ({ field, reading }));
+    }),
+  );
+}
+
+function watermarkFieldsSetTo(program: Program, { unit, id }: Ref): readonly string[] {
+  // DynamoDB's placeholder `:since` is usually named after its attribute.
+  const fieldOf = ({ key }: Property): string => lastSegment(key).replace(/^:/, '');
+  const isSet = (write: Property): boolean => write.value === id && isWatermarkName(fieldOf(write));
+  const literals = literalFieldsIn(unit).filter((write) => isSet(write) && mayBePersisted(program, unit, write.container));
+  const assigned = assignedFieldsIn(unit).filter((write) => isSet(write) && valueKind(unit, write.container) !== 'this');
+  const fields = [...literals, ...assigned, ...sqlFieldsIn(program, unit).filter(isSet)].map(fieldOf);
+  return fields.filter((field) => !isQueriedColumn(program, unit, field) && !boundsRequest(program, unit, id));
 }
 
 /** Matches `state.since = new Date()`. */

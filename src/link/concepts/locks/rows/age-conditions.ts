@@ -17,16 +17,15 @@ import { SELECT_STATEMENT } from '../../../sql/verbs.ts';
 import { itemRequest } from '../../../summaries/side-effects/statements/item.ts';
 import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
 import type { CallRef } from '../../../values/abstract.ts';
-import { lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, textOf, namesInChain } from '../../../values/words.ts';
-import { comparisonsIn, filterConditionsIn, originOf } from '../../clocks/index.ts';
+import { namesInChain } from '../../../values/words.ts';
+import { builderConditionsIn, comparisonsIn, filterConditionsIn, originOf } from '../../clocks/index.ts';
 import { callsBefore, endsBefore } from '../model/position.ts';
 import { firstArgumentText } from '../model/syntax.ts';
 import { valuesSent } from '../stores/store-calls.ts';
 import { rowStatementsIn, type RowStatement } from './statements.ts';
 
-const FILTER_METHODS = ['where', 'andWhere', 'orWhere', 'whereRaw', 'orWhereRaw', 'lt', 'lte'];
+const FILTER_METHODS = ['where', 'andWhere', 'orWhere', 'whereRaw', 'orWhereRaw'];
 
 const isAgeColumn = (name: string): boolean => AGE_COLUMN.test(normaliseColumnName(name));
 
@@ -52,12 +51,10 @@ function lockingReadsBefore({ unit, call }: CallRef): readonly string[] {
 
 /** Every `{ column: { lt: x } }`, `where('column', '<', x)`, `lt('column', x)` and `whereRaw('column < ?')` of a file. */
 const upperBoundsIn = defineLocalQuery((unit: FileUnit): readonly { readonly column: string; readonly span: Span }[] => [
-  ...filterConditionsIn(unit).flatMap(({ column, span, isLowerBound }) => (isLowerBound ? [] : [{ column, span }])),
-  ...callsNamed(unit, FILTER_METHODS).flatMap((call) => {
-    const [subject = '', operator = ''] = argumentIds(call).map((id) => textOf(unit.facts.values[id]) ?? '');
-    const isLessThan = /^<=?$/.test(operator) || callName(unit, call).startsWith('lt');
-    return (isLessThan ? [lastSegment(subject)] : upperBoundedColumns(subject)).map((column) => ({ column, span: call.span }));
-  }),
+  ...[...filterConditionsIn(unit), ...builderConditionsIn(unit)].filter(({ isLowerBound }) => !isLowerBound),
+  ...callsNamed(unit, FILTER_METHODS).flatMap((call) =>
+    upperBoundedColumns(firstArgumentText(unit, call)).map((column) => ({ column, span: call.span })),
+  ),
 ]);
 
 /** The lock columns that a file compares with the clock, in code (`job.lockedUntil > now`) or in a query. */

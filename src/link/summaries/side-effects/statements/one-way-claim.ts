@@ -1,6 +1,6 @@
 /** Finds claims that no second process can repeat, because they move a row out of a state to which nothing returns it. */
 import { allUnits } from '../../../callgraph/callers.ts';
-import { STATE_SUFFIX, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
+import { STATE_SUFFIX, WAITING_STATE, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -46,7 +46,7 @@ function claimAt(program: Program, { unit, call }: CallRef): Claim | undefined {
   const to = writtenState(program, update, state);
   if (from === undefined || to === undefined) return undefined;
   // The opposite move, from `running` to `queued`, is itself a takeover.
-  const startsWork = WORKING_STATE.test(to) && !WORKING_STATE.test(from);
+  const startsWork = WAITING_STATE.test(from) ? !WAITING_STATE.test(to) : WORKING_STATE.test(to) && !WORKING_STATE.test(from);
   return startsWork ? { ...update, column: state.name, from, to } : undefined;
 }
 
