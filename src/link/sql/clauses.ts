@@ -1,4 +1,5 @@
 /** The table, the condition and the written values of a statement. */
+import { withoutComments } from './comments.ts';
 import { memoiseByText } from './memo.ts';
 import { clausesOf, hasClause, queriesIn, writesIn, type Clause, type Query } from './queries.ts';
 import { sourceOf, splitTokens, tokensOf, type Token } from './tokens.ts';
@@ -10,7 +11,7 @@ export interface SqlParts {
 }
 
 export interface ColumnValue {
-  /** Without quotes and table. */
+  /** Without quotes, its table and the `#` of a DynamoDB alias. */
   readonly column: string;
   readonly value: string;
   /** The offset of the value in the statement. */
@@ -63,10 +64,10 @@ export function ownCondition(sql: string): { readonly condition: string; readonl
 
 /** The table that is written, or else read, in lower case and without its schema. Undefined if it is interpolated. */
 export function firstTable(sql: string): string | undefined {
-  return /^\w+/.exec(tableReference(sql))?.[0];
+  return /^\w+/.exec(tableReference(sql))?.[0].toLowerCase();
 }
 
-/** As `firstTable`, but an interpolated table gives its placeholder, and no table gives ''. */
+/** As `firstTable`, but in its own case. An interpolated table gives its placeholder, and no table gives ''. */
 export function tableReference(sql: string): string {
   if (!/\b(?:from|into|update)\b/i.test(sql)) return '';
   const [write] = writesIn(sql);
@@ -74,7 +75,7 @@ export function tableReference(sql: string): string {
   const ctes = new Set(queriesIn(sql).map(({ name }) => name));
   for (const query of rowSources(sql)) {
     const table = tableIn(sql, clausesOf(query, 'from')[0] ?? clausesOf(query, 'into')[0]);
-    if (table !== '' && !ctes.has(table)) return table;
+    if (table !== '' && !ctes.has(table.toLowerCase())) return table;
   }
   return '';
 }
@@ -82,13 +83,13 @@ export function tableReference(sql: string): string {
 function tableIn(sql: string, clause: Clause | undefined): string {
   const tokens = clause?.tokens() ?? [];
   if (tokens[0]?.text === '(') return '';
-  const text = unquoted(sourceOf(sql, tokens)).toLowerCase();
-  return /^(?:(?:only|ignore|low_priority|or \w+) )?\s*(?:[\w?-]+\s*\.\s*)*([\w?]+)/.exec(text)?.[1] ?? '';
+  const text = unquoted(sourceOf(sql, tokens));
+  return /^(?:(?:only|ignore|low_priority|or \w+) )?\s*(?:[\w?-]+\s*\.\s*)*([\w?]+)/i.exec(text)?.[1] ?? '';
 }
 
 /** The columns that a condition bounds from above: `lease_expires_at < now()`, `coalesce(locked_at, 0) < $1`. */
 export function upperBoundedColumns(condition: string): readonly string[] {
-  return namesIn(condition, /\b(\w{1,64})["`]?(?:, ?0\))?\s*<(?!>)/g);
+  return namesIn(withoutComments(condition), /\b(\w{1,64})["`]?(?:, ?0\))?\s*<(?!>)/g);
 }
 
 /** `data ->> 'lockedAt'` and `data #>> '{job,lockedAt}'` count as a column of that name, as does `data - 'lockedAt'` among what is set. */
@@ -137,6 +138,12 @@ export function setsInterpolatedColumns(sql: string): boolean {
   return setItems(mainQuery(sql)).some(([first]) => first?.text.includes('?'));
 }
 
+/** `SET total = (SELECT …)`, with no other column set from a parameter. */
+export function setsFromSubquery(sql: string): boolean {
+  const others = assignments(sql).filter(({ value }) => !/^\( ?select\b/i.test(value));
+  return others.length < assignments(sql).length && !others.some(({ value }) => /^[$?:@]/.test(value));
+}
+
 /** The assignments, with the inserted value in place of `EXCLUDED.x`. */
 export function setClauses(sql: string): readonly ColumnValue[] {
   const inserted = (_: string, name: string): string => insertedValues(sql).find(({ column }) => column === name)?.value ?? '?';
@@ -162,7 +169,7 @@ function listIn(tokens: readonly Token[]): readonly (readonly Token[])[] {
 }
 
 function columnValue(sql: string, target: readonly Token[], value: readonly Token[]): readonly ColumnValue[] {
-  const column = /^(?:\w+\.)*(#?\w+)$/.exec(unquoted(sourceOf(sql, target)))?.[1];
+  const column = /^(?:\w+\.)*#?(\w+)$/.exec(unquoted(sourceOf(sql, target)))?.[1];
   return column === undefined || value[0] === undefined ? [] : [{ column, value: sourceOf(sql, value), at: value[0].start }];
 }
 

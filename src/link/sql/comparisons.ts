@@ -1,4 +1,5 @@
 /** Reads the comparisons of a WHERE clause. */
+import { withoutComments } from './comments.ts';
 
 export interface SqlComparison {
   readonly column: string;
@@ -15,7 +16,7 @@ const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': 
 
 /** `fence < ?0?`, `?0? > fence` and `coalesce(fence, 0) < ?0?` give the same comparison. */
 export function comparisonsIn(condition: string): readonly SqlComparison[] {
-  const text = condition
+  const text = withoutComments(condition)
     .replaceAll(/["`]|::\w+/g, '')
     .replaceAll(/\s+/g, ' ')
     .replaceAll(/ is distinct from /gi, ' <> ');

@@ -35,7 +35,7 @@ export function leaseInterval(statement: string, isLeaseColumn: (name: string) =
   const text = statement.replaceAll(/\s+/g, ' ').replaceAll(/["`]/g, '').replaceAll('( ', '(').replaceAll(' )', ')').toLowerCase();
   const after = (operator: RegExp) =>
     [...text.matchAll(operator)].map((match) => ({ column: match[1] ?? '', value: text.slice(match.index + match[0].length) }));
-  const offsets = (expressions: ReturnType<typeof insertedValues>) => {
+  const offsets = (expressions: ReturnType<typeof after>) => {
     return [...new Set(expressions.flatMap(({ column, value }) => (isLeaseColumn(column) ? (offsetOf(value) ?? []) : [])))];
   };
   const set = offsets([...insertedValues(text), ...after(/\b(\w+) ?= ?/g)]);

@@ -14,8 +14,6 @@ export const RANGE_PREFIX = /(?:(?<![@-])[<>]=?|!=|[-+]|\b(?:between|interval|of
 export const READS_SYSTEM_CATALOG = /^\s*show\b|\b(pg_|information_schema)/i;
 /** A plain `SELECT`. */
 export const STARTS_WITH_SELECT = /^\s*select\b/i;
-/** Captures the first table after `FROM`. */
-export const FROM_TABLE = /\bfrom\s+["`]?(\w+)/i;
 /** A fragment of a limit clause. */
 export const LIMIT_KEYWORD = /\b(limit|fetch\s+first)\b/i;
 /** A limit with its count, in SQL or in a query string. */

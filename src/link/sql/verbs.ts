@@ -12,4 +12,3 @@ export const WRITES_NO_ROWS = /^\s*(select|begin|commit|rollback|create|set)\b/i
 export const SESSION_CONTROL = /^\s*(begin|commit|rollback|start transaction|set |savepoint)/i;
 export const UPDATES_ON_CONFLICT = /\bdo\s+update\b|\bon\s+duplicate\s+key\b/i;
 export const HANDLES_CONFLICT = /\bon\s+conflict\b|\bon\s+duplicate\s+key\b|\binsert\s+ignore\b|\bwhere\s+not\s+exists\b/i;
-export const SETS_FROM_SUBQUERY = /\bset\s+[\w"`]+\s*=\s*\(\s*select\b/i;

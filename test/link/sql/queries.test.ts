@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { assignments, firstTable, parseSql, setsInterpolatedColumns, whereClause } from '../../../src/link/sql/clauses.ts';
+import {
+  assignments,
+  firstTable,
+  parseSql,
+  setsFromSubquery,
+  setsInterpolatedColumns,
+  whereClause,
+} from '../../../src/link/sql/clauses.ts';
 import { withoutCommentsIfSql } from '../../../src/link/sql/comments.ts';
 import { effectOfStatement } from '../../../src/link/sql/effect.ts';
 import { keysOfMigrations } from '../../../src/link/sql/migrations.ts';
@@ -85,6 +92,14 @@ describe('SET and WHERE', () => {
     ['[dbo].[Jobs]', 'jobs'],
   ])('names the table %s', (table, name) => {
     expect(firstTable(`UPDATE ${table} SET a = 1 WHERE id = (SELECT id FROM u FOR UPDATE SKIP LOCKED)`)).toBe(name);
+  });
+
+  it.each([
+    ['at = now()', true],
+    ['balance = $1', false],
+  ])('judges a subquery beside %s in either order', (other, expected) => {
+    const lists = [`n = (SELECT 1), ${other}`, `${other}, n = (SELECT 1)`];
+    expect(lists.map((list) => setsFromSubquery(`UPDATE t SET ${list}`))).toEqual([expected, expected]);
   });
 
   it('tells interpolated columns from interpolated values', () => {

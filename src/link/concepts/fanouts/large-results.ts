@@ -4,7 +4,8 @@ import { flowsFrom } from '../../dataflow/index.ts';
 import { DEVICE_TABLE, FOLLOWER_TABLE, GROWING_TABLE, NOTIFYING_FUNCTION, SUBSCRIPTION_TABLE } from '../../heuristics/fanout-lists.ts';
 import { ANONYMOUS_REPOSITORY, TENANT_COLUMN, UNIQUE_FILTER_KEY } from '../../heuristics/fanout-queries.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { FROM_TABLE, STARTS_WITH_SELECT } from '../../sql/row-counts.ts';
+import { tableReference } from '../../sql/clauses.ts';
+import { STARTS_WITH_SELECT } from '../../sql/row-counts.ts';
 import type { Program } from '../../values/program.ts';
 import { variableNamesOf, textOf, wordOf } from '../../values/words.ts';
 import { isNarrowed } from './narrowing.ts';
@@ -54,5 +55,5 @@ export function isRawRead(unit: FileUnit, call: CallEvent): boolean {
 }
 
 function tableInSql(unit: FileUnit, id: ValueId): string | undefined {
-  return FROM_TABLE.exec(textOf(unit.facts.values[id]) ?? '')?.[1];
+  return tableReference(textOf(unit.facts.values[id]) ?? '') || undefined;
 }

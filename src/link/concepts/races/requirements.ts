@@ -11,6 +11,8 @@ import { returnsOf } from '../../ir/exits.ts';
 import { arrayElements, literalAt } from '../../ir/literals.ts';
 import { isNegation } from '../../ir/negation.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
+import { withoutSqlComments } from '../../ir/templates.ts';
+import { withoutCommentsIfSql } from '../../sql/comments.ts';
 import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
@@ -96,8 +98,8 @@ function operationAt(ref: Ref): { readonly operator: string; readonly left: Ref;
 function namesIn({ unit, id }: Ref): readonly string[] {
   const { ids, values } = sourcesOf(unit, id, { edges: [...ALIAS, ...OPERATOR, 'receiver', 'argument'] });
   const keyTexts = values.flatMap((value) => {
-    if (value.kind === 'template') return value.quasis;
-    return value.kind === 'constant' && typeof value.value === 'string' ? value.value : [];
+    if (value.kind === 'template') return withoutSqlComments(value).quasis;
+    return value.kind === 'constant' && typeof value.value === 'string' ? withoutCommentsIfSql(value.value) : [];
   });
   return [...ids.flatMap((one) => wordOf(unit, one) ?? []), ...keyTexts];
 }

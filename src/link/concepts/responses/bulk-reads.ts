@@ -9,7 +9,8 @@ import { literalProperties } from '../../ir/literals.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { BulkRead } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
-import { FROM_TABLE, READS_SYSTEM_CATALOG, STARTS_WITH_SELECT } from '../../sql/row-counts.ts';
+import { tableReference } from '../../sql/clauses.ts';
+import { READS_SYSTEM_CATALOG, STARTS_WITH_SELECT } from '../../sql/row-counts.ts';
 import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_LIST } from '../../sql/row-lists.ts';
 import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../summaries/api-calls.ts';
 import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../values/abstract.ts';
@@ -121,7 +122,7 @@ function queryState(program: Program, ref: CallRef, chain: readonly CallEvent[])
   if (size.unseen ?? size.named) return size.from === 'query' ? FILTERED : undefined;
   const terms = [...chain.map((link) => calledName(unit, link) ?? ''), ...argumentTerms(program, ref)];
   if (SELECTS_FROM_LIST.test(sql) || terms.some((term) => NARROWING_TERM.test(term))) return FILTERED;
-  const table = FROM_TABLE.exec(sql)?.[1] ?? calleeName(unit, call);
+  const table = tableReference(sql) || calleeName(unit, call);
   return REFERENCE_TABLE.test(spacedWords(table)) ? undecided('it has no limit, but such tables are usually short') : 'unlimited';
 }
 

@@ -10,6 +10,7 @@ import { STORE_WRITE } from '../../../heuristics/clock-storage.ts';
 import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { CONTENTS } from '../../../ir/operands.ts';
+import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
@@ -71,7 +72,8 @@ function inSqlStrings(program: Program, unit: FileUnit): readonly ConditionalWri
       const write = { span: call?.span ?? value.span, column };
       if (positions === undefined) return [write];
       // In `SET ts = ? … WHERE ts < ?`, both placeholders must get the same value.
-      const parameters = value.kind === 'template' && !sql.includes('$1') ? value.parts : statementParameters(program, unit, call);
+      const parameters =
+        value.kind === 'template' && !sql.includes('$1') ? withoutSqlComments(value).parts : statementParameters(program, unit, call);
       const [written, compared] = positions.map((position) => parameters[position]);
       return written !== undefined && compared !== undefined && isSameExpression(unit, written, compared) ? [write] : [];
     });

@@ -3,6 +3,7 @@ import { advisedMs, slowEndpoints, uploads, urlOptions, withDuration } from '../
 import type { Advice, DeadlineFacts } from '../../../../catalog/schema.ts';
 import { search } from '../../../dataflow/index.ts';
 import { operands } from '../../../ir/operands.ts';
+import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { Remedy } from '../../../program-facts.ts';
 import { OPENS_TRANSACTION } from '../../../sql/sessions.ts';
 import { lookUpOption } from '../../../summaries/written-options.ts';
@@ -67,11 +68,11 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
     key: refKeys(),
     next: (ref) =>
       possibleValuesOf(program.evaluate(ref)).flatMap((value) => {
-        if (value.is === 'constant') constants.push(String(value.value));
+        if (value.is === 'constant') constants.push(sqlText(value) ?? String(value.value));
         if (value.is !== 'template' && value.is !== 'computed') return [];
         const { facts } = value.ref.unit;
         const expression = facts.values[value.ref.id];
-        if (expression?.kind === 'template') constants.push(...expression.quasis);
+        if (expression?.kind === 'template') constants.push(...withoutSqlComments(expression).quasis);
         return expression === undefined ? [] : operands(facts, expression, ['template', 'binary']).map((id) => ({ ...value.ref, id }));
       }),
   });

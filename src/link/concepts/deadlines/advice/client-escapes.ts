@@ -39,12 +39,7 @@ export function staysInFile(program: Program, { unit, call }: CallRef): boolean 
   return !isExported && ends.length > 0 && ends.every((use) => use.as === 'object' && use.property !== 'connect');
 }
 
-const containsBegin = defineLocalQuery(({ facts }: FileUnit): boolean => {
-  return facts.values.some((value) => {
-    if (value.kind === 'template') return BEGIN_STATEMENT.test(value.quasis[0] ?? '');
-    return value.kind === 'constant' && typeof value.value === 'string' && BEGIN_STATEMENT.test(value.value);
-  });
-});
+const containsBegin = defineLocalQuery(({ index }: FileUnit): boolean => index.texts.some((text) => BEGIN_STATEMENT.test(text)));
 
 const anyContainsBegin = defineQuery((program: Program, from: FileUnit): boolean => [...unitsInScope(program, from)].some(containsBegin), {
   key: programOrFile,

@@ -9,7 +9,7 @@ import { nearestFunctionName } from '../../../ir/functions.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { LateOutcome } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
-import { SETS_FROM_SUBQUERY } from '../../../sql/verbs.ts';
+import { setsFromSubquery } from '../../../sql/clauses.ts';
 import type { Assignment } from '../../../summaries/side-effects/statements/assignments.ts';
 import { sharesResource } from '../../../summaries/side-effects/statements/earlier-read.ts';
 import { countsByOne, isPopCommand } from '../../../summaries/side-effects/requests/harmless-duplicates.ts';
@@ -117,7 +117,7 @@ function overwritesDurableData({ callee: { library, name }, statement, assignmen
   // Timestamps and cleared flags may be bookkeeping.
   if (columns.length > 0 && columns.every(({ column, constant }) => constant === false || TIMESTAMP_COLUMN.test(column))) return false;
   // `SET total = (SELECT …)` computes from current data, however late it runs.
-  if (SETS_FROM_SUBQUERY.test(statement.sql ?? '')) return false;
+  if (setsFromSubquery(statement.sql ?? '')) return false;
   // An unresolved `save` overwrites, but an unresolved `updateOrder` may check a version.
   if (library === unseenStore && statement.sql === undefined) return PLAIN_WRITE_METHOD.test(name);
   return columns.length > 0 || DURABLE_CATEGORIES.has(library.category);

@@ -15,6 +15,7 @@ import { nodesIn } from '../../../ir/nodes.ts';
 import { EXPRESSION, operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
+import { withoutComments } from '../../../sql/comments.ts';
 import { SELECT_ONE } from '../../../sql/probes.ts';
 import { callees } from '../../../values/callee.ts';
 import { effectOf } from '../../../values/effect.ts';
@@ -104,7 +105,7 @@ export function isProbe(program: Program, unit: FileUnit, failing: readonly Path
   const expectsFailure = failing.some(({ failure }) => failure?.by === 'catch' && failure.region.catch?.body.length === 0);
   const isProbeCall = (call: CallEvent): boolean => {
     const urlOrQuery = literalSuffix(unit, call.arguments[0]?.value ?? -1);
-    if (SELECT_ONE.test(urlOrQuery) || hasProbeName(program, unit, call)) return true;
+    if (SELECT_ONE.test(withoutComments(urlOrQuery)) || hasProbeName(program, unit, call)) return true;
     return callees(program, { unit, call })
       .filter((callee) => callee.is === 'operation')
       .some((callee) => {

@@ -3,10 +3,11 @@ import type { Value, ValueId } from '../../../../extract/file-facts.ts';
 import { ADDITIVE_OPERATOR } from '../../../heuristics/call-effects.ts';
 import { SAVE_METHOD } from '../../../heuristics/lock-queries.ts';
 import { setClauses } from '../../../sql/clauses.ts';
+import { withoutComments } from '../../../sql/comments.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../values/words.ts';
+import { calledName, callOf, receiverOf, textOf } from '../../../values/words.ts';
 import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { normaliseColumnName, type Statement } from './statement.ts';
@@ -79,14 +80,13 @@ export function builderSumOf(program: Program, ref: Ref, column: string): { subt
 /** The text must name the column: `NOW() + :delay` does not depend on the stored value. */
 function returnsSumOf(ref: Ref, column: string): boolean {
   const text = ref.unit.facts.values[returnedBy(ref) ?? -1];
-  if (text?.kind !== 'template' && text?.kind !== 'constant') return false;
-  const sql = text.kind === 'template' ? text.quasis.join(' ') : String(text.value);
+  const sql = withoutComments(textOf(text) ?? '');
   return addsInSql(text) && normaliseColumnName(sql).includes(normaliseColumnName(column));
 }
 
 function addsInSql(text: Value | undefined): boolean {
-  if (text?.kind === 'template') return text.quasis.some((part) => /[+-]\s*\d*$|^\s*[+-]/.test(part));
-  return text?.kind === 'constant' && /[\w"`]\s*[+-]\s*[\w?:]/.test(String(text.value));
+  const sql = withoutComments(textOf(text) ?? '');
+  return text?.kind === 'template' ? sql.split('?').some((part) => /[+-]\s*\d*$|^\s*[+-]/.test(part)) : /[\w"`]\s*[+-]\s*[\w?:]/.test(sql);
 }
 
 /** `account.balance -= amount; await account.save()`. */

@@ -4,6 +4,7 @@ import { LOGICAL_OPERATOR } from '../../../heuristics/lock-queries.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { arrayElements } from '../../../ir/literals.ts';
 import { whereClause } from '../../../sql/clauses.ts';
+import { tokensOf } from '../../../sql/tokens.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import type { Field } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
@@ -41,12 +42,11 @@ const namesOf = (tests: readonly Named[]): readonly string[] => tests.map(({ nam
 function inSql(condition: string): readonly Disjunction[] {
   const open: string[][][] = [[[]]];
   const closed: Disjunction[] = [];
-  for (const [token] of condition.toLowerCase().matchAll(/'[^']*'|\w+|[()]/g)) {
-    if (token === 'returning') break;
+  for (const { text: token } of tokensOf(condition)) {
     if (token === '(') open.push([[]]);
     else if (token === ')') closed.push(open.pop() ?? []);
     else if (token === 'or') open.at(-1)?.push([]);
-    else for (const group of open) group.at(-1)?.push(normaliseColumnName(token));
+    else if (/\w/.test(token)) for (const group of open) group.at(-1)?.push(normaliseColumnName(token));
   }
   return [...open, ...closed].filter(hasAlternatives);
 }

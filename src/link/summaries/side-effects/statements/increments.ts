@@ -1,12 +1,13 @@
 /** The columns that a write raises or lowers in the store. */
 import { methodName } from '../../../ir/chain.ts';
 import { setClauses } from '../../../sql/clauses.ts';
+import { withoutComments } from '../../../sql/comments.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { callOf } from '../../../values/words.ts';
+import { callOf, textOf } from '../../../values/words.ts';
 import { builderSumOf, type Assignment } from './assignments.ts';
-import { returnedBy, argumentsAt } from './callback-uses.ts';
+import { argumentsAt, returnedBy } from './callback-uses.ts';
 import { passedValue } from './column-tests.ts';
 import type { Access } from './operation.ts';
 
@@ -60,9 +61,8 @@ function decreases(program: Program, { column, values: [value] }: Assignment, sq
   const [operator] = fieldsOf(program, value);
   if (operator !== undefined) return (operator.key === 'decrement') !== isNegative(program, operator.ref);
   const operand = callOf(value.unit, value.id)?.arguments[0]?.value ?? returnedBy(value) ?? value.id;
-  const text = value.unit.facts.values[operand];
-  if (text?.kind === 'template') return text.quasis.some((part) => part.includes('-'));
-  return text?.kind === 'constant' ? String(text.value).includes('-') : isNegative(program, { ...value, id: operand });
+  const text = textOf(value.unit.facts.values[operand]);
+  return text === undefined ? isNegative(program, { ...value, id: operand }) : withoutComments(text).includes('-');
 }
 
 export function isNegative(program: Program, amount: Ref | undefined): boolean {
