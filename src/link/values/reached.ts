@@ -1,8 +1,9 @@
 /** Decides whether the arguments of a call chain rule out the branch that a call is in. */
 import type { Block, FunctionId, SwitchRegion, ValueId } from '../../extract/file-facts.ts';
 import { enclosing } from '../ir/enclosing.ts';
+import { equalitiesOf, type Equality } from '../ir/equalities.ts';
 import { isExit } from '../ir/exits.ts';
-import { GuardSearch } from '../ir/guards.ts';
+import { GuardSearch, type Guard } from '../ir/guards.ts';
 import { operands } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
@@ -20,7 +21,7 @@ export function mayRunInFrame(program: Program, ref: CallRef): boolean {
 
 /** Whether the frame's arguments make a branch or `switch` skip the call. Guards are checked up to the function `root`. */
 export function isRuledOut(program: Program, { unit, call }: Pick<CallRef, 'unit' | 'call'>, frame: Frame, root: FunctionId): boolean {
-  if (isInUnselectedCase(program, { unit, call, frame }) || isSkippedFallback(program, { unit, call, frame })) return true;
+  if (isSkippedBySwitch(program, { unit, call, frame }) || isSkippedFallback(program, { unit, call, frame })) return true;
   // Within an evaluation a test may run out of jumps, so its result is not kept.
   const isShared = program.evaluation.depth === 0 && frame.unit === unit;
   return (isShared ? sharedFailingGuards : failingGuards)(program, frame, unit).finds(call, root);
@@ -29,10 +30,11 @@ export function isRuledOut(program: Program, { unit, call }: Pick<CallRef, 'unit
 const sharedFailingGuards = defineQuery(failingGuards);
 
 function failingGuards(program: Program, frame: Frame, unit: FileUnit): GuardSearch {
-  return new GuardSearch(unit, ({ test, wanted }) => {
-    const truth = truthOf(program.evaluate({ unit, id: test, frame }));
-    return truth !== undefined && truth !== wanted && !isFilledSometimes(program, { unit, id: test, frame });
-  });
+  return new GuardSearch(unit, (guard) => fails(program, frame, unit, guard));
+}
+
+function fails(program: Program, frame: Frame, unit: FileUnit, { test, wanted }: Guard): boolean {
+  return truthOf(program.evaluate({ unit, id: test, frame })) === !wanted && !isFilledSometimes(program, { unit, id: test, frame });
 }
 
 /**
@@ -48,9 +50,39 @@ export function isSkippedFallback(program: Program, { unit, call, frame }: CallR
   });
 }
 
-/** Whether the call is in a `switch` case that the frame's arguments are known not to select. */
-export function isInUnselectedCase(program: Program, { unit, call, frame }: CallRef): boolean {
+/** Whether the frame's arguments select another arm of a dispatcher, which is a `switch` or tests such as `kind === 'quote'`. */
+export function isInUnselectedCase(program: Program, ref: CallRef): boolean {
+  const { unit, call, frame } = ref;
   if (frame === undefined) return false;
+  if (isSkippedBySwitch(program, ref)) return true;
+  const isShared = program.evaluation.depth === 0 && frame.unit === unit;
+  return (isShared ? sharedFailingDispatch : failingDispatch)(program, frame, unit).finds(call, call.function);
+}
+
+const sharedFailingDispatch = defineQuery(failingDispatch);
+
+function failingDispatch(program: Program, frame: Frame, unit: FileUnit): GuardSearch {
+  const isConstant = (id: ValueId): boolean => program.evaluate({ unit, id, frame }).is === 'constant';
+  return new GuardSearch(
+    unit,
+    (guard) =>
+      isDispatch(unit, guard) && comparedIn(unit, guard).every(({ subject }) => isConstant(subject)) && fails(program, frame, unit, guard),
+  );
+}
+
+function comparedIn({ facts }: FileUnit, { test }: Guard): readonly Equality[] {
+  return [true, false].flatMap((truth) => equalitiesOf(facts, test, truth));
+}
+
+/** A number literal is no label: it usually tests a counter, which a recursive call changes. */
+function isDispatch(unit: FileUnit, guard: Guard): boolean {
+  return comparedIn(unit, guard).some(({ label }) => {
+    const value = unit.facts.values[label];
+    return value?.kind === 'constant' ? typeof value.value === 'string' : value?.kind === 'member' || value?.kind === 'import';
+  });
+}
+
+function isSkippedBySwitch(program: Program, { unit, call, frame }: CallRef): boolean {
   const constantAt = (id: ValueId): string | undefined => {
     const value = program.evaluate({ unit, id, frame });
     return value.is === 'constant' ? JSON.stringify(value.value) : undefined;

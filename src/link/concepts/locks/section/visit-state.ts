@@ -53,6 +53,8 @@ export interface Visit {
   skippedFunctions: number;
   /** The number of HTTP requests whose effect is unknown. */
   unknownRequests: number;
+  /** The number of calls in arms that a caller's arguments ruled out. */
+  unselectedCalls: number;
 }
 
 export function newVisit(program: Program, acquisition: Acquisition): Visit {
@@ -78,6 +80,7 @@ export function newVisit(program: Program, acquisition: Acquisition): Visit {
     depth: 0,
     skippedFunctions: 0,
     unknownRequests: 0,
+    unselectedCalls: 0,
   };
 }
 

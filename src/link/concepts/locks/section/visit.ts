@@ -52,7 +52,7 @@ export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | un
     return;
   }
   const { unit, function: id } = fn;
-  const { skippedFunctions, unknownRequests } = visit;
+  const { skippedFunctions, unknownRequests, unselectedCalls } = visit;
   const facts = unit.facts.functions[id];
   // An empty method may be a placeholder that a subclass overrides.
   if (facts === undefined || (facts.kind === 'method' && facts.body.length === 0)) markIncomplete(visit);
@@ -61,11 +61,11 @@ export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | un
   visit.depth += 1;
   visitCalls(visit, { unit, root: id, from: facts?.span[0] ?? 0, frame }, callsIncludingCallbacks(unit, id));
   visit.depth -= 1;
-  // Another visit may find more if this one was cut short, or if a generic `request()` is called with other arguments.
+  // Another visit may find more if this one was cut short, or if a dispatcher or generic `request()` is called with other arguments.
   const wasCutShort = visit.skippedFunctions > skippedFunctions;
   const isGenericRequest = visit.unknownRequests > unknownRequests && isGenericSenderName(nearestFunctionName(unit, id) ?? 'module');
   const checkpoints = visit.checkpoints.slice(firstCheckpoint).map(({ path, miss }) => ({ path: path.slice(visit.callPath.length), miss }));
-  if (wasCutShort || isGenericRequest) visit.visited.delete(key);
+  if (wasCutShort || isGenericRequest || visit.unselectedCalls > unselectedCalls) visit.visited.delete(key);
   else visit.visited.set(key, checkpoints);
 }
 
@@ -118,8 +118,11 @@ const signalChecksIn = defineLocalQuery(({ facts }: FileUnit): readonly { readon
 
 function visitCall(visit: Visit, ref: CallRef): void {
   const { unit, call } = ref;
-  // Skip the acquisition itself, and a `switch` case that the caller's arguments rule out.
-  if (call === visit.primitive.ref.call || isInUnselectedCase(visit.program, ref)) return;
+  if (call === visit.primitive.ref.call) return;
+  if (isInUnselectedCase(visit.program, ref)) {
+    visit.unselectedCalls += 1;
+    return;
+  }
   visit.callCount += 1;
   if (isOverBudget(visit)) {
     markIncomplete(visit);

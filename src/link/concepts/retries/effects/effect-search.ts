@@ -113,8 +113,11 @@ export class EffectSearch {
       laterCallMayFail: outer.laterCallMayFail || mayFailAfter(program, ref, siblings, (later) => this.isFailureHidden(later)),
     };
     if (!state.laterCallMayFail && (isFireAndForget(ref) || this.isFailureHidden(ref))) return;
-    // The caller's arguments may select another `case` of a switch around the call.
-    if (isInUnselectedCase(program, ref)) return;
+    if (isInUnselectedCase(program, ref)) {
+      // Another caller may select this arm.
+      for (const fn of this.stack) this.callerDependent.add(fn);
+      return;
+    }
     // `notify(event).catch(log)` in a nested helper usually reports on this very attempt, so it may be no duplicate.
     if (this.isBelowRetry() && this.stack.length > 1 && isDetachedWithCatch(ref)) this.isComplete = false;
     else this.visitCall(ref, { ...state, looksGuarded: state.looksGuarded || this.looksGuarded(ref) });
