@@ -37,6 +37,8 @@ async function all(ids: number[]) {
       tell(String(error));
     }
   }
+  tell(withoutComments('SELECT id FROM orders'));
+  if (ids.length !== 1) tell('several');
   let left = 2;
   while (left > 0) {
     left--;
@@ -67,6 +69,7 @@ async function run(text: string): Promise<string> {
   runInNewContext(outputText, {
     exports,
     setTimeout,
+    withoutComments: (sql: string) => sql.replace(/^--.*\n| \/\*[^*]*\*\//, ''),
     console: { debug: () => undefined },
     require: () => ({ trace: { getTracer: () => tracer } }),
   });

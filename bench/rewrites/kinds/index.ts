@@ -1,9 +1,20 @@
 import type { Rewrite } from '../rewrite.ts';
 import { branches } from './branches.ts';
+import { conditions } from './conditions.ts';
 import { expressions } from './expressions.ts';
 import { functions } from './functions.ts';
 import { loops } from './loops.ts';
 import { names } from './names.ts';
 import { promises } from './promises.ts';
+import { sql } from './sql.ts';
 
-export const rewrites: readonly Rewrite[] = [...expressions, ...branches, ...loops, ...names, ...functions, ...promises];
+export const rewrites: readonly Rewrite[] = [
+  ...expressions,
+  ...branches,
+  ...conditions,
+  ...loops,
+  ...names,
+  ...functions,
+  ...promises,
+  ...sql,
+];
