@@ -113,9 +113,12 @@ export interface BranchRegion {
   readonly test: ValueId;
   readonly then: Block;
   readonly else: Block;
+  /** The subject of the `switch`, if this was written as one of its cases. */
+  readonly subject?: ValueId;
   readonly span: Span;
 }
 
+/** Only a `switch` that has no plain `if` equivalent: see `walk/switch-branches.ts`. */
 export interface SwitchRegion {
   readonly kind: 'switch';
   readonly subject: ValueId;

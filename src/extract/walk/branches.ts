@@ -1,5 +1,6 @@
 import type { Block, BranchRegion, Span, ValueId } from '../file-facts.ts';
 import type { ts } from '../parse.ts';
+import { booleanConditional, evaluateTest } from './booleans.ts';
 import { UNCHANGED } from './environment.ts';
 import type { Used, Walk } from './walk.ts';
 
@@ -34,7 +35,7 @@ export function operandValue(walk: Walk, form: '&&' | '||' | '??', test: ValueId
 }
 
 export function visitConditional(walk: Walk, node: ts.ConditionalExpression, used: Used): ValueId {
-  const test = walk.evaluate(node.condition, 'kept');
+  const test = evaluateTest(walk, node.condition);
   const { environment, events } = walk;
   const mark = environment.mark();
   const { alive } = environment;
@@ -48,5 +49,8 @@ export function visitConditional(walk: Walk, node: ts.ConditionalExpression, use
   const afterFalse = environment.leave(mark, alive);
   environment.join([afterTrue, afterFalse], node.pos, span);
   if (then.length + otherwise.length > 0) events.push({ kind: 'branch', form: '?:', test, then, else: otherwise, span });
-  return walk.add({ kind: 'choice', span, operator: '?:', test, options: [whenTrue, whenFalse] });
+  return (
+    booleanConditional(walk, node, test, whenTrue, whenFalse) ??
+    walk.add({ kind: 'choice', span, operator: '?:', test, options: [whenTrue, whenFalse] })
+  );
 }

@@ -1,6 +1,7 @@
 import type { ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { isWrapperKind, nameText, type Wrapper } from '../syntax.ts';
+import { booleanCall } from './booleans.ts';
 import { call, tagged } from './calls.ts';
 import { loadModule } from './module-loading.ts';
 import { propertyOf } from './properties.ts';
@@ -58,7 +59,9 @@ function follow(walk: Walk, link: ts.Node, value: ValueId, bottom: number, used:
     }
     case CallExpression:
       return (
-        loadModule(walk, link as ts.CallExpression, value) ?? call(walk, link as ts.CallExpression, value, usedAt(links, bottom, used))
+        loadModule(walk, link as ts.CallExpression, value) ??
+        booleanCall(walk, link as ts.CallExpression) ??
+        call(walk, link as ts.CallExpression, value, usedAt(links, bottom, used))
       );
     case ElementAccessExpression: {
       const { pos, end, argumentExpression, questionDotToken } = link as ts.ElementAccessExpression;

@@ -2,6 +2,7 @@
 import type { ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { unwrap } from '../syntax.ts';
+import { evaluateTest, negate, withoutConversion } from './booleans.ts';
 import { compareAs } from './operators.ts';
 import type { Walk } from './walk.ts';
 
@@ -20,14 +21,14 @@ const opposites: ReadonlyMap<ts.SyntaxKind, string> = new Map([
 
 /** The contrary of a test, as somebody would write it: `done` of `!done`, `left > 0` of `left <= 0`. */
 export function evaluateContrary(walk: Walk, test: ts.Expression): ValueId {
-  const node = unwrap(test);
-  if (ts.isPrefixUnaryExpression(node) && node.operator === K.ExclamationToken) return walk.evaluate(node.operand, 'kept');
+  const node = unwrap(withoutConversion(walk, test));
+  if (ts.isPrefixUnaryExpression(node) && node.operator === K.ExclamationToken) return evaluateTest(walk, node.operand);
   if (ts.isBinaryExpression(node)) {
     const opposite = opposites.get(node.operatorToken.kind);
-    if (opposite !== undefined) return compareAs(walk, node, opposite, walk.evaluate(node.left, 'kept'), walk.evaluate(node.right, 'kept'));
+    if (opposite !== undefined)
+      return compareAs(walk, walk.span(node), opposite, walk.evaluate(node.left, 'kept'), walk.evaluate(node.right, 'kept'));
   }
-  const operand = walk.evaluate(node, 'kept');
-  return walk.add({ kind: 'unary', span: walk.span(node), operator: '!', operand });
+  return negate(walk, walk.span(node), walk.evaluate(node, 'kept'));
 }
 
 /** `if (ok) { … } else throw error;` is `if (!ok) throw error; …`. Where both ways leave, the guard is the one that throws. */

@@ -1,6 +1,7 @@
 import type { Span, ValueId } from '../file-facts.ts';
 import type { ts } from '../parse.ts';
 import { ifChain } from '../syntax.ts';
+import { evaluateTest } from './booleans.ts';
 import { evaluateContrary, guardsInElse } from './guards.ts';
 import { LONG_CHAIN, visitLongChain } from './long-if-chains.ts';
 import type { Walk } from './walk.ts';
@@ -10,7 +11,7 @@ export function visitIf(walk: Walk, node: ts.IfStatement): void {
   const chain = ifChain(node);
   if (chain.length > LONG_CHAIN) visitLongChain(walk, chain);
   else if (elseStatement === undefined || !guardsInElse(node))
-    fork(walk, walk.span(node), walk.evaluate(expression, 'kept'), thenStatement, elseStatement);
+    fork(walk, walk.span(node), evaluateTest(walk, expression), thenStatement, elseStatement);
   else {
     // The guard stands where its test does, before the work.
     fork(walk, walk.range(node.pos, thenStatement.pos), evaluateContrary(walk, expression), elseStatement, undefined);

@@ -4,6 +4,7 @@
  */
 import type { Block, Span, ValueId } from '../file-facts.ts';
 import type { ts } from '../parse.ts';
+import { evaluateTest } from './booleans.ts';
 import type { Outcome } from './environment.ts';
 import type { Walk } from './walk.ts';
 
@@ -30,7 +31,7 @@ export function visitLongChain(walk: Walk, chain: readonly ts.IfStatement[]): vo
   const start = events.open();
   const outcomes: Outcome[] = [];
   const arms = chain.map(({ pos, expression, thenStatement }): Arm => {
-    const test = walk.evaluate(expression, 'kept');
+    const test = evaluateTest(walk, expression);
     const before = events.close(start);
     const afterTest = environment.mark();
     walk.perform(thenStatement);

@@ -1,6 +1,7 @@
 import type { LoopRegion, Span, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { assignPattern } from './assignments.ts';
+import { evaluateTest } from './booleans.ts';
 import type { JumpTarget } from './builders.ts';
 import type { LoopHead } from './environment.ts';
 import { evaluateContrary, testInBody } from './guards.ts';
@@ -66,7 +67,7 @@ function loopWhile(walk: Walk, node: ts.WhileStatement | ts.ForStatement, condit
   const turn = enter(walk, node, walk.takeLabel());
   const { environment, events } = walk;
   const start = events.open();
-  const test = rest === undefined ? walk.evaluate(condition, 'kept') : evaluateContrary(walk, condition);
+  const test = rest === undefined ? evaluateTest(walk, condition) : evaluateContrary(walk, condition);
   const head = events.close(start);
   const exit = rest === undefined && condition.kind === TrueKeyword ? undefined : environment.outcome(turn.target.mark);
   if (rest === undefined) walk.perform(node.statement);
@@ -94,7 +95,7 @@ export function visitDo(walk: Walk, node: ts.DoStatement): void {
   walk.perform(node.statement);
   const body = events.close(start);
   endBody(walk, turn, node.statement);
-  const test = walk.evaluate(node.expression, 'kept');
+  const test = evaluateTest(walk, node.expression);
   const head = events.close(start);
   environment.turn(turn.heads);
   const exit = node.expression.kind === TrueKeyword ? undefined : environment.outcome(turn.target.mark);
@@ -116,7 +117,7 @@ function loopFor(walk: Walk, node: ts.ForStatement): void {
   if (node.initializer !== undefined) initialise(walk, node.initializer);
   const init = events.close(start);
   const turn = enter(walk, node, label);
-  const test = node.condition === undefined ? undefined : walk.evaluate(node.condition, 'kept');
+  const test = node.condition === undefined ? undefined : evaluateTest(walk, node.condition);
   const head = events.close(start);
   const endless = node.condition === undefined || node.condition.kind === TrueKeyword;
   const exit = endless ? undefined : environment.outcome(turn.target.mark);

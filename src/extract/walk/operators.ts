@@ -2,6 +2,7 @@ import type { Span, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
 import { isAssignmentOperator } from '../syntax.ts';
 import { visitAssignment, visitIncrement } from './assignments.ts';
+import { booleanComparison, evaluateTest, negate } from './booleans.ts';
 import { operandValue } from './branches.ts';
 import { awaitValue } from './calls.ts';
 import { negativeNumber } from './literals.ts';
@@ -96,12 +97,11 @@ function compute(walk: Walk, node: ts.BinaryExpression, left: ValueId): ValueId 
   const { kind } = node.operatorToken;
   const operator = operatorText(kind);
   return comparisons.includes(kind)
-    ? compareAs(walk, node, operator, left, right)
+    ? compareAs(walk, walk.range(node.pos, node.end), operator, left, right)
     : walk.add({ kind: 'binary', span: walk.range(node.pos, node.end), operator, left, right });
 }
 
-export function compareAs(walk: Walk, node: ts.BinaryExpression, operator: string, left: ValueId, right: ValueId): ValueId {
-  const span = walk.range(node.pos, node.end);
+export function compareAs(walk: Walk, span: Span, operator: string, left: ValueId, right: ValueId): ValueId {
   const turned = isLiteral(walk, left) && !isLiteral(walk, right) ? mirrored.get(operator) : undefined;
   return turned === undefined ? compare(walk, span, operator, left, right) : compare(walk, span, turned, right, left);
 }
@@ -124,6 +124,8 @@ function isLiteral(walk: Walk, id: ValueId): boolean {
 }
 
 function compare(walk: Walk, span: Span, operator: string, left: ValueId, right: ValueId): ValueId {
+  const reduced = booleanComparison(walk, span, operator, left, right);
+  if (reduced !== undefined) return reduced;
   const value = walk.add({ kind: 'binary', span, operator, left, right });
   walk.events.push({ kind: 'compare', operator, left, right, value, span });
   return value;
@@ -140,6 +142,7 @@ export function visitTypeOf(walk: Walk, node: ts.TypeOfExpression): ValueId {
 }
 
 function unary(walk: Walk, node: ts.Node, operator: string, inner: ts.Expression): ValueId {
+  if (operator === '!') return negate(walk, walk.span(node), evaluateTest(walk, inner));
   const operand = walk.evaluate(inner, 'kept');
   return walk.add({ kind: 'unary', span: walk.range(node.pos, node.end), operator, operand });
 }

@@ -3,6 +3,7 @@ import { ts } from '../parse.ts';
 import type { JumpTarget } from './builders.ts';
 import { UNCHANGED, type Outcome } from './environment.ts';
 import { performAll } from './hoisting.ts';
+import { switchAsBranches } from './switch-branches.ts';
 import type { Walk } from './walk.ts';
 
 const { CaseClause, DefaultClause } = ts.SyntaxKind;
@@ -19,7 +20,9 @@ export function visitSwitch(walk: Walk, node: ts.SwitchStatement): void {
   walk.jumps.push(target);
   const cases: SwitchRegion['cases'][number][] = [];
   let before: Outcome = undefined;
-  caseBlock.clauses.forEach((clause, index) => {
+  let fallsThrough = false;
+  for (const [index, clause] of caseBlock.clauses.entries()) {
+    fallsThrough ||= before !== undefined && cases.at(-1)?.body.length !== 0;
     environment.alive = alive;
     // Entered from the head, or from the end of the case above.
     environment.join([alive ? UNCHANGED : undefined, before], caseBlock.pos, span);
@@ -28,12 +31,14 @@ export function visitSwitch(walk: Walk, node: ts.SwitchStatement): void {
     const body = events.close(start);
     before = environment.leave(target.mark, alive);
     cases.push(caseOf(tests[index], body, walk.span(clause)));
-  });
+  }
   walk.jumps.pop();
   walk.scope = outerScope;
   const skipped = caseBlock.clauses.some(({ kind }) => kind === DefaultClause) || !alive ? undefined : UNCHANGED;
   environment.join([before, ...target.breaks, skipped], node.pos, span);
-  events.push({ kind: 'switch', subject, cases, span });
+  const region: SwitchRegion = { kind: 'switch', subject, cases, span };
+  const branches = alive && !fallsThrough ? switchAsBranches(walk, region, target.breaks.length) : undefined;
+  for (const event of branches ?? [region]) events.push(event);
 }
 
 function caseOf(test: ValueId | undefined, body: Block, span: SwitchRegion['span']): SwitchRegion['cases'][number] {

@@ -53,9 +53,7 @@ function dependencyOf(program: Program, at: CallRef, handler: FunctionId): Outgo
 
 /** `!!connect()` tests the promise itself, and waits for nothing. */
 function isOnlyNegated({ unit, call }: CallRef): boolean {
-  return unit.facts.values.some(
-    (value) => value.kind === 'unary' && isNegation(value) && value.operand === call.result && contains(value.span, call.span),
-  );
+  return unit.facts.values.some((value) => isNegation(value) && value.operand === call.result && contains(value.span, call.span));
 }
 
 /** The handler does not wait for the call itself; all that the call does waits. */

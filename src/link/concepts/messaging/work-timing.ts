@@ -4,6 +4,7 @@ import { factsOf } from '../../callgraph/callers.ts';
 import { ITERATES_CALLBACK, MESSAGE_TYPE } from '../../heuristics/job-failures.ts';
 import { enclosingCallbackCalls } from '../../ir/calls.ts';
 import { enclosing, isInFinally } from '../../ir/enclosing.ts';
+import { equalitiesOf } from '../../ir/equalities.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
@@ -52,8 +53,10 @@ function byMessageType(work: readonly CallRef[]): readonly (readonly CallRef[])[
 
 function selectsByType(unit: FileUnit, region: Node): boolean {
   if (region.kind !== 'branch') return region.kind === 'switch';
-  const test = unit.facts.values[region.test];
-  return test?.kind === 'binary' && test.operator.startsWith('==') && MESSAGE_TYPE.test(wordOf(unit, test.left) ?? '');
+  return (
+    region.subject !== undefined ||
+    equalitiesOf(unit.facts, region.test).some(({ subject }) => MESSAGE_TYPE.test(wordOf(unit, subject) ?? ''))
+  );
 }
 
 /** The message is lost only if no failure of its work keeps it. */

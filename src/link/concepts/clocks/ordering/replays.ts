@@ -4,6 +4,7 @@ import { flowsFrom } from '../../../dataflow/index.ts';
 import { CHANGED_KEY, DISCRIMINATOR_FIELD } from '../../../heuristics/clock-ordering.ts';
 import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import { enclosuresOf } from '../../../ir/enclosing.ts';
+import { equalitiesOf } from '../../../ir/equalities.ts';
 import { literalMembers, literalProperties } from '../../../ir/literals.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -85,8 +86,10 @@ function dependsOnEventType(iteration: Iteration, node: Node): boolean {
   const isType = (id: ValueId): boolean => DISCRIMINATOR_FIELD.test(wordOf(unit, id) ?? '') && isEventField(iteration, id);
   return enclosuresOf(body, node).some(({ region }) => {
     if (region.kind === 'switch') return isType(region.subject);
-    const test = region.kind === 'branch' ? unit.facts.values[region.test] : undefined;
-    return test?.kind === 'binary' && isType(test.left);
+    return (
+      region.kind === 'branch' &&
+      [true, false].some((truth) => equalitiesOf(unit.facts, region.test, truth).some(({ subject }) => isType(subject)))
+    );
   });
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Block, SwitchRegion, ValueId } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
+import { equalitiesOf } from '../../../ir/equalities.ts';
 import { innerBlocks, isRegion } from '../../../ir/regions.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
@@ -61,10 +62,7 @@ function labelledCases(unit: FileUnit, { cases }: SwitchRegion): readonly (reado
 
 /** `type === 'client'` */
 function testedRoles(unit: FileUnit, test: ValueId, roleParameter: ValueId | undefined): Roles {
-  const value = unit.facts.values[test];
-  if (value?.kind !== 'binary' || !/^===?$/.test(value.operator)) return [];
-  if (value.left === roleParameter) return roleLiteral(unit, value.right);
-  return value.right === roleParameter ? roleLiteral(unit, value.left) : [];
+  return equalitiesOf(unit.facts, test).flatMap(({ subject, label }) => (subject === roleParameter ? roleLiteral(unit, label) : []));
 }
 
 function roleLiteral(unit: FileUnit, id: ValueId | undefined): Roles {

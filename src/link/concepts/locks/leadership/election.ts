@@ -25,7 +25,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf } from '../../../values/words.ts';
+import { callName } from '../../../values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { resultValues } from '../model/results.ts';
 import { runsPeriodically } from './periodic.ts';
@@ -103,11 +103,9 @@ function isResultAsBoolean(unit: FileUnit, start: ValueId, results: ReadonlySet<
   return flowsFrom(unit, start, {
     edges: ['unary', 'choice'],
     barrier: (value) => value.kind === 'unary' && !isNegation(value),
-    matches: (value, id) => {
+    matches: (value) => {
       if (value.kind === 'binary') return isResult(value.left) || isResult(value.right);
-      if (isNegation(value)) return isResult(value.operand);
-      const callee = unit.facts.values[callOf(unit, id)?.callee ?? -1];
-      return callee?.kind === 'global' && callee.name === 'Boolean' && isResult(id);
+      return isNegation(value) && isResult(value.operand);
     },
   }).found;
 }

@@ -11,7 +11,7 @@ import { areDisjointKeys } from '../../../summaries/side-effects/statements/key-
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { returnsOf } from '../../../values/result.ts';
-import { callName, callOf } from '../../../values/words.ts';
+import { callName } from '../../../values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { keyOfLock } from '../model/keys.ts';
 import { resultValues, returnsOutcome } from '../model/results.ts';
@@ -40,8 +40,6 @@ function returnsBoolean(program: Program, { unit, function: id }: FunctionValue)
 
 /** `reply === 'OK'`, `!!reply`, `Boolean(reply)`, `true`. */
 function looksBoolean(unit: FileUnit, id: ValueId): boolean {
-  const call = callOf(unit, id);
-  if (call !== undefined) return callName(unit, call) === 'Boolean';
   const value = unit.facts.values[id];
   return value?.kind === 'binary' || value?.kind === 'unary' || (value?.kind === 'constant' && typeof value.value === 'boolean');
 }

@@ -144,7 +144,6 @@ export class StatusEvaluator {
     if (callee.is === 'function') return this.#projectCall(ref, callee.fn, isAwaited);
     const name = callName(result.unit, call);
     if (this.#coversEveryStatus(name)) return this.#evaluate(input) === 'failure' || 'other';
-    if (name === 'Boolean') return this.truthOf(input);
     if (name === 'includes' || name === 'has') return this.#isListed(ref, this.#evaluate(input));
     return callee.is === 'builtin' || callee.is === 'operation' ? 'other' : 'unresolved';
   }

@@ -1,7 +1,9 @@
 /** The shape of a delay that the attempt number selects: `attempt < 3 ? 100 : 1000`, or a function with one `return` for each step. */
 import type { Enclosure } from '../../../ir/enclosing.ts';
+import { equalitiesOf, type Equality } from '../../../ir/equalities.ts';
 import type { Guard } from '../../../ir/guards.ts';
 import { isNegation } from '../../../ir/negation.ts';
+import { sameValue } from '../../../ir/same-value.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { impliesEqual, isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import type { ShapeContext } from './context.ts';
@@ -61,18 +63,39 @@ function dropsAfterGrowth(scope: Scope, steps: readonly DelayStep[]): boolean {
 /** Undefined if the order is unknown. */
 function isUsedBefore(scope: Scope, step: DelayStep, next: DelayStep): boolean | undefined {
   const selector = step.guards.find(({ test, wanted }) => !next.guards.some((guard) => guard.test === test && guard.wanted === wanted));
-  if (selector !== undefined) return selectsEarlyAttempts(scope, selector);
-  const region = step.enclosures?.findLast((one) => one.region.kind === 'switch')?.region;
-  if (region?.kind !== 'switch') return undefined;
+  return isLabelledBefore(scope, step, next) ?? (selector && selectsEarlyAttempts(scope, selector));
+}
+
+/** Orders steps that are selected by `attempt === 3` or `case 3:`. */
+function isLabelledBefore(scope: Scope, step: DelayStep, next: DelayStep): boolean | undefined {
   const { unit, frame, shapeOf } = scope;
-  const labels = region.cases.map(({ test }) => (test === undefined ? undefined : shapeOf({ unit, frame, id: test }).first));
-  // If the cases start at the low numbers, the default and the code after the switch get the high ones.
-  const otherwise = labels.some((label) => label !== undefined && label <= HIGHEST_EARLY_ATTEMPT) ? Infinity : undefined;
-  const [label, nextLabel] = [step, next].map(
-    ({ enclosures = [] }) => labels[region.cases.findIndex(({ body }) => enclosures.some(({ block }) => block === body))] ?? otherwise,
+  const numberOf = (one: Equality | undefined): number | undefined => one && shapeOf({ unit, frame, id: one.label }).first;
+  const [own, other] = [labelsOf(scope, step, true).at(-1), labelsOf(scope, next, true).at(-1)];
+  if (
+    own === undefined ||
+    grows(shapeOf({ unit, frame, id: own.label })) ||
+    (other !== undefined && !sameValue(unit, own.subject, other.subject))
+  )
+    return undefined;
+  // If the labels start at the low numbers, the default and the code after them get the high ones.
+  const startsLow = [...labelsOf(scope, step, true), ...labelsOf(scope, step, false)].some(
+    (one) => (numberOf(one) ?? Infinity) <= HIGHEST_EARLY_ATTEMPT,
   );
-  if (label === undefined || nextLabel === undefined) return undefined;
-  return selectsStartOfCount(scope, { unit, frame, id: region.subject }, label < nextLabel);
+  const [label, nextLabel] = [numberOf(own), numberOf(other) ?? (startsLow ? Infinity : undefined)];
+  if (label === undefined || nextLabel === undefined || label === nextLabel) return undefined;
+  return selectsStartOfCount(scope, { unit, frame, id: own.subject }, label < nextLabel);
+}
+
+/** The labels that select the step, or those that select another. */
+function labelsOf({ unit }: Scope, { guards, enclosures = [] }: DelayStep, selects: boolean): readonly Equality[] {
+  const cases = enclosures.flatMap(({ region, block }) =>
+    region.kind === 'switch'
+      ? region.cases.flatMap(({ test, body }) =>
+          test !== undefined && (body === block) === selects ? { subject: region.subject, label: test } : [],
+        )
+      : [],
+  );
+  return [...guards.flatMap(({ test, wanted }) => equalitiesOf(unit.facts, test, wanted === selects)), ...cases];
 }
 
 /** True for `attempt < 3`, false for `attempt >= 3` and `retriesLeft < 3`, and undefined if the guard implies no order. */

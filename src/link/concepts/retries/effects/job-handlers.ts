@@ -4,6 +4,7 @@ import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { factsOf, unitsInScope } from '../../../callgraph/callers.ts';
 import { operationsPerClient } from '../../../callgraph/search.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
+import { equalitiesOf } from '../../../ir/equalities.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery, programOrFile } from '../../../query/query.ts';
 import { indirectRegistrationsIn, processMethodsOf, withReceiver } from '../../../summaries/entries/indirect-registrations.ts';
@@ -62,8 +63,8 @@ export function isForOtherJob(program: Program, { unit, call }: CallRef, job: st
       const isSharedWithPreviousCase = region.cases[index - 1]?.body.length === 0;
       return !isSharedWithPreviousCase && selectsOtherJob(region.subject, region.cases[index]?.test);
     }
-    const test = region.kind === 'branch' && block === region.then ? unit.facts.values[region.test] : undefined;
-    return test?.kind === 'binary' && test.operator.startsWith('==') && selectsOtherJob(test.left, test.right);
+    const equalities = region.kind === 'branch' && block === region.then ? equalitiesOf(unit.facts, region.test) : [];
+    return equalities.length > 0 && equalities.every(({ subject, label }) => selectsOtherJob(subject, label));
   });
 }
 

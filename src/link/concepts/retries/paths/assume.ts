@@ -1,6 +1,7 @@
 /** Updates a path at a condition or an assignment, and discards paths whose conditions contradict each other. */
 import type { BindingId, FunctionId, Span, Value, ValueId, WriteEvent } from '../../../../extract/file-facts.ts';
 import { atomsOf, type Atom } from '../../../ir/atoms.ts';
+import { equalitiesOf } from '../../../ir/equalities.ts';
 import { sameValue, variableReadBy } from '../../../ir/same-value.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineLocalQuery } from '../../../query/query.ts';
@@ -8,6 +9,7 @@ import { recall, traced, type Traced } from '../../../query/truncation.ts';
 import type { Program } from '../../../values/program.ts';
 import { isHttpResponse } from '../attempts/failure-results.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
+import { statusCodeAt } from '../attempts/failure-values.ts';
 import { isImpossibleStatus } from '../attempts/impossible-status.ts';
 import { asPropertyRead, isComparisonOperator } from '../conditions/expressions.ts';
 import { addTest, encodeTest, testsOf, type Path } from '../conditions/path.ts';
@@ -76,8 +78,21 @@ function recordTest(scope: Scope, path: Path, atom: Atom): Path {
   const next = RECORDED_KINDS.has(scope.unit.facts.values[atom.value]?.kind ?? '') ? addTest(path, atom.value, atom.truth) : path;
   if (outcome?.kind !== 'failed') return next;
   // A path keeps its first failure, except that lock contention replaces any failure other than a caught exception.
-  const setsFailure = path.failure === undefined || (outcome.contention && path.failure.by !== 'catch');
+  const setsFailure =
+    path.failure === undefined || (outcome.contention && path.failure.by !== 'catch') || narrowsFailure(scope, path, atom);
   return setsFailure ? { ...next, failure: { by: 'test', value: atom.value, contention: outcome.contention } } : next;
+}
+
+/** After `status === 200` was false, `status === 503` says which failure it is. 404 does not: to a poll it means "not yet". */
+function narrowsFailure({ program, unit }: Scope, { failure, tests }: Path, { value, truth }: Atom): boolean {
+  if (failure?.by !== 'test' || failure.contention || !tests.includes(encodeTest(failure.value, false))) return false;
+  const [excluded] = equalitiesOf(unit.facts, failure.value);
+  return (
+    excluded !== undefined &&
+    equalitiesOf(unit.facts, value, truth).some(
+      ({ subject, label }) => sameValue(unit, subject, excluded.subject) && statusCodeAt(program, unit, label) !== 404,
+    )
+  );
 }
 
 function truthOfCondition(scope: Scope, path: Path, id: ValueId): boolean | undefined {
