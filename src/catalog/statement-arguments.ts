@@ -3,6 +3,8 @@
 export interface ArgumentFacts {
   /** The entity's class or name may come before the other arguments. */
   readonly entityFirst?: true;
+  /** These reads take a bare filter, without `where`. */
+  readonly filterFirst?: readonly string[];
   /** These methods take an id. Of an object in its place, they use only `field`. */
   readonly byId?: { readonly methods: readonly string[]; readonly field: string };
   /** By method: the only argument that is read as options. */
@@ -11,12 +13,17 @@ export interface ArgumentFacts {
   readonly requestsVersionCheck?: string;
 }
 
+const finders = ['find', 'findOne', 'findOneOrFail', 'findAndCount', 'count', 'countDocuments', 'exists'];
+const findersBy = ['findBy', 'findOneBy', 'findOneByOrFail', 'findAndCountBy', 'countBy', 'existsBy'];
+
 /** By library, then by the kind of the receiver. */
 export const statementArguments: Readonly<Record<string, Readonly<Record<string, ArgumentFacts>>>> = {
-  'mikro-orm': { em: { entityFirst: true } },
-  typeorm: { manager: { entityFirst: true } },
+  'mikro-orm': { em: { entityFirst: true, filterFirst: finders }, repository: { filterFirst: finders } },
+  typeorm: { manager: { entityFirst: true, filterFirst: findersBy }, repository: { filterFirst: findersBy } },
+  mongodb: { collection: { filterFirst: finders } },
   mongoose: {
     model: {
+      filterFirst: finders,
       byId: { methods: ['findById', 'findByIdAndUpdate', 'findByIdAndDelete'], field: '_id' },
       options: {
         find: 2,

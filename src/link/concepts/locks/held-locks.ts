@@ -22,7 +22,6 @@ import {
   refusalStops,
 } from '../../summaries/side-effects/holds/hold-order.ts';
 import { NOTHING, REJECTED, type MissValue } from '../../summaries/side-effects/results/miss-values.ts';
-import { claimOf } from '../../summaries/side-effects/results/miss.ts';
 import { accessOf } from '../../summaries/side-effects/statements/operation.ts';
 import type { HeldLock } from '../../summaries/side-effects/holds/protection.ts';
 import { recordKeysOf, sqlInputs } from '../../summaries/side-effects/statements/selectors.ts';
@@ -122,9 +121,7 @@ function isGranted(program: Program, { unit, call }: CallRef, { primitive }: Acq
 function refusalOf(program: Program, { ref, library, row }: Primitive): MissValue {
   const callee = databaseCallee(program, ref);
   if (callee === undefined) return library.category === 'cache' || callName(ref.unit, ref.call).startsWith('try') ? NOTHING : REJECTED;
-  return row === undefined
-    ? refusalOfSql(statementText(program, ref))
-    : claimOf(program, { effect: sideEffectOf(program, ref, callee), hops: [] }).miss;
+  return row === undefined ? refusalOfSql(statementText(program, ref)) : sideEffectOf(program, ref, callee).resultOnMiss;
 }
 
 function describeLock(program: Program, at: CallRef, { primitive }: Acquisition, isHeld: boolean): HeldLock {

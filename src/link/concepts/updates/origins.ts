@@ -4,9 +4,10 @@ import { search } from '../../dataflow/index.ts';
 import { DERIVING_METHOD } from '../../heuristics/lost-updates.ts';
 import { CONNECTION_METHOD } from '../../heuristics/transactions.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
+import { sideEffectsAt } from '../../summaries/side-effects/side-effect.ts';
 import { effectCallees } from '../../summaries/side-effects/statements/callees.ts';
 import { callsProducing, parameterSources } from '../../summaries/side-effects/statements/earlier-read.ts';
-import { accessOf, type Access } from '../../summaries/side-effects/statements/operation.ts';
+import type { Access } from '../../summaries/side-effects/statements/operation.ts';
 import { isPostgrestQuery } from '../../summaries/side-effects/statements/postgrest.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
@@ -89,11 +90,7 @@ function selectedColumn(program: Program, { ref, callee: { operation } }: Access
 }
 
 function accessesAt(program: Program, ref: CallRef): readonly Access[] {
-  return effectCallees(program, ref)
-    .flatMap((callee) =>
-      callee.is === 'operation' && callee.operation.is === 'remote-call' && holdsValues({ callee }) ? accessOf(program, ref, callee) : [],
-    )
-    .filter(holdsValues);
+  return sideEffectsAt(program, ref, (callee) => holdsValues({ callee })).filter(holdsValues);
 }
 
 function computed(step: Step): Step {

@@ -6,19 +6,38 @@ import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
+import { databaseLockAt, type DatabaseLock } from './holds/session-commands.ts';
+import type { MissValue } from './results/miss-values.ts';
+import { claimOf } from './results/miss.ts';
+import { effectCallees } from './statements/callees.ts';
 import { earlierReadOf, type EarlierRead } from './statements/earlier-read.ts';
 import { guardOf } from './guard.ts';
+import { filterOf, type FilterTest } from './statements/filter.ts';
 import { transactionItems } from './statements/item.ts';
 import { accessOf, type Access } from './statements/operation.ts';
 import { addressText } from './requests/safe-posts.ts';
 
 /** A remote call with the guard that rejects a late or repeated write, and the read that its written value comes from. */
 export interface SideEffect extends Access {
+  readonly filter: readonly FilterTest[];
+  /** The lock that the statement asks for, as with `FOR UPDATE`. */
+  readonly lock: DatabaseLock | undefined;
+  /** What the call gives if it is a conditional write that matches nothing. */
+  readonly resultOnMiss: MissValue;
   readonly guard: WriteGuard;
   readonly earlierRead: EarlierRead;
 }
 
-/** Summarises one remote call. `guard` and `earlierRead` are computed on first use. */
+/** What a call does itself: one summary for each remote operation that it may resolve to. Parameters get their values from `ref.frame`. */
+export function sideEffectsAt(program: Program, ref: CallRef, accepts?: (callee: OperationCallee) => boolean): readonly SideEffect[] {
+  return effectCallees(program, ref).flatMap((callee) =>
+    callee.is === 'operation' && callee.operation.is === 'remote-call' && accepts?.(callee) !== false
+      ? sideEffectOf(program, ref, callee)
+      : [],
+  );
+}
+
+/** For a callee that is already resolved. The fields that `Access` lacks are computed on use. */
 export function sideEffectOf(program: Program, ref: CallRef, callee: OperationCallee): SideEffect {
   return summarise(program, accessOf(program, ref, callee));
 }
@@ -31,10 +50,20 @@ export function partsOfEffect(program: Program, effect: SideEffect): readonly Si
 }
 
 function summarise(program: Program, access: Access): SideEffect {
+  let filter: readonly FilterTest[] | undefined;
   let guard: WriteGuard | undefined;
   let earlierRead: EarlierRead | undefined;
   return {
     ...access,
+    get filter(): readonly FilterTest[] {
+      return (filter ??= filterOf(program, access));
+    },
+    get lock(): DatabaseLock | undefined {
+      return databaseLockAt(program, access.ref);
+    },
+    get resultOnMiss(): MissValue {
+      return claimOf(program, { effect: this, hops: [] }).miss;
+    },
     get guard(): WriteGuard {
       return (guard ??= guardOf(program, access));
     },

@@ -4,6 +4,7 @@ import { MODEL_SUFFIX } from '../../../heuristics/lock-columns.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../../query/query.ts';
 import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
+import { tableKey } from '../../../summaries/side-effects/statements/table.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf, textOf, wordOf } from '../../../values/words.ts';
 import { followsAgeTest, selectsOldRows } from './age-conditions.ts';
@@ -49,7 +50,7 @@ export function statementsOn(program: Program, storage: LockStorage): readonly R
 /** The model of a lock table may be imported under another name, but that name will still contain "lock", "mutex" or "lease". */
 function searchWordOfTable(statement: RowStatement): string | undefined {
   const { lockTable } = statement;
-  if (lockTable === undefined) return tableNames(statement)[0];
+  if (lockTable === undefined) return tableNames(statement)[0]?.replace(/y$/, '');
   return ['mutex', 'lease'].find((noun) => lockTable.toLowerCase().includes(noun)) ?? 'lock';
 }
 
@@ -64,7 +65,7 @@ function isOnTable(candidate: RowStatement, { statement, column }: LockStorage):
 const tableNames = defineLocalQuery(({ lockTable, table, sql, ref }: RowStatement): readonly string[] => {
   const receiver = sql === undefined && table === undefined ? wordOf(ref.unit, receiverOf(ref.unit, ref.call) ?? -1) : undefined;
   const names = [lockTable ?? table, sql === undefined ? lockTableInReceiver(ref) : undefined, receiver?.replace(MODEL_SUFFIX, '')];
-  return names.filter((name) => name !== undefined).map((name) => normaliseColumnName(name).replace(/s$/, ''));
+  return names.filter((name) => name !== undefined).map(tableKey);
 });
 
 /** Cached for each program and word. */

@@ -1,17 +1,15 @@
 /** What a write's condition requires of each column, and what the write stores there. */
 import { argumentIds } from '../../../ir/calls.ts';
-import { arrayElements } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
-import { insertedValues, setClauses, whereClause } from '../../../sql/clauses.ts';
-import { comparisonsIn } from '../../../sql/comparisons.ts';
+import { setClauses } from '../../../sql/clauses.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf, wordOf } from '../../../values/words.ts';
 import { boundSql } from '../../bound-sql.ts';
 import { passedValue } from './callback-uses.ts';
+import { comparisonsOf, elementsOf, sqlOperand, type Comparison, type Operand } from './filter.ts';
 import type { Access } from './operation.ts';
-import { normaliseColumnName, type Named } from './statement.ts';
+import { normaliseColumnName } from './statement.ts';
 
 /** How the stored value must relate to the operand. A list, and `IS NULL`, count as 'equal'. */
 type Relation = 'equal' | 'different' | 'below' | 'above';
@@ -25,16 +23,19 @@ export interface ColumnTest {
   readonly stores: 'nothing' | 'operand' | 'other';
 }
 
-/** An expression of the program, or SQL text. */
-type Operand = Ref | string;
+const RELATIONS = { '=': 'equal', unknown: 'equal', '!=': 'different', '<': 'below', '<=': 'below', '>': 'above', '>=': 'above' } as const;
 
 export function columnTestsOf(program: Program, access: Access): readonly ColumnTest[] {
   const expected = expectedValueOfSet(program, access);
   if (expected !== undefined) return [{ column: 'value', relation: 'equal', operand: expected, stores: 'other' }];
-  const { sql, condition, written } = access.statement;
-  const parsed = sql === undefined ? [] : sqlTests(program, access, sql);
-  const others = condition.filter(({ name }) => !parsed.some(({ column }) => column === normaliseColumnName(name)));
-  const tests = [...parsed, ...others.map((test) => fieldTest(program, test, written))].filter(({ column }) => column !== 'id');
+  const tests = comparisonsOf(program, access)
+    .filter(({ column }) => column !== 'id')
+    .map((test) => ({
+      column: test.column,
+      relation: RELATIONS[test.operator],
+      operand: test.operands.find((one) => typeof one !== 'string'),
+      stores: classifyStored(program, access, test),
+    }));
   // In `fence IS NULL OR fence < $2`, the range decides for every write but the first.
   const ranged = new Set(tests.filter(({ relation }) => relation === 'below' || relation === 'above').map(({ column }) => column));
   return tests.filter(({ column, relation }) => relation !== 'equal' || !ranged.has(column));
@@ -53,60 +54,20 @@ function expectedValueOfSet(program: Program, { ref, callee }: Access): Ref | un
   return hasCondition ? fields.find(({ key }) => key === 'matchValue')?.ref : undefined;
 }
 
-function relationOf(operator: string): Relation | undefined {
-  if (/^(?:<=?|\$?lte?|LessThan\w*)$/.test(operator)) return 'below';
-  if (/^(?:>=?|\$?gte?|MoreThan\w*)$/.test(operator)) return 'above';
-  if (/^(?:<>|!=|\$?(?:neq?|nin)|(?:where|andWhere)?not(?: ?in\w*)?)$/i.test(operator)) return 'different';
-  return /^(?:=|\$?(?:eq|in)|equals?)$/i.test(operator) ? 'equal' : undefined;
-}
-
-function sqlTests(program: Program, { ref }: Access, sql: string): readonly ColumnTest[] {
-  const { text, values } = boundSql(program, ref) ?? { text: sql, values: [] };
-  const valueOf = (list: ReturnType<typeof setClauses>, name: string): string | undefined =>
-    list.find(({ column }) => normaliseColumnName(column) === normaliseColumnName(name))?.value;
-  const resolve = (expression: string): Operand => {
-    const inserted = /^excluded\./i.test(expression) ? valueOf(insertedValues(text), expression.slice('excluded.'.length)) : undefined;
-    const plain = (inserted ?? expression).replace(/::\w+$/, '').trim();
-    return (/^\?\d+\?$/.test(plain) ? values[Number(plain.slice(1, -1))] : undefined) ?? plain;
-  };
-  return comparisonsIn(whereClause(text)).map(({ column: name, operator, operand }) => {
-    const column = normaliseColumnName(name);
-    const operands = (operand.startsWith('(') ? operand.slice(1, -1).split(',') : [operand]).map(resolve);
-    const stored = valueOf(setClauses(text), name);
-    const isUnchanged = stored === undefined || normaliseColumnName(stored) === column;
-    return {
-      column,
-      relation: relationOf(operator) ?? 'equal',
-      operand: operands.find((one) => typeof one !== 'string'),
-      stores: isUnchanged ? 'nothing' : classifyStored(program, resolve(stored), operands),
-    };
-  });
-}
-
-function fieldTest(program: Program, { name, value, operator = '', anyValue }: Named, written: readonly Named[]): ColumnTest {
-  const column = normaliseColumnName(name);
-  const wrapped = value && operatorsIn(program, value).find(({ key }) => relationOf(key) !== undefined);
-  const operand = wrapped?.ref ?? value;
-  const test = { column, relation: relationOf(wrapped?.key ?? operator) ?? 'equal', operand };
-  const stored = written.find((field) => normaliseColumnName(field.name) === column && field.onInsert !== true);
-  if (stored === undefined || (anyValue === true && stored.unset !== true)) return { ...test, stores: 'nothing' };
-  if (stored.value === undefined || operand === undefined || stored.added === true) return { ...test, stores: 'other' };
-  const listed = (arrayElements(operand.unit, operand.id) ?? []).map((id) => ({ ...operand, id }));
-  return { ...test, stores: classifyStored(program, stored.value, [operand, ...listed]) };
-}
-
-/** `{ lt: token }`, `{ [Op.lt]: token }`, `LessThan(token)`. */
-function operatorsIn(program: Program, ref: Ref): readonly { readonly key: string; readonly ref: Ref }[] {
-  const { unit } = ref;
-  const call = callOf(unit, ref.id);
-  if (call !== undefined) return argumentIds(call).map((id) => ({ key: callName(unit, call), ref: { ...ref, id } }));
-  const object = unit.facts.values[ref.id];
-  const computed = object?.kind === 'object' ? object.members.filter((member) => member.kind === 'computed') : [];
-  return [...fieldsOf(program, ref), ...computed.map(({ key, value: id }) => ({ key: wordOf(unit, key) ?? '', ref: { ...ref, id } }))];
-}
-
-function classifyStored(program: Program, stored: Operand, operands: readonly Operand[]): ColumnTest['stores'] {
-  return operands.some((operand) => isSameOperand(program, stored, operand)) ? 'operand' : 'other';
+function classifyStored(program: Program, { ref, statement: { sql, written } }: Access, test: Comparison): ColumnTest['stores'] {
+  const isTested = (name: string): boolean => normaliseColumnName(name) === test.column;
+  const compare = (stored: Operand): ColumnTest['stores'] =>
+    test.operands.flatMap((one) => [one, ...elementsOf(program, one)]).some((one) => isSameOperand(program, stored, one))
+      ? 'operand'
+      : 'other';
+  if (sql !== undefined && test.operands.length > 0) {
+    const bound = boundSql(program, ref) ?? { text: sql, values: [] };
+    const stored = setClauses(bound.text).find(({ column }) => isTested(column))?.value;
+    return stored === undefined || isTested(stored) ? 'nothing' : compare(sqlOperand(bound, stored));
+  }
+  const field = written.find(({ name, onInsert }) => isTested(name) && onInsert !== true);
+  if (field === undefined || (test.anyValue === true && field.unset !== true)) return 'nothing';
+  return field.value === undefined || field.added === true ? 'other' : compare(field.value);
 }
 
 function isSameOperand(program: Program, a: Operand, b: Operand): boolean {

@@ -56,6 +56,10 @@ export interface Named {
   readonly anyValue?: true;
   /** The test is one of several alternatives in a callback, or is negated there. */
   readonly optional?: true;
+  /** It may be under `NOT`. */
+  readonly negated?: true;
+  /** The SQL fragment that contains the test: `where('version = :seen', …)`. */
+  readonly text?: string;
   readonly unset?: true;
   /** Written to a new row alone: what is there stays as it is. */
   readonly onInsert?: true;
@@ -207,7 +211,12 @@ function flatFields(program: Program, fields: readonly Field[]): readonly Named[
     // Only operators can form a cycle.
     key: (field) => (isOperator(field) ? field.ref.unit.facts.values[field.ref.id] : field),
   });
-  return visited.filter((field) => !isOperator(field)).map(asNamed);
+  const negation = negationAmong(visited.map(({ key }) => key));
+  return visited.filter((field) => !isOperator(field)).map((field) => ({ ...asNamed(field), ...negation }));
+}
+
+function negationAmong(operators: readonly string[]): Pick<Named, 'negated'> {
+  return operators.some((name) => /^\$?no[rt]$/i.test(name)) ? { negated: true } : {};
 }
 
 // ------------------------------------------------------------------------------------------------ fluent calls
@@ -226,6 +235,7 @@ export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
   if (value.is === 'constant')
     return columnsIn(String(value.value)).map((name) => ({
       name,
+      text: String(value.value),
       operator: comparesColumn ? method : (operatorOf(ref, String(value.value), name) ?? method),
       ...(others.length > 0 && { value: at(ref, others.at(-1)?.value ?? first.value) }),
     }));
@@ -248,7 +258,9 @@ function conditionInCallback(program: Program, { unit, function: id, frame }: Fu
     if (column?.is !== 'constant' || operator?.is !== 'constant' || value === undefined) return [];
     return columnsIn(String(column.value)).map((name) => ({ name, operator: String(operator.value), value }));
   });
-  return names.some((name) => /^(?:or|not)$|^orWhere/.test(name)) ? tests.map((test) => ({ ...test, optional: true })) : tests;
+  return names.some((name) => /^(?:or|not)$|^orWhere/.test(name))
+    ? tests.map((test) => ({ ...test, optional: true, ...negationAmong(names) }))
+    : tests;
 }
 
 /** The `<` of `.where('fence', '<', token)` or `.where('fence < :token')`. */
@@ -284,10 +296,13 @@ export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly Named[] 
     },
     barrier: (value) => value.kind === 'result' && columnOf(calls[value.call]) !== undefined,
   });
+  const negation = negationAmong(nested.calls.map((call) => calledName(ref.unit, call) ?? ''));
   return nested.calls.flatMap((call) => {
     const name = columnOf(call);
     const compared = call.arguments[1];
-    return name === undefined ? [] : [{ name, operator: calledName(ref.unit, call), ...(compared && { value: at(ref, compared.value) }) }];
+    return name === undefined
+      ? []
+      : [{ ...negation, name, operator: calledName(ref.unit, call), ...(compared && { value: at(ref, compared.value) }) }];
   });
 }
 

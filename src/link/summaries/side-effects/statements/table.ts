@@ -1,13 +1,14 @@
 /** Names the table or collection of a call, whichever client reaches it. */
 import { TABLE_METHOD } from '../../../heuristics/lock-queries.ts';
 import { methodOf } from '../../../ir/chain.ts';
-import { firstTable } from '../../../sql/clauses.ts';
+import { tableReference, firstTable } from '../../../sql/clauses.ts';
 import { schemaName } from '../../../sql/migrations.ts';
 import type { CallRef, LibraryValue, Ref } from '../../../values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, receiverOf, variableNamesOf } from '../../../values/words.ts';
+import { boundSql } from '../../bound-sql.ts';
 import { argumentFactsOf } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import { keyText } from './key-text.ts';
@@ -19,7 +20,7 @@ const TABLE_KINDS = new Set(['model', 'collection', 'repository', 'document', 't
 
 /** Undefined if it is unresolved. Compare two names by `tableKey`. */
 export function tableOf(program: Program, ref: CallRef, callee: OperationCallee, { sql, item, chain }: Statement): string | undefined {
-  const stated = firstTable(sql ?? '') ?? item?.table;
+  const stated = sql === undefined ? item?.table : (firstTable(sql) ?? interpolatedTable(program, ref));
   if (stated !== undefined) return stated;
   const receivers: LibraryValue[] = [];
   for (let at = callee.on; at !== undefined; at = at.from) receivers.push(at);
@@ -37,6 +38,15 @@ export function tableKey(name: string): string {
   return schemaName(name)
     .replace(/(?<=ss|x|tch|sh|tus)es$|(?<!s|tu)s$/, '')
     .replace(/ie$/, 'y');
+}
+
+/** `` sql`UPDATE ${jobs} …` ``, `` sql`UPDATE ${sql('jobs')} …` ``. */
+function interpolatedTable(program: Program, ref: CallRef): string | undefined {
+  const bound = boundSql(program, ref);
+  const table = bound?.values[Number(/^\?(\d+)\?$/.exec(tableReference(bound.text))?.[1])];
+  if (table === undefined) return undefined;
+  const quoted = callOf(table.unit, table.id)?.arguments[0]?.value ?? table.id;
+  return tableOfDefinition(program, table) ?? stringOf(program, { ...table, id: quoted });
 }
 
 /** `Card.findOne()`, `this.cards.findOne()`, `manager.findOne(Card)`. */
