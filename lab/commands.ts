@@ -134,6 +134,16 @@ function createProgram(finish: (exitCode: number) => void): Command {
       finish(await main(names));
     });
 
+  program
+    .command('misses')
+    .description('measure what a write returns when it matches nothing')
+    .argument('[server...]', 'postgres, mysql, mongodb or redis')
+    .option('--update', 'accept the run: rewrite its stored results', false)
+    .action(async (servers: string[], { update }: { update: boolean }) => {
+      const { main } = await import('./misses/run.ts');
+      finish(await main(servers, update));
+    });
+
   return program;
 }
 

@@ -13,6 +13,8 @@ export interface DaemonKind {
   readonly program: string;
   /** Debian package that has it. Without one, conda-forge has it under the program's name. */
   readonly debian?: string;
+  /** Its package on conda-forge, if that has another name. */
+  readonly conda?: string;
   /** A file that must exist too, where the program is only a runtime. */
   readonly requires?: string;
   /** Prepares the empty folder, and gives the command. */

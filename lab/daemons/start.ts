@@ -36,8 +36,8 @@ export interface Daemon {
 
 /** Why the server cannot be had on this machine; undefined when it can. */
 export function missing(server: DaemonName | DaemonKind): string | undefined {
-  const { program, debian, requires } = kindOf(server);
-  const source = debian === undefined ? `conda-forge: ${program}` : `Debian: ${debian}`;
+  const { program, debian, conda = program, requires } = kindOf(server);
+  const source = debian === undefined ? `conda-forge: ${conda}` : `Debian: ${debian}`;
   if (findProgram(program) === undefined) return `${program} is not installed (${source})`;
   return requires === undefined || existsSync(requires) ? undefined : `${requires} is not installed (${source})`;
 }

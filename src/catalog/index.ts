@@ -17,6 +17,8 @@ export { implicitTransactionSwitches, isolationFacts, type IsolationFacts } from
 export { kubernetesLeaseWrites, leases, type LeaseFacts, type LeaseWriteFacts } from './leases.ts';
 export { listTerms, type Term } from './meanings.ts';
 export { isMemoiser } from './memoisers.ts';
+export * from './misses/index.ts';
+export { parameterOptions } from './sql-parameters.ts';
 export { objectHelpers } from './object-helpers.ts';
 export { functionShapes, objectShapes, requeueShape, type FunctionShape, type ObjectShape, type Standing } from './option-shapes.ts';
 export { concurrentStreams, streams } from './streams.ts';
