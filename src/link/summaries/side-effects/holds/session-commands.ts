@@ -26,7 +26,8 @@ import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { effectCallees } from '../statements/callees.ts';
 import type { Certainty } from './connections.ts';
-import { levelInSql, levelOfTransaction, optionText, type IsolationLevel } from './isolation.ts';
+import { optionText } from '../statements/client.ts';
+import { levelInSql, levelOfTransaction, type IsolationLevel } from './isolation.ts';
 
 export interface DatabaseLock {
   readonly kind: 'row-lock' | 'table-lock' | 'advisory-lock';
