@@ -1,8 +1,10 @@
 /** A statement together with the values of its placeholders. */
 import { regionsOf } from '../sql/regions.ts';
+import { parameterOptions } from '../../catalog/index.ts';
 import { ANY_STATEMENT } from '../sql/statement-start.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 import { argument } from '../values/arguments.ts';
+import { fieldsOf, type Field } from '../values/fields.ts';
 import { preparingCall } from '../values/prepared-statements.ts';
 import type { Program } from '../values/program.ts';
 import { sqlParts } from '../values/sql-text.ts';
@@ -24,16 +26,27 @@ export function boundSql(program: Program, ref: CallRef): BoundSql | undefined {
   const tagged = [call.arguments[0]?.value, receiverOf(unit, call)].map((id) => callOf(unit, id ?? -1)).find((one) => one?.tagged);
   const written = sqlParts(program, preparingCall(program, ref, 'sql') ?? { ...ref, call: tagged ?? call });
   if (written === undefined || !ANY_STATEMENT.test(written.text)) return undefined;
+  const named = namedParameters(program, ref);
   let anonymous = 0;
   const numbered = (mark: string): string => {
     if (mark !== '?' && mark.endsWith('?')) return mark;
-    const position = mark === '?' ? anonymous++ : Number(mark.slice(1)) - 1;
-    return `?${String(written.parts.length + position)}?`;
+    const position = /^.\d/.test(mark)
+      ? Number(mark.slice(1)) - 1
+      : mark === '?'
+        ? anonymous++
+        : named.findLastIndex(({ key }) => key === mark.slice(1));
+    return position < 0 ? mark : `?${String(written.parts.length + position)}?`;
   };
   const text = regionsOf(written.text)
-    .map((one) => (one.kind === 'code' ? one.text.replaceAll(/\?\d+\?|[$?]\d+|\?/g, numbered) : one.text))
+    .map((one) => (one.kind === 'code' ? one.text.replaceAll(/\?\d+\?|[$?]\d+|\?|(?<!:)[:$][a-z_]\w*/gi, numbered) : one.text))
     .join('');
-  return { text, values: [...written.parts, ...parametersOf(program, ref)] };
+  return { text, values: [...written.parts, ...named.map((field) => field.ref), ...parametersOf(program, ref)] };
+}
+
+/** `query('… WHERE id = :id', { replacements: { id } })` */
+function namedParameters(program: Program, { unit, call, frame }: CallRef): readonly Field[] {
+  const options = call.arguments.slice(1, 2).flatMap(({ value: id }) => fieldsOf(program, { unit, id, frame }));
+  return options.filter(({ key }) => parameterOptions.includes(key)).flatMap(({ ref }) => fieldsOf(program, ref));
 }
 
 function parametersOf(program: Program, ref: CallRef): readonly Ref[] {
@@ -42,7 +55,9 @@ function parametersOf(program: Program, ref: CallRef): readonly Ref[] {
     const { unit, call, frame } = binding;
     return call.arguments.some(({ spread }) => spread) ? [] : call.arguments.map(({ value: id }) => ({ unit, id, frame }));
   }
-  const list = argument(program, ref, 1);
+  const given = argument(program, ref, 1);
+  const list =
+    given?.is === 'object' ? parameterOptions.map((name) => program.property(given, name)).find(({ is }) => is === 'array') : given;
   if (list?.is !== 'array') return [];
   const literal = list.ref.unit.facts.values[list.ref.id];
   if (literal?.kind !== 'array' || literal.elements.some(({ spread }) => spread)) return [];
