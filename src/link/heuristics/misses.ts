@@ -1,18 +1,9 @@
 // How a driver reports that a conditional write matched nothing, and how code tests for that.
 import { heuristic } from './define.ts';
 
-export const AFFECTED_COUNT = heuristic(
-  /^(?:length|count|changes|n|nModified|affected|rowsAffected|(?:affected|changed)Rows|num\w+Rows|(?:row|matched|modified|deleted|upserted|inserted)Count)$/,
-  ['rowCount', 'matchedCount', 'numUpdatedRows'],
-  ['retryCount'],
-);
-export const RETURNED_ROWS = heuristic(/^(?:rows|raw|recordset|results|meta)$/, ['rows'], ['fields']);
-export const THROWS_ON_MISS = heuristic(/[oO]r(?:Throw|Fail)$|^(?:one|save|throwIfNotFound)$/, ['executeTakeFirstOrThrow'], ['oneOrNone']);
-export const RETURNS_ROW_OR_COUNT = heuristic(
-  /^(?:find\w+And\w+|oneOrNone|maybeOne|first|get|executeTakeFirst|destroy|nativeUpdate|\$executeRaw\w*)$/,
-  ['findOneAndUpdate', '$executeRaw'],
-  ['updateOne'],
-);
+/** These two apply only to an unresolved client. The catalog has the results of known drivers. */
+export const THROWS_ON_MISS = heuristic(/[oO]r(?:Throw|Fail)$|^(?:one|many|save)$/, ['updateOrThrow'], ['oneOrNone']);
+export const RETURNS_ROW_OR_COUNT = heuristic(/^(?:oneOrNone|maybeOne|first|get)$/, ['oneOrNone'], ['query']);
 export const ASSERTS_TRUTH = heuristic(/^(?:assert|ok|invariant)$/, ['assert'], ['assertEqual']);
 export const MAY_ASSERT = heuristic(/assert|ensure|expect|require|check|verify|throw|equal/i, ['ensureUpdated'], ['info']);
 export const ITERATING_METHOD = heuristic(/^(?:map|flatMap|forEach|filter|reduce|some|every|find)$/, ['map'], ['transaction']);

@@ -30,7 +30,7 @@ import { fieldIn, fieldsOf } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';
 import { wordsWithin } from '../../values/words.ts';
 import { lockedAt } from '../locks/index.ts';
-import { isVersionedEntity, noticesConflict } from '../updates/index.ts';
+import { isVersionedEntity, noticesConflict, provesConflictNoticed } from '../updates/index.ts';
 import { siteOf, type Movement, type StatusWrite } from './actions.ts';
 import { isCheckedField, type Check } from './checks.ts';
 
@@ -119,7 +119,7 @@ function byBound(program: Program, { check, movement }: Race, isMinimum: boolean
   const { effect } = movement;
   const relation = isMinimum ? 'above' : 'below';
   const isBounded = columnTestsOf(program, effect).some((test) => isCheckedField(check, test.column) && test.relation === relation);
-  if (isBounded || effect.guard === 'version') return noticesConflict(program, siteOf(movement), effect) ? 'bound' : 'possible';
+  if (isBounded || effect.guard === 'version') return provesConflictNoticed(program, siteOf(movement), effect) ? 'bound' : 'possible';
   return filtersOnField(check, effect) || hasOpaqueFilter(program, effect) || effect.guard === 'condition' ? 'possible' : 'none';
 }
 

@@ -6,9 +6,17 @@ import { methodName } from '../../ir/chain.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { evaluatorAt } from '../../summaries/side-effects/results/miss-expressions.ts';
-import { isPostgrestQuery } from '../../summaries/side-effects/statements/postgrest.ts';
 import { isResultUsed } from '../../summaries/side-effects/results/result-use.ts';
-import { EMPTY, memberOf, REJECTED, truthOf, type MissValue } from '../../summaries/side-effects/results/miss-values.ts';
+import {
+  EMPTY,
+  hasNoRows,
+  memberOf,
+  NOTHING,
+  REJECTED,
+  truthOf,
+  UNKNOWN,
+  type MissValue,
+} from '../../summaries/side-effects/results/miss-values.ts';
 import { claimOf } from '../../summaries/side-effects/results/miss.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
@@ -24,21 +32,18 @@ export function noticesConflict(program: Program, site: CallRef, effect: SideEff
   const last = lastOfChain(effect.ref.unit, effect.ref.call);
   const result = last.used === 'returned' ? { ...site, call: lastOfChain(site.unit, site.call) } : { ...effect.ref, call: last };
   // A wrapper or a `then` callback may turn the driver's result into a boolean.
-  const isDriverResult = miss === EMPTY && result.call === last && methodName(result.unit, last) !== 'then';
+  const isDriverResult = truthOf(miss) !== undefined && result.call === last && methodName(result.unit, last) !== 'then';
   if (!isResultUsed(program, result) || isOnlyLogged(program, result)) return false;
-  if (isPostgrestQuery(effect.callee) && result.call === last) return readsMissFromResponse(program, result, miss);
-  return !usesOnlyTruthyParts(program, result, isDriverResult) && !(isDriverResult && throwsOnlyOnSuccess(result));
+  return (
+    revealsMiss(program, result, result.call.result, isDriverResult ? miss : NOTHING) &&
+    !(isDriverResult && throwsOnlyOnSuccess(result, miss))
+  );
 }
 
-/** After a miss, PostgREST's `error` is usually null and its `data` an empty list. Testing their truth then reveals nothing. */
-function readsMissFromResponse(program: Program, { unit, call }: CallRef, miss: MissValue): boolean {
-  const usesOf = (id: ValueId) => forwardSlice(program, unit, id, { edges: ['same'] }).ends;
-  return usesOf(call.result).some((use) => {
-    if (use.as !== 'object') return true;
-    const member = memberOf(miss, String(use.property));
-    if (use.property === 'error' && truthOf(member) === false) return false;
-    return usesOf(use.by).some(({ as }) => member !== EMPTY || (as !== 'test' && as !== 'operand'));
-  });
+/** A use of a result whose shape is unknown proves nothing. */
+export function provesConflictNoticed(program: Program, site: CallRef, effect: SideEffect | undefined): boolean {
+  const isKnown = effect === undefined || effect.callee.name === 'save' || claimOf(program, { effect, hops: [] }).miss !== UNKNOWN;
+  return isKnown && noticesConflict(program, site, effect);
 }
 
 /** `log.info({ updated: result.count })` */
@@ -48,26 +53,31 @@ function isOnlyLogged(program: Program, { unit, call }: CallRef): boolean {
 }
 
 /** `if (result.count === 1) throw new Conflict()`: every test of the result throws in the arm that a miss does not take. */
-function throwsOnlyOnSuccess({ unit, call }: CallRef): boolean {
-  const afterMiss = evaluatorAt({ unit, claim: call, promise: undefined, known: new Map([[call.result, EMPTY]]) }, new Map());
+function throwsOnlyOnSuccess({ unit, call }: CallRef, miss: MissValue): boolean {
+  const afterMiss = evaluatorAt({ unit, claim: call, promise: undefined, known: new Map([[call.result, miss]]) }, new Map());
   const tests = nodesIn(functionBody(unit, call.function))
     .filter((node) => node.kind === 'branch')
     .filter(({ form, test }) => form === 'if' && mentions(unit, test, new Set([call.result])));
   return tests.length > 0 && tests.every((branch) => truthOf(afterMiss(branch.test)) === false && branch.then.at(-1)?.kind === 'throw');
 }
 
-/** `result.acknowledged` is true after a miss too. So are `result` and `result.rows`, if the driver gives an object or a list. */
-function usesOnlyTruthyParts(program: Program, { unit, call }: CallRef, isTruthy: boolean): boolean {
-  const { ends } = forwardSlice(program, unit, call.result, {
-    edges: ['same'],
-    follow: (use) => (use.as === 'object' && memberOf(EMPTY, String(use.property)) === EMPTY ? [use.by] : undefined),
+/** Whether some use can tell a miss from a success. The truth of an object or list cannot, nor can a member that is the same after both. */
+function revealsMiss(program: Program, ref: CallRef, id: ValueId, value: MissValue): boolean {
+  const { ends } = forwardSlice(program, ref.unit, id, { edges: ['same'] });
+  if (ends.length === 0) return id === ref.call.result;
+  return ends.some((use) => {
+    if (use.as !== 'object') {
+      const testsTruth = use.as === 'test' || (use.as === 'operand' && ref.unit.facts.values[use.by]?.kind === 'unary');
+      return !testsTruth || truthOf(value) !== true;
+    }
+    const index = typeof use.property === 'string' ? undefined : ref.unit.facts.values[use.property];
+    if (index !== undefined && index.kind !== 'constant') return true;
+    const key = String(index?.value ?? use.property);
+    const member = memberOf(value, key);
+    if (key === 'error') return truthOf(member) !== false;
+    if (member.is === 'object' || (member === EMPTY && id === ref.call.result)) return revealsMiss(program, ref, use.by, member);
+    return member.is !== 'constant' || (member.value === undefined ? key === '0' && hasNoRows(value) : truthOf(member) === false);
   });
-  const revealsMiss = ends.some((use) => {
-    if (use.as === 'object') return truthOf(memberOf(EMPTY, String(use.property))) !== true;
-    const testsTruth = use.as === 'test' || (use.as === 'operand' && unit.facts.values[use.by]?.kind === 'unary');
-    return !(testsTruth && isTruthy);
-  });
-  return ends.length > 0 && !revealsMiss;
 }
 
 /** After a conflict, `exec()` throws in node-redis and gives null in ioredis. */

@@ -1,5 +1,5 @@
 /** What other concepts use of updates. */
-export { noticesConflict } from './conflicts.ts';
+export { noticesConflict, provesConflictNoticed } from './conflicts.ts';
 export { originsOf } from './origins.ts';
 export { isSameRecord } from './same-record.ts';
 export { updatesOf } from './sites.ts';

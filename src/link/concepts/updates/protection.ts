@@ -17,7 +17,7 @@ import type { Program } from '../../values/program.ts';
 import { calledName, callOf } from '../../values/words.ts';
 import { lockedAt } from '../locks/index.ts';
 import { comparesAndSets } from './compare-and-set.ts';
-import { noticesConflict, usesResultOfExec } from './conflicts.ts';
+import { provesConflictNoticed, usesResultOfExec } from './conflicts.ts';
 import { originsOf } from './origins.ts';
 import { keyFactsOf } from './versioned-keys.ts';
 import { isVersionedEntity } from './versioned-models.ts';
@@ -34,7 +34,7 @@ export function protectionOf(program: Program, site: CallRef, read: Access, writ
   }
   if (isVersionedEntity(program, read, write)) return 'version';
   const byCondition = effect === undefined ? 'no' : conditionProtects(program, read, effect);
-  if (byCondition === 'yes' && write.isBatched !== true && noticesConflict(program, site, effect)) return 'version';
+  if (byCondition === 'yes' && write.isBatched !== true && provesConflictNoticed(program, site, effect)) return 'version';
   const held = heldProtectionOf(program, { site, read, write: effect?.ref ?? site }, lockedAt);
   // A read of KV may be stale even under a lock, and D1 has no transaction that spans two calls.
   const { binding } = read.callee.library;

@@ -10,6 +10,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import { wordOf } from '../../../values/words.ts';
 import {
+  bigintLiteral,
   compare,
   computedFrom,
   constant,
@@ -64,7 +65,7 @@ function evaluateValue(scope: MissScope, assigned: Assigned, value: Value, evalu
     case 'undefined':
       return literal(undefined);
     case 'bigint':
-      return literal(Number.parseInt(value.text));
+      return bigintLiteral(Number.parseInt(value.text));
     case 'result':
       return UNRELATED;
     case 'awaited':

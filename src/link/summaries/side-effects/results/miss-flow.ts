@@ -20,19 +20,22 @@ import { truthThatEntersThen } from '../../../ir/guards.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { contains } from '../../../ir/span.ts';
 import { limits } from '../../../query/limits.ts';
-import type { CallRef } from '../../../values/abstract.ts';
+import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { libraryCallees, projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, receiverOf } from '../../../values/words.ts';
 import { evaluatorAt, initialValue, type Assigned, type MissScope } from './miss-expressions.ts';
 import {
+  bigintLiteral,
   compare,
   computedFrom,
   constant,
   dependsOnMiss,
   either,
   EMPTY,
+  hasNoRows,
   NOTHING,
+  numberOf,
   REJECTED,
   truthOf,
   UNKNOWN,
@@ -84,25 +87,24 @@ interface Walk extends MissScope, Reached {
   readonly tests: BranchRegion[];
 }
 
-export function flowAfterMiss(program: Program, { unit, call: claim }: CallRef, miss: Miss): MissFlow {
+export function flowAfterMiss(program: Program, ref: CallRef, miss: Miss): MissFlow {
+  const walk = startWalk(program, ref, miss);
+  return { calls: walk.calls, entered: walk.entered, result: walkFunction(walk, ref.call.function, START) };
+}
+
+/** What a callback of the claim returns when it receives the miss. */
+export function resultOfCallback(program: Program, ref: CallRef, fn: FunctionValue, value: MissValue): MissValue {
+  const walk = { ...startWalk(program, ref, { value }), unit: fn.unit, promise: undefined };
+  return enter(walk, ref.call, fn.function, [value], START).value;
+}
+
+const START: State = { assigned: new Map(), isCertain: true };
+
+function startWalk(program: Program, { unit, call: claim }: CallRef, miss: Miss): Walk {
   const reached: Reached = { calls: new Map(), entered: new Map() };
   const regions = enclosing(unit, claim).map(({ region }) => region);
   const promise = returnsPromise(program, { unit, call: claim }) ? claim.result : undefined;
-  const walk: Walk = {
-    ...reached,
-    program,
-    promise,
-    unit,
-    claim,
-    miss,
-    regions,
-    known: new Map(),
-    active: [],
-    helperDepth: 0,
-    jumps: [],
-    tests: [],
-  };
-  return { ...reached, result: walkFunction(walk, claim.function, { assigned: new Map(), isCertain: true }) };
+  return { ...reached, program, promise, unit, claim, miss, regions, known: new Map(), active: [], helperDepth: 0, jumps: [], tests: [] };
 }
 
 function returnsPromise(program: Program, ref: CallRef): boolean {
@@ -235,7 +237,7 @@ function walkSwitch(walk: Walk, { subject, cases }: SwitchRegion, state: State):
 /** The innermost loop around the claim is walked twice, to follow a flag such as `won`. Other loops forget what they assign. */
 function walkLoop(walk: Walk, loop: LoopRegion, before: State): State | undefined {
   const collection = valueAt(walk, before, loop.over);
-  if (collection === EMPTY || collection === NOTHING) return before;
+  if (hasNoRows(collection)) return before;
   const repeatsClaim = loop === walk.regions.findLast(({ kind }) => kind === 'loop');
   const forgotten = repeatsClaim ? [] : nodesIn([loop]).filter((node) => node.kind === 'write');
   const firstJump = walk.jumps.length;
@@ -298,14 +300,14 @@ function resultOfCall(walk: Walk, call: CallEvent, given: readonly MissValue[], 
     if (handler !== undefined) return enter(walk, call, handler, [isRejected ? UNKNOWN : receiver], state);
     return { value: callbacks.length < given.length ? UNKNOWN : receiver };
   }
-  if ((receiver === EMPTY || receiver === NOTHING) && ITERATING_METHOD.test(name)) {
+  if (hasNoRows(receiver) && ITERATING_METHOD.test(name)) {
     skipCallbacks(walk, call, callbacks);
     return { value: ['map', 'flatMap', 'filter'].includes(name) ? EMPTY : UNKNOWN };
   }
   for (const callback of callbacks) enter(walk, call, callback, [], receiver === UNKNOWN ? { ...state, isCertain: false } : state);
   if (given.some(dependsOnMiss)) return resultOfHelper(walk, call, given, state);
-  if (name === 'BigInt') return { value: given[0] ?? UNRELATED };
-  return { value: receiver === EMPTY && ['at', 'pop', 'shift'].includes(name) ? NOTHING : computedFrom([receiver]) };
+  if (name === 'BigInt' && given[0]?.is === 'constant') return { value: bigintLiteral(numberOf(given[0])) };
+  return { value: hasNoRows(receiver) && ['at', 'pop', 'shift'].includes(name) ? NOTHING : computedFrom([receiver]) };
 }
 
 /** A call that receives the miss: `Number(count)`, `Promise.all([claim])`, `assertUpdated(result)`. */
@@ -321,7 +323,7 @@ function resultOfHelper(walk: Walk, call: CallEvent, given: readonly MissValue[]
     const isSynchronous = helper.unit.facts.functions[helper.function]?.async !== true;
     return result.value === REJECTED && isSynchronous ? 'throws' : result;
   }
-  if (name === 'Number') return { value: truthOf(first) === false ? constant(0) : UNKNOWN };
+  if (name === 'Number') return { value: truthOf(first) === undefined ? UNKNOWN : constant(numberOf(first)) };
   if (name === 'Boolean' && truthOf(first) !== undefined) return { value: constant(truthOf(first)) };
   if ((name === 'all' || name === '$transaction') && first.is === 'object') {
     return { value: [...first.members.values()].includes(REJECTED) ? REJECTED : first };

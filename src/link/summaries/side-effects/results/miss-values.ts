@@ -1,5 +1,5 @@
 /** The values that code sees after a conditional write or a claim has missed, and the operators on them. */
-import { AFFECTED_COUNT, RETURNED_ROWS } from '../../../heuristics/misses.ts';
+import { countMembers, probedMembers, rowMembers, type MissShape } from '../../../../catalog/index.ts';
 
 export type MissValue =
   /** It does not depend on the miss. */
@@ -8,12 +8,13 @@ export type MissValue =
   | { readonly is: 'unknown' }
   /** `null`, `undefined`, `false` or 0, depending on the driver. */
   | { readonly is: 'nothing' }
-  /** A list without rows, or a result whose counts are 0. It is truthy. */
+  /** From an unresolved driver: a list without rows, or a result whose counts are 0. It is truthy. */
   | { readonly is: 'empty' }
   | { readonly is: 'rejected' }
   /** `isLiteral`: it is written in the source, and so does not carry the miss into a call. */
   | { readonly is: 'constant'; readonly value: unknown; readonly isLiteral?: true }
-  | { readonly is: 'object'; readonly members: ReadonlyMap<string, MissValue> };
+  /** `isResult`: the catalog describes it, so it has no other counts or elements than these. */
+  | { readonly is: 'object'; readonly members: ReadonlyMap<string, MissValue>; readonly isResult?: true };
 
 export const UNRELATED: MissValue = { is: 'unrelated' };
 export const UNKNOWN: MissValue = { is: 'unknown' };
@@ -27,9 +28,39 @@ export const objectOf = (members: Readonly<Record<string, MissValue>>): MissValu
   members: new Map(Object.entries(members)),
 });
 export const literal = (value: unknown): MissValue => ({ is: 'constant', value, isLiteral: true });
+export const bigintLiteral = (value: number): MissValue => (Number.isInteger(value) ? literal(BigInt(value)) : UNRELATED);
+
+const NAMED_SHAPES: Readonly<Record<string, MissValue>> = {
+  rejects: REJECTED,
+  unknown: UNKNOWN,
+  undefined: constant(undefined),
+  '0n': constant(0n),
+};
+
+export function fromShape(shape: MissShape): MissValue {
+  if (typeof shape !== 'object' || shape === null) return NAMED_SHAPES[String(shape)] ?? constant(shape);
+  const members = new Map(Object.entries(shape).map(([key, member]) => [key, fromShape(member)]));
+  return { is: 'object', isResult: true, members: Array.isArray(shape) ? members.set('length', constant(shape.length)) : members };
+}
+
+/** The same kind of result for a refused lock, which is one row of falsy columns. */
+export function withOneRow(result: MissValue): MissValue {
+  if (result === EMPTY) return withOneRow(fromShape({ length: 0, rowCount: 0, rows: [] }));
+  if (result.is === 'constant' && result.value === 0) return constant(1);
+  if (result.is !== 'object') return result === UNKNOWN ? UNKNOWN : NOTHING;
+  const members = new Map(
+    [...result.members].map(([key, member]) => [key, member.is === 'constant' && truthOf(member) ? member : withOneRow(member)]),
+  );
+  return { ...result, members: hasNoRows(result) ? members.set('0', NOTHING) : members };
+}
+
+export function hasNoRows(value: MissValue): boolean {
+  return value === EMPTY || value === NOTHING || (value.is === 'object' && truthOf(value.members.get('length') ?? UNKNOWN) === false);
+}
 
 export function dependsOnMiss(value: MissValue): boolean {
-  if (value.is === 'object') return [...value.members.values()].some((member) => member.is !== 'object' && dependsOnMiss(member));
+  if (value.is === 'object')
+    return [value, ...value.members.values()].some((one) => (one.is === 'object' ? one.isResult : dependsOnMiss(one)));
   return value.is === 'constant' ? value.isLiteral !== true : value.is !== 'unrelated';
 }
 
@@ -53,15 +84,24 @@ export function either(a: MissValue, b: MissValue): MissValue {
 }
 
 export function memberOf(object: MissValue, key: string): MissValue {
-  if (object.is === 'object') return object.members.get(key) ?? computedFrom([object]);
+  if (object.is === 'object') {
+    const isAbsent = object.isResult === true && (probedMembers.includes(key) || /^\d+$/.test(key));
+    return object.members.get(key) ?? (isAbsent ? constant(undefined) : computedFrom([object]));
+  }
   if (object !== EMPTY && truthOf(object) !== false) return computedFrom([object]);
-  if (AFFECTED_COUNT.test(key)) return constant(0);
-  if (RETURNED_ROWS.test(key)) return EMPTY;
+  if (object.is === 'constant' && object.value === 0) return constant(undefined);
+  if (countMembers.includes(key)) return key.startsWith('num') ? NOTHING : constant(0);
+  if (rowMembers.includes(key)) return EMPTY;
   // MongoDB acknowledges a write that matched nothing.
   if (key === 'acknowledged') return constant(true);
-  // D1 reports success for one too.
-  if (key === 'success' && object === EMPTY) return constant(true);
-  return object !== EMPTY || ['0', 'data', 'upsertedId'].includes(key) ? NOTHING : UNKNOWN;
+  return object !== EMPTY || key === '0' ? NOTHING : UNKNOWN;
+}
+
+/** JavaScript's conversion to a number, in which `[]` and `[0]` are 0. */
+export function numberOf(value: MissValue): number {
+  if (value.is === 'constant') return Number(value.value);
+  if (value.is !== 'object' || hasNoRows(value)) return 0;
+  return value.members.has('0') && !value.members.has('1') ? numberOf(memberOf(value, '0')) : Number.NaN;
 }
 
 /** `left` compared with a constant. Extraction puts the constant on the right. */
@@ -74,12 +114,14 @@ export function compare(operator: string, left: MissValue, right: MissValue): Mi
 function compareWith(operator: string, left: MissValue, right: unknown): boolean | undefined {
   if (truthOf(left) === undefined) return undefined;
   if (/^[!=]==?$/.test(operator)) return isEqual(left, right, operator.length === 3) === operator.startsWith('=');
-  const number = left.is === 'constant' ? Number(left.value) : 0;
-  if (typeof right !== 'number') return undefined;
+  const number = numberOf(left);
+  if (typeof right !== 'number' && typeof right !== 'bigint') return undefined;
   return { '<': number < right, '<=': number <= right, '>': number > right, '>=': number >= right }[operator];
 }
 
 function isEqual(left: MissValue, right: unknown, isStrict: boolean): boolean {
+  const isNumeric = typeof right === 'number' || typeof right === 'bigint';
+  if (!isStrict && isNumeric && (left.is !== 'constant' || left.value !== null)) return numberOf(left) === Number(right);
   if (left.is !== 'constant') return left.is === 'nothing' && !right;
   // Redis clients disagree on whether an integer reply of 0 is `false`.
   if (left.value === 0 && right === false) return true;

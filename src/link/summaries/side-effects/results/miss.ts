@@ -6,26 +6,19 @@
  *     await send();
  */
 import type { Block } from '../../../../extract/file-facts.ts';
-import { ITERATING_METHOD, RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../heuristics/misses.ts';
+import { ITERATING_METHOD } from '../../../heuristics/misses.ts';
 import { enclosingCallbackCalls } from '../../../ir/calls.ts';
 import { methodName } from '../../../ir/chain.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { contains } from '../../../ir/span.ts';
 import { defineQuery } from '../../../query/query.ts';
-import { TRIES_LOCK } from '../../../sql/claims.ts';
-import { UPDATES_ON_CONFLICT } from '../../../sql/verbs.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName } from '../../../values/words.ts';
-import { unseenStore } from '../../unresolved-clients.ts';
-import { isPostgrestQuery } from '../statements/postgrest.ts';
-import { isResultUsed } from './result-use.ts';
 import { flowAfterMiss, type Miss, type MissFlow } from './miss-flow.ts';
-import { constant, EMPTY, NOTHING, objectOf, REJECTED, UNKNOWN, type MissValue } from './miss-values.ts';
-import type { Access } from '../statements/operation.ts';
+import { resultOfMiss } from './miss-result.ts';
+import { REJECTED, UNKNOWN, type MissValue } from './miss-values.ts';
 import type { ReachedEffect } from '../reached.ts';
-import { skipsDuplicates } from '../statements/unique.ts';
 
 export type Stops = 'yes' | 'no' | 'unknown';
 
@@ -75,34 +68,6 @@ export function bestOf(answers: readonly Stops[]): Stops {
   return answers.includes('unknown') ? 'unknown' : 'no';
 }
 
-function resultOfMiss(program: Program, { ref, callee, statement }: Access): MissValue {
-  const { library, name } = callee;
-  const methods = statement.chain.map((call) => methodName(ref.unit, call));
-  if (library.category === 'cache') {
-    if (name === 'set') return constant(null);
-    return /^(?:h?setnx|sadd)$/i.test(name) ? constant(0) : NOTHING;
-  }
-  // An unresolved store is presumed to throw when it rejects a token.
-  if (library === unseenStore && statement.sql === undefined && statement.condition.length === 0 && !isResultUsed(program, ref))
-    return REJECTED;
-  if (callName(ref.unit, ref.call) === 'fetch') return PRECONDITION_FAILED;
-  const failsOnDuplicate = statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
-  if (isPostgrestQuery(callee)) return postgrestMiss(methods, failsOnDuplicate);
-  if (library.items !== undefined || library.category !== 'database' || methods.some((method) => THROWS_ON_MISS.test(method)))
-    return REJECTED;
-  if (TRIES_LOCK.test(statement.sql ?? '') && statement.condition.length === 0 && library.id === 'pg') return REFUSED_LOCK;
-  // `ON CONFLICT DO UPDATE` without a condition affects a row either way.
-  if (UPDATES_ON_CONFLICT.test(statement.sql ?? '') && statement.condition.length === 0) return UNKNOWN;
-  if (failsOnDuplicate || (library.id.includes('prisma') && (name === 'update' || name === 'delete'))) return REJECTED;
-  const returnsCount = /^(?:knex|objection)/.test(library.id) && statement.sql === undefined && !methods.includes('returning');
-  // A project's own query helper may return the rows, one row or a count.
-  const isUnknownShape = library === unseenStore || projectCallees(program, ref).length > 0;
-  return returnsCount || isUnknownShape || methods.some((method) => RETURNS_ROW_OR_COUNT.test(method)) ? NOTHING : EMPTY;
-}
-
-const PRECONDITION_FAILED = objectOf({ ok: constant(false), status: constant(412) });
-const REFUSED_LOCK = objectOf({ rowCount: constant(1), rows: objectOf({ length: constant(1), 0: NOTHING }) });
-
 /** The flow in each function of the claim's path, innermost first. Each function's result is the miss of its caller. */
 const flowsOf = defineQuery((program: Program, claim: Claim): readonly { readonly ref: CallRef; readonly flow: MissFlow }[] => {
   let miss: Miss = { value: claim.miss };
@@ -143,14 +108,4 @@ function stopsIn(claim: CallRef, { calls, entered }: MissFlow, later: readonly C
     walked = entered.get(call) ?? [];
   }
   return isCertain ? 'no' : 'unknown';
-}
-
-/** The response to a write that misses, given the methods of its chain. Matching no row is an error only under `single()`. */
-function postgrestMiss(methods: readonly string[], failsOnDuplicate: boolean): MissValue {
-  if (failsOnDuplicate || methods.includes('single')) {
-    const code = constant(failsOnDuplicate ? '23505' : 'PGRST116');
-    return methods.includes('throwOnError') ? REJECTED : objectOf({ data: constant(null), error: objectOf({ code }) });
-  }
-  const returnsList = methods.includes('select') && !methods.includes('maybeSingle');
-  return objectOf({ data: returnsList ? EMPTY : constant(null), error: constant(null), count: constant(0) });
 }

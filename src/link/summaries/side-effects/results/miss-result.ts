@@ -1,0 +1,106 @@
+/** What a call gives when it misses: the catalog's fact for its library, method, options and database. */
+import { cacheMisses, missFacts, postgrestMisses, type MissFact } from '../../../../catalog/index.ts';
+import { versionLiesIn } from '../../../bind/index.ts';
+import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../heuristics/misses.ts';
+import { methodName } from '../../../ir/chain.ts';
+import { TRIES_LOCK } from '../../../sql/claims.ts';
+import { DATA_STATEMENT } from '../../../sql/statement-start.ts';
+import { UPDATES_ON_CONFLICT } from '../../../sql/verbs.ts';
+import type { CallRef } from '../../../values/abstract.ts';
+import { argument } from '../../../values/arguments.ts';
+import { libraryCallees, projectCallees } from '../../../values/callee.ts';
+import { fieldIn, fieldsOf } from '../../../values/fields.ts';
+import type { Program } from '../../../values/program.ts';
+import { callName } from '../../../values/words.ts';
+import { unseenStore } from '../../unresolved-clients.ts';
+import { argumentsAt } from '../statements/callback-uses.ts';
+import { databaseOf, optionText, originsOf } from '../statements/client.ts';
+import type { Access } from '../statements/operation.ts';
+import { isPostgrestQuery } from '../statements/postgrest.ts';
+import { skipsDuplicates } from '../statements/unique.ts';
+import { resultOfCallback } from './miss-flow.ts';
+import { constant, EMPTY, fromShape, NOTHING, objectOf, REJECTED, UNKNOWN, withOneRow, type MissValue } from './miss-values.ts';
+import { isResultUsed } from './result-use.ts';
+
+export function resultOfMiss(program: Program, access: Access): MissValue {
+  const { ref, callee, statement } = access;
+  const { library } = callee;
+  const { sql, condition } = statement;
+  if (library.category === 'cache') return cataloguedResult(program, access, cacheMisses) ?? NOTHING;
+  // An unresolved store is presumed to throw when it rejects a token.
+  if (library === unseenStore && sql === undefined && condition.length === 0 && !isResultUsed(program, ref)) return REJECTED;
+  if (callName(ref.unit, ref.call) === 'fetch') return objectOf({ ok: constant(false), status: constant(412) });
+  const failsOnDuplicate = statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
+  if (isPostgrestQuery(callee))
+    return cataloguedResult(program, access, postgrestMisses[failsOnDuplicate ? 'duplicate' : 'noRow']) ?? UNKNOWN;
+  if (library.items !== undefined || library.category !== 'database') return REJECTED;
+  // `ON CONFLICT DO UPDATE` without a condition affects a row either way.
+  if (UPDATES_ON_CONFLICT.test(sql ?? '') && condition.length === 0) return UNKNOWN;
+  if (failsOnDuplicate) return REJECTED;
+  const result = presumedResult(program, access) ?? cataloguedResult(program, access, missFacts[library.id]) ?? UNKNOWN;
+  return TRIES_LOCK.test(sql ?? '') && condition.length === 0 ? withOneRow(result) : result;
+}
+
+function methodsOf({ ref, callee, statement }: Access): readonly string[] {
+  return [callee.name, ...statement.chain.map((call) => methodName(ref.unit, call))];
+}
+
+/** The result of a project's query helper, or of a client whose driver is unresolved. Undefined for a known driver. */
+function presumedResult(program: Program, access: Access): MissValue | undefined {
+  const { ref, callee, statement } = access;
+  const isHelper = callee.library === unseenStore || projectCallees(program, ref).length > 0;
+  const isSqlClient = statement.sql !== undefined && !callee.name.startsWith('$') && libraryCallees(program, ref).length === 0;
+  if (!isHelper && !isSqlClient) return undefined;
+  if (methodsOf(access).some((method) => THROWS_ON_MISS.test(method))) return REJECTED;
+  return isHelper || methodsOf(access).some((method) => RETURNS_ROW_OR_COUNT.test(method)) ? NOTHING : EMPTY;
+}
+
+function cataloguedResult(program: Program, access: Access, facts: readonly MissFact[] = []): MissValue | undefined {
+  for (const fact of facts.filter((one) => applies(program, access, one))) {
+    const options = (fact.options ?? []).map((option) => hasOption(program, access.ref, option));
+    if (options.includes(false)) continue;
+    return options.includes(undefined) ? UNKNOWN : mapped(program, access.ref, fact);
+  }
+  return undefined;
+}
+
+function applies(program: Program, access: Access, fact: MissFact): boolean {
+  const { ref, callee, statement } = access;
+  const { methods = [], on, sql, columnsAt, database, origin, versions } = fact;
+  return (
+    methods.every((pattern) => methodsOf(access).some((method) => pattern.test(method))) &&
+    ref.call.arguments.length >= (fact.arguments ?? 0) &&
+    (on === undefined || on === callee.on?.kind) &&
+    (sql === undefined || sql.includes(DATA_STATEMENT.exec(statement.sql ?? '')?.[1]?.toLowerCase() ?? '')) &&
+    (columnsAt === undefined || listsColumns(program, ref, columnsAt)) &&
+    (database === undefined || database === databaseOf(program, access)?.name) &&
+    (origin === undefined || originsOf(access).some((name) => origin.test(name))) &&
+    (versions === undefined || versionLiesIn(program.binder.packageVersion(ref.unit.path, versions.of), versions.range) === 'yes')
+  );
+}
+
+/** In `update('status', next)` the values take two arguments, so the columns come one later. */
+function listsColumns(program: Program, ref: CallRef, position: number): boolean {
+  const isPair = position > 0 && argument(program, ref, 0)?.is === 'constant';
+  return ref.call.arguments.length > position + Number(isPair);
+}
+
+/** Undefined if the option is unresolved. */
+function hasOption(
+  program: Program,
+  ref: CallRef,
+  [position, name, wanted]: NonNullable<MissFact['options']>[number],
+): boolean | undefined {
+  const options = argumentsAt(ref)[position];
+  if (options === undefined || program.property(program.evaluate(options), name).is === 'undefined') return false;
+  const field = fieldIn(fieldsOf(program, options).toReversed(), name);
+  const text = field === undefined ? '' : optionText(program, field.ref);
+  return text === '' ? undefined : wanted.test(text);
+}
+
+/** `db.result(sql, values, (result) => result.rowCount)` */
+function mapped(program: Program, ref: CallRef, { gives, mapper }: MissFact): MissValue {
+  const fn = mapper === undefined || ref.call.arguments.length <= mapper ? undefined : argument(program, ref, mapper);
+  if (fn?.is !== 'function') return fn === undefined ? fromShape(gives) : UNKNOWN;
+  return resultOfCallback(program, ref, fn, fromShape(gives));
+}
