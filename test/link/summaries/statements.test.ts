@@ -15,7 +15,7 @@ const CLIENTS = {
   typeorm: `import { DataSource, Entity, In, IsNull, Repository } from 'typeorm';
     @Entity('jobs') class Task {} const db = new DataSource({ type: 'postgres' });
     class Tasks { constructor(private rows: Repository<Task>) {} find(status) { return this.rows.findBy({ status }); } }`,
-  mikro: "import { MikroORM } from '@mikro-orm/postgresql'; class Job {} const { em } = await MikroORM.init({});",
+  mikro: "import { MikroORM, raw } from '@mikro-orm/postgresql'; class Job {} const { em } = await MikroORM.init({});",
   sequelize: "import { Model, Op } from 'sequelize'; class Job extends Model {}",
   mongoose: `import { model, Schema } from 'mongoose'; const Job = model('Job', new Schema({}));
     const Plain = model('Plain', new Schema({}, { versionKey: false }));
@@ -90,6 +90,7 @@ describe('the summary of a statement', () => {
     ['kysely', "await db.updateTable('jobs').set((eb) => ({ n: eb('m', '+', 1) })).execute()", { operation: 'overwrite' }],
     ['typeorm', 'await db.createQueryBuilder().insert().into(Task).values({ to }).execute()', { repeated: 'write', guard: 'none' }],
     ['typeorm', 'await db.createQueryBuilder().insert().into(Task).values({ to }).orIgnore().execute()', { guard: 'unique-key' }],
+    ['mikro', "await em.nativeUpdate(Job, { id: input }, { n: raw('n + ?', [input]) })", { operation: 'increment', guard: 'none' }],
     ['mikro', 'await em.persistAndFlush(em.create(Job, { to }))', { operation: 'insert' }],
   ])('classifies in %s: %s', (client, code, expected) => {
     const { lock, operation, repeated, guard } = statement(client, code);

@@ -16,7 +16,7 @@ import type { Program } from '../../values/program.ts';
 import { callsRunNow } from '../run-now.ts';
 import { productOf, purposeOf } from './requests/purpose.ts';
 import { sideEffectsOfCalls } from './reached.ts';
-import { tableNameOf } from './statements/selectors.ts';
+import { namesTableOf, tableNameOf } from './statements/selectors.ts';
 import { isReadModifyWrite, isWrite, type SideEffect } from './side-effect.ts';
 import { valueMovedBy } from './value-movement.ts';
 
@@ -100,7 +100,7 @@ function effectsWritingBack(program: Program, own: Code, related: readonly Code[
   const shown = writes.filter(({ ref }) => evidence.some(({ call }) => call === ref.call));
   if (shown.length > 0) return shown;
   const tables = effectsOf(program, evidence, 0).flatMap((read) => tableNameOf(read) ?? []);
-  const toSameTable = writes.filter((write) => tables.includes(tableNameOf(write) ?? ''));
+  const toSameTable = writes.filter((write) => tables.some((table) => namesTableOf(table, write)));
   return toSameTable.length > 0 ? toSameTable : writes.slice(0, 1);
 }
 

@@ -22,7 +22,7 @@ import { sideEffectsOfCalls, type ReachedEffects } from './reached.ts';
 import { selectorsOf } from './statements/selectors.ts';
 import type { SideEffect } from './side-effect.ts';
 import { normaliseColumnName } from './statements/statement.ts';
-import { mayBeSameStore } from './statements/store.ts';
+import { hasSameTable, mayBeSameStore } from './statements/store.ts';
 
 /** Whether older holders are kept out from the read onwards. Undefined unless the write relies on `SET fence = $3 WHERE fence <= $3`. */
 export function isReadFenced(program: Program, write: SideEffect, knownRead?: Access): Certainty | undefined {
@@ -54,7 +54,7 @@ function isTokenTest(program: Program, write: Access, { column, relation, stores
   const names = [column, wordOf(operand.unit, operand.id) ?? '', ...variableNamesOf(operand.unit, operand.id)];
   if (!names.some((name) => TOKEN_NAME.test(name))) return false;
   const source = readBehind(program, write, operand);
-  return typeof source !== 'object' || source.resource.table !== write.resource.table;
+  return typeof source !== 'object' || !hasSameTable(source.resource, write.resource);
 }
 
 /** The token may come from a read too, as with `SELECT nextval(…)`, so `earlierRead` is too coarse. */
@@ -63,7 +63,7 @@ function readOfData(program: Program, write: Access, token: ColumnTest): Access 
     .filter(({ column, relative }) => !relative && normaliseColumnName(column) !== token.column)
     .flatMap(({ values }) => values.map((value) => readBehind(program, write, value)))
     .filter((read) => typeof read === 'object')
-    .find(({ resource }) => resource.table === write.resource.table);
+    .find(({ resource }) => hasSameTable(resource, write.resource));
 }
 
 /** The side effects of the earlier calls in each function on the path, and of wrappers such as `withLock(key, work)`. */

@@ -14,6 +14,7 @@ import type { Access } from './operation.ts';
 import { bodiesOf, spreadsOf } from '../requests/payload.ts';
 import { normaliseColumnName } from './statement.ts';
 import { mayBeSameStore } from './store.ts';
+import { tableKey } from './table.ts';
 
 const BY_STRENGTH = ['version', 'condition', 'unknown'] as const;
 
@@ -85,10 +86,10 @@ function mayWriteOtherColumns(program: Program, { ref, callee: { library }, stat
 export function testsValueOfHolder(program: Program, write: Access, holderWrites: readonly Access[]): boolean {
   const tests = columnTestsOf(program, write).filter(({ relation }) => relation === 'equal' || relation === 'below');
   const tablesInCondition = whereClause(write.statement.sql ?? '')
-    .toLowerCase()
-    .split(/\W+/);
+    .split(/\W+/)
+    .map(tableKey);
   return holderWrites
-    .filter(({ resource }) => mayBeSameStore(resource, write.resource) || tablesInCondition.includes(resource.table ?? '?'))
+    .filter(({ resource }) => mayBeSameStore(resource, write.resource) || tablesInCondition.includes(tableKey(resource.table ?? '?')))
     .some(({ ref, assignments }) =>
       assignments.some(
         (one) => tests.some(({ column }) => column === normaliseColumnName(one.column)) && differsPerHolder(program, ref, one),

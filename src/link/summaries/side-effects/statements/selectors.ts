@@ -6,14 +6,17 @@ import type { Program } from '../../../values/program.ts';
 import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
 import { argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt } from './callback-uses.ts';
+import { comparisonsOf } from './filter.ts';
 import type { Access } from './operation.ts';
 import { isPostgrestQuery } from './postgrest.ts';
-import { comparedIn, type Named } from './statement.ts';
+import { normaliseColumnName, comparedIn, type Named } from './statement.ts';
 import { receiverName } from './store.ts';
 import { tableKey } from './table.ts';
 
 /** `WHERE id = $1`, `{ where: { id } }`, `{ where: eq(cards.id, id) }`, `findOne({ id })`, `findById(id)`. */
-export function selectorsOf(program: Program, { ref, callee, statement: { sql, condition, item } }: Access): readonly Named[] {
+export function selectorsOf(program: Program, access: Access): readonly Named[] {
+  const { ref, callee, statement } = access;
+  const { sql, condition, item } = statement;
   if (item !== undefined) return item.key;
   if (sql !== undefined) {
     const bound = boundSql(program, ref);
@@ -22,7 +25,7 @@ export function selectorsOf(program: Program, { ref, callee, statement: { sql, c
       return value === undefined ? [] : { name, value };
     });
   }
-  if (condition.length > 0) return condition.flatMap((one) => compoundParts(program, one));
+  if (condition.length > 0) return condition.flatMap((one) => boundSelector(program, access, one) ?? compoundParts(program, one));
   const [value] = argumentsAfterEntity(ref, callee);
   if (value === undefined) return [];
   const where = fieldsOf(program, value).find(({ key }) => key === 'where');
@@ -32,6 +35,13 @@ export function selectorsOf(program: Program, { ref, callee, statement: { sql, c
 /** The object of a write that has no filter, since the object holds its own key: `put({ Item: card })`, `upsert(card)`. */
 export function storedRecord({ ref, callee, statement }: Access): Ref | undefined {
   return isPostgrestQuery(callee) && callee.name === 'upsert' ? argumentsAt(ref)[0] : statement.item?.record;
+}
+
+/** `where('card.id = :cardId', { cardId })` selects by `id`. */
+function boundSelector(program: Program, access: Access, { name, text }: Named): Named | undefined {
+  if (text?.includes(':') !== true) return undefined;
+  const value = comparisonsOf(program, access).find(({ column }) => column === normaliseColumnName(name))?.operands[0];
+  return typeof value === 'object' ? { name, value } : undefined;
 }
 
 /** `userId_day: { userId, day }`. */

@@ -51,5 +51,10 @@ export function receiverName({ unit, call }: CallRef): string | undefined {
 
 /** Whether two resources have the same library, and their tables are not known to differ. Keys are not compared. */
 export function mayBeSameStore(a: Store, b: Store): boolean {
-  return a.library === b.library && (a.table === undefined || b.table === undefined || tableKey(a.table) === tableKey(b.table));
+  return a.library === b.library && (a.table === undefined || b.table === undefined || hasSameTable(a, b));
+}
+
+/** Also true if neither has a table. */
+export function hasSameTable(a: Store, b: Store): boolean {
+  return tableKey(a.table ?? '') === tableKey(b.table ?? '');
 }
