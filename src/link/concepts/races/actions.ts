@@ -11,8 +11,7 @@ import { pathOf } from '../../summaries/side-effects/idempotency/effect-order.ts
 import { incrementsOf, isNegative } from '../../summaries/side-effects/statements/increments.ts';
 import { databaseFunctionOf } from '../../summaries/side-effects/statements/postgrest.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
-import { argumentsAt } from '../../summaries/side-effects/statements/callback-uses.ts';
-import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
+import { passedValue, argumentsAt } from '../../summaries/side-effects/statements/callback-uses.ts';
 import { namesTableOf, recordKeysOf, tableNameOf } from '../../summaries/side-effects/statements/selectors.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import { isFullRefund, valueMovedBy, type MovedValue } from '../../summaries/side-effects/value-movement.ts';

@@ -13,7 +13,7 @@ import { isNegation } from '../../ir/negation.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
 import { withoutSqlComments } from '../../ir/templates.ts';
 import { withoutCommentsIfSql } from '../../sql/comments.ts';
-import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
+import { passedValue } from '../../summaries/side-effects/statements/callback-uses.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';

@@ -7,7 +7,7 @@ import { ALIAS, EXPRESSION, operands } from '../../ir/operands.ts';
 import { isSameSyntax } from '../../ir/same.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineLocalQuery } from '../../query/query.ts';
-import { passedValue } from '../../summaries/side-effects/statements/column-tests.ts';
+import { passedValue } from '../../summaries/side-effects/statements/callback-uses.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';

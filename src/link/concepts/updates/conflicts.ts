@@ -17,7 +17,6 @@ import {
   UNKNOWN,
   type MissValue,
 } from '../../summaries/side-effects/results/miss-values.ts';
-import { claimOf } from '../../summaries/side-effects/results/miss.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -27,7 +26,7 @@ import { isLog } from '../errors/index.ts';
 /** A conditional write that matches nothing loses its own update, unless it throws or its result is used. */
 export function noticesConflict(program: Program, site: CallRef, effect: SideEffect | undefined): boolean {
   if (effect === undefined || effect.callee.name === 'save') return true;
-  const { miss } = claimOf(program, { effect, hops: [] });
+  const miss = effect.resultOnMiss;
   if (miss === REJECTED) return true;
   const last = lastOfChain(effect.ref.unit, effect.ref.call);
   const result = last.used === 'returned' ? { ...site, call: lastOfChain(site.unit, site.call) } : { ...effect.ref, call: last };
@@ -42,7 +41,7 @@ export function noticesConflict(program: Program, site: CallRef, effect: SideEff
 
 /** A use of a result whose shape is unknown proves nothing. */
 export function provesConflictNoticed(program: Program, site: CallRef, effect: SideEffect | undefined): boolean {
-  const isKnown = effect === undefined || effect.callee.name === 'save' || claimOf(program, { effect, hops: [] }).miss !== UNKNOWN;
+  const isKnown = effect === undefined || effect.callee.name === 'save' || effect.resultOnMiss !== UNKNOWN;
   return isKnown && noticesConflict(program, site, effect);
 }
 

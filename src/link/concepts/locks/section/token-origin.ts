@@ -6,7 +6,7 @@ import { ALIAS, operands } from '../../../ir/operands.ts';
 import { limits } from '../../../query/limits.ts';
 import { NEXT_IN_SEQUENCE } from '../../../sql/claims.ts';
 import { freshness } from '../../../summaries/side-effects/requests/fresh-values.ts';
-import { passedValue } from '../../../summaries/side-effects/statements/column-tests.ts';
+import { passedValue } from '../../../summaries/side-effects/statements/callback-uses.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { calleeOf, libraryCallees, projectCallees } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';

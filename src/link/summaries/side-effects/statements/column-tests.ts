@@ -89,5 +89,3 @@ function textOf(program: Program, operand: Operand): string | undefined {
   const value = program.evaluate(operand);
   return value.is === 'constant' ? String(value.value) : undefined;
 }
-
-export { passedValue };

@@ -7,8 +7,7 @@ import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf, textOf } from '../../../values/words.ts';
 import { builderSumOf, type Assignment } from './assignments.ts';
-import { argumentsAt, returnedBy } from './callback-uses.ts';
-import { passedValue } from './column-tests.ts';
+import { passedValue, argumentsAt, returnedBy } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 
 export interface Increment {
