@@ -2,6 +2,8 @@ import type { LibraryFacts } from '../schema.ts';
 
 const exponentialDelay = { is: 'value', returns: 'exponentialDelay' } as const;
 const linearDelay = { is: 'value', returns: 'linear' } as const;
+/** These predicates accept a lost connection whatever the method, so they do not protect a POST (dist/esm/index.js of 4.5.0). */
+const anyMethod = { kind: 'anyMethodPredicate' } as const;
 
 export default {
   id: 'axios-retry',
@@ -9,14 +11,21 @@ export default {
   packages: ['axios-retry'],
   category: 'retry',
   checked: '4.5.0',
-  exports: { '.': 'axiosRetry', default: 'axiosRetry', exponentialDelay: 'exponentialDelay', linearDelay: 'linearDelay' },
+  exports: {
+    '.': 'axiosRetry', default: 'axiosRetry', exponentialDelay: 'exponentialDelay', linearDelay: 'linearDelay',
+    isRetryableError: 'anyMethodPredicate', isNetworkError: 'anyMethodPredicate', isNetworkOrIdempotentRequestError: 'anyMethodPredicate',
+  },
   kinds: {
     axiosRetry: {
       call: { is: 'retry', retry: 'axiosRetry', configures: 0, options: [1] },
-      members: { exponentialDelay: { kind: 'exponentialDelay' }, linearDelay: { kind: 'linearDelay' }, default: { kind: 'axiosRetry' } },
+      members: {
+        exponentialDelay: { kind: 'exponentialDelay' }, linearDelay: { kind: 'linearDelay' }, default: { kind: 'axiosRetry' },
+        isRetryableError: anyMethod, isNetworkError: anyMethod, isNetworkOrIdempotentRequestError: anyMethod,
+      },
     },
     exponentialDelay: { call: exponentialDelay },
     linearDelay: { call: linearDelay },
+    anyMethodPredicate: {},
     linear: { call: linearDelay },
   },
   retries: {
