@@ -10,15 +10,9 @@ export { validate } from './validate.ts';
 /** What is known of each library; sorted by id. */
 export { libraries as catalog } from './registry.ts';
 export { isDurationParser } from './duration-parsers.ts';
-export { ephemeralNodeLock, versionedKeys, type VersionedKeyFacts } from './coordination-keys.ts';
 export { handedIn, type CallShape, type ClientFamily, type HandedClient } from './handed-in.ts';
-export { statementArguments, type ArgumentFacts } from './statement-arguments.ts';
-export { implicitTransactionSwitches, isolationFacts, type IsolationFacts } from './isolation.ts';
-export { kubernetesLeaseWrites, leases, type LeaseFacts, type LeaseWriteFacts } from './leases.ts';
 export { listTerms, type Term } from './meanings.ts';
 export { isMemoiser } from './memoisers.ts';
-export * from './misses/index.ts';
-export { parameterOptions } from './sql-parameters.ts';
 export { objectHelpers } from './object-helpers.ts';
 export { functionShapes, objectShapes, requeueShape, type FunctionShape, type ObjectShape, type Standing } from './option-shapes.ts';
 export { concurrentStreams, streams } from './streams.ts';
@@ -38,6 +32,7 @@ export { hapiRoutes, lambdaPackages, longRunningPackages, serverFactories } from
 export { slowEndpoints, uploads, urlOptions } from './slow-requests.ts';
 export { mixedRouteExports, serverConventions } from './server-conventions.ts';
 export * from './serverless.ts';
-export * from './worker-bindings.ts';
 export { hmacSender, webhookSenders, type WebhookSender } from './webhook-senders.ts';
 export { inProcessMigrators, preconditionsOf, preconditionWarnings, withoutTimeoutSignal } from './preconditions.ts';
+export * from './stores.ts';
+export { traits } from './traits.ts';

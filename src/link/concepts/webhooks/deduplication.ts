@@ -1,4 +1,5 @@
 /** What may keep a second delivery from reaching a side effect. */
+import { traits } from '../../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
 import { DEDUPLICATION_NAME, EXTERNAL_ID_COLUMN, PREDICATE_NAME, REQUEST_READER } from '../../heuristics/webhooks.ts';
@@ -47,7 +48,7 @@ export function mayBeUnique({ effect: { operation, statement, resource, guard } 
   if (operation !== 'insert' || guard === 'unique-key') return false;
   const columns = [...statement.written.map(({ name }) => name), ...(statement.sql?.split(')', 1)[0]?.match(/\w+/g) ?? [])];
   if (columns.length === 0 || columns.includes('id')) return true;
-  return !resource.library.includes('prisma') && columns.some((name) => EXTERNAL_ID_COLUMN.test(name));
+  return !traits.hasPrismaSchema.test(resource.library) && columns.some((name) => EXTERNAL_ID_COLUMN.test(name));
 }
 
 /** An insert that throws the second time, or a helper that looks the event up and may throw. */

@@ -1,5 +1,5 @@
 /** Finds hapi routes where they are written, since plugins, lists and directory loaders hide their registration. */
-import { hapiRoutes } from '../../../catalog/index.ts';
+import { hapiRoutes, traits } from '../../../catalog/index.ts';
 import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
 import { callersOf, factsOf, unitsInScope } from '../../callgraph/callers.ts';
 import { operationsIn, type FoundCall } from '../../callgraph/search.ts';
@@ -31,7 +31,11 @@ export function hapiEntries(program: Program, unit: FileUnit): readonly Entry[] 
 
 /** `for (const route of routes) server.route(route)`: each route is an entry point, and the call is none. */
 export function registersEachRoute(unit: FileUnit, { call, callee }: FoundCall<'handler'>): boolean {
-  return callee.library.id === 'hapi' && callee.name === 'route' && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'element';
+  return (
+    traits.takesRouteObjects.test(callee.library.id) &&
+    callee.name === 'route' &&
+    unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'element'
+  );
 }
 
 function hasRouteKeys({ members }: ObjectLiteral): boolean {

@@ -1,4 +1,5 @@
 /** Whether a side effect moves money, a balance or stock. */
+import { traits } from '../../../catalog/index.ts';
 import { CREATES_PAYMENT_INTENT, MOVES_MONEY } from '../../heuristics/side-effects.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
 import { LEDGER_TABLE, MOVING_FUNCTION, PAYMENT_PATH, valueHeldIn } from '../../heuristics/value-movement.ts';
@@ -41,7 +42,8 @@ export function isPayment(program: Program, { ref, callee, operation }: Access):
 /** `stripe.refunds.create({ payment_intent })` refunds all that is left, and Stripe rejects a second refund. */
 export function isFullRefund(program: Program, ref: CallRef, { library }: OperationCallee): boolean {
   const [first] = ref.call.arguments;
-  if (library.id !== 'stripe' || first === undefined || !calleeName(ref.unit, ref.call).endsWith('refunds.create')) return false;
+  if (!traits.refundsRemainder.test(library.id) || first === undefined || !calleeName(ref.unit, ref.call).endsWith('refunds.create'))
+    return false;
   // An object in a variable could be given an amount elsewhere.
   if (ref.unit.facts.values[first.value]?.kind !== 'object') return false;
   return program.property(program.evaluate({ ...ref, id: first.value }), 'amount').is === 'undefined';

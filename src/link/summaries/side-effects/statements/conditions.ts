@@ -1,4 +1,5 @@
 /** Does a write's condition protect it? Only if this write, or every new holder of a lock, changes the tested value. */
+import { traits } from '../../../../catalog/index.ts';
 import { CLAIM_OWNER_COLUMN, VERSION_COLUMN } from '../../../heuristics/lock-sections.ts';
 import { AUTOMATIC_REVISION, HOLDER_COLUMN, OWNER_WORD } from '../../../heuristics/misses.ts';
 import type { WriteGuard } from '../../../program-facts.ts';
@@ -55,7 +56,9 @@ function guardOfUnwrittenColumn(program: Program, access: Access, { column, rela
   const { statement, callee } = access;
   if (AUTOMATIC_REVISION.test(column) && relation === 'equal') {
     // Outside an ORM, `updated_at` changes only if there is a trigger.
-    return column !== 'updatedat' || (statement.sql === undefined && SETS_TIMESTAMPS.test(callee.library.id)) ? 'condition' : 'unknown';
+    return column !== 'updatedat' || (statement.sql === undefined && traits.setsTimestamps.test(callee.library.id))
+      ? 'condition'
+      : 'unknown';
   }
   if (CLAIM_OWNER_COLUMN.test(column)) return 'unknown';
   const putsUnresolvedFields = statement.item?.record !== undefined && statement.written.length === 0;
@@ -66,13 +69,11 @@ function guardOfUnwrittenColumn(program: Program, access: Access, { column, rela
   return holderMaySetIt || mayWriteOtherColumns(program, access, column) ? 'unknown' : 'none';
 }
 
-const SETS_TIMESTAMPS = /prisma|mongoose|sequelize|typeorm/;
-
 /** The data is unresolved or has an unresolved spread, or the ORM may raise a version column itself. */
 function mayWriteOtherColumns(program: Program, { ref, callee: { library }, statement }: Access, column: string): boolean {
   if (statement.written.length === 0) return true;
   if (statement.sql !== undefined) return setsInterpolatedColumns(statement.sql);
-  if (column.endsWith('version') && (library === unseenStore || library.id.includes('typeorm'))) return true;
+  if (column.endsWith('version') && (library === unseenStore || traits.raisesVersion.test(library.id))) return true;
   return statement.chain
     .flatMap((call) => call.arguments.flatMap(({ value: id }) => bodiesOf(program, { ...ref, id })))
     .flatMap(spreadsOf)
