@@ -1,6 +1,6 @@
 /** The committed results of the trials. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { probedMembers, type MissShape } from '../../src/catalog/misses/shape.ts';
+import type { MissShape } from '../../src/catalog/index.ts';
 import type { Driver } from './driver.ts';
 
 export interface MissResult extends Pick<Driver, 'server' | 'packages'> {
@@ -18,11 +18,11 @@ export function writeMissResult(driver: string, result: MissResult): void {
 }
 
 /** Describes a real result by its elements and its probed members. */
-export function shapeOf(value: unknown): MissShape {
+export function shapeOf(value: unknown, probed: readonly string[]): MissShape {
   if (value === undefined) return 'undefined';
   if (value === null || typeof value === 'number' || typeof value === 'boolean') return value;
   if (typeof value !== 'object') return value === 0n ? '0n' : 'unknown';
-  const members = probedMembers.filter((name) => Reflect.get(value, name) !== undefined);
-  if (Array.isArray(value) && members.length === 1) return Array.from(value, shapeOf);
-  return Object.fromEntries(members.map((name) => [name, shapeOf(Reflect.get(value, name))]));
+  const members = probed.filter((name) => Reflect.get(value, name) !== undefined);
+  if (Array.isArray(value) && members.length === 1) return Array.from(value, (element) => shapeOf(element, probed));
+  return Object.fromEntries(members.map((name) => [name, shapeOf(Reflect.get(value, name), probed)]));
 }

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { probedMembers } from '../../src/catalog/index.ts';
 import type { DaemonKind, DaemonName } from '../daemons/daemon.ts';
 import { mongod } from '../daemons/mongod.ts';
 import { mysqld } from '../daemons/mysqld.ts';
@@ -81,6 +82,6 @@ function runTrials(file: string, { setup, trials }: Driver, seed: string, url: s
   const members = Object.entries(trials).map(([name, code]) => `'${name}': (id) => ${code},`);
   writeFileSync(file, [setup, seed, 'export const trials = {', ...members, '};'].join('\n'));
   const scripts = ['../../bench/run.mjs', 'child.ts'].map((script) => path.join(import.meta.dirname, script));
-  execFileSync(process.execPath, [...scripts, file], { env: { ...process.env, DB: url }, timeout: 60_000 });
+  execFileSync(process.execPath, [...scripts, file, probedMembers.join(',')], { env: { ...process.env, DB: url }, timeout: 60_000 });
   return JSON.parse(readFileSync(`${file}.json`, 'utf8')) as MissResult['gives'];
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drivers } from '../../lab/misses/drivers.ts';
 import { readMissResult, shapeOf } from '../../lab/misses/results.ts';
-import { cacheMisses, catalog, missFacts, postgrestMisses, type MissShape } from '../../src/catalog/index.ts';
+import { cacheMisses, catalog, missFacts, postgrestMisses, probedMembers, type MissShape } from '../../src/catalog/index.ts';
 import { resultOfMiss } from '../../src/link/summaries/side-effects/results/miss-result.ts';
 import { fromShape, UNKNOWN, type MissValue } from '../../src/link/summaries/side-effects/results/miss-values.ts';
 import { accessOf } from '../../src/link/summaries/side-effects/statements/operation.ts';
@@ -37,8 +37,8 @@ describe('the facts about misses', () => {
   });
 
   it('are recorded with bigints, absent values and the members of a list', () => {
-    expect(shapeOf([{ numUpdatedRows: 0n, command: 'UPDATE' }, undefined])).toEqual([{ numUpdatedRows: '0n' }, 'undefined']);
-    expect(shapeOf(Object.assign([], { count: 0 }))).toEqual({ length: 0, count: 0 });
+    expect(shapeOf([{ numUpdatedRows: 0n, command: 'UPDATE' }, undefined], probedMembers)).toEqual([{ numUpdatedRows: '0n' }, 'undefined']);
+    expect(shapeOf(Object.assign([], { count: 0 }), probedMembers)).toEqual({ length: 0, count: 0 });
   });
 });
 
