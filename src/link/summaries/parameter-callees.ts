@@ -7,7 +7,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type ParameterValue } fr
 import { argument } from '../values/arguments.ts';
 import { calleeFrom, callees, type Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
-import { isOfLanguage } from './builtin-methods.ts';
+import { isOfLanguage } from '../values/builtin-methods.ts';
 
 /** Like `callees`, but resolves a method of a parameter where all known callers agree. Callbacks are followed from each caller. */
 export function calleesByCallers(program: Program, ref: CallRef): readonly Callee[] {

@@ -7,7 +7,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } fro
 import { argumentRef } from '../values/arguments.ts';
 import { callees, type Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
-import { isOfLanguage } from './builtin-methods.ts';
+import { isOfLanguage } from '../values/builtin-methods.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor } from './waited.ts';
 

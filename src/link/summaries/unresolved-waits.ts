@@ -11,7 +11,7 @@ import { possibleValuesOf, type CallRef, type FunctionValue } from '../values/ab
 import { callees, type Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
 import { calledName, callOf, receiverOf } from '../values/words.ts';
-import { isOfLanguage } from './builtin-methods.ts';
+import { isOfLanguage } from '../values/builtin-methods.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor, lastOfChain } from './waited.ts';
 

@@ -5,7 +5,7 @@ import { functionEntered, withoutContext } from '../../callgraph/summary.ts';
 import { hasCallback } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
-import { isOfLanguage } from '../../summaries/builtin-methods.ts';
+import { isOfLanguage } from '../../values/builtin-methods.ts';
 import { entriesIn } from '../../summaries/entries/entries.ts';
 import { passedByName } from '../../summaries/passed-functions.ts';
 import { registersCallback } from '../../summaries/run-now.ts';
