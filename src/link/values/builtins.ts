@@ -1,10 +1,9 @@
 /** What the language's own functions give, as far as options and numbers pass through them. */
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../ir/unit.ts';
 import { choose, possibleValuesOf, unknown, type Abstract, type CallRef } from './abstract.ts';
 import { argument, argumentsFrom } from './arguments.ts';
 import { keptInMap } from './collections.ts';
 import type { Program } from './program.ts';
+import { behindProxy } from './proxies.ts';
 
 type Builtin = (program: Program, ref: CallRef) => Abstract;
 
@@ -90,46 +89,4 @@ function extreme(pick: (...values: number[]) => number): Builtin {
       ? { is: 'constant', value: pick(...numbers) }
       : { is: 'computed', ref: { unit: ref.unit, id: ref.call.result, frame: ref.frame } };
   };
-}
-
-// What a `Proxy` stands for: a client that is opened when it is first used.
-
-/** What it wraps, else what its `get` reads from: `new Proxy({} as Db, { get: (_, name) => Reflect.get(open(), name) })`. */
-function behindProxy(program: Program, ref: CallRef): Abstract {
-  const target = argument(program, ref, 0);
-  if (target !== undefined && possibleValuesOf(target).some(isClient)) return withProxy(target, ref);
-  const handler = argument(program, ref, 1);
-  const get = handler === undefined ? undefined : program.property(handler, 'get');
-  const read =
-    get?.is === 'function'
-      ? readFrom(get.unit, get.function)
-          .flatMap((id) => possibleValuesOf(program.evaluate({ unit: get.unit, id, frame: get.frame })))
-          .filter(isClient)
-      : [];
-  return read.length === 0 ? unknown('what a Proxy gives') : withProxy(choose(read), ref);
-}
-
-function withProxy(value: Abstract, proxy: CallRef): Abstract {
-  if (value.is === 'choice') return { ...value, options: value.options.map((option) => withProxy(option, proxy)) };
-  return value.is === 'library' ? { ...value, proxies: [...(value.proxies ?? []), proxy] } : value;
-}
-
-function isClient({ is }: Abstract): boolean {
-  return is === 'library' || is === 'instance';
-}
-
-/** `client` of `Reflect.get(client, name)` and `client[name]`. */
-function readFrom({ facts }: FileUnit, id: FunctionId): readonly ValueId[] {
-  const isName = (value: ValueId | undefined): boolean => {
-    const named = facts.values[value ?? -1];
-    return named?.kind === 'parameter' && named.function === id && named.index === 1;
-  };
-  const members = facts.values.flatMap((value) =>
-    value.kind === 'member' && typeof value.property === 'number' && isName(value.property) ? [value.object] : [],
-  );
-  const reflected = facts.calls.flatMap(({ callee, arguments: [object, name] }) => {
-    const called = facts.values[callee];
-    return called?.kind === 'member' && called.property === 'get' && object !== undefined && isName(name?.value) ? [object.value] : [];
-  });
-  return [...members, ...reflected];
 }

@@ -9,10 +9,10 @@ import { literalAt } from '../../../ir/literals.ts';
 import { isPromiseClass } from '../../../ir/promise.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
-import { absent, possibleValuesOf, type CallRef, type FunctionValue, type LibraryValue } from '../../../values/abstract.ts';
-import { argument } from '../../../values/arguments.ts';
+import { possibleValuesOf, type CallRef, type FunctionValue, type LibraryValue } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
+import { trapOf } from '../../../values/proxies.ts';
 import { receiverOf } from '../../../values/words.ts';
 import { absentOutcome, either, strongest, type Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy } from './awaited-calls.ts';
@@ -29,7 +29,7 @@ export function proxyOutcome(program: Program, ref: CallRef, receiver: LibraryVa
   const isTrapped = proxied === receiver && !isNestedMethod(program, ref);
   return strongest(
     proxied.proxies.map((proxy) => {
-      const trap = program.property(argument(program, proxy, 1) ?? absent, 'get');
+      const trap = trapOf(program, proxy, 'get');
       if (trap.is !== 'function') return absentOutcome;
       const outcome = trapOutcome(program, trap);
       if (isTrapped || outcome.kind === 'absent') return outcome;

@@ -1,0 +1,76 @@
+/** Resolves a `Proxy` to the client, object or function that it forwards to. */
+import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { callsIncludingCallbacks, enclosingCallbackCalls, isUsedAsPromise } from '../ir/calls.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { absent, choose, possibleValuesOf, unknown, type Abstract, type CallRef, type FunctionValue } from './abstract.ts';
+import { argument } from './arguments.ts';
+import type { Program } from './program.ts';
+import { sortOf } from './telling.ts';
+import { calledName, receiverOf, wordOf } from './words.ts';
+
+const unresolved = unknown('what a Proxy gives');
+
+/** The trap of this name in the handler of `new Proxy(target, handler)`. */
+export function trapOf(program: Program, proxy: CallRef, name: 'get' | 'apply'): Abstract {
+  return program.property(argument(program, proxy, 1) ?? absent, name);
+}
+
+/** Its target, or the client that its trap reads from: `new Proxy({} as Db, { get: (_, name) => Reflect.get(open(), name) })`. */
+export function behindProxy(program: Program, ref: CallRef): Abstract {
+  const target = argument(program, ref, 0) ?? absent;
+  if (possibleValuesOf(target).some(isClient)) return withProxy(target, ref);
+  const isTarget = ({ unit, function: trap, frame }: FunctionValue, id: ValueId | undefined): boolean =>
+    id !== undefined && (id === unit.facts.functions[trap]?.parameters[0]?.value || program.evaluate({ unit, id, frame }) === target);
+
+  const get = trapOf(program, ref, 'get');
+  if (get.is === 'function') {
+    const objects = readFrom(get.unit, get.function);
+    const clients = objects.flatMap((id) => possibleValuesOf(program.evaluate({ unit: get.unit, id, frame: get.frame }))).filter(isClient);
+    if (clients.length > 0) return withProxy(choose(clients), ref);
+    if (!objects.some((id) => isTarget(get, id))) return unresolved;
+  } else if (get.is !== 'undefined') return unresolved;
+  // A trap may supply or change data, so only the methods and clients of an object are known.
+  if (target.is !== 'function') return sortOf(target) ?? unresolved;
+  const apply = trapOf(program, ref, 'apply');
+  const forwards = apply.is === 'function' && immediateCalls(apply).some((call) => isTarget(apply, invokedBy(apply.unit, call)));
+  return forwards || apply.is === 'undefined' ? target : unresolved;
+}
+
+/** Leaves out the calls that the trap drops or defers. */
+function immediateCalls({ unit, function: trap }: FunctionValue): readonly CallEvent[] {
+  return callsIncludingCallbacks(unit, trap).filter(
+    (call) => call.used !== 'dropped' && enclosingCallbackCalls(unit, call, trap).every(isUsedAsPromise),
+  );
+}
+
+/** `fn` in `fn(…)`, `fn.apply(…)`, `fn.call(…)` and `Reflect.apply(fn, …)`. */
+function invokedBy(unit: FileUnit, call: CallEvent): ValueId | undefined {
+  const receiver = receiverOf(unit, call);
+  if (receiver === undefined || !['apply', 'call'].includes(calledName(unit, call) ?? '')) return call.callee;
+  return wordOf(unit, receiver) === 'Reflect' ? call.arguments[0]?.value : receiver;
+}
+
+function withProxy(value: Abstract, proxy: CallRef): Abstract {
+  if (value.is === 'choice') return { ...value, options: value.options.map((option) => withProxy(option, proxy)) };
+  return value.is === 'library' ? { ...value, proxies: [...(value.proxies ?? []), proxy] } : value;
+}
+
+function isClient({ is }: Abstract): boolean {
+  return is === 'library' || is === 'instance';
+}
+
+/** `client` of `Reflect.get(client, name)` and `client[name]`. */
+function readFrom({ facts }: FileUnit, id: FunctionId): readonly ValueId[] {
+  const isName = (value: ValueId | undefined): boolean => {
+    const named = facts.values[value ?? -1];
+    return named?.kind === 'parameter' && named.function === id && named.index === 1;
+  };
+  const members = facts.values.flatMap((value) =>
+    value.kind === 'member' && typeof value.property === 'number' && isName(value.property) ? [value.object] : [],
+  );
+  const reflected = facts.calls.flatMap(({ callee, arguments: [object, name] }) => {
+    const called = facts.values[callee];
+    return called?.kind === 'member' && called.property === 'get' && object !== undefined && isName(name?.value) ? [object.value] : [];
+  });
+  return [...members, ...reflected];
+}
