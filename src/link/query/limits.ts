@@ -39,6 +39,10 @@ export const limits = {
     frames: 512,
     /** Constructions of a class, beyond which they say nothing about one instance. */
     constructions: 8,
+    /** Callers examined to resolve a method of a parameter, indirect ones included. */
+    parameterCallers: 24,
+    /** Members between a parameter and its method: `context.clients.billing.invoices.create`. */
+    parameterMembers: 6,
     /** Subclasses of one type. */
     implementations: 64,
     /** Object literals that implement an interface. With more, it is taken for a plug-in interface. */
@@ -95,10 +99,6 @@ export const limits = {
     pathLength: 24,
     /** Links of a method chain that are searched for a known client; beyond them the call is unresolved. */
     chainLinks: 12,
-    /** Callers examined to resolve a method of a parameter, indirect ones included. */
-    parameterCallers: 24,
-    /** Members between a parameter and its method: `context.clients.billing.invoices.create`. */
-    parameterMembers: 6,
     /** Members and calls between an untyped client and its operation. */
     clientChain: 200,
     /** Members between a parameter and a callback in it: `{ fetch }`, but not a method of a client. */

@@ -16,10 +16,12 @@ import { remoteByName, presumedPaymentOperation, sentByMailAdapter, sentByPackag
 import { isWaitedFor } from './waited.ts';
 
 /**
- * Like `callees`, but replaces an unresolved callee with the remote operation that it is presumed to be, if any. Do not use it to
- * judge timeouts: the options of such a client are unresolved.
+ * Like `callees`, but replaces an unresolved callee with the method that all callers pass, or the remote operation that it is
+ * presumed to be. Do not use it to judge timeouts: the options of such a client are unresolved.
  */
 export function presumedCallees(program: Program, ref: CallRef): readonly Callee[] {
+  const passed = calleesByCallers(program, ref);
+  if (passed.every(({ is }) => is === 'function')) return passed;
   return callees(program, ref).map((callee) => presumedRemote(program, ref, callee) ?? callee);
 }
 

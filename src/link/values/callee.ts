@@ -12,6 +12,7 @@ import {
 } from './abstract.ts';
 import { argument, argumentsFrom, optionsArgument } from './arguments.ts';
 import { invocation } from './catalog-index.ts';
+import { withDependencies } from './factory-dependencies.ts';
 import { entriesCalled } from './function-tables.ts';
 import { externalItself, namespaceItself } from './modules.ts';
 import type { Program } from './program.ts';
@@ -74,7 +75,11 @@ function find(program: Program, ref: CallRef): readonly Callee[] {
   if (parent !== undefined) return [parent];
   // Within another evaluation, leaving the frame would cost a jump.
   const isShared = ref.frame !== undefined && program.evaluation.depth === 0 && isSameInEveryFrame(ref);
-  const value = program.evaluate({ unit: ref.unit, id: ref.call.callee, frame: isShared ? undefined : ref.frame });
+  const value = withDependencies(
+    program,
+    ref,
+    program.evaluate({ unit: ref.unit, id: ref.call.callee, frame: isShared ? undefined : ref.frame }),
+  );
   const entries = isOpen(value) ? entriesCalled(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame }) : [];
   if (entries.length > 0) {
     return entries.map((entry) =>

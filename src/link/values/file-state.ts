@@ -9,6 +9,8 @@ interface FileState {
   readonly unit: FileUnit;
   /** Answers of the evaluator that hold from any call chain. */
   readonly answers: Answers<ValueId>;
+  /** What callers pass to the file's factories, by parameter and member. */
+  readonly dependencies: Answers<string>;
   /** The frames of calls that are seen from no other call. */
   readonly frames: Map<CallEvent, Frame[]>;
   /** What each call calls, by its id, as far as it was asked. */
@@ -24,7 +26,13 @@ export class FileStates {
     if (this.#last?.unit === unit) return this.#last;
     let state = this.#states.get(unit);
     if (state === undefined) {
-      state = { unit, answers: new Map(), frames: new Map(), callees: new Array<undefined>(unit.facts.calls.length) };
+      state = {
+        unit,
+        answers: new Map(),
+        dependencies: new Map(),
+        frames: new Map(),
+        callees: new Array<undefined>(unit.facts.calls.length),
+      };
       this.#states.set(unit, state);
     }
     return (this.#last = state);

@@ -1,0 +1,95 @@
+/** Resolves calls on the dependencies of a factory: `repo.save(order)` inside `createService({ repo })`. */
+import type { FunctionFacts } from '../../extract/file-facts.ts';
+import { directCalls } from '../ir/calls.ts';
+import { returnsOf } from '../ir/exits.ts';
+import { contains } from '../ir/span.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { limits } from '../query/limits.ts';
+import { defineLocalQuery } from '../query/query.ts';
+import { choose, type Abstract, type CallRef, type ParameterValue } from './abstract.ts';
+import { isOfLanguage } from './builtin-methods.ts';
+import { hasBuiltinType } from './builtin-type.ts';
+import { ask, recall } from './evaluation-cache.ts';
+import { callersAgree, isCallable, parameterPathKey, passedValues } from './passed-values.ts';
+import type { Program } from './program.ts';
+import { calledName, callOf } from './words.ts';
+
+/** Replaces a member of a factory's parameter with what its callers pass. A plain callback is followed from each caller instead. */
+export function withDependencies(program: Program, ref: CallRef, callee: Abstract): Abstract {
+  if (callee.is === 'choice' && callee.options.some(({ is }) => is === 'parameter')) {
+    return choose(
+      callee.options.map((option) => withDependencies(program, ref, option)),
+      callee.fallback,
+    );
+  }
+  if (callee.is !== 'parameter' || !mayBeDependency(ref, callee)) return callee;
+  const { evaluation } = program;
+  const { dependencies } = program.states.of(callee.unit);
+  const key = parameterPathKey(callee);
+  const passed =
+    recall(evaluation, dependencies, key, 1) ??
+    ask(evaluation, dependencies, { key, jumps: 1, at: undefined }, () => agreedValue(program, callee));
+  return passed.is === 'choice' || isCallable(passed) ? passed : callee;
+}
+
+function mayBeDependency({ call }: CallRef, parameter: ParameterValue): boolean {
+  const name = parameter.path.at(-1);
+  const owner = parameter.unit.facts.functions[parameter.function];
+  if (name === undefined || owner === undefined || hasBuiltinType(parameter)) return false;
+  if (isOfLanguage(name) && call.used !== 'awaited' && call.used !== 'returned') return false;
+  return returnsClosures(owner, parameter.unit) || (!mayBeCallback(parameter) && buildsService(owner, parameter.unit));
+}
+
+function mayBeCallback({ path }: ParameterValue): boolean {
+  return path.length <= limits.summaries.callbackMembers;
+}
+
+const returnsClosures = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): boolean => {
+  if (unit.index.childrenOf.get(fn.id)?.some((id) => !unit.index.passedTo.has(id)) !== true) return false;
+  return returnsOf(fn.body).some(({ value = -1 }) => {
+    const call = callOf(unit, value);
+    const returned = call !== undefined && calledName(unit, call) === 'freeze' ? call.arguments[0]?.value : value;
+    const kind = unit.facts.values[returned ?? -1]?.kind;
+    return kind === 'function' || kind === 'object' || kind === 'class';
+  });
+});
+
+/** It registers asynchronous handlers, as `createRouter({ repo })` does, or returns an instance. */
+const buildsService = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): boolean => {
+  const { functions, values } = unit.facts;
+  if (!fn.async && unit.index.childrenOf.get(fn.id)?.some((id) => functions[id]?.async) === true) return true;
+  return returnsOf(fn.body).some(({ value = -1 }) => {
+    const call = callOf(unit, value);
+    return call?.construct === true && values[call.callee]?.kind !== 'global';
+  });
+});
+
+/** `transactional({ work: async () => … })` is judged where the work is written. */
+function isWrittenInCall(value: Abstract): boolean {
+  if (value.is !== 'function') return false;
+  const fn = value.unit.facts.functions[value.function];
+  return (
+    fn?.parent !== undefined &&
+    directCalls(value.unit, fn.parent).some((call) => contains(call.span, fn.span) && calledName(value.unit, call) !== 'freeze')
+  );
+}
+
+/** One unresolved or different dependency leaves the parameter unresolved. */
+function agreedValue(program: Program, parameter: ParameterValue): Abstract {
+  const passed = passedValues(program, parameter);
+  const [first] = passed;
+  if (first === undefined || !first.every(isCallable) || !callersAgree(passed)) return parameter;
+  if (mayBeCallback(parameter) && first.some(isWrittenInCall)) return parameter;
+  return choose(
+    first.flatMap((value, at): readonly Abstract[] => {
+      const variants = [...new Map(passed.flatMap((values) => values[at] ?? []).map((one) => [instanceKey(one), one])).values()];
+      // The state of one instance says nothing about the others.
+      return value.is === 'function' && variants.length > 1 ? [{ is: 'function', unit: value.unit, function: value.function }] : variants;
+    }),
+  );
+}
+
+function instanceKey(value: Abstract): object | undefined {
+  if (value.is === 'function') return value.receiver ?? value.frame;
+  return value.is === 'operation' ? value.on?.creation : value;
+}
