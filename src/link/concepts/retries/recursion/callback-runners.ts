@@ -1,10 +1,10 @@
 /** Analyses project functions that receive a callback and decide whether or when it runs, such as `later(ms, task)`. */
-import type { CallEvent, FunctionId } from '../../../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Frame, type FunctionValue, type Ref } from '../../../values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type Frame, type FunctionValue } from '../../../values/abstract.ts';
 import { callees, projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
@@ -50,47 +50,63 @@ export function cycleFrame(program: Program, unit: FileUnit, { chain, closing }:
   return frame;
 }
 
-/** The timer with which a wrapper such as `later(ms, task)` runs the argument at `index`, if it has one. */
+/** The timer with which a wrapper such as `later(ms, task)` runs the argument at `index`, itself or through further wrappers. */
 export function wrappedTimer(program: Program, ref: CallRef, index: number): Pick<Timer, 'duration'> | undefined {
   for (const fn of projectCallees(program, ref)) {
-    const duration = factsOf(fn)?.parameters.length === 0 ? undefined : delaysByParameter(program, fn).get(index);
-    if (duration === undefined) continue;
+    const scheduling = schedulingOf(program, fn, index);
+    if (scheduling === undefined) continue;
+    // A recursive call has no frame, which ends the descent.
     const frame = program.frame(fn, ref);
-    return { duration: frame && { ...duration, frame } };
+    if (frame === undefined) return { duration: undefined };
+    const inner = { unit: fn.unit, call: scheduling.call, frame };
+    return ownTimer(program, inner, scheduling.index) ?? wrappedTimer(program, inner, scheduling.index);
   }
   return undefined;
 }
 
-/** Maps the index of each parameter that a one-shot timer runs to the delay of that timer. */
-const delaysByParameter = defineFunctionQuery(
-  (program: Program, fn: FunctionValue): ReadonlyMap<number, Ref> => {
-    const delays = new Map<number, Ref>();
-    for (const call of callsWithin(fn.unit, fn.function)) {
-      const ref = { unit: fn.unit, call };
-      const timer = operationsOf(program, ref)
-        .filter((operation) => operation.is === 'delay')
-        .find(({ repeats }) => repeats !== true);
-      // `runs` is the position of the timer's callback. A plain `sleep(ms)` has none.
-      if (timer?.runs === undefined) continue;
-      const callback = argumentAt(ref, timer.runs);
-      const duration = argumentAt(ref, timer.duration.argument);
-      if (callback === undefined || duration === undefined) continue;
-      for (const index of scheduledParameters(program, callback, fn)) delays.set(index, duration);
-    }
-    return delays;
+/** The call is a one-shot timer that runs the argument at `index`. */
+function ownTimer(program: Program, ref: CallRef, index: number): Pick<Timer, 'duration'> | undefined {
+  const timer = operationsOf(program, ref)
+    .filter((operation) => operation.is === 'delay')
+    .find(({ repeats, runs }) => repeats !== true && runs === index);
+  const duration = timer && argumentAt(ref, timer.duration.argument);
+  return duration && { duration };
+}
+
+interface Scheduling {
+  readonly call: CallEvent;
+  readonly index: number;
+}
+
+/** The call and argument by which `fn` passes a parameter to a timer, or to another wrapper of one. */
+const schedulingOf = defineFunctionQuery(
+  (program: Program, fn: FunctionValue, parameter: number): Scheduling | undefined => {
+    const { unit } = fn;
+    if (factsOf(fn)?.parameters[parameter] === undefined) return undefined;
+    const candidates = callsWithin(unit, fn.function).flatMap((call) =>
+      call.arguments.flatMap(({ value }, index) => (runsParameter(program, fn, parameter, value) ? { call, index } : [])),
+    );
+    return (
+      candidates.findLast(({ call, index }) => ownTimer(program, { unit, call }, index) !== undefined) ??
+      candidates.find(({ call, index }) =>
+        projectCallees(program, { unit, call }).some((next) => schedulingOf(program, next, index) !== undefined),
+      )
+    );
   },
-  { initial: new Map() },
+  { initial: undefined, variant: (_program, _fn, parameter) => parameter },
 );
 
-/** Finds the parameter `task` in `setTimeout(task, ms)` and in `setTimeout(() => task(), ms)`. */
-function scheduledParameters(program: Program, timerCallback: Ref, fn: FunctionValue): readonly number[] {
-  const { unit } = timerCallback;
-  const callback = program.evaluate(timerCallback);
-  const scheduled =
-    callback.is === 'function' && callback.unit === unit
-      ? callsWithin(unit, callback.function).map(({ callee }) => program.evaluate({ unit, id: callee }))
-      : [callback];
-  return scheduled.flatMap((value) => parameterIndex(value, fn) ?? []);
+/** Matches `task`, `() => task()` and `() => guarded(task)`, where `task` is the parameter. */
+function runsParameter(program: Program, fn: FunctionValue, parameter: number, callback: ValueId): boolean {
+  const { unit } = fn;
+  const isParameter = (id: ValueId): boolean => parameterIndex(program.evaluate({ unit, id }), fn) === parameter;
+  const closure = program.evaluate({ unit, id: callback });
+  if (closure.is !== 'function' || closure.unit !== unit) return isParameter(callback);
+  return callsWithin(unit, closure.function).some(
+    (call) =>
+      isParameter(call.callee) ||
+      call.arguments.some(({ value }, index) => isParameter(value) && callbackRunnerOf(program, { unit, call }, index) !== undefined),
+  );
 }
 
 function parameterIndex(value: Abstract, fn: FunctionValue): number | undefined {
