@@ -59,6 +59,8 @@ export const ENVELOPE_FIELD = heuristic(/^(to|subject|title|repo)$/, ['to', 'sub
 export const EXPLICIT_KEY_HEADER = heuristic(/^(x-)?idempotency-?(key|token)$/i, ['Idempotency-Key'], ['X-Request-Id']);
 export const ID_FIELD = heuristic(/^_?id$/, ['id', '_id'], ['userId']);
 export const ID_COLUMN = heuristic(/^["`[]?(id|uuid|idempotency_?key)["`\]]?$/i, ['id', '"idempotency_key"'], ['user_id']);
+/** The usual names of a DynamoDB item's partition and sort keys. */
+export const ITEM_KEY = heuristic(/^[ps]k$/i, ['pk', 'SK'], ['gsi1pk']);
 export const ATTEMPT_PARAMETER = heuristic(
   /attempt(?!_?id)|^try|^tries|retr|^count|^n$|^i$/i,
   ['attempt', 'i'],

@@ -21,6 +21,8 @@ export interface Frame {
   readonly answers: Answers<ValueId>;
   /** Absent where no call opened it. */
   readonly call?: CallEvent;
+  /** The file of that call. */
+  readonly callUnit?: FileUnit;
   /** The frame that the call was made from: a function is not entered again from within itself. */
   readonly caller?: Frame | undefined;
   /** The frames of the calls made from here. */

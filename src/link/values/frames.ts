@@ -26,6 +26,7 @@ export function frameOfCall(program: Program, fn: FunctionValue, from: CallRef):
     receiver: fn.receiver,
     parent: fn.frame,
     call,
+    callUnit: unit,
     caller,
     answers: new Map(),
     frames: new Map(),
@@ -93,6 +94,12 @@ function resultsOf(unit: FileUnit, { id, body, kind, class: of }: FunctionFacts)
     return fields.flatMap((field) => field.writes.filter((write) => write.function === id).map(({ value }) => value));
   }
   return exitsOf(body, ['return']).flatMap(({ value }) => value ?? []);
+}
+
+/** The call and those that opened its frames, innermost first. */
+export function callPathOf(ref: CallRef): readonly CallRef[] {
+  const { call, callUnit: unit, caller: frame } = ref.frame ?? {};
+  return call === undefined || unit === undefined ? [ref] : [ref, ...callPathOf({ unit, call, frame })];
 }
 
 /** The frame of the function `id`, among this frame and those of its enclosing functions. */

@@ -1,13 +1,38 @@
 /** What is written into an object after it is made. */
 import type { ValueId, WriteEvent } from '../../extract/file-facts.ts';
+import { functionBody } from '../ir/enclosing.ts';
+import { functionAndParents } from '../ir/functions.ts';
+import { guardsAtSpan } from '../ir/guards.ts';
 import type { FileUnit, MemberWrite } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
+import type { Abstract, CallRef, Ref } from './abstract.ts';
+import { callPathOf } from './frames.ts';
 
 /** The last write of that name: to the object itself, else to an expression that leads to it. */
 export function lastWriteTo(unit: FileUnit, object: ValueId, name: string): WriteEvent | undefined {
   if (unit.index.memberWrites.size === 0) return undefined;
   const isOfName = ({ property, event }: MemberWrite): boolean => property === name && event.value !== undefined;
   return (unit.index.memberWrites.get(object)?.findLast(isOfName) ?? indirectWritesIn(unit).get(object)?.findLast(isOfName))?.event;
+}
+
+/** The value of the last `options.name = value` before `use`, in a function that leads to that call or that built the object. */
+export function assignedBefore(
+  use: CallRef,
+  object: Abstract,
+  wanted: (name: string) => boolean,
+): { readonly value: Ref; readonly isConditional: boolean } | undefined {
+  if (object.is !== 'object') return undefined;
+  const { unit, id, frame } = object.ref;
+  const write = unit.index.memberWrites.get(id)?.findLast(({ property, event, function: writer }) => {
+    if (typeof property !== 'string' || !wanted(property)) return false;
+    const next = callPathOf(use).find(
+      (ref) => ref.unit === unit && functionAndParents(unit, ref.call.function).some((fn) => fn.id === writer),
+    );
+    return next === undefined ? frame?.function === writer : event.span[1] <= next.call.span[0];
+  });
+  if (write?.event.operator !== '=' || write.event.value === undefined) return undefined;
+  const isConditional = guardsAtSpan(functionBody(unit, write.function), write.event.span).length > 0;
+  return { value: { unit, id: write.event.value, frame }, isConditional };
 }
 
 /** What is written into `{}` of `options = options ?? {}; options.timeout = 500`, and of `options.http = {}; options.http.timeout = 500`. */

@@ -4,6 +4,9 @@
  */
 import { ADMIN_PREFIX, BULK_METHOD, BULK_PATH, GENERIC_REQUEST_METHOD, SEND_METHOD } from '../../../heuristics/retry-writes.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
+import { directCalls } from '../../../ir/calls.ts';
+import { functionBody } from '../../../ir/enclosing.ts';
+import { guardsOf } from '../../../ir/guards.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { addsAmount, addsFixedStep } from '../../../summaries/side-effects/requests/additive-writes.ts';
@@ -24,7 +27,10 @@ import {
 } from '../../../summaries/side-effects/requests/non-idempotent.ts';
 import { sendsPaymentOrMessage } from '../../../summaries/side-effects/requests/payload-effect.ts';
 import { addressText } from '../../../summaries/side-effects/requests/safe-posts.ts';
+import { involvesMoney, sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
+import type { CallRef } from '../../../values/abstract.ts';
 import { isPatch } from '../../../values/effect.ts';
+import { callPathOf } from '../../../values/frames.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import type { RepeatedCall } from './repeated-call.ts';
@@ -40,17 +46,42 @@ export function doubtAboutDuplicate(program: Program, write: RepeatedCall, depth
   // An update such as `balance = balance + amount` is applied twice.
   if (addsAmount(program, write.ref, write.callee)) return undefined;
   const { category } = write.callee.library;
-  if (category === 'database' || category === 'cache') return storeWriteDuplicates(program, write, depth) ? undefined : 'stored';
+  if (category === 'database' || category === 'cache' || putsItem(program, write)) {
+    return storeWriteDuplicates(program, write, depth) ? undefined : 'stored';
+  }
   const duplicates = category === 'http' ? requestDuplicates(program, write) : sdkCallDuplicates(program, write);
   return duplicates ? undefined : 'kind';
+}
+
+function putsItem(program: Program, { ref, callee }: RepeatedCall): boolean {
+  return callee.library.items !== undefined && sideEffectOf(program, ref, callee).statement.item?.record !== undefined;
+}
+
+/** A credit or a new payout behind a service and a repository that only forward it, so that nothing there can prevent the second one. */
+function isForwardedMoneyWrite(program: Program, { ref, callee }: RepeatedCall, depth: number): boolean {
+  const path = callPathOf(ref).slice(0, depth - 1);
+  if (path.length < depth - 1 || !path.every(isFirstStep)) return false;
+  const effect = sideEffectOf(program, ref, callee);
+  return effect.guard === 'none' && involvesMoney(program, effect);
+}
+
+/** No test and no awaited call precedes the call in its function, which is not a callback, such as that of a transaction. */
+function isFirstStep({ unit, call }: CallRef): boolean {
+  return (
+    !unit.index.passedTo.has(call.function) &&
+    guardsOf(functionBody(unit, call.function), call).length === 0 &&
+    !directCalls(unit, call.function).some(({ used, span }) => used === 'awaited' && span[1] <= call.span[0])
+  );
 }
 
 /**
  * Matches `redis.publish(…)`, and `orders.insert(order)` directly in the retried code. A deeper write is usually guarded by
  * an earlier read, and the rows of a bulk write are unresolved, so they may have unique keys.
  */
-function storeWriteDuplicates(program: Program, { ref, callee: { name } }: RepeatedCall, depth: number): boolean {
-  return namesMessage(name) || (depth <= 1 && !BULK_METHOD.test(name) && !addsFixedStep(program, ref));
+function storeWriteDuplicates(program: Program, write: RepeatedCall, depth: number): boolean {
+  const { name } = write.callee;
+  if (namesMessage(name)) return true;
+  return !BULK_METHOD.test(name) && (depth <= 1 || isForwardedMoneyWrite(program, write, depth)) && !addsFixedStep(program, write.ref);
 }
 
 /** Looks for a message, payment or creation in the URL, the payload, and the names of the client and the calling functions. */

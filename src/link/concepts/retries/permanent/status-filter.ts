@@ -66,7 +66,7 @@ function libraryFilter(program: Program, ref: CallRef): StatusFilter | undefined
       someOf(
         predicates.map((predicate) => {
           if (predicate.is === 'function') return StatusEvaluator.ofPredicate(program, status, predicate);
-          return predicate.is === 'external' || isUnresolvedValue(predicate) ? 'unresolved' : 'other';
+          return predicate.is === 'external' || predicate.is === 'library' || isUnresolvedValue(predicate) ? 'unresolved' : 'other';
         }),
       ),
     isPartial: hooks.some((hook) => hook.is !== 'function' || hasThrowStatement(hook)),

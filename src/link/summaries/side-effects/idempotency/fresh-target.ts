@@ -1,5 +1,5 @@
 /** Writes that are idempotent in form, but address a new record in every attempt. */
-import { ID_COLUMN, PER_OPERATION_KEY } from '../../../heuristics/retry-idempotency.ts';
+import { ID_COLUMN, ITEM_KEY, PER_OPERATION_KEY } from '../../../heuristics/retry-idempotency.ts';
 import { CONFLICT_ON_ID } from '../../../sql/repeated-writes.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { httpMethodOf } from '../../../values/effect.ts';
@@ -8,7 +8,7 @@ import { differsPerAttempt, type Attempt } from '../requests/fresh-values.ts';
 import { insertedId } from './idempotency.ts';
 import type { Access } from '../statements/operation.ts';
 
-/** `upsert({ where: { id: randomUUID() } })`, `ON CONFLICT (id)` with such an id, or a PUT to `/orders/${randomUUID()}`. */
+/** `upsert({ where: { id: randomUUID() } })`, `ON CONFLICT (id)` or a put of an item with such an id, or a PUT to `/orders/${randomUUID()}`. */
 export function hasFreshTarget(program: Program, access: Access, attempt: Attempt): boolean {
   return targetOf(program, access).some((value) => differsPerAttempt(program, value, attempt));
 }
@@ -17,6 +17,10 @@ function targetOf(program: Program, { ref, callee, statement }: Access): readonl
   if (statement.sql !== undefined) {
     const id = CONFLICT_ON_ID.test(statement.sql) ? insertedId(program, ref, callee) : undefined;
     return id === undefined ? [] : [id];
+  }
+  if (statement.item?.record !== undefined) {
+    const key = statement.written.some(({ name }) => ITEM_KEY.test(name)) ? ITEM_KEY : ID_COLUMN;
+    return statement.written.filter(({ name }) => key.test(name)).flatMap(({ value }) => value ?? []);
   }
   if (callee.name === 'upsert') {
     return statement.condition

@@ -24,6 +24,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../.
 import { argument, argumentRef, optionsArgument } from '../../../values/arguments.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import { isKeyed, sqlText } from '../../../values/effect.ts';
+import { assignedBefore } from '../../../values/last-write.ts';
 import { calleeName } from '../../../values/name.ts';
 import { optionAt } from '../../../values/option-path.ts';
 import { preparingCall } from '../../../values/prepared-statements.ts';
@@ -132,15 +133,15 @@ function namedKey(program: Program, ref: CallRef, name: string, value: Ref, atte
 function optionKey(program: Program, ref: CallRef, options: Abstract, path: string, attempt: Attempt): Key {
   const values = possibleValuesOf(optionAt(program, options, path));
   if (values.every(({ is }) => is === 'undefined')) return 'none';
-  const written = writtenRef(program, options, path);
+  const written = path.includes('.') ? undefined : keyRef(program, ref, options, (key) => key === path);
   if (written !== undefined) return namedKey(program, ref, path, written, attempt);
   return values.some(({ is }) => is === 'unknown' || is === 'undefined') ? 'unknown' : 'stable';
 }
 
-/** The expression that an option is given. */
-function writtenRef(program: Program, options: Abstract, path: string): Ref | undefined {
-  if (path.includes('.')) return undefined;
-  return memberRef(program, options, (key) => key === path);
+/** A key in the literal, or assigned to it. A conditional assignment may run in the first attempt only, or never. */
+function keyRef(program: Program, ref: CallRef, holder: Abstract, wanted: (name: string) => boolean): Ref | undefined {
+  const assigned = assignedBefore(ref, holder, wanted);
+  return assigned?.isConditional === false ? assigned.value : memberRef(program, holder, wanted);
 }
 
 // ------------------------------------------------------------------------------------------------ headers and bodies
@@ -155,7 +156,7 @@ function headerKey(program: Program, ref: CallRef, callee: OperationCallee, atte
     if (isBodyArgument(callee, index) || !possibleValuesOf(given).some(({ is }) => is === 'object' || is === 'merged')) continue;
     const written = memberRef(program, given, (name) => name === 'headers');
     const headers = headersInit(program, written) ?? program.property(given, 'headers');
-    const explicit = memberRef(program, headers, (name) => PER_OPERATION_KEY.test(name));
+    const explicit = keyRef(program, ref, headers, (name) => PER_OPERATION_KEY.test(name));
     // The headers of a mail go to its recipient.
     const isIgnored = callee.library.category === 'mail' && !known.some((name) => PER_OPERATION_KEY.test(name));
     if (explicit !== undefined) return isIgnored ? 'unproved' : operationKeyFrom(program, ref, explicit, attempt);

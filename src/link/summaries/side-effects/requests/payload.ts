@@ -5,6 +5,7 @@ import { membersAsWritten } from '../../../ir/held.ts';
 import { operands } from '../../../ir/operands.ts';
 import { limits } from '../../../query/limits.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../values/abstract.ts';
+import { assignedBefore } from '../../../values/last-write.ts';
 import type { Program } from '../../../values/program.ts';
 import { refKeys } from '../../../values/ref-keys.ts';
 
@@ -12,7 +13,7 @@ import { refKeys } from '../../../values/ref-keys.ts';
 export function memberSent(program: Program, ref: CallRef, wanted: (key: string) => boolean): Ref | undefined {
   return ref.call.arguments
     .flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }))
-    .map((body) => memberRef(program, body, wanted))
+    .map((body) => assignedBefore(ref, body, wanted)?.value ?? memberRef(program, body, wanted))
     .find((one) => one !== undefined);
 }
 
