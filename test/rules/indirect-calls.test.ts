@@ -149,4 +149,25 @@ describe('a retried write', () => {
     const lookup = 'const isPaid = async (id) => (await prisma.purse.findUnique({ where: { id } })).paid;';
     expect(await breaks(rule, retried(setup + lookup, 'if (await isPaid(id)) return; await reward(id, amount);'))).toBe(false);
   });
+
+  it.each([
+    ['id', true],
+    ['id, version: 3', false],
+  ])('a credit to the row { %s } is duplicated: %s', async (filter, expected) => {
+    const setup = "import { MikroORM, raw } from '@mikro-orm/postgresql'; class Wallet {} const { em } = await MikroORM.init({});";
+    const credit = `await em.nativeUpdate(Wallet, { ${filter} }, { balance: raw('balance + ?', [amount]), version: 4 });`;
+    expect(await breaks(rule, retried(setup, credit))).toBe(expected);
+  });
+
+  it.each([
+    ['axiosRetry.isRetryableError', true],
+    ['(error) => isNetworkError(error)', true],
+    ['axiosRetry.isIdempotentRequestError', false],
+    ['(error) => axiosRetry.isRetryableError(error) && error.response.status === 429', false],
+  ])('a POST retried on %s is duplicated: %s', async (predicate, expected) => {
+    const code = `import axios from 'axios'; import axiosRetry, { isNetworkError } from 'axios-retry';
+      const bank = axios.create({}); axiosRetry(bank, { retryCondition: ${predicate} });
+      export const pay = (amount) => bank.post('/payouts', { amount });`;
+    expect(await breaks(rule, code)).toBe(expected);
+  });
 });

@@ -11,7 +11,7 @@ import { assessIdempotencyKey, keyFields } from '../../../summaries/side-effects
 import { isNonIdempotent, isPaymentOrMessage } from '../../../summaries/side-effects/requests/non-idempotent.ts';
 import { safeEffectByProcedureName } from '../../../summaries/side-effects/requests/procedure.ts';
 import { hasSafeToRepeatUrl, isHarmlessByName } from '../../../summaries/side-effects/requests/safe-posts.ts';
-import { effectOfRepeating, sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
+import { effectOfRepeating, involvesMoney, sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
 import { isUnresolvedCallee, unseenClient } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Callee, OperationCallee } from '../../../values/callee.ts';
@@ -59,11 +59,20 @@ export function classifyRepeatedCall(
     const doubt = doubtAboutDuplicate(program, call, context.depth);
     return { effect: 'write', key: 'per-attempt', ...(doubt && { doubt }) };
   }
-  if (harm.effect !== 'write') return { ...harm, key: 'none' };
+  if (harm.effect !== 'write' || creditsRowById(program, call)) return { ...harm, key: 'none' };
   const key = assessIdempotencyKey(program, ref, callee, context.attempt);
   if (key === 'unknown' && isKeylessCreation(program, ref, callee, context.attempt)) return { ...harm, key: 'none' };
   const mayBeUnique = key === 'business-id' && !isPaymentOrMessage(program, ref, callee, callerNames);
   return { ...harm, ...keyFields(key), ...(mayBeUnique && { doubt: 'business-id' }) };
+}
+
+/** The `id` in the filter of a credit selects the row, and does not identify the operation. */
+function creditsRowById(program: Program, { ref, callee }: RepeatedCall): boolean {
+  if (callee.library.category !== 'database') return false;
+  const effect = sideEffectOf(program, ref, callee);
+  const { condition } = effect.statement;
+  const isIdAlone = condition.length === 1 && condition[0]?.name === 'id';
+  return isIdAlone && effect.operation === 'increment' && effect.guard === 'none' && involvesMoney(program, effect);
 }
 
 function harmOf(program: Program, call: RepeatedCall, { attempt: { by }, depth, inErrorHandler }: RepeatContext): Harm {
