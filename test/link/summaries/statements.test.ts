@@ -74,6 +74,8 @@ describe('the summary of a statement', () => {
     ['kysely', "db.selectFrom('jobs').where('status', 'not in', list).execute()", 'required status != queued,failed'],
     ['drizzle', 'db.select().from(jobs).where(not(inArray(jobs.status, list)))', 'unknown status = queued,failed'],
     ['typeorm', 'db.manager.findBy(Task, { status: In(list), at: IsNull() })', 'required status = queued,failed; required at = null'],
+    ['typeorm', 'db.manager.save(new Task())', ''],
+    ['mikro', 'em.persistAndFlush(em.create(Job, { to }))', ''],
     ['typeorm', 'new Tasks(input).find(from)', 'required status = queued'],
     ['sequelize', 'Job.findAll({ where: { tries: { [Op.gte]: 1, [Op.lt]: 3 } } })', 'required tries >= 1; required tries < 3'],
     ['mongoose', 'Job.find({ status: { $in: list } })', 'required status = queued,failed'],

@@ -1,6 +1,7 @@
 /** Names the table or collection of a call, whichever client reaches it. */
 import { TABLE_METHOD } from '../../../heuristics/lock-queries.ts';
 import { methodOf } from '../../../ir/chain.ts';
+import { rootOf } from '../../../ir/operands.ts';
 import { tableReference, firstTable } from '../../../sql/clauses.ts';
 import { schemaName } from '../../../sql/migrations.ts';
 import type { CallRef, LibraryValue, Ref } from '../../../values/abstract.ts';
@@ -54,7 +55,8 @@ function tableOfEntity(program: Program, ref: CallRef): string | undefined {
   const [callee] = libraryCallees(program, ref);
   if (callee === undefined || callee.operation.is === 'transaction') return undefined;
   const [first] = argumentsAt(ref);
-  if (argumentFactsOf(callee).entityFirst === true) return first && tableOfDefinition(program, first);
+  if (argumentFactsOf(callee).entityFirst === true)
+    return first && (tableOfDefinition(program, first) ?? tableOfRecord(program, passedValue(first)));
   const receiver = { ...ref, id: receiverOf(ref.unit, ref.call) ?? -1 };
   // In a static method, `this` may be any subclass.
   const isClass = ref.unit.facts.values[receiver.id]?.kind !== 'this' && program.evaluate(receiver).is === 'class';
@@ -62,6 +64,14 @@ function tableOfEntity(program: Program, ref: CallRef): string | undefined {
     callee.on?.injected === true && TABLE_KINDS.has(callee.on.kind) && ref.unit.facts.values[receiver.id]?.kind === 'member';
   const model = isClass || isInjected ? modelClassOf(program, ref) : undefined;
   return model && tableOfClass(program, model);
+}
+
+/** A record from `new Card()`, `manager.create(Card, …)` or `await manager.findOne(Card, …)`. */
+function tableOfRecord(program: Program, ref: Ref): string | undefined {
+  const source = callOf(ref.unit, rootOf(ref.unit.facts, ref.id, ['awaited']));
+  const id = source?.construct === true ? source.callee : source?.arguments[0]?.value;
+  const model = id === undefined ? undefined : program.evaluate({ ...ref, id });
+  return model?.is === 'class' ? tableOfClass(program, model) : undefined;
 }
 
 /** `@Entity('cards')`, `@Entity({ name })`, the option `tableName`, or else the name of the class. */
