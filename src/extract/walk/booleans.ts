@@ -81,7 +81,7 @@ export function booleanComparison(walk: Walk, span: Span, operator: string, left
   return literal.value === operator.startsWith('=') ? left : negate(walk, span, left);
 }
 
-/** `x ? false : true` is `!x`, and `x ? b : false` is `!!x && b`. */
+/** `x ? false : true` is `!x`, and `x > 0 ? b : false` is `x > 0 && b`. */
 export function booleanConditional(
   walk: Walk,
   node: ts.ConditionalExpression,
@@ -95,7 +95,8 @@ export function booleanConditional(
   const testIs = (truth: boolean): ValueId => (truth ? toBoolean : negate)(walk, span, test);
   if (first !== undefined && second !== undefined) return testIs(first);
   const other = first === undefined ? whenTrue : whenFalse;
-  if (!isBoolean(walk, other)) return undefined;
+  // `max ? n < max : true` stays a conditional, which link reads as an optional limit.
+  if (walk.values[test]?.kind !== 'binary' || !isBoolean(walk, other)) return undefined;
   const operator = (first ?? second) === true ? '||' : '&&';
   return walk.add({ kind: 'choice', span, operator, options: [testIs(first ?? second === false), other] });
 }
