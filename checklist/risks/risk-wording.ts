@@ -14,6 +14,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-early-ack': 'acknowledges {broker} messages before their work is done',
   'no-early-ack/swallowed': 'acknowledges {broker} messages even when their work fails',
   'no-early-ack/webhook': 'answers {sender} webhooks with 2xx even when their work fails',
+  'no-early-ack/webhookBeforeWork': 'answers {sender} webhooks with 2xx before their work is done',
   'no-floating-publish': 'leaves a call to {peer} running when it returns on {platform}',
   'no-floating-publish/floating': 'publishes to {broker} without waiting for the result',
   'no-check-then-act': 'moves {value} after a check of {field} that two requests can both pass',
