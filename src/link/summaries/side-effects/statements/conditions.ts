@@ -21,8 +21,11 @@ const BY_STRENGTH = ['version', 'condition', 'unknown'] as const;
 
 /** The protection that follows from the write alone. */
 export function guardOfCondition(program: Program, access: Access, ignoredColumn?: string): WriteGuard {
-  const tests = columnTestsOf(program, access)
-    .filter(({ column }) => column !== ignoredColumn)
+  const all = columnTestsOf(program, access);
+  // `SET bucket = $1 WHERE bucket >= $1 AND bucket < $2` leaves the row in its range, so the upper bound is no token.
+  const ranges = all.filter(({ relation, stores }) => relation === 'above' && stores === 'operand').map(({ column }) => column);
+  const tests = all
+    .filter(({ column, relation }) => column !== ignoredColumn && !(relation === 'below' && ranges.includes(column)))
     .map((test) => ({
       ...test,
       guard: test.stores === 'nothing' ? guardOfUnwrittenColumn(program, access, test) : guardOfWrittenColumn(access, test),
