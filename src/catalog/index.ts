@@ -3,7 +3,7 @@ export { sharedTimeouts, type SharedTimeout } from './shared-timeouts.ts';
 export { advisedMs, ORDINARY_MS, SLOW_MS, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
 export * from './local-packages.ts';
 export * from './schema.ts';
-export { intervalTimer, schedulers, type SchedulerFacts } from './schedulers.ts';
+export { intervalTimer, overlapOptions, schedulers, type SchedulerFacts } from './schedulers.ts';
 export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './signal-handlers.ts';
 export { validate } from './validate.ts';
 

@@ -27,3 +27,6 @@ export const schedulers: Readonly<Record<string, SchedulerFacts>> = {
 };
 
 export const intervalTimer = inProcess('setInterval', 'https://nodejs.org/api/timers.html', 'timers run on the event loop of the process');
+
+/** The options that skip a run while the previous one lasts: of node-cron, of cron and @nestjs/schedule, and of croner. */
+export const overlapOptions: readonly string[] = ['noOverlap', 'waitForCompletion', 'protect'];

@@ -1,0 +1,59 @@
+/** The calls that one run of a timer, loop or handler may make. */
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import { callersOf } from '../../callgraph/callers.ts';
+import { search } from '../../dataflow/index.ts';
+import { isTestOrMockPath } from '../../heuristics/unresolved-clients.ts';
+import { defineQuery } from '../../query/query.ts';
+import { onlyFunctions } from '../../summaries/entries/handlers.ts';
+import { functionsRunIndirectly } from '../../summaries/indirect.ts';
+import { passedByName } from '../../summaries/passed-functions.ts';
+import { callsRunNow } from '../../summaries/run-now.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
+import { callees } from '../../values/callee.ts';
+import { passedValues } from '../../values/passed-values.ts';
+import { calleesByCallers } from '../../summaries/parameter-callees.ts';
+import type { Program } from '../../values/program.ts';
+
+export function callsOfFunction({ unit, function: id, frame }: FunctionValue): readonly CallRef[] {
+  return callsRunNow(unit, id).map((call) => ({ unit, call, frame }));
+}
+
+/** These calls and all that they lead to, nearest first. A call that `accepts` rejects is left out and not followed. */
+export function callClosure(
+  program: Program,
+  starts: readonly CallRef[],
+  accepts: (ref: CallRef) => boolean = () => true,
+): ReadonlyMap<CallEvent, CallRef> {
+  const { visited } = search(starts.filter(accepts), {
+    key: ({ call }) => call,
+    next: (ref) => targetsOf(program, ref).flatMap(callsOfFunction).filter(accepts),
+    order: 'breadth-first',
+  });
+  return new Map(visited.map((ref) => [ref.call, ref]));
+}
+
+const targetsOf = defineQuery(
+  (program: Program, ref: CallRef): readonly FunctionValue[] =>
+    calleesByCallers(program, ref).flatMap((callee) => {
+      if (callee.is === 'function') return [callee.fn, ...passedByName(program, ref, callee)];
+      return callee.is === 'operation' ? passedByName(program, ref, callee) : functionsRunIndirectly(program, ref);
+    }),
+  { initial: [], key: (_program, { unit, frame }) => frame ?? unit, variant: (_program, { call }) => call.id },
+);
+
+/** The functions that a value may be. A parameter, such as `work` in `every(ms, work)`, is what any caller outside tests passes. */
+export function functionsIn(program: Program, value: Abstract): readonly FunctionValue[] {
+  return possibleValuesOf(value).flatMap((one) => {
+    if (one.is !== 'parameter') return onlyFunctions(one);
+    const passed = passedValues(program, one, (_program, { unit, function: id }) =>
+      callersOf(program, { unit, function: id }).filter((caller) => caller.unit === unit || !isTestOrMockPath(caller.unit.path)),
+    );
+    return passed.flat().flatMap(onlyFunctions);
+  });
+}
+
+/** Adds the calls of the callbacks that these calls invoke. Deeper callbacks are followed from the call that passes them. */
+export function withCallbacks(program: Program, calls: readonly CallRef[]): readonly CallRef[] {
+  const parameters = calls.flatMap((ref) => callees(program, ref)).filter((callee) => callee.is === 'parameter');
+  return [...calls, ...parameters.flatMap(({ value }) => functionsIn(program, value)).flatMap(callsOfFunction)];
+}

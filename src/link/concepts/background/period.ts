@@ -1,0 +1,40 @@
+/** The time between two runs, with environment variables at their defaults. */
+import { numberOf } from '../../summaries/configured-number.ts';
+import { possibleValuesOf, type Ref } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import type { Repeater } from './repeaters.ts';
+
+const UNITS = ['SECOND', 'MINUTE', 'HOUR', 'DAY'];
+const UNIT_MS = [1000, 60_000, 3_600_000, 86_400_000];
+
+/** Undefined unless all pauses are resolved and equal. */
+export function periodOf(program: Program, { kind, periods }: Repeater): number | undefined {
+  const [first, ...others] = periods.map(
+    (ref) => ref && ((kind === 'schedule' ? cronPeriod(program, ref) : undefined) ?? numberOf(program, ref)),
+  );
+  return others.every((other) => other === first) ? first : undefined;
+}
+
+/** Of a cron expression, or of a constant such as `CronExpression.EVERY_10_SECONDS`. */
+function cronPeriod(program: Program, ref: Ref): number | undefined {
+  const given = program.evaluate(ref);
+  const [text, other] = possibleValuesOf(given.is === 'object' ? program.property(given, 'cronTime') : given).filter(
+    (one) => one.is !== 'environment',
+  );
+  if (text?.is === 'constant' && other === undefined) return evenSpacing(String(text.value).trim().split(/\s+/));
+  const value = ref.unit.facts.values[ref.id];
+  const [, count = '1', unit = ''] =
+    /^EVERY_(?:(\d+)_)?([A-Z]+?)S?(?:_AT_\w+)?$/.exec(value?.kind === 'member' ? String(value.property) : '') ?? [];
+  const ms = UNIT_MS[UNITS.indexOf(unit)];
+  return ms === undefined ? undefined : Number(count) * ms;
+}
+
+/** Only fixed fields, then one step, then wildcards give a single period. */
+function evenSpacing(written: readonly string[]): number | undefined {
+  const fields = written.length === 5 ? ['0', ...written] : written;
+  const position = fields.findIndex((field) => !/^\d+$/.test(field));
+  const step = /^\*(?:\/(\d+))?$/.exec(fields[position] ?? '');
+  const ms = UNIT_MS[position];
+  if (fields.length !== 6 || step === null || ms === undefined) return undefined;
+  return fields.slice(position + 1).every((field) => field === '*') ? Number(step[1] ?? 1) * ms : undefined;
+}

@@ -1,0 +1,136 @@
+/** Code that runs again and again: schedules, `setInterval`, loops that sleep, and functions that schedule themselves. */
+import type { CallEvent, FunctionFacts, LoopRegion, Span } from '../../../extract/file-facts.ts';
+import { atomsOf } from '../../ir/atoms.ts';
+import { callsInBlock, callsNamed, directCalls } from '../../ir/calls.ts';
+import { enclosing, isInCatch } from '../../ir/enclosing.ts';
+import { nodesIn } from '../../ir/nodes.ts';
+import { contains } from '../../ir/span.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { defineQuery } from '../../query/query.ts';
+import { schedulesIn } from '../../summaries/entries/schedules.ts';
+import { hasOutgoing } from '../../summaries/outgoing.ts';
+import { callsRunNow } from '../../summaries/run-now.ts';
+import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
+import { argument } from '../../values/arguments.ts';
+import { projectCallees } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { callName, callOf } from '../../values/words.ts';
+import { hasWait, waitsOf } from '../retries/index.ts';
+import { callClosure, callsOfFunction, functionsIn, withCallbacks } from './call-closure.ts';
+
+/** `call` is the registration, or the first call of a loop. */
+export interface Repeater extends CallRef {
+  readonly kind: 'interval' | 'loop' | 'timer' | 'schedule';
+  readonly span: Span;
+  /** The calls with which each run begins. */
+  readonly work: readonly CallRef[];
+  /** Each pause between two runs, in milliseconds or as a cron expression. Undefined for one that is unresolved. */
+  readonly periods: readonly (Ref | undefined)[];
+}
+
+export const repeatersIn = defineQuery(
+  (program: Program, unit: FileUnit): readonly Repeater[] =>
+    [
+      ...scheduled(program, unit),
+      ...callsNamed(unit, ['setTimeout']).flatMap((call) => rescheduling(program, { unit, call }) ?? []),
+      ...unit.facts.functions.flatMap((fn) => loopsOf(program, unit, fn)),
+    ].map((one) => ({ ...one, work: withCallbacks(program, one.work) })),
+  { initial: [] },
+);
+
+/** Every call that a run may make. */
+export const callsOfRun = defineQuery((program: Program, { work }: Repeater): ReadonlyMap<CallEvent, CallRef> =>
+  callClosure(program, work),
+);
+
+function argumentAt({ unit, call }: CallRef, position: number): Ref | undefined {
+  const id = call.arguments.at(position)?.value;
+  return id === undefined ? undefined : { unit, id };
+}
+
+const callbacksOf = (program: Program, ref: CallRef): readonly FunctionValue[] =>
+  functionsIn(program, argument(program, ref, 0) ?? { is: 'undefined' });
+
+function scheduled(program: Program, unit: FileUnit): readonly Repeater[] {
+  return schedulesIn(program, unit).flatMap(({ call, form, handlers, span }): readonly Repeater[] => {
+    const ref = { unit, call };
+    const name = callName(unit, call);
+    if (name === 'Timeout') return [];
+    const work = (handlers.length === 0 ? callbacksOf(program, ref) : handlers).flatMap(callsOfFunction);
+    const period = argumentAt(ref, form === 'timer' ? 1 : name === 'Interval' ? -1 : 0);
+    return [{ ...ref, kind: form === 'timer' ? 'interval' : 'schedule', span, work, periods: [period] }];
+  });
+}
+
+/** A timer whose callback leads back to it. One that only a failure sets is a retry. */
+function rescheduling(program: Program, ref: CallRef): Repeater | undefined {
+  const { unit, call } = ref;
+  const passedTo = unit.index.passedTo.get(call.function)?.call;
+  if (isInCatch(unit, call) || (passedTo !== undefined && ['catch', 'Promise'].includes(callName(unit, passedTo)))) return undefined;
+  const work = callbacksOf(program, ref).flatMap(callsOfFunction);
+  const repeats = callClosure(program, work, (one) => one.unit === unit && !isInCatch(unit, one.call)).has(call);
+  return repeats ? { ...ref, kind: 'timer', span: call.span, work, periods: [argumentAt(ref, 1)] } : undefined;
+}
+
+function loopsOf(program: Program, unit: FileUnit, fn: FunctionFacts): readonly Repeater[] {
+  const loops = nodesIn(fn.body).filter((node): node is LoopRegion => node.kind === 'loop' && runsUntilStopped(unit, node));
+  const outermost = loops.filter((loop) => !loops.some((outer) => outer !== loop && contains(outer.span, loop.span)));
+  const found = outermost.flatMap((loop): readonly Repeater[] => {
+    const calls = callsInBlock([...loop.head, ...loop.body]);
+    const [call] = calls;
+    const ticks = callOf(unit, loop.over ?? -1);
+    const periods = ticks === undefined ? pausesAmong(program, unit, calls) : [argumentAt({ unit, call: ticks }, 0)];
+    const work = callsRunNow(unit, fn.id).flatMap((one) => (contains(loop.span, one.span) ? { unit, call: one } : []));
+    // Without a pause, a loop that has an exit drains a batch. One that has none blocks on its receive.
+    const drains = periods.length === 0 && leavesOnItsOwn(loop);
+    return call === undefined || drains ? [] : [{ unit, call, kind: 'loop', span: loop.headSpan, work, periods }];
+  });
+  return found.length > 0 ? found : sleepingRecursion(program, unit, fn);
+}
+
+/** `while (true)`, `while (!stopped)` and `for await (… of setInterval(ms))`, unlike `while (attempt < 5)`. */
+function runsUntilStopped(unit: FileUnit, { test, over, body }: LoopRegion): boolean {
+  if (over !== undefined) return callsNamed(unit, ['setInterval']).some(({ result }) => result === over);
+  const isCounted = atomsOf(unit.facts, test ?? -1, true).some(({ value }) => {
+    const atom = unit.facts.values[value];
+    return atom?.kind === 'binary' && /^[<>]/.test(atom.operator);
+  });
+  return !isCounted && nodesIn(body).some(({ kind }) => kind === 'await');
+}
+
+function leavesOnItsOwn({ body, head, test, form }: LoopRegion): boolean {
+  const assignsVariable = body.some((node) => node.kind === 'write' && node.target.kind === 'binding');
+  if (form === 'do' || head.some(({ kind }) => kind === 'await') || (test !== undefined && assignsVariable)) return true;
+  return (
+    body.some((node) => node.kind === 'branch' && node.then.some(({ kind }) => kind === 'break' || kind === 'return')) ||
+    returnsResult(body)
+  );
+}
+
+const returnsResult = (body: LoopRegion['body']): boolean =>
+  nodesIn(body).some((node) => node.kind === 'return' && node.value !== undefined);
+
+/** `async function poll() { await work(); await sleep(ms); return poll(); }` */
+function sleepingRecursion(program: Program, unit: FileUnit, { id, name = '' }: FunctionFacts): readonly Repeater[] {
+  const call = unit.index.callsNamed.get(name)?.find((one) => one.function === id && one.arguments.length === 0 && !isInCatch(unit, one));
+  const self = call && projectCallees(program, { unit, call }).find((fn) => fn.unit === unit && fn.function === id);
+  if (call === undefined || self === undefined) return [];
+  const periods = pausesAmong(program, unit, directCalls(unit, id));
+  return periods.length === 0 ? [] : [{ unit, call, kind: 'loop', span: call.span, work: callsOfFunction(self), periods }];
+}
+
+/** A pause after an error, between two items or inside the work is not the period. An unconditional pause is preferred. */
+function pausesAmong(program: Program, unit: FileUnit, calls: readonly CallEvent[]): readonly (Ref | undefined)[] {
+  const pauses = calls.filter(
+    (call) =>
+      call.used === 'awaited' &&
+      !isInCatch(unit, call) &&
+      !enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.over !== undefined) &&
+      hasWait(program, { unit, id: call.result }) &&
+      !projectCallees(program, { unit, call }).some((fn) => hasOutgoing(program, fn.unit, fn.function)),
+  );
+  const regular = pauses.filter((call) => enclosing(unit, call).every(({ region }) => region.kind !== 'branch'));
+  return (regular.length > 0 ? regular : pauses)
+    .flatMap(({ result }) => waitsOf(program, { unit, id: result }))
+    .map((wait) => (wait.unit === 'ms' ? wait.duration : undefined));
+}
