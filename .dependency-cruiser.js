@@ -217,6 +217,7 @@ const LINK_FOLDERS = within('src/link', [
     'transport',
     'updates',
     'races',
+    'background',
     'service-links',
     'topology',
     'schedules',

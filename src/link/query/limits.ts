@@ -302,6 +302,13 @@ export const limits = {
     readToWrite: 14,
   },
 
+  claims: {
+    /** Calls between the code that passes a status, or uses polled rows, and the statement. */
+    helperHops: 2,
+    /** Callers above a claim that are searched for its poll and its finishing write. */
+    callerDepth: 3,
+  },
+
   updates: {
     /** Parts of one condition, including those in the predicates that it calls. */
     testParts: 40,

@@ -26,7 +26,7 @@ export function keysOfMigrations(migrations: readonly string[]): readonly Unique
     .map(({ table, columns }) => ({ table, columns }));
 }
 
-const ROLLBACK_SECTION = /^--[ \t]*(?:migrate:|\+goose |\+migrate )?down(?: migration)?[ \t]*$/im;
+export const ROLLBACK_SECTION = /^--[ \t]*(?:migrate:|\+goose |\+migrate )?down(?: migration)?[ \t]*$/im;
 const MODIFIER = / (?:if (?:not )?exists|concurrently|only|unlogged|nulls (?:not )?distinct|using \w+)\b/g;
 
 /** In lower case, with single spaces, and without comments, strings, quotes and modifiers. */

@@ -8,7 +8,7 @@ import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf, textOf } from '../../../values/words.ts';
-import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
+import { BOUND_VALUE, boundSql, type BoundSql } from '../../bound-sql.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { normaliseColumnName, type Statement } from './statement.ts';
 
@@ -24,7 +24,7 @@ export interface Assignment {
 
 /** Empty if the columns are unresolved, or the resource has none. */
 export function assignmentsOf(program: Program, ref: CallRef, { sql, written }: Statement): readonly Assignment[] {
-  if (sql !== undefined) return sqlAssignments(program, ref, sql);
+  if (sql !== undefined) return sqlAssignments(program, boundSql(program, ref) ?? { text: sql, values: [] });
   const fields = written
     .filter(({ onInsert }) => onInsert !== true)
     .map(({ name, value, added }): Assignment => ({
@@ -41,10 +41,9 @@ function constantOf(program: Program, ref: Ref | undefined): unknown {
   return value?.is === 'constant' ? value.value : undefined;
 }
 
-function sqlAssignments(program: Program, ref: CallRef, sql: string): readonly Assignment[] {
-  const bound = boundSql(program, ref);
-  return setClauses(bound?.text ?? sql).map(({ column, value }) => {
-    const values = [...value.matchAll(BOUND_VALUE)].flatMap(([, index]) => bound?.values[Number(index)] ?? []);
+export function sqlAssignments(program: Program, bound: BoundSql): readonly Assignment[] {
+  return setClauses(bound.text).map(({ column, value }) => {
+    const values = [...value.matchAll(BOUND_VALUE)].flatMap(([, index]) => bound.values[Number(index)] ?? []);
     const literal = /^true$/i.test(value) || /^'([^'?]*)'/.exec(value)?.[1];
     const expression = value.replaceAll(/'[^']*'/g, '').split(/\bselect\b/i)[0] ?? '';
     const namesItself = expression.split(/\W+/).some((word) => normaliseColumnName(word) === normaliseColumnName(column));

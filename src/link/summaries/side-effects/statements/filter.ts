@@ -1,4 +1,5 @@
 /** The filter of a statement as columns, operators and values, in the same form for every client. */
+import { madeOf } from '../../../dataflow/made-of.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { arrayElements } from '../../../ir/literals.ts';
@@ -35,11 +36,12 @@ export interface FilterTest extends Pick<Comparison, 'column' | 'operator' | 'op
 }
 
 /** The tests that could be resolved. A missing column does not prove that the statement leaves it untested. */
-export function filterOf(program: Program, access: Access): readonly FilterTest[] {
+export function filterOf(program: Program, access: Access, text?: BoundSql): readonly FilterTest[] {
   const alternatives = disjunctionsOf(program, access).flat(2);
   const { sql = '', item } = access.statement;
   const isNegatedText = negatesTest(item?.conditionText ?? whereClause(sql));
-  return comparisonsOf(program, access).map(({ column, operator, operands, optional, negated }) => {
+  const nested = sql === '' ? underSymbols(program, access).flatMap((test) => inField(program, access, test)) : [];
+  return [...comparisonsOf(program, access, text), ...nested].map(({ column, operator, operands, optional, negated }) => {
     const values = operands.flatMap((one) => elementsOf(program, one)).flatMap((one) => constantsOf(program, one));
     const role = optional === true || alternatives.includes(column) ? 'alternative' : 'required';
     const constants = values.length === 0 || values.includes(undefined) ? undefined : values;
@@ -47,9 +49,9 @@ export function filterOf(program: Program, access: Access): readonly FilterTest[
   });
 }
 
-export function comparisonsOf(program: Program, access: Access): readonly Comparison[] {
+export function comparisonsOf(program: Program, access: Access, given?: BoundSql): readonly Comparison[] {
   const { sql, condition } = access.statement;
-  const bound = sql === undefined ? undefined : (boundSql(program, access.ref) ?? { text: sql, values: [] });
+  const bound = sql === undefined ? undefined : (given ?? boundSql(program, access.ref) ?? { text: sql, values: [] });
   const parsed = bound === undefined ? [] : inText(whereClause(bound.text), (text) => sqlOperand(bound, text));
   const named = condition.length > 0 || sql !== undefined ? condition : filterArgument(program, access);
   const others = named.filter(({ name }) => !parsed.some(({ column }) => column === normaliseColumnName(name)));
@@ -86,6 +88,19 @@ function filterArgument(program: Program, { ref, callee, operation }: Access): r
   if (where !== undefined) return comparedIn(where, where.id);
   const takesFilter = argumentFactsOf(callee).filterFirst?.includes(callee.name) === true;
   return takesFilter ? conditionFields(program, first) : [];
+}
+
+/** The tests under Sequelize's `[Op.or]` and `[Op.and]`. */
+function underSymbols(program: Program, { ref }: Access): readonly Named[] {
+  const roots = argumentsAt(ref).flatMap((one) => fieldIn(fieldsOf(program, one), 'where')?.ref ?? []);
+  return roots.map(passedValue).flatMap((root) => {
+    const groups = madeOf(root.unit, [root.id])
+      .filter((id) => root.unit.facts.values[id]?.kind === 'object')
+      .flatMap((id) => computedFields({ ...root, id }))
+      .filter(({ key }) => key === 'or' || key === 'and');
+    const isOptional = groups.some(({ key }) => key === 'or');
+    return groups.flatMap((group) => conditionFields(program, group.ref)).map((test) => (isOptional ? { ...test, optional: true } : test));
+  });
 }
 
 function inText(condition: string, resolve: (text: string) => Operand): readonly Comparison[] {
@@ -131,9 +146,14 @@ function operatorsIn(program: Program, ref: Ref): readonly Field[] {
   const { unit } = ref;
   const call = callOf(unit, ref.id);
   if (call !== undefined) return [{ key: callName(unit, call), ref: { ...ref, id: argumentIds(call)[0] ?? ref.id } }];
+  return [...fieldsOf(program, ref), ...computedFields(ref)];
+}
+
+function computedFields(ref: Ref): readonly Field[] {
+  const { unit } = ref;
   const object = unit.facts.values[ref.id];
   const computed = object?.kind === 'object' ? object.members.filter((member) => member.kind === 'computed') : [];
-  return [...fieldsOf(program, ref), ...computed.map(({ key, value: id }) => ({ key: wordOf(unit, key) ?? '', ref: { ...ref, id } }))];
+  return computed.map(({ key, value: id }) => ({ key: wordOf(unit, key) ?? '', ref: { ...ref, id } }));
 }
 
 const SPELLINGS: readonly (readonly [Comparison['operator'], RegExp])[] = [

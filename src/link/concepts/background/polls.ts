@@ -1,0 +1,52 @@
+/** Does a statement pick waiting work? */
+import {
+  COMPLETION_COLUMN,
+  COUNTING_METHOD,
+  DUE_COLUMN,
+  IDENTITY_COLUMN,
+  PARTITION_COLUMN,
+  POLLED_STATE,
+} from '../../heuristics/job-tables.ts';
+import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
+import { methodName } from '../../ir/chain.ts';
+import { argumentsAt } from '../../summaries/side-effects/statements/callback-uses.ts';
+import type { FilterTest } from '../../summaries/side-effects/statements/filter.ts';
+import { fieldsOf } from '../../values/fields.ts';
+import type { Program } from '../../values/program.ts';
+import type { TableStatement } from './table-index.ts';
+
+/** It selects rows by a waiting status, an empty completion time or a due time, and not by an id or a user. */
+export function isPoll(program: Program, statement: TableStatement): boolean {
+  const { operation, filter } = statement;
+  if (operation === 'insert' || operation === 'delete') return false;
+  return filter.some(selectsWaiting) && !selectsByIdentity(statement) && !isCount(program, statement);
+}
+
+function selectsWaiting({ column, operator, constants = [] }: FilterTest): boolean {
+  if (operator !== '=') return operator.startsWith('<') && DUE_COLUMN.test(column);
+  if (STATE_SUFFIX.test(column)) return constants.some((state) => POLLED_STATE.test(String(state)));
+  return COMPLETION_COLUMN.test(column) && constants.some((value) => value === null || value === false || value === 0);
+}
+
+/** `id = $1`, but not `id IN (SELECT …)` or the join `jobs.id = picked.id`. */
+export function selectsByIdentity({ filter, sql = '' }: TableStatement): boolean {
+  const hasSubquery = /\(\s*select\b|\bjoin\b/i.test(sql);
+  return filter.some(
+    ({ column, operator, operands, constants }) =>
+      operator === '=' &&
+      constants === undefined &&
+      IDENTITY_COLUMN.test(column) &&
+      !PARTITION_COLUMN.test(column) &&
+      !(hasSubquery && operands.some((operand) => typeof operand === 'string' && /^(?:select\b|any$|\w+\.)/i.test(operand))),
+  );
+}
+
+export function isCount(program: Program, { ref, sql, effect, operation }: TableStatement): boolean {
+  if (operation !== 'read') return false;
+  if (sql !== undefined) return /\bcount\s*\(/i.test(sql.split(/\bfrom\b/i)[0] ?? '');
+  return effect.statement.chain.some((call) => {
+    const method = methodName(ref.unit, call);
+    const selected = method === 'select' ? argumentsAt({ ...ref, call }).flatMap((one) => fieldsOf(program, one)) : [];
+    return COUNTING_METHOD.test(method) || selected.some(({ key }) => key === 'count');
+  });
+}

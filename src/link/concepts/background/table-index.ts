@@ -1,0 +1,144 @@
+/** The statements that access each table, with their filters and written values. */
+import { allUnits } from '../../callgraph/callers.ts';
+import { sourcesOf } from '../../dataflow/index.ts';
+import { CLAIMED_STATE, POLLED_STATE } from '../../heuristics/job-tables.ts';
+import { MODEL_SUFFIX, STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
+import { argumentIds } from '../../ir/calls.ts';
+import { OBJECT } from '../../ir/operands.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { limits } from '../../query/limits.ts';
+import { defineQuery } from '../../query/query.ts';
+import { sitesAt } from '../../query/truncation.ts';
+import { firstTable } from '../../sql/clauses.ts';
+import { functionCalledBy, statementsOfFunction } from '../../sql/functions.ts';
+import { FOR_UPDATE } from '../../sql/locks.ts';
+import { schemaFilesAround } from '../../summaries/schema-files.ts';
+import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
+import { sideEffectsAt, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { sqlAssignments } from '../../summaries/side-effects/statements/assignments.ts';
+import { passedValue } from '../../summaries/side-effects/statements/callback-uses.ts';
+import { elementsOf, filterOf, type Operand } from '../../summaries/side-effects/statements/filter.ts';
+import { databaseFunctionOf } from '../../summaries/side-effects/statements/postgrest.ts';
+import { isRowStore, receiverName } from '../../summaries/side-effects/statements/store.ts';
+import { tableKey } from '../../summaries/side-effects/statements/table.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { textOf, wordOf } from '../../values/words.ts';
+
+export interface TableStatement extends Pick<SideEffect, 'ref' | 'operation' | 'filter' | 'assignments'> {
+  /** The call that passes the status to a helper: `setStatus(id, 'running')`. */
+  readonly via?: CallRef;
+  readonly effect: SideEffect;
+  /** By `tableKey`. Empty if it is unresolved. */
+  readonly table: string;
+  /** For a call of an SQL function, one statement of its body. */
+  readonly sql: string | undefined;
+  readonly locksRows: boolean;
+}
+
+/** The statements on a table in the whole program. An open world has none. */
+export function statementsOn(program: Program, table: string): readonly TableStatement[] {
+  return allStatements(program).filter((statement) => statement.table === table);
+}
+
+export const allStatements = defineQuery((program: Program): readonly TableStatement[] =>
+  allUnits(program).flatMap((unit) => statementsIn(program, unit)),
+);
+
+/** Those that the file sends, and those of helpers to which it passes a status. */
+export const statementsIn = defineQuery((program: Program, unit: FileUnit): readonly TableStatement[] =>
+  sitesAt(unit, unit.facts.calls, (call) => {
+    const own = statementsAt(program, { unit, call });
+    return own.length > 0 ? own : statementsOfHelper(program, { unit, call });
+  }),
+);
+
+export function statementsAt(program: Program, ref: CallRef): readonly TableStatement[] {
+  const [effect] = sideEffectsAt(program, ref, (callee) => isRowStore(program, ref, callee) || callee.name === 'rpc');
+  if (effect === undefined) return [];
+  const called = databaseFunctionOf(program, effect) ?? functionCalledBy(effect.statement.sql ?? '');
+  const body = called === undefined ? [] : statementsOfFunction(migrationsAround(program, ref.unit), called.toLowerCase());
+  return body.length > 0 ? body.map((sql) => inFunction(program, effect, sql)) : [fromEffect(program, effect)];
+}
+
+export const migrationsAround = defineQuery((program: Program, unit: FileUnit): readonly string[] =>
+  schemaFilesAround(program, unit.path).flatMap((file) => (/\.sql$/i.test(file) ? (program.manifests?.readText(file) ?? []) : [])),
+);
+
+function fromEffect(program: Program, effect: SideEffect): TableStatement {
+  const { ref, operation, resource, statement } = effect;
+  const receiver = statement.sql === undefined ? (receiverName(ref) ?? '') : '';
+  const model = /^[A-Z]/.test(receiver) || MODEL_SUFFIX.test(receiver) ? receiver.replace(MODEL_SUFFIX, '') : '';
+  // Of several assignments to a record before `save()`, the last one counts.
+  const assignments = [...new Map(effect.assignments.map((one) => [one.column, one])).values()];
+  let filter: TableStatement['filter'] | undefined;
+  return {
+    ref,
+    effect,
+    operation,
+    sql: statement.sql,
+    table: tableKey(resource.table ?? model),
+    assignments: assignments.map((one) => ({ ...one, constant: one.constant ?? enumMembers(program, one.column, one.values)?.[0] })),
+    get filter(): TableStatement['filter'] {
+      return (filter ??= effect.filter.map((one) => ({
+        ...one,
+        constants: one.constants ?? enumMembers(program, one.column, one.operands),
+      })));
+    },
+    get locksRows(): boolean {
+      return effect.lock !== undefined;
+    },
+  };
+}
+
+/** A member of a generated enum, such as Prisma's `JobStatus.RUNNING`, stands for its name. */
+function enumMembers(program: Program, column: string, operands: readonly Operand[]): readonly unknown[] | undefined {
+  if (!STATE_SUFFIX.test(column)) return undefined;
+  const names = operands
+    .flatMap((operand) => elementsOf(program, operand))
+    .map((operand) => {
+      if (typeof operand === 'string') return undefined;
+      const { unit, id } = passedValue(operand);
+      const value = unit.facts.values[id];
+      const isMember = value?.kind === 'member' && /^[A-Z]|stat(?:e|us)/.test(wordOf(unit, value.object) ?? '');
+      return isMember ? wordOf(unit, id) : undefined;
+    });
+  return names.length === 0 || names.includes(undefined) ? undefined : names;
+}
+
+function inFunction(program: Program, effect: SideEffect, sql: string): TableStatement {
+  const bound = { text: sql, values: [] };
+  const assignments = sqlAssignments(program, bound);
+  const update = assignments.some(({ relative }) => relative) ? 'increment' : 'overwrite';
+  const verb = (['insert', 'delete'] as const).find((one) => sql.toLowerCase().startsWith(one));
+  return {
+    ref: effect.ref,
+    effect,
+    sql,
+    assignments,
+    table: tableKey(firstTable(sql) ?? ''),
+    operation: verb ?? (assignments.length > 0 ? update : 'read'),
+    filter: filterOf(program, { ...effect, statement: { ...effect.statement, sql, condition: [] } }, bound),
+    locksRows: FOR_UPDATE.test(sql),
+  };
+}
+
+function statementsOfHelper(program: Program, via: CallRef): readonly TableStatement[] {
+  const { unit, call } = via;
+  const passesState = sourcesOf(unit, argumentIds(call), { edges: [...OBJECT, 'array'] }).ids.some((id) => {
+    const word = textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? '';
+    return CLAIMED_STATE.test(word) || POLLED_STATE.test(word);
+  });
+  if (!passesState) return [];
+  return sideEffectsOfCalls(program, [via], limits.claims.helperHops).effects.flatMap(({ effect: { ref } }) => {
+    const unbound = statementsAt(program, { unit: ref.unit, call: ref.call }).map(statesOf);
+    return statementsAt(program, ref).flatMap((bound) => (unbound.includes(statesOf(bound)) ? [] : { ...bound, via }));
+  });
+}
+
+function statesOf({ filter, assignments }: TableStatement): string {
+  return [...filter, ...assignments]
+    .filter(({ column }) => STATE_SUFFIX.test(column))
+    .map((one) => String('constants' in one ? one.constants : one.constant))
+    .join();
+}

@@ -1,0 +1,27 @@
+// Names in a table that is used as a work queue. Columns are normalised.
+import { heuristic } from './define.ts';
+
+export const POLLED_STATE = heuristic(
+  /^(?:(?:en)?queued|waiting|pending|new|ready|idle|scheduled|created|received|uploaded|unsent|unprocessed|available|failed|retry(?:ing|able)?)$|^(?:pending|retry)[_-]|[_-](?:pending|retry)$/i,
+  ['QUEUED', 'retry_scheduled'],
+  ['active'],
+);
+export const CLAIMED_STATE = heuristic(
+  /^(?:(?:process|runn|send|sync|execut|work|publish|dispatch|deliver|generat|index|import|export|upload|download|transcod|analy[sz]|render|post)ing|in[_ -]?(?:progress|flight)|claimed|locked|leased)$/i,
+  ['PROCESSING', 'publishing'],
+  ['pending'],
+);
+export const COMPLETION_COLUMN = heuristic(
+  /^(?:is)?(?:processed|published|sent|delivered|dispatched|completed|finished|done|synced|handled|notified|relayed)(?:at|on)?$/,
+  ['publishedat', 'sent'],
+  ['deletedat'],
+);
+export const DUE_COLUMN = heuristic(
+  /^next(?:run|attempt|retry|try|fetch|poll|check|sync)|^(?:run|due|retry|available|scheduled|send|execute|visible|process)(?:at|after|for|time)$|^notbefore$/,
+  ['nextattemptat', 'runat'],
+  ['createdat'],
+);
+export const IDENTITY_COLUMN = heuristic(/(?<!pa|val)id$|^(?:user|owner|email|token|key|slug|reference)$/, ['id', 'userid'], ['paid']);
+/** A worker may poll one of these parts of a table. */
+export const PARTITION_COLUMN = heuristic(/^(?:tenant|queue|worker|shard|partition|campaign|batch)id$/, ['queueid'], ['orderid']);
+export const COUNTING_METHOD = heuristic(/^(?:count|getCount|exists|aggregate|groupBy)/, ['countDocuments'], ['findMany']);
