@@ -3,7 +3,8 @@ import { callersOf } from '../callgraph/callers.ts';
 import { defineQuery } from '../query/query.ts';
 import type { Abstract, CallRef, ParameterValue } from '../values/abstract.ts';
 import { calleeFrom, callees, type Callee } from '../values/callee.ts';
-import { callersAgree, isCallable, parameterPathKey, passedValues } from '../values/passed-values.ts';
+import { callersAgree, isCallable, parameterPathKey } from '../values/argument-search.ts';
+import { passedValues } from '../values/passed-values.ts';
 import type { Program } from '../values/program.ts';
 import { isOfLanguage } from '../values/builtin-methods.ts';
 

@@ -6,7 +6,6 @@ import { ALIAS, OPERATOR } from '../ir/operands.ts';
 import { insertedValues } from '../sql/clauses.ts';
 import { schemaName } from '../sql/migrations.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../values/abstract.ts';
-import { argument } from '../values/arguments.ts';
 import { callees } from '../values/callee.ts';
 import { fieldIn, fieldsOf } from '../values/fields.ts';
 import { frameOf } from '../values/frames.ts';

@@ -79,6 +79,7 @@ function find(program: Program, ref: CallRef): readonly Callee[] {
     program,
     ref,
     program.evaluate({ unit: ref.unit, id: ref.call.callee, frame: isShared ? undefined : ref.frame }),
+    projectCallees,
   );
   const entries = isOpen(value) ? entriesCalled(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame }) : [];
   if (entries.length > 0) {

@@ -10,15 +10,15 @@ import { choose, type Abstract, type CallRef, type ParameterValue } from './abst
 import { isOfLanguage } from './builtin-methods.ts';
 import { hasBuiltinType } from './builtin-type.ts';
 import { ask, recall } from './evaluation-cache.ts';
-import { callersAgree, isCallable, parameterPathKey, passedValues } from './passed-values.ts';
+import { callersAgree, isCallable, parameterPathKey, callerSearch, searchArguments, type CalleeResolver } from './argument-search.ts';
 import type { Program } from './program.ts';
 import { calledName, callOf } from './words.ts';
 
 /** Replaces a member of a factory's parameter with what its callers pass. A plain callback is followed from each caller instead. */
-export function withDependencies(program: Program, ref: CallRef, callee: Abstract): Abstract {
+export function withDependencies(program: Program, ref: CallRef, callee: Abstract, resolve: CalleeResolver): Abstract {
   if (callee.is === 'choice' && callee.options.some(({ is }) => is === 'parameter')) {
     return choose(
-      callee.options.map((option) => withDependencies(program, ref, option)),
+      callee.options.map((option) => withDependencies(program, ref, option, resolve)),
       callee.fallback,
     );
   }
@@ -28,7 +28,7 @@ export function withDependencies(program: Program, ref: CallRef, callee: Abstrac
   const key = parameterPathKey(callee);
   const passed =
     recall(evaluation, dependencies, key, 1) ??
-    ask(evaluation, dependencies, { key, jumps: 1, at: undefined }, () => agreedValue(program, callee));
+    ask(evaluation, dependencies, { key, jumps: 1, at: undefined }, () => agreedValue(program, callee, resolve));
   return passed.is === 'choice' || isCallable(passed) ? passed : callee;
 }
 
@@ -75,8 +75,8 @@ function isWrittenInCall(value: Abstract): boolean {
 }
 
 /** One unresolved or different dependency leaves the parameter unresolved. */
-function agreedValue(program: Program, parameter: ParameterValue): Abstract {
-  const passed = passedValues(program, parameter);
+function agreedValue(program: Program, parameter: ParameterValue, resolve: CalleeResolver): Abstract {
+  const passed = searchArguments(program, parameter, callerSearch(resolve));
   const [first] = passed;
   if (first === undefined || !first.every(isCallable) || !callersAgree(passed)) return parameter;
   if (mayBeCallback(parameter) && first.some(isWrittenInCall)) return parameter;

@@ -10,7 +10,7 @@ import { normaliseColumnName } from '../../../summaries/side-effects/statements/
 import { lastOfChain } from '../../../summaries/waited.ts';
 import type { Program } from '../../../values/program.ts';
 
-export function isTimeBypassed(program: Program, unit: FileUnit, { decides, location, subject = '' }: ClockDecision): boolean {
+export function isTimeBypassed(program: Program, unit: FileUnit, { decides, location, subject }: ClockDecision): boolean {
   if (decides !== 'last-write-wins') return false;
   return operationsIn(program, unit, 'remote-call')
     .filter(({ call }) => contains(lastOfChain(unit, call).span, [location.start.offset, location.end.offset]))

@@ -1,0 +1,106 @@
+/** The search behind `passedValues`. Resolving a callee uses it too, so that resolver is passed in. */
+import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { limits } from '../query/limits.ts';
+import { defineQuery } from '../query/query.ts';
+import { absent, possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from './abstract.ts';
+import { argument } from './arguments.ts';
+import { constructionsOf } from './constructions.ts';
+import { filesMentioning, unitsOf } from './mentions.ts';
+import type { Program } from './program.ts';
+
+export type ValuesByCaller = readonly (readonly Abstract[])[];
+export type CalleeResolver = (program: Program, ref: CallRef) => readonly FunctionValue[];
+export type CallerSearch = (program: Program, parameter: ParameterValue) => readonly CallRef[];
+
+/**
+ * The possible values for each caller outside tests, also through functions that forward their own parameter. A parameter without
+ * known callers is listed itself. Empty if there are too many callers.
+ */
+export function searchArguments(program: Program, start: ParameterValue, findCallers: CallerSearch): ValuesByCaller {
+  const parameters = new Map([[parameterPathKey(start), start]]);
+  const passed: (readonly Abstract[])[] = [];
+  let examined = 0;
+  for (const parameter of parameters.values()) {
+    const { unit, function: id, index, path } = parameter;
+    const isTraceable = unit.facts.functions[id]?.parameters[index]?.rest === false && path.length <= limits.values.parameterMembers;
+    const callers = isTraceable
+      ? findCallers(program, parameter).filter((ref) => ref.unit === unit || !isTestOrMockPath(ref.unit.path))
+      : [];
+    examined += callers.length;
+    if (examined > limits.values.parameterCallers) return [];
+    if (callers.length === 0) passed.push([parameter]);
+    for (const caller of callers) {
+      const values = possibleValuesOf(
+        path.reduce((object, name) => program.property(object, name), argument(program, caller, index) ?? absent),
+      );
+      for (const value of values) if (value.is === 'parameter') parameters.set(parameterPathKey(value), value);
+      passed.push(values.filter(({ is }) => is !== 'parameter' && is !== 'undefined'));
+    }
+  }
+  return passed.filter(({ length }) => length > 0);
+}
+
+export function parameterPathKey({ unit, function: id, index, path }: ParameterValue): string {
+  return [unit.path, id, index, ...path].join(' ');
+}
+
+export function isCallable({ is }: Abstract): boolean {
+  return is === 'function' || is === 'operation' || is === 'library';
+}
+
+/** Whether all callers pass the same project functions, or values of the same library. */
+export function callersAgree([first = [], ...others]: ValuesByCaller): boolean {
+  return others.every((other) => other.length === first.length && other.every((one, at) => isSameCode(one, first[at])));
+}
+
+function isSameCode(one: Abstract, other: Abstract | undefined): boolean {
+  if (one.is === 'function') return other?.is === 'function' && one.unit === other.unit && one.function === other.function;
+  return (one.is === 'operation' || one.is === 'library') && other?.is === one.is && one.library === other.library;
+}
+
+export function callerSearch(resolve: CalleeResolver): CallerSearch {
+  return (program, parameter) => callsOfOwner(program, parameter, resolve);
+}
+
+/** The call graph depends on the evaluator, so candidates are found by syntax and only then resolved. */
+function callsOfOwner(program: Program, { unit, function: id }: ParameterValue, resolve: CalleeResolver): readonly CallRef[] {
+  const facts = unit.facts.functions[id];
+  if (facts === undefined) return [];
+  if (facts.kind === 'constructor') return constructionsOf(program, unit, facts.class ?? -1);
+  const exports = unit.facts.exports.filter((one) => 'value' in one && one.value === facts.value);
+  const names = new Set([facts.name, ...exports.map((one) => ('name' in one ? one.name : 'default'))]);
+  const candidates = [...names].flatMap((name) => {
+    if (name === undefined) return [];
+    const files = program.files === undefined ? [unit.path] : filesMentioning(program, name);
+    return callsByTarget(program, files).get(name === 'default' ? unit : name) ?? [];
+  });
+  if (candidates.length > limits.callgraph.callsPerName) return [];
+  return candidates.filter((ref) => resolve(program, ref).some((fn) => fn.unit === unit && fn.function === id));
+}
+
+/** Calls by the name of the callee or, for an import such as `require('./peers')(zk)`, by its file. */
+const callsByTarget = defineQuery(
+  (program: Program, files: readonly string[]): ReadonlyMap<string | FileUnit, readonly CallRef[]> => {
+    const index = new Map<string | FileUnit, CallRef[]>();
+    for (const unit of unitsOf(program, files)) {
+      for (const [name, calls] of unit.index.callsNamed) {
+        for (const call of calls.filter((one) => one.arguments.length > 0)) {
+          const target = calledModule(program, { unit, call }) ?? name;
+          const known = index.get(target);
+          if (known === undefined) index.set(target, [{ unit, call }]);
+          else known.push({ unit, call });
+        }
+      }
+    }
+    return index;
+  },
+  { key: (program, files) => (program.files === undefined ? files.join() : files) },
+);
+
+function calledModule(program: Program, { unit, call }: CallRef): FileUnit | undefined {
+  const callee = unit.facts.values[call.callee];
+  const isWholeModule = callee?.kind === 'module' || (callee?.kind === 'import' && callee.name === 'default');
+  const resolved = isWholeModule ? program.binder.resolve(unit.path, callee.specifier) : undefined;
+  return resolved?.kind === 'file' ? program.unit(resolved.path) : undefined;
+}
