@@ -37,7 +37,7 @@ export function findingsOf(files: Case['files'], options: Partial<AnalysisOption
   return inDirectory(files, async (root) => (await analyse({ root, contexts: EVERY_CONTEXT, ...options })).findings);
 }
 
-async function inDirectory<T>(files: Case['files'], run: (root: string) => Promise<T>): Promise<T> {
+export async function inDirectory<T>(files: Case['files'], run: (root: string) => Promise<T>): Promise<T> {
   const root = mkdtempSync(path.join(tmpdir(), 'fallacies-case-'));
   try {
     for (const [name, text] of files) {

@@ -1,7 +1,8 @@
 import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
+import { jobTable } from './job-table.ts';
 import type { CureScenario } from './scenario.ts';
 import { writes } from './writes.ts';
 
 /** By id. Importing this needs no server. */
-export const cureScenarios: Readonly<Record<string, CureScenario>> = { ...deliveries, ...writes, cursor };
+export const cureScenarios: Readonly<Record<string, CureScenario>> = { ...deliveries, ...writes, cursor, 'job-table': jobTable };
