@@ -335,6 +335,8 @@ export const cures = {
     fix: 'Add capped exponential backoff with full jitter.',
     variants: {
       jitter: 'Add full jitter (Math.random() * delay).',
+      row: 'Store a due time that backs off to minutes, and poll only rows that are due.',
+      job: 'Enqueue it with a jittered delay that backs off to minutes.',
       reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
     },
     condition: 'Every retry path waits.',

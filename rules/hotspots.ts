@@ -7,6 +7,7 @@ import { SOURCES } from './hotspot-sources.ts';
 import { isMigration } from './low-severity.ts';
 import { oneForEachCause } from './one-cause.ts';
 import { rules } from './registry.ts';
+import { doubtsAbout } from './stored-retries.ts';
 import { isUnknownAtLimit } from './truncated.ts';
 
 /** A file after the rules have run. */
@@ -40,7 +41,12 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
     ({ kind, extent }) => `${kind} ${extent.start.offset}`,
   );
   const asked = candidates.flatMap((candidate) => ask(candidate, file, [...broken, ...pruned]) ?? []);
-  const raised = [...asked, ...oneForEachCause(pruned).map(inUnusedCode), ...expiringLocks(file, asked)];
+  const raised = [
+    ...asked,
+    ...oneForEachCause(pruned).map(inUnusedCode),
+    ...expiringLocks(file, asked),
+    ...storedRetries(file, [...broken, ...pruned]),
+  ];
   return firstOfEach(raised, ({ rule, location }) => `${rule} ${location.start.offset}`);
 }
 
@@ -99,12 +105,24 @@ function expiringLocks(file: HotspotInput, asked: readonly Raised[]): readonly R
 
 function retriedWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('require-idempotency-key')) return [];
-  return [...sites.retries, ...sites.resent].flatMap(({ location, runs }): Candidate[] => {
+  return [...sites.retries, ...sites.resent].flatMap(({ location, runs, stored }): Candidate[] => {
     const write = runs.find(isUnkeyedWrite);
-    if (write === undefined) return [];
+    if (write === undefined || stored !== undefined) return [];
     const kind = write.presumed === true || write.doubt === 'kind' ? 'retried-post' : 'retried-write';
     return [{ kind, subject: write.callee, location, extent: location }];
   });
+}
+
+function storedRetries({ sites, ran }: HotspotInput, broken: readonly Judgement[]): readonly Raised[] {
+  if (![...Object.keys(SOURCES['failure-pause'].questions), 'require-idempotency-key'].some((rule) => ran.has(rule))) return [];
+  return sites.retries.flatMap((retry) =>
+    doubtsAbout(retry).flatMap(({ rule, observation, question, location = retry.location }): Raised[] => {
+      const reported = broken.filter((finding) => finding.rule === rule).flatMap((finding) => [finding, ...finding.related]);
+      if (!ran.has(rule) || reported.some((other) => overlaps(other.location, location))) return [];
+      const source = rule === 'require-idempotency-key' ? 'retried-post' : 'failure-pause';
+      return [{ rule, source, location, question: `In background work, ${observation}. ${question}`, items: firstItemOf(rule) }];
+    }),
+  );
 }
 
 function writeBacks({ sites, ran }: HotspotInput): readonly Candidate[] {

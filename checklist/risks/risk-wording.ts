@@ -57,6 +57,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-backoff': 'retries {retried} without consistent backoff',
   'require-backoff/none': 'retries {retried} with no delay',
   'require-backoff/constant': 'retries {retried} after a fixed {figure}',
+  'require-backoff/spent': 'gives up on a failed {item} after {figure}',
   'require-deregistration': 'stays registered for discovery after it stops',
   'require-fencing': 'can still write after it has lost its lock',
   'require-fencing/twoSteps': 'checks that a lock is free and takes it in two steps',

@@ -2,9 +2,10 @@ import { asClause, cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
 import { whySlowEnough } from '../slow-retries.ts';
-import type { Delay, RetryConstruct } from '../../src/link/program-facts.ts';
+import { doubtedVerdict, isSpentInShortOutage, judgeStoredBackoff } from '../stored-retries.ts';
+import type { Delay, RetryConstruct, StoredRetry } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'none' | 'partly' | 'seconds' | 'constant' | 'random' | 'branch';
+export type MessageId = 'none' | 'partly' | 'seconds' | 'constant' | 'random' | 'branch' | 'spent';
 
 export default defineRule<object, MessageId>({
   id: 'require-backoff',
@@ -45,6 +46,11 @@ export default defineRule<object, MessageId>({
       why: 'The other branches back off, but this kind of failure is retried at full rate.',
       fix: '{remedy} in that branch too.',
     },
+    spent: {
+      what: 'A failed {item} waits only {figure} in total before it is given up{times}.',
+      why: 'An outage as short as a restart uses up every attempt, and the work is never done.',
+      fix: '{remedy}.',
+    },
   },
   options: {
     schema: { type: 'object', properties: {}, additionalProperties: false },
@@ -59,13 +65,20 @@ const exemptPurposes: Partial<Record<RetryConstruct['purpose'], string>> = {
 };
 
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
-  const { location, purpose, attempts } = retry;
+  const { location, purpose, attempts, stored } = retry;
+  if (stored !== undefined) return judgeStored(retry, stored);
   const exemption = exemptPurposes[purpose];
   if (exemption !== undefined) return notApplicable(location, exemption);
   if (purpose === 'local-conflict' && attempts.kind === 'endless')
     return unknown(location, { reason: 'the number of competing writers is unknown' });
   const reason = whyFewEnough(retry) ?? whyStartUpWait(retry) ?? whySlowEnough(retry);
   return reason === undefined ? judgeDelay(retry) : holds(location, reason);
+}
+
+function judgeStored(retry: RetryConstruct, stored: StoredRetry): SiteVerdict<MessageId> {
+  if (!isSpentInShortOutage(stored)) return doubtedVerdict(retry, 'require-backoff') ?? judgeStoredBackoff(retry, stored);
+  const data = { ...messageData(retry, stored.spentWithinMs), item: stored.in, remedy: asClause(cures.backoff.variants[stored.in]) };
+  return breaks(retry.location, 'spent', data, { severity: 'medium', related: retry.related });
 }
 
 function whyStartUpWait({ lifetime }: RetryConstruct): string | undefined {

@@ -121,6 +121,8 @@ function judgeHarmful(
   harmful: readonly RepeatedEffect[],
   libraryDefaults: boolean,
 ): SiteVerdict<MessageId> {
+  if (retry.stored !== undefined)
+    return unknown(retry.location, { reason: `${first.callee} is repeated without a key, which at-least-once delivery may accept` });
   if (retry.asUnasked === true && !libraryDefaults)
     return unknown(retry.location, { reason: "it allows no more attempts than the library's default" });
   if (retry.leftAtOnce === true) return unknown(retry.location, { reason: 'no known caller requests more than one attempt' });

@@ -2,6 +2,7 @@ import { asClause, cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
 import { whySlowEnough } from '../slow-retries.ts';
+import { doubtedVerdict, judgeStoredJitter } from '../stored-retries.ts';
 import type { RetryConstruct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'none' | 'branch' | 'contention';
@@ -39,7 +40,8 @@ export default defineRule<object, MessageId>({
 });
 
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
-  const { location, delay, jitter } = retry;
+  const { location, delay, jitter, stored } = retry;
+  if (stored !== undefined) return doubtedVerdict(retry, 'require-jitter') ?? judgeStoredJitter(retry, stored);
   if (delay.kind === 'none') return notApplicable(location, 'there is no delay to randomise; see require-backoff');
   const fewAttempts = whyFewEnough(retry);
   if (fewAttempts !== undefined) return holds(location, fewAttempts);

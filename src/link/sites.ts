@@ -1,5 +1,6 @@
 import { addressesOf } from './concepts/addresses/addresses.ts';
 import { breakersOf } from './concepts/breakers/breakers.ts';
+import { storedRetriesIn } from './concepts/background/stored-retries.ts';
 import { callLoopsOf } from './concepts/chatty/call-loops.ts';
 import { clocksOf } from './concepts/clocks/sites.ts';
 import { timeLimitsOf } from './concepts/clocks/time-limits.ts';
@@ -63,7 +64,11 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   ineffective: (program, unit) => deadlinesIn(program, unit).ineffective,
   locks: (program, unit) => locksOf(program, unit).locks,
   releases: (program, unit) => locksOf(program, unit).releases,
-  retries: sharedRetries,
+  retries: (program, unit) => {
+    const direct = sharedRetries(program, unit);
+    const starts = new Set(direct.map(({ location }) => location.start.offset));
+    return [...direct, ...storedRetriesIn(program, unit).filter(({ location }) => !starts.has(location.start.offset))];
+  },
   permanents: (program, unit) => permanentErrorRetriesOf(program, unit, sharedRetries(program, unit)),
   browser: browserParts,
   nests: nestsOf,

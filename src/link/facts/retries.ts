@@ -67,6 +67,26 @@ export interface RetryConstruct {
   readonly jitterChanges?: readonly OptionChange[];
   /** Adds jitter to a hand-written delay. */
   readonly delayChanges?: readonly DelayChange[];
+  readonly stored?: StoredRetry;
+}
+
+/** A retry that spans runs: the failed work waits in a table or a queue. Its `delay` is the stored one, without the polling period. */
+export interface StoredRetry {
+  readonly in: 'row' | 'job';
+  /** As `tableKey` gives it. */
+  readonly table?: string;
+  readonly polledAt?: Location;
+  readonly limitAt?: Location | undefined;
+  readonly delayAt?: Location | undefined;
+  readonly firstDelayMs?: number | undefined;
+  /** The sum of the waits between all attempts, with default settings. */
+  readonly spentWithinMs?: number | undefined;
+  /** A lower bound of that sum, where the limit or the polling period is unresolved. */
+  readonly shortestSpanMs?: number | undefined;
+  /** Why the next attempt does not start. */
+  readonly neverRuns?: string | undefined;
+  /** The work is known to call nothing but databases. */
+  readonly isInternal: boolean;
 }
 
 /** Nested retries, whose attempts multiply. The site is at the outermost retry in the project's code. */

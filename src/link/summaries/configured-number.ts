@@ -62,7 +62,7 @@ const OPERATIONS = new Map<string, (...operands: number[]) => number | boolean>(
   ['>', (a, b) => a > b],
   ['>=', (a, b) => a >= b],
   ['===', (a, b) => a === b],
-  ...(['min', 'max', 'pow', 'floor', 'ceil', 'round', 'trunc'] as const).map((name) => [`Math.${name}`, Math[name]] as const),
+  ...(['min', 'max', 'pow', 'floor', 'ceil', 'round', 'trunc'] as const).map((name) => [`Math.${name}`, Math[name].bind(Math)] as const),
   ...['Number', 'parseInt', 'Number.parseInt', 'parseFloat', 'Date', 'Date.now'].map((name) => [name, (a = 0): number => a] as const),
 ]);
 

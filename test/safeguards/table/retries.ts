@@ -215,6 +215,24 @@ export const retries: readonly Safeguard[] = [
   },
   {
     rule: 'require-backoff',
+    reason: /^the attempts are spread over [\d.]+ \w+$/,
+    code: `
+      import { PrismaClient } from '@prisma/client';
+      const db = new PrismaClient();
+      setInterval(async () => {
+        for (const { id, url } of await db.task.findMany({ where: { status: 'pending', runAt: { lte: new Date() }, attempts: { lt: 5 } } })) {
+          try { await fetch(url); } catch {
+            await db.task.update({ where: { id }, data: { attempts: { increment: 1 }, runAt: new Date(Date.now() + 60000) } });
+          }
+        }
+      }, 1000);`,
+    twins: [
+      { fault: 'ineffective value', replace: { '60000': '60' }, verdict: 'breaks' },
+      { fault: 'never read', replace: { 'runAt: { lte: new Date() }, ': '' }, verdict: 'unknown' },
+    ],
+  },
+  {
+    rule: 'require-backoff',
     reason: /^the delay grows(?: up to [\d.]+ \w+)?$/,
     code: loop('const pause = Math.min(100 * 2 ** attempt, 5000); await sleep(pause);'),
     twins: [

@@ -92,7 +92,7 @@ function fromEffect(program: Program, effect: SideEffect): TableStatement {
 }
 
 /** A member of a generated enum, such as Prisma's `JobStatus.RUNNING`, stands for its name. */
-function enumMembers(program: Program, column: string, operands: readonly Operand[]): readonly unknown[] | undefined {
+export function enumMembers(program: Program, column: string, operands: readonly Operand[]): readonly unknown[] | undefined {
   if (!STATE_SUFFIX.test(column)) return undefined;
   const names = operands
     .flatMap((operand) => elementsOf(program, operand))

@@ -20,4 +20,4 @@ export { effectBeforeFailure, REDELIVERY_ON_THROW, type RedeliveryTriggers } fro
 export { implicitRetry } from './library-defaults.ts';
 export { jobHandlers } from './effects/job-handlers.ts';
 export { defaultRedeliveries } from './options/default-redeliveries.ts';
-export { effectsInHandler } from './effects/effects.ts';
+export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effects.ts';

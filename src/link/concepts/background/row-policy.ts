@@ -1,0 +1,140 @@
+/** Reads the limit, delay and polling period of a row retry from the statements on its table. */
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import { functionOf } from '../../callgraph/callers.ts';
+import { AGE_FIELD, ATTEMPT_COUNTER, DUE_TIME, TIME_FIELD } from '../../heuristics/stored-retries.ts';
+import { locate } from '../../ir/unit.ts';
+import type { Location } from '../../program-facts.ts';
+import { whereClause } from '../../sql/clauses.ts';
+import { leaseInterval } from '../../sql/intervals.ts';
+import { boundSql } from '../../summaries/bound-sql.ts';
+import { numberOf } from '../../summaries/configured-number.ts';
+import { functionsEntered } from '../../summaries/side-effects/reached.ts';
+import { sqlOperand, type Operand } from '../../summaries/side-effects/statements/filter.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { driversOf } from './drivers.ts';
+import { functionsAbove, pausesIn, withHelpers } from './failure-handlers.ts';
+import { assignedText, effectOnPoll, pathTo, type RowWrite } from './polled-again.ts';
+import { byFailures, comparisonsInCode, limitsInCode, readsField, type DelayFunction, type Limit, type Policy } from './retry-policy.ts';
+import { statementsIn, statementsOn, type TableStatement } from './table-index.ts';
+
+interface RowRetry {
+  readonly site: CallRef;
+  readonly work: readonly CallEvent[];
+  readonly poll: TableStatement;
+  readonly writes: readonly RowWrite[];
+}
+
+const placeOf = ({ ref }: TableStatement): Location => locate(ref.unit, ref.call.span);
+
+/** The known statements on the same table. */
+export function statementsAround(program: Program, { table, ref }: TableStatement): readonly TableStatement[] {
+  return program.files === undefined ? statementsIn(program, ref.unit).filter((one) => one.table === table) : statementsOn(program, table);
+}
+
+export function raisesCounter({ operation, assignments }: TableStatement): boolean {
+  return (
+    operation !== 'insert' &&
+    assignments.some(({ column, constant, relative }) => ATTEMPT_COUNTER.test(column) && (relative || constant === undefined))
+  );
+}
+
+/** The shortest period of the timers that run the statement. */
+export function periodOf(program: Program, { ref }: TableStatement): Policy['period'] {
+  const timers = driversOf(program, ref).filter(({ kind }) => kind !== 'request' && kind !== 'message');
+  const periods = timers.flatMap(({ periodMs }) => periodMs ?? []);
+  if (timers.length === 0) return undefined;
+  return periods.length === 0 ? 'unresolved' : Math.min(...periods);
+}
+
+export function rowPolicy(program: Program, { site, work, poll, writes }: RowRetry): Policy {
+  const statements = statementsAround(program, poll);
+  const entered = writes.flatMap(({ reached }) => functionsEntered(reached));
+  const functions = withHelpers(program, [...functionsAbove(program, site, 3), ...entered, functionOf(poll.ref)]);
+  const isRaisedByPoll = raisesCounter(poll);
+  const limits = [
+    ...[poll, ...writes, ...statements.filter(({ operation }) => operation !== 'read')].flatMap((one) => limitsInStatement(program, one)),
+    ...limitsInCode(program, functions, (unit, offset) => isRaisedByPoll || (unit === site.unit && isBeforeWork(site, work, offset))),
+    ...poll.filter.filter(({ operator }) => operator.startsWith('>')).map((): Limit => ({ by: 'time', at: placeOf(poll) })),
+  ];
+  const due = storedDelay(program, poll, writes);
+  const mayWaitOtherwise = (): boolean =>
+    writes.some(
+      ({ reached, assignments }) => pausesIn(program, pathTo(reached)) || assignments.some(({ column }) => DUE_TIME.test(column)),
+    ) ||
+    poll.filter.some(({ column, operator }) => operator !== '=' && operator !== '!=' && !ATTEMPT_COUNTER.test(column)) ||
+    /\b(?:now|interval|current_timestamp)\b/i.test(whereClause(poll.sql ?? '')) ||
+    comparisonsInCode(functions).some((ref) => readsField(program, ref, TIME_FIELD));
+  const otherDelay = due !== undefined || mayWaitOtherwise() ? undefined : 0;
+  const isLimitedElsewhere = (): boolean =>
+    statements.some(
+      (one) =>
+        limitsInStatement(program, one).length > 0 ||
+        (one.operation === 'delete' && one.filter.length === 1 && AGE_FIELD.test(one.filter[0]?.column ?? '')),
+    ) ||
+    limitsInCode(
+      program,
+      statements.map(({ ref }) => functionOf(ref)),
+      () => false,
+    ).length > 0;
+  return {
+    site,
+    work,
+    stored: { in: 'row', table: poll.table, polledAt: placeOf(poll), delayAt: due?.at },
+    limits,
+    isComplete: program.files !== undefined && limits.length === 0 && !isLimitedElsewhere(),
+    delay: due?.delay ?? (() => otherDelay),
+    period: periodOf(program, poll),
+  };
+}
+
+/** A test before the work sees only finished attempts. */
+function isBeforeWork({ unit, call }: CallRef, work: readonly CallEvent[], offset: number): boolean {
+  return offset > (unit.facts.functions[call.function]?.span[0] ?? 0) && work.every(({ span }) => offset < span[0]);
+}
+
+/** `attempts < 5` in a filter, and `CASE WHEN attempts + 1 >= 5`. */
+function limitsInStatement(program: Program, statement: TableStatement): readonly Limit[] {
+  const limit = (operator: string, operand: Operand = '?', extra = 0): Limit => {
+    const bound = typeof operand === 'string' ? Number(operand) : (numberOf(program, operand) ?? NaN);
+    return { by: 'count', count: bound + extra + Number(operator === '<=' || operator === '>') || undefined, at: placeOf(statement) };
+  };
+  const tests = statement.filter.filter(
+    ({ column, operator, constants }) => ATTEMPT_COUNTER.test(column) && operator !== '=' && constants?.[0] !== 0,
+  );
+  if (tests.length > 0 || statement.sql === undefined) return tests.map(({ operator, operands }) => limit(operator, operands[0]));
+  const sql = (statement.effect.statement.sql === undefined ? undefined : boundSql(program, statement.ref)) ?? {
+    text: statement.sql,
+    values: [],
+  };
+  const text = sql.text.replaceAll(/["`()]|, ?0(?=\))/g, ' ').replaceAll(/\s+/g, ' ');
+  return [...text.matchAll(/\b(\w+)( ?\+ ?1)? ?([<>]=?) ?([\w?$:]+)/g)]
+    .filter(([, column = '', , , operand]) => ATTEMPT_COUNTER.test(column) && operand !== '0')
+    .map(([, , plusOne, operator = '', operand = '']) =>
+      limit(operator, sqlOperand(sql, operand), Number(plusOne === undefined && raisesCounter(statement))),
+    );
+}
+
+/** A due time counts only in a column that the poll compares. */
+function storedDelay(
+  program: Program,
+  poll: TableStatement,
+  writes: readonly RowWrite[],
+): { at: Location; delay: DelayFunction } | undefined {
+  const isTested = (name: string): boolean =>
+    poll.filter.some(({ column, operator }) => column === normaliseColumnName(name) && operator.startsWith('<'));
+  const isFinal = (write: RowWrite): number => Number(effectOnPoll(program, write, poll) === 'excluded');
+  for (const write of writes.toSorted((a, b) => isFinal(a) - isFinal(b))) {
+    const due = write.assignments.find(({ column, constant }) => DUE_TIME.test(column) && constant !== null && isTested(column));
+    if (due === undefined) continue;
+    const [value] = due.values;
+    const text = assignedText(write, due);
+    const isComputedInCode = value !== undefined && !/[(+]/.test(text);
+    return {
+      at: placeOf(write),
+      delay: isComputedInCode ? byFailures(program, value) : () => leaseInterval(`due = ${text}`, (name) => name === 'due'),
+    };
+  }
+  return undefined;
+}
