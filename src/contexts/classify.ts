@@ -8,6 +8,7 @@ import type { Area } from './area.ts';
 import { readCompiled } from './compiled.ts';
 import { byConvention } from './conventions.ts';
 import { readDenoTasks } from './deno-tasks.ts';
+import { asDeployed } from './deployed.ts';
 import { generatedByPath, generatedByText } from './generated.ts';
 import { certainly } from './host.ts';
 import type { Classification, ContextHost } from './host.ts';
@@ -62,8 +63,10 @@ export function createClassifier(
     const compiled = compiledFrom(place, pkg);
     if (compiled !== undefined) return certainly('generated', compiled);
     const significant = withoutRouteNames(placeBelow(place, applications.around(path)), pkg, text);
+    const guess = asNonProduction(host, place, significant, pkg, signals);
+    if (guess?.context === 'tooling') return asDeployed(place, significant, pkg, () => serverPlacesOf(path, text), signals) ?? guess;
     return (
-      asNonProduction(host, place, significant, pkg, signals) ??
+      guess ??
       asDenoTool(denoTaskOf(path, text)) ??
       sideOfFile(host, place, pkg, serverPlacesOf(path, text), signals) ?? { ...sideOfPackage(host, place, pkg, areaOf), byPlace: true }
     );

@@ -1,12 +1,13 @@
 /** Describes each package by its manifest: server or browser, application or library, and how it is started. */
 import { directoryOf } from '../base/directory-of.ts';
 import { serverConventions } from '../catalog/index.ts';
+import { readProject, serverFoldersOf } from '../conventions/index.ts';
 import type { ContextHost } from './host.ts';
 import { impliesServer } from './libraries.ts';
 import { SERVING_LIBRARY, fields, names, readManifest, type Manifest } from './manifest.ts';
 import { readNpmScripts, type NpmScripts } from './npm-scripts.ts';
 import { readPipelines } from './pipelines.ts';
-import { readStartCommands } from './start-commands.ts';
+import { readDeployedCommands, readStartCommands, startScriptsOf } from './start-commands.ts';
 import { toolingOf } from './tool-packages.ts';
 import { readPublished, type Published } from './unpublished.ts';
 
@@ -32,7 +33,9 @@ export interface Package {
   /** The files that it publishes, if they are compiled from TypeScript. */
   readonly publishes?: Published;
   readonly scripts: NpmScripts;
-  /** What `npm start`, the Procfile and the Dockerfile run. */
+  /** What its containers and the processes of its hosting platform run. */
+  readonly deployedCommands: NpmScripts;
+  /** The same, and what its start scripts run. */
   readonly startCommands: NpmScripts;
   /** Its code is in workspace packages, so files at its root are not service code. */
   readonly isWorkspaceRoot?: true;
@@ -87,6 +90,7 @@ const NO_PACKAGE: Package = {
   published: false,
   library: false,
   scripts: readNpmScripts({}),
+  deployedCommands: readNpmScripts({}),
   startCommands: readNpmScripts({}),
 };
 
@@ -96,7 +100,10 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
   if (manifest === undefined) return undefined;
   const frameworks = frameworksOf(manifest);
   const hasApp = [inside('app'), inside('src/app')].some((place) => host.listDirectory(place) !== undefined);
-  const tooling = toolingOf(host, manifest, directory);
+  const scripts = fields(manifest.fields.scripts);
+  const deployed = readDeployedCommands(host, directory);
+  const startCommands = readStartCommands([...deployed, ...startScriptsOf(scripts)], scripts);
+  const tooling = toolingOf(host, manifest, directory, () => startCommands.services.size > 0 || hasHostedCode(host, directory));
   const { published } = manifest;
   const publishes = published ? readPublished(host, directory, manifest.fields) : undefined;
   return {
@@ -109,20 +116,25 @@ function readPackage(host: ContextHost, directory: string): Package | undefined 
     published,
     library: isLibrary(manifest, host.isFile(inside('index.js'))),
     scripts: readNpmScripts({
-      ...fields(manifest.fields.scripts),
+      ...scripts,
       ...buildSteps(host.readText(inside('Dockerfile'))),
       ...(directory === '' && readPipelines(host)),
     }),
-    startCommands: readStartCommands(
-      fields(manifest.fields.scripts).start,
-      host.readText(inside('Procfile')),
-      host.readText(inside('Dockerfile')),
-    ),
+    deployedCommands: readStartCommands(deployed, scripts),
+    startCommands,
     ...(published && { entries: entriesOf(manifest) }),
     ...(publishes && { publishes }),
     ...(tooling !== undefined && { tooling }),
     ...flagsOf(manifest, (name) => host.isFile(inside(name))),
   };
+}
+
+/** A platform's manifest names an entry file, or the package has a folder of functions or routes. */
+function hasHostedCode(host: ContextHost, directory: string): boolean {
+  return serverFoldersOf(host, readProject(host, directory)).some(
+    ({ namedEntries, isDeclared, folder }) =>
+      namedEntries.length > 0 || (isDeclared && folder !== directory && host.listDirectory(folder) !== undefined),
+  );
 }
 
 /** A script runs `electron .` and none starts a service, so any server in the package is local to the desktop. */

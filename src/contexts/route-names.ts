@@ -1,11 +1,12 @@
 /** In a folder of routes, names are URL segments: `app/stories/page.tsx` is no story, and `pages/api/examples/list.ts` is no example. */
 import { isExampleFolder } from '../base/example-folders.ts';
 import { remembering } from '../base/remembering.ts';
-import { readProject, readServerPlaces, serverFoldersOf, type ServerFolder } from '../conventions/index.ts';
+import { readProject, readServerPlaces, serverFoldersOf, type ServerFolder, type ServerPlace } from '../conventions/index.ts';
 import type { ContextHost } from './host.ts';
+import { exportedNames } from './mixed-files.ts';
 import type { Package } from './packages.ts';
 import type { Place } from './path-parts.ts';
-import { isAmbiguousTestFolder } from './tests.ts';
+import { isAmbiguousTestFolder, isTestFolder } from './tests.ts';
 
 /** Returns a function that blanks such names in a place. `__tests__` and `migrations` keep their meaning among routes. */
 export function readRouteNames(host: ContextHost): (place: Place, pkg: Package, text: string) => Place {
@@ -14,14 +15,16 @@ export function readRouteNames(host: ContextHost): (place: Place, pkg: Package, 
     serverFoldersOf(host, readProject(host, directory)).filter(({ isDeclared }) => isDeclared),
   );
   return (place, pkg, text) => {
-    if (!place.segments.some(mayBeUrlSegment)) return place;
+    const isRoute = place.inPackage.some(isTestSegment) && placesOf(place.path, text).some((one) => servesRoute(one, text));
+    const isSegment = (name: string): boolean => mayBeUrlSegment(name) || (isRoute && isTestSegment(name));
+    if (!place.segments.some(isSegment)) return place;
     const routes = [...placesOf(place.path, text), ...declaredFolders(pkg.directory)].find(
       (one) => holdsRoutes(one) && place.path.startsWith(`${one.folder}/`),
     );
     if (routes === undefined) return place;
     const depthInFolder = place.path.split('/').length - routes.folder.split('/').length - 1;
     const blank = (names: readonly string[]): readonly string[] =>
-      names.map((name, index) => (index >= names.length - depthInFolder && mayBeUrlSegment(name) ? '' : name));
+      names.map((name, index) => (index >= names.length - depthInFolder && isSegment(name) ? '' : name));
     return { ...place, segments: blank(place.segments), inPackage: blank(place.inPackage) };
   };
 }
@@ -29,6 +32,17 @@ export function readRouteNames(host: ContextHost): (place: Place, pkg: Package, 
 /** `app` and `netlify/functions`, but not a `src` with one middleware file in it. */
 function holdsRoutes({ files, folder, project }: ServerFolder): boolean {
   return folder !== project && (files.route !== undefined || files.scope !== 'file');
+}
+
+/** `pages/api/fixtures/today.ts` with a handler, but not the test data beside it. */
+function servesRoute({ isEntry, files: { route, exports } }: ServerPlace, text: string): boolean {
+  if (!isEntry || route === undefined) return false;
+  const names = [...exportedNames(text), ...(/^(?:export default|module\.exports =) [\w(]/m.test(text) ? ['default'] : [])];
+  return /^(?:Deno\.)?serve\(/m.test(text) || names.some((name) => exports?.test(name) === true);
+}
+
+function isTestSegment(name: string): boolean {
+  return !/^[_.]/.test(name) && isTestFolder(name);
 }
 
 /** A leading underscore keeps a folder out of the routes. */

@@ -22,7 +22,7 @@ function toolByName(name: string, hasCommand: boolean): string | undefined {
   return hasCommand && /(^|\/)create-/.test(name) ? `${name} scaffolds projects` : undefined;
 }
 
-function toolOf(manifest: Manifest, directory: string): string | undefined {
+function toolOf(manifest: Manifest, directory: string, hasService: () => boolean): string | undefined {
   const { name, bin } = manifest.fields;
   const nameReason =
     typeof name === 'string' && !manifest.production.some((dependency) => SERVING_LIBRARY.test(dependency))
@@ -32,7 +32,7 @@ function toolOf(manifest: Manifest, directory: string): string | undefined {
   if (isDeployment(manifest)) return 'a deployment or command-line package';
   if (!manifest.private) return isPublishedCli(manifest) ? 'a command-line program' : undefined;
   if (isInternalCli(manifest)) return 'an internal command-line tool';
-  if (isScriptCollection(manifest, directory)) return 'a collection of scripts';
+  if (isScriptCollection(manifest, directory) && !hasService()) return 'a collection of scripts';
   return documentationOf(manifest, directory);
 }
 
@@ -75,11 +75,12 @@ function isScriptCollection({ fields: { scripts } }: Manifest, directory: string
 const RUNS_FILE = /^(?:\w{1,60}=\S{0,200}\s{1,5})*(?:npx\s{1,5})?(?:node|tsx|ts-node)\s/;
 
 /** Why the package is a tool, if it is. */
-export function toolingOf(host: ContextHost, manifest: Manifest, directory: string): string | undefined {
+export function toolingOf(host: ContextHost, manifest: Manifest, directory: string, hasService: () => boolean): string | undefined {
   // A package with an image may run as a scheduled job.
   const isDeployed = directory === '' || host.isFile(`${directory}/Dockerfile`);
   return (
-    toolOf(manifest, directory) ?? (!isDeployed && hasOnlyOneOffScripts(manifest) ? 'its package has only one-off scripts' : undefined)
+    toolOf(manifest, directory, hasService) ??
+    (!isDeployed && hasOnlyOneOffScripts(manifest) && !hasService() ? 'its package has only one-off scripts' : undefined)
   );
 }
 

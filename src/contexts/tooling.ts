@@ -121,10 +121,7 @@ const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: s
     'takes command-line arguments and exits',
     (_, text) => text.includes('process.argv') && CALLS_MAIN.test(text) && !HAS_EXPORTS.test(text) && !keepsRunning(text),
   ],
-  [
-    'serves one user over its standard input',
-    (_, text) => text.includes('new StdioServerTransport(') && !/\.listen\(|(?:HTTP|SSE)ServerTransport/.test(text),
-  ],
+  ['serves one user over its standard input', (_, text) => servesStandardInput(text)],
   [
     'prints its result',
     (_, text) => text.includes('.then(console.') && PRINTS.test(text) && !HAS_EXPORTS.test(text) && !text.includes('.listen('),
@@ -169,6 +166,15 @@ const IMPORTS_DANGER = /\bfrom\s{0,5}['"]danger['"]|\brequire\(['"]danger['"]\)/
 
 /** `confirm('Restart it? (y/n)')`. */
 const YES_OR_NO = /\.(?:ask|confirm|prompt|question)\([^\n]{0,200}[([]y(?:es)?\/no?[)\]]/i;
+
+/** Whether the program works only with a user at its terminal or editor. */
+export function needsUser(text: string): boolean {
+  return importsTerminalLibrary(text) || promptsUser(text) || servesStandardInput(text);
+}
+
+function servesStandardInput(text: string): boolean {
+  return text.includes('new StdioServerTransport(') && !/\.listen\(|(?:HTTP|SSE)ServerTransport/.test(text);
+}
 
 /** Whether the code waits for the user to type a reply. */
 function promptsUser(text: string): boolean {
