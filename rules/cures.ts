@@ -51,6 +51,7 @@ export const cures = {
   claim: {
     fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
     variants: {
+      job: 'Put the waiting status in the filter of the update, and skip the row if the update changed nothing.',
       oneStep: 'Test and write in one step. {advice}',
       kv: 'KV has no conditional write, so keep the record in a Durable Object.',
       script: 'Do both in one script, and stop if it refuses.',
@@ -255,6 +256,7 @@ export const cures = {
       sameCommand: 'Set the TTL in the command that takes the lock, such as SET key owner NX PX 30000.',
       session: "Create the session with ttl: '30s', and renew it if the work can take longer.",
       row: 'Store an expiry time from the database clock, and let the next holder take over an expired row.',
+      job: 'Store the time of the claim from the database clock, let the poll take over old claims, and make the work safe to repeat.',
       release: 'Release the lock in a finally block.',
     },
     condition:

@@ -32,6 +32,7 @@ function brokenExclusion(certainty: number, reason: string): Harm {
 /** By rule, or by rule and message id. */
 const HARMS: Readonly<Record<string, Harm>> = {
   'no-check-then-act': harm('value', 1, 'two requests can pass the check and both act'),
+  'no-check-then-act/job': harm('work', 1, 'two runs can both take the same job'),
 
   'require-idempotency-key': harm('work', 1, 'a retry can repeat {call}'),
   'require-idempotency-key/constant': harm('work', 1, 'a constant key can drop {call}'),
@@ -70,6 +71,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-inert-breaker': harm('availability', 1, 'the circuit breaker does not work in an outage'),
   'no-one-shot-watch': harm('availability', 1, 'the watch can stop following changes'),
   'require-lock-ttl': harm('availability', 0.75, 'a crash can leave the lock held forever'),
+  'require-lock-ttl/claim': harm('work', 0.75, 'a crash can leave a job unfinished forever'),
   'require-lock-release': harm('availability', 0.75, 'an early exit leaves the lock held'),
   'no-remote-call-in-transaction': harm('availability', 0.75, 'locks stay held while {call} waits'),
   'no-nested-retry': harm('availability', 0.75, 'nested retries multiply the load in an outage'),

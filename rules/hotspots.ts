@@ -1,5 +1,6 @@
 /** Turns suspicious code into questions, wherever the rules have no verdict. */
 import type { FileSites, HotspotSite, Location, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
+import { questionsAboutClaim } from './claims.ts';
 import type { Hotspot, Judgement } from './finding.ts';
 import { fencesEveryVisibleWrite } from './require-fencing/index.ts';
 import { doubtAboutLeader } from './require-lease-renewal/index.ts';
@@ -29,6 +30,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
   const candidates = firstOfEach(
     [
       ...found.filter((site) => !acquiresFencedLock(file, site)),
+      ...unrecoveredClaims(file),
       ...retriedWrites(file),
       ...webhookWrites(file),
       ...writeBacks(file),
@@ -46,6 +48,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
     ...oneForEachCause(pruned).map(inUnusedCode),
     ...expiringLocks(file, asked),
     ...storedRetries(file, [...broken, ...pruned]),
+    ...contestedClaims(file, [...broken, ...pruned]),
   ];
   return firstOfEach(raised, ({ rule, location }) => `${rule} ${location.start.offset}`);
 }
@@ -60,7 +63,8 @@ function acquiresFencedLock({ sites, ran }: HotspotInput, { kind, extent }: Hots
 }
 
 /** The rules whose findings in other files can change this hotspot or remove it. */
-export function rulesAnswering({ source }: Raised): readonly string[] {
+export function rulesAnswering({ source, rule }: Raised): readonly string[] {
+  if (source === 'status-claim') return [rule];
   if (source === 'unused-code' || source === 'expiring-lock') return [];
   const { questions, coveredBy = [] } = SOURCES[source as Candidate['kind']];
   return [...Object.keys(questions), ...coveredBy];
@@ -123,6 +127,23 @@ function storedRetries({ sites, ran }: HotspotInput, broken: readonly Judgement[
       return [{ rule, source, location, question: `In background work, ${observation}. ${question}`, items: firstItemOf(rule) }];
     }),
   );
+}
+
+function unrecoveredClaims({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-lock-ttl')) return [];
+  const open = (sites.claims ?? []).filter(({ recovery, isLock }) => recovery === 'unknown' && !isLock);
+  return open.map(({ location, callee }) => ({ kind: 'status-claim', subject: callee, location, extent: location }));
+}
+
+function contestedClaims({ sites, ran }: HotspotInput, broken: readonly Judgement[]): readonly Raised[] {
+  if (!ran.has('no-check-then-act') && !ran.has('require-fencing')) return [];
+  return (sites.claims ?? []).flatMap((claim) => {
+    const { location } = claim;
+    const reported = broken.filter((finding) => [finding, ...finding.related].some((one) => overlaps(one.location, location)));
+    return Object.entries(questionsAboutClaim(claim))
+      .filter(([rule]) => ran.has(rule) && !reported.some((finding) => finding.rule === rule))
+      .map(([rule, question]): Raised => ({ rule, source: 'status-claim', location, question, items: firstItemOf(rule) }));
+  });
 }
 
 function writeBacks({ sites, ran }: HotspotInput): readonly Candidate[] {

@@ -1,8 +1,8 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { CheckThenAct } from '../../src/link/program-facts.ts';
+import type { CheckThenAct, ClaimSite } from '../../src/link/program-facts.ts';
 
-export type MessageId = 'status' | 'claim' | 'limit';
+export type MessageId = 'status' | 'claim' | 'limit' | 'job';
 
 const MOVES_TWICE = 'Two concurrent runs both pass the test, so {movement} moves {value} twice.';
 
@@ -25,6 +25,11 @@ export default defineRule<object, MessageId>({
       why: MOVES_TWICE,
       fix: cures.claim.variants.oneStep,
     },
+    job: {
+      what: "{callee} marks a polled row as '{state}', but {fault}.",
+      why: 'Two overlapping runs both read the row, and both do its work.',
+      fix: cures.claim.variants.job,
+    },
     limit: {
       what: '{callee} moves {field} towards a limit that was tested only on an earlier read.',
       why: 'Two concurrent runs both pass the test, and together exceed the limit.',
@@ -32,8 +37,20 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: (sites) => sites.races.map(judge),
+  judge: ({ races, claims = [] }) => [...races.map(judge), ...claims.flatMap((claim) => judgeClaim(claim, races))],
 });
+
+const FAULTS = { unconditional: 'does not test that it is still waiting', ignored: 'the work runs even if no row matches' };
+
+function judgeClaim({ location, callee, state, polledAt, race }: ClaimSite, races: readonly CheckThenAct[]): readonly SiteVerdict<MessageId>[] {
+  if (race === undefined || polledAt === undefined || races.some((one) => one.location.start.offset === location.start.offset)) return [];
+  if (race.overlapsAt === undefined) return [unknown(location, { reason: 'two runs could claim the row, but none were proved to overlap' })];
+  const related = [
+    { location: polledAt, message: 'waiting rows are polled here' },
+    { location: race.overlapsAt, message: 'a second run can start here before the first ends' },
+  ];
+  return [breaks(location, 'job', { callee, state, fault: FAULTS[race.cause] }, { severity: 'medium', related })];
+}
 
 const PROTECTIONS = {
   claim: 'only the run that changes the status moves the value',

@@ -1,9 +1,9 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockAcquisition } from '../../src/link/program-facts.ts';
+import type { ClaimSite, LockAcquisition } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
 
-export type MessageId = 'none' | 'later' | 'row' | 'session';
+export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim';
 
 export default defineRule<object, MessageId>({
   id: 'require-lock-ttl',
@@ -29,6 +29,11 @@ export default defineRule<object, MessageId>({
       why: 'The session lasts as long as the agent, so the lock stays after its holder crashes.',
       fix: cures.lockExpiry.variants.session,
     },
+    claim: {
+      what: "{callee} marks a polled row as '{state}', and nothing that runs frees an old claim.",
+      why: 'If the worker crashes or is redeployed, the row keeps that status and its work is never finished.',
+      fix: cures.lockExpiry.variants.job,
+    },
     row: {
       what: '{what} takes a lock row that never expires{because}.',
       why: 'If the holder crashes, the row blocks other processes until someone deletes it manually.',
@@ -39,8 +44,17 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks }) => judgeLocks(locks, judgeLock),
+  judge: ({ locks, claims = [] }) => [...judgeLocks(locks, judgeLock), ...claims.flatMap(judgeClaim)],
 });
+
+function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: ClaimSite): readonly SiteVerdict<MessageId>[] {
+  if (polledAt === undefined || isLock) return [];
+  if (recovery === 'unknown') return [unknown(location, { reason: 'nothing was proved to free an old claim' })];
+  if (recovery !== 'none') return [holds(location, 'an abandoned claim is freed')];
+  const isOwnPoll = polledAt.path === location.path && polledAt.start.offset === location.start.offset;
+  const related = isOwnPoll ? [] : [{ location: polledAt, message: 'waiting rows are polled here' }];
+  return [breaks(location, 'claim', { callee, state }, { severity: 'medium', related })];
+}
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, purpose, scope, ttl } = lock;

@@ -57,6 +57,7 @@ export function noSites(path: string): FileSites {
     unfinishedWork: [],
     updates: [],
     races: [],
+    claims: [],
     callLoops: [],
     transports: [],
   };

@@ -12,6 +12,7 @@ import type { EntryLatency, RemoteLatency, TimeoutBound } from './facts/latencie
 import type { LeaderLease, LockAcquisition, LockRelease, TwoStepLock } from './facts/locks.ts';
 import type { Acknowledgement, ConsumerSite, DualWrite, PublishSite, UnfinishedWork } from './facts/messaging.ts';
 import type { Location, Truncation } from './facts/place.ts';
+import type { ClaimSite } from './facts/claims.ts';
 import type { CheckThenAct } from './facts/races.ts';
 import type { RetryConstruct, RetryNest } from './facts/retries.ts';
 import type { Safeguard } from './facts/safeguards.ts';
@@ -34,6 +35,7 @@ export type * from './facts/latencies.ts';
 export type * from './facts/locks.ts';
 export type * from './facts/messaging.ts';
 export type * from './facts/place.ts';
+export type * from './facts/claims.ts';
 export type * from './facts/races.ts';
 export type * from './facts/retries.ts';
 export type * from './facts/safeguards.ts';
@@ -93,6 +95,7 @@ export interface FileSites {
   readonly dualWrites: readonly DualWrite[];
   readonly updates: readonly ReadModifyWrite[];
   readonly races: readonly CheckThenAct[];
+  readonly claims?: readonly ClaimSite[];
   readonly callLoops: readonly CallLoop[];
   readonly transports: readonly TransportSite[];
   /** Retries of writes that a library does by itself, where no option speaks of them. */

@@ -1,4 +1,5 @@
 import { addressesOf } from './concepts/addresses/addresses.ts';
+import { claimsIn } from './concepts/background/claims.ts';
 import { breakersOf } from './concepts/breakers/breakers.ts';
 import { storedRetriesIn } from './concepts/background/stored-retries.ts';
 import { callLoopsOf } from './concepts/chatty/call-loops.ts';
@@ -113,6 +114,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   dualWrites: dualWritesOf,
   updates: updatesOf,
   races: racesOf,
+  claims: claimsIn,
   callLoops: callLoopsOf,
   transports: transportsOf,
 };

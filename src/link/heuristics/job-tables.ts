@@ -25,3 +25,12 @@ export const IDENTITY_COLUMN = heuristic(/(?<!pa|val)id$|^(?:user|owner|email|to
 /** A worker may poll one of these parts of a table. */
 export const PARTITION_COLUMN = heuristic(/^(?:tenant|queue|worker|shard|partition|campaign|batch)id$/, ['queueid'], ['orderid']);
 export const COUNTING_METHOD = heuristic(/^(?:count|getCount|exists|aggregate|groupBy)/, ['countDocuments'], ['findMany']);
+/** The time at which a claim began, was renewed or ends. */
+export const CLAIM_TIME_COLUMN = heuristic(
+  /^(?:running|processing|claim(?:ed)?|reserved)(?:since|at|until|startedat|expiresat)$/,
+  ['runningsince', 'claimedat'],
+  ['createdat'],
+);
+export const REAPER_NAME = heuristic(/stale|stuck|stalled|orphan|recover|reclaim|reap|zombie|interrupted/i, ['resetStuckJobs'], ['listJobs']);
+/** A framework or platform may call it by this name. */
+export const HOOK_NAME = heuristic(/^(?:on[A-Z]|handle|[A-Z]+$|(?:default|scheduled|register|main|run|process|execute)$)|Handler$/, ['onModuleInit'], ['startWorker']);

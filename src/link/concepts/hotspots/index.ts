@@ -3,7 +3,7 @@ import type { HotspotSite } from '../../program-facts.ts';
 import type { Program } from '../../values/program.ts';
 import { uncataloguedClients } from './clients.ts';
 import { clockKeys, clockOrders } from './clocks.ts';
-import { claimsByStatus, lockWrites } from './locks.ts';
+import { lockWrites } from './locks.ts';
 import { failurePauses } from './pauses.ts';
 import { consumerWrites, endlessDefaults, keylessPayments } from './repeats.ts';
 import { transactionAwaits } from './transactions.ts';
@@ -18,7 +18,6 @@ const RECOGNISERS = [
   uncataloguedClients,
   clockKeys,
   clockOrders,
-  claimsByStatus,
 ];
 
 /** The candidates of one file. Undefined if the search exceeded its budget. */

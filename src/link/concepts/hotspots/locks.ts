@@ -11,7 +11,7 @@ import { libraryCallees } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
-import { mayAcquireLock, statusClaims } from '../locks/index.ts';
+import { mayAcquireLock } from '../locks/index.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
 /** Store writes with lock or lease vocabulary and no condition on a version. */
@@ -44,9 +44,4 @@ function storesExpiringData(program: Program, ref: CallRef, names: readonly stri
   const otherWords = names.flatMap(tokenise).filter((word) => word !== 'lease');
   const words = [keyText(program, { unit, id: key.value }).words, otherWords.join(' ')];
   return !anyMatches(LOCK_WORDS, words) && !words.some(mentionsLeader);
-}
-
-/** Rows that a worker claims by their status alone. */
-export function claimsByStatus(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  return statusClaims(program, unit).map((call) => siteAt(unit, 'status-claim', calleeName(unit, call), call.span));
 }

@@ -2,5 +2,9 @@
 export { primitiveAt } from './primitives/primitive.ts';
 export { mayAcquireLock } from './primitives/unresolved-helpers.ts';
 export { releasesDirectly } from './releases/direct-release.ts';
-export { statusClaims } from './rows/status-claims.ts';
+export { usesOutcome } from './model/results.ts';
+export { followsAgeTest } from './rows/age-conditions.ts';
+export { leaseAcquiredBy } from './rows/leases.ts';
+export { rowStatementsIn } from './rows/statements.ts';
+export { fileMentions } from './rows/tables.ts';
 export { lockedAt } from './held-locks.ts';

@@ -103,7 +103,7 @@ export function selectsOldRows(program: Program, statement: RowStatement): boole
 }
 
 /** `if (Date.now() - row.createdAt > MAX_AGE) await remove(row)`, or a statement on the result of a query for old rows. */
-export function followsAgeTest(program: Program, { ref: { unit, call }, table }: RowStatement): boolean {
+export function followsAgeTest(program: Program, { ref: { unit, call }, table }: Pick<RowStatement, 'ref' | 'table'>): boolean {
   // A statement in `finally` is the holder's own release.
   if (isInFinally(unit, call)) return false;
   const tests = conditionsUpTo(unit, call, call.function).flatMap(({ test }) => test ?? []);

@@ -1,0 +1,14 @@
+/** The questions about a claimed row that no finding answers. */
+import type { ClaimSite } from '../src/link/program-facts.ts';
+
+/** By rule. The question about recovery is the one of the source `status-claim`. */
+export function questionsAboutClaim({ callee, race, lateFinish }: ClaimSite): Readonly<Record<string, string>> {
+  return {
+    ...(race && {
+      'no-check-then-act': `${callee} claims a row that a second run can claim too. Does only one run poll this table at a time, also during a deployment?`,
+    }),
+    ...(lateFinish && {
+      'require-fencing': `${callee} claims a row that is requeued when it is old, and the write at ${lateFinish.path}:${String(lateFinish.start.line)} tests no owner or attempt. Is it harmless if a slow worker finishes a row that another has taken?`,
+    }),
+  };
+}

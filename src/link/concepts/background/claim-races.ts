@@ -1,0 +1,62 @@
+/** Can two runs both win a claim? */
+import { forwardSlice } from '../../dataflow/index.ts';
+import { LOCK_OR_LEADER } from '../../heuristics/lock-names.ts';
+import { madeOf } from '../../dataflow/made-of.ts';
+import { tokenise } from '../../heuristics/tokenise.ts';
+import { conditionsUpTo } from '../../ir/guards.ts';
+import type { ClaimSite } from '../../program-facts.ts';
+import { heldProtectionOf } from '../../summaries/side-effects/holds/protection.ts';
+import { sessionHeldAt } from '../../summaries/side-effects/holds/session-holds.ts';
+import { missStops } from '../../summaries/side-effects/results/miss.ts';
+import { lastOfChain } from '../../summaries/waited.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { wordOf } from '../../values/words.ts';
+import { lockedAt } from '../locks/index.ts';
+import { assignmentTo } from './claim-recovery.ts';
+import { pathsTo, statementsAfter, type Claim } from './claim-runs.ts';
+import { driversOf } from './drivers.ts';
+import type { TableStatement } from './table-index.ts';
+
+export function raceOf(program: Program, claim: Claim): ClaimSite['race'] {
+  const { statement, poll, finishes } = claim;
+  if (poll === undefined || poll === statement) return undefined;
+  const isConditional = statement.filter.some(({ column }) => assignmentTo(statement, column) !== undefined);
+  if ((isConditional && !ignoresMiss(program, claim)) || isExclusive(program, statement, poll)) return undefined;
+  const { ref, via = ref, effect, filter } = statement;
+  const isResolved = filter.length > 0 || effect.statement.chain.every((call) => call === ref.call || call.span[1] < ref.call.span[1]);
+  const overlapping = isResolved && finishes.length > 0 ? driversOf(program, via).find(({ kind, overlaps }) => overlaps && kind !== 'message') : undefined;
+  return { cause: isConditional ? 'ignored' : 'unconditional', overlapsAt: overlapping?.at };
+}
+
+function ignoresMiss(program: Program, { statement, column, path, finishes }: Claim): boolean {
+  // The winner may find its rows by the token that it wrote.
+  const readsBack = statementsAfter(program, statement.ref).some(
+    ({ statement: { operation, filter } }) => operation === 'read' && filter.some((test) => test.column !== column && assignmentTo(statement, test.column) !== undefined),
+  );
+  const write = { effect: statement.effect, hops: path.slice(0, -1) };
+  return (
+    !readsBack &&
+    path.some((ref) => ignoresResult(program, ref)) &&
+    finishes.every(({ hops, statement: { ref } }) => missStops(program, write, [...hops, ref]) === 'no')
+  );
+}
+
+/** An update that matches no row has no `error`. */
+function ignoresResult(program: Program, { unit, call }: CallRef): boolean {
+  const { ends } = forwardSlice(program, unit, lastOfChain(unit, call).result, { edges: ['same'] });
+  return ends.every((use) => use.as === 'object' && use.property === 'error');
+}
+
+function isExclusive(program: Program, statement: TableStatement, poll: TableStatement): boolean {
+  const { ref, via = ref, effect } = statement;
+  // A synchronous driver, as for SQLite, leaves no gap between the two statements.
+  if (poll.locksRows || effect.callee.library.id.includes('sqlite')) return true;
+  if (lockedAt(program, via) !== 'none' || sessionHeldAt(program, via, ({ kind }) => kind.endsWith('-lock')) !== 'none') return true;
+  if (heldProtectionOf(program, { site: via, read: poll.effect, write: ref }, lockedAt) !== 'none') return true;
+  return pathsTo(program, statement).some(([{ unit, call }]) => {
+    const tests = conditionsUpTo(unit, call, call.function).flatMap(({ test }) => test ?? []);
+    const names = [...(call === via.call ? [] : [call.callee]), ...madeOf(unit, tests)].map((id) => wordOf(unit, id) ?? '');
+    return names.flatMap(tokenise).some((word) => LOCK_OR_LEADER.exec(word)?.index === 0);
+  });
+}

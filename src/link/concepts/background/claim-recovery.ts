@@ -1,0 +1,150 @@
+/** Does anything free the claim of a worker that has died? */
+import { allUnits, callersOf, factsOf, functionOf, unitsMentioning, type FunctionRef } from '../../callgraph/callers.ts';
+import { search } from '../../dataflow/index.ts';
+import { madeOf } from '../../dataflow/made-of.ts';
+import { HOOK_NAME, POLLED_STATE, REAPER_NAME } from '../../heuristics/job-tables.ts';
+import { AGE_COLUMN } from '../../heuristics/lock-columns.ts';
+import { argumentIds } from '../../ir/calls.ts';
+import { contains } from '../../ir/span.ts';
+import { usesIn } from '../../ir/uses.ts';
+import { whereClause } from '../../sql/clauses.ts';
+import { comparesAge } from '../../sql/locks.ts';
+import type { Assignment } from '../../summaries/side-effects/statements/assignments.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { textOf, wordOf } from '../../values/words.ts';
+import { fileMentions, followsAgeTest } from '../locks/index.ts';
+import { readsBehind, type Claim } from './claim-runs.ts';
+import { driversOf } from './drivers.ts';
+import { isCount, selectsByIdentity } from './polls.ts';
+import { allStatements, migrationsAround, statementsIn, type TableStatement } from './table-index.ts';
+
+export interface Recovery {
+  readonly ref: CallRef;
+  /** An old claim goes to another worker, although its holder may be alive. */
+  readonly requeues: boolean;
+}
+
+export function assignmentTo({ assignments }: TableStatement, column: string): Assignment | undefined {
+  return assignments.find((one) => normaliseColumnName(one.column) === column);
+}
+
+export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 'unknown' {
+  const { statement, poll, table, column } = claim;
+  const { unit } = statement.via ?? statement.ref;
+  const selection = poll ?? statement;
+  const mayTakeOver = matchesClaimed(claim, selection) === 'yes' && (poll !== undefined || testsAge(statement));
+  if (mayTakeOver && matchesClaimed(claim, statement) !== 'no') return { ref: selection.ref, requeues: testsAge(selection) };
+
+  const all = [...new Set([...statementsIn(program, unit), ...allStatements(program)])];
+  // A reaper that nothing runs frees nothing. One in another file may be the entry of another process.
+  const isIdle = ({ ref }: TableStatement): boolean => ref.unit === unit && !mayRun(program, ref) && mayRun(program, statement.ref);
+  const others = all.filter((one) => one !== statement && one.operation !== 'insert' && !isCount(program, one));
+  const writes = others.filter((one) => [table, ''].includes(one.table) && assignmentTo(one, column) !== undefined && !isIdle(one));
+  const found = writes.flatMap((write): readonly Recovery[] => {
+    if (matchesClaimed(claim, write) === 'no') return [];
+    const selections = [write, ...readsBehind(program, write)].filter(
+      (one) => one.table === table && matchesClaimed(claim, one) === 'yes' && (!selectsByIdentity(one) || (one === write && testsAge(one))),
+    );
+    const next = assignmentTo(write, column)?.constant;
+    const isWaiting = typeof next !== 'string' || (POLLED_STATE.test(next) && !/^failed$/i.test(next));
+    return selections.map((one) => ({ ref: write.via ?? write.ref, requeues: isWaiting && testsAge(one) }));
+  });
+  const recovery = found.find(({ requeues }) => requeues) ?? found[0];
+  if (recovery !== undefined) return recovery;
+  if (program.files === undefined || poll === undefined || table === '' || claim.finishes.length === 0) return 'unknown';
+  const isFinish = ({ ref }: TableStatement): boolean => claim.finishes.some((one) => one.statement.ref.call === ref.call);
+  const isDoubtful =
+    matchesClaimed(claim, poll) !== 'no' ||
+    others.some((one) => mayRecover(program, claim, one) && !isIdle(one)) ||
+    writes.some((one) => !isFinish(one) && followsAgeTest(program, one)) ||
+    hasUnresolvedReaper(program, claim);
+  return isDoubtful ? 'unknown' : 'none';
+}
+
+/** Whether the filter selects claimed rows. `any`: it does not test the claim. */
+export function matchesClaimed({ column, state, statement: claiming }: Pick<Claim, 'column' | 'state' | 'statement'>, { filter }: TableStatement): 'yes' | 'no' | 'any' | 'unknown' {
+  const tests = state === undefined ? [] : filter.filter((test) => test.column === column);
+  const answers = tests.map(({ operator, constants, role }) => {
+    if (constants === undefined || operator === 'unknown') return 'unknown';
+    if (constants.some((value) => String(value).toLowerCase() === state?.toLowerCase()) !== (operator === '=')) return 'no';
+    return role === 'unknown' ? 'unknown' : 'yes';
+  });
+  if (answers.includes('yes')) return 'yes';
+  if (answers.includes('unknown')) return 'unknown';
+  const ages = filter.filter((test) => isAgeTest(test) && assignmentTo(claiming, test.column) !== undefined);
+  if (tests.length === 0) return ages.length > 0 ? 'yes' : 'any';
+  return ages.length > 0 && [...ages, ...tests].every(({ role }) => role !== 'required') ? 'unknown' : 'no';
+}
+
+function isAgeTest({ column, operator }: TableStatement['filter'][number]): boolean {
+  return operator.startsWith('<') && AGE_COLUMN.test(column);
+}
+
+function testsAge({ filter, sql = '' }: TableStatement): boolean {
+  return filter.some(isAgeTest) || comparesAge(whereClause(sql));
+}
+
+/** A statement that may select claimed rows, with an effect that was not followed. */
+function mayRecover(program: Program, claim: Claim, other: TableStatement): boolean {
+  const { ref, sql, table, effect, operation } = other;
+  const match = matchesClaimed(claim, other);
+  // SQL and a model may know one table by different names.
+  const mayBeAlias = table === '' || (sql === undefined) !== (claim.statement.sql === undefined);
+  if (table !== claim.table) return mayBeAlias && match === 'yes' && (testsAge(other) || (operation !== 'read' && !selectsByIdentity(other)));
+  if (selectsByIdentity(other) && !testsAge(other)) return false;
+  const inputs = madeOf(ref.unit, effect.statement.chain.flatMap(argumentIds));
+  const texts = [sql ?? '', ...inputs.map((id) => textOf(ref.unit.facts.values[id]) ?? wordOf(ref.unit, id) ?? '')];
+  if (match === 'no' || (match === 'any' && !texts.some((text) => namesState(claim, text)))) return false;
+  if (operation !== 'read' || (match === 'yes' && testsAge(other))) return true;
+  // A read that only requests lead to is a list for a person.
+  const drivers = driversOf(program, ref);
+  return drivers.length === 0 ? match !== 'unknown' : drivers.some(({ kind }) => kind !== 'request');
+}
+
+function namesState({ state = '' }: Claim, text: string): boolean {
+  return text.toLowerCase().split(/['".,()]/).includes(state.toLowerCase());
+}
+
+/** A schedule in the database, or a function or procedure that is named like a reaper and has no resolved statement. */
+function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
+  const migrations = migrationsAround(program, claim.statement.ref.unit);
+  const testsState = (sql: string): boolean => /\bupdate\b/i.test(sql) && namesState(claim, sql.split(/\bwhere\b/i).slice(1).join());
+  if (migrations.some((text) => /cron\.schedule|create event/i.test(text)) && migrations.flatMap((text) => text.split(';')).some(testsState)) return true;
+  return allUnits(program).some((unit) => {
+    const statements = statementsIn(program, unit);
+    const procedures = statements.filter(({ table }) => table === '').map(({ ref }) => textOf(ref.unit.facts.values[argumentIds(ref.call)[0] ?? -1]) ?? '');
+    const reapers = unit.facts.functions.filter(({ name = '' }) => REAPER_NAME.test(name));
+    const isUnresolved = reapers.some(({ span }) => !statements.some(({ ref, via = ref, filter }) => contains(span, via.call.span) && filter.length > 0));
+    return procedures.some((name) => REAPER_NAME.test(name)) || (isUnresolved && fileMentions(unit, (text) => namesState(claim, text)));
+  });
+}
+
+/** False if every chain of callers ends at a function that is only declared and exported. */
+function mayRun(program: Program, ref: CallRef): boolean {
+  if (program.files === undefined) return true;
+  const { visited } = search<FunctionRef>([functionOf(ref)], {
+    key: factsOf,
+    next: (fn) => {
+      const { name, parent } = factsOf(fn) ?? {};
+      return name === undefined && parent !== undefined ? [{ unit: fn.unit, function: parent }] : callersOf(program, fn).map(functionOf);
+    },
+  });
+  return visited.some((fn) => fn.function === 0 || hasUnresolvedUse(program, fn));
+}
+
+function hasUnresolvedUse(program: Program, fn: FunctionRef): boolean {
+  const facts = factsOf(fn);
+  if (facts?.name === undefined) return false;
+  const { name, decorators, value, kind, parent } = facts;
+  if (decorators.length > 0 || kind === 'constructor' || parent !== 0 || HOOK_NAME.test(name)) return true;
+  const resolved = new Set(callersOf(program, fn).map(({ call }) => call));
+  return unitsMentioning(program, fn.unit, name).some((unit) =>
+    [...usesIn(unit)].some(
+      ([id, uses]) =>
+        ((unit === fn.unit && id === value) || wordOf(unit, id) === name) &&
+        uses.some((use) => (use.as === 'callee' ? !resolved.has(use.call) : use.as !== 'property' || use.key !== name || unit !== fn.unit)),
+    ),
+  );
+}

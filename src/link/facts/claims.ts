@@ -1,0 +1,21 @@
+/** Rows that a worker marks as its own, in a table that is used as a work queue. */
+import type { Location } from './place.ts';
+
+export interface ClaimSite {
+  readonly location: Location;
+  readonly callee: string;
+  /** By `tableKey`. */
+  readonly table: string;
+  /** The working status, or the column that holds the time of the claim. */
+  readonly state: string;
+  /** Undefined for a conditional update by id. */
+  readonly polledAt: Location | undefined;
+  /** What frees the claim of a dead worker. */
+  readonly recovery: Location | 'none' | 'unknown';
+  /** It is also a row lease, which has a lock site. */
+  readonly isLock: boolean;
+  /** Why two runs can both win it, and what starts overlapping runs, if that is known. */
+  readonly race: { readonly cause: 'unconditional' | 'ignored'; readonly overlapsAt: Location | undefined } | undefined;
+  /** A finishing write that still succeeds after the row has gone to another worker. */
+  readonly lateFinish: Location | undefined;
+}
