@@ -1,5 +1,6 @@
 import type { Safeguard } from '../safeguard.ts';
 import { calls } from './calls.ts';
+import { claims } from './claims.ts';
 import { clocks } from './clocks.ts';
 import { deadlines } from './deadlines.ts';
 import { failures } from './failures.ts';
@@ -15,6 +16,7 @@ import { usage } from './usage.ts';
 /** Every reason for `holds`, with its broken twins. */
 export const safeguards: readonly Safeguard[] = [
   calls,
+  claims,
   clocks,
   deadlines,
   failures,

@@ -14,7 +14,7 @@ import type { Program } from '../../values/program.ts';
 import { wordOf } from '../../values/words.ts';
 import { lockedAt } from '../locks/index.ts';
 import { assignmentTo } from './claim-recovery.ts';
-import { pathsTo, statementsAfter, type Claim } from './claim-runs.ts';
+import { pathsTo, statementsAfter, textsOf, type Claim } from './claim-runs.ts';
 import { driversOf } from './drivers.ts';
 import type { TableStatement } from './table-index.ts';
 
@@ -22,10 +22,11 @@ export function raceOf(program: Program, claim: Claim): ClaimSite['race'] {
   const { statement, poll, finishes } = claim;
   if (poll === undefined || poll === statement) return undefined;
   const isConditional = statement.filter.some(({ column }) => assignmentTo(statement, column) !== undefined);
-  if ((isConditional && !ignoresMiss(program, claim)) || isExclusive(program, statement, poll)) return undefined;
-  const { ref, via = ref, effect, filter } = statement;
-  const isResolved = filter.length > 0 || effect.statement.chain.every((call) => call === ref.call || call.span[1] < ref.call.span[1]);
-  const overlapping = isResolved && finishes.length > 0 ? driversOf(program, via).find(({ kind, overlaps }) => overlaps && kind !== 'message') : undefined;
+  // The condition may be in an SQL fragment or a spread, if the code looks at the result.
+  const mayBeConditional = isConditional || textsOf(statement).some((text) => /^(?:sql|raw|literal)$/.test(text)) || statement.filter.length === 0 && !ignoresResult(program, statement.ref);
+  if ((mayBeConditional && !ignoresMiss(program, claim)) || isExclusive(program, statement, poll)) return undefined;
+  const { ref, via = ref } = statement;
+  const overlapping = finishes.length > 0 ? driversOf(program, via).find(({ kind, overlaps }) => overlaps && kind !== 'message') : undefined;
   return { cause: isConditional ? 'ignored' : 'unconditional', overlapsAt: overlapping?.at };
 }
 
@@ -38,7 +39,7 @@ function ignoresMiss(program: Program, { statement, column, path, finishes }: Cl
   return (
     !readsBack &&
     path.some((ref) => ignoresResult(program, ref)) &&
-    finishes.every(({ hops, statement: { ref } }) => missStops(program, write, [...hops, ref]) === 'no')
+    finishes.every(({ from }) => missStops(program, write, [from]) === 'no')
   );
 }
 

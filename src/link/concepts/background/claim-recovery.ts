@@ -1,7 +1,6 @@
 /** Does anything free the claim of a worker that has died? */
 import { allUnits, callersOf, factsOf, functionOf, unitsMentioning, type FunctionRef } from '../../callgraph/callers.ts';
 import { search } from '../../dataflow/index.ts';
-import { madeOf } from '../../dataflow/made-of.ts';
 import { HOOK_NAME, POLLED_STATE, REAPER_NAME } from '../../heuristics/job-tables.ts';
 import { AGE_COLUMN } from '../../heuristics/lock-columns.ts';
 import { argumentIds } from '../../ir/calls.ts';
@@ -15,7 +14,7 @@ import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { textOf, wordOf } from '../../values/words.ts';
 import { fileMentions, followsAgeTest } from '../locks/index.ts';
-import { readsBehind, type Claim } from './claim-runs.ts';
+import { readsBehind, textsOf, type Claim } from './claim-runs.ts';
 import { driversOf } from './drivers.ts';
 import { isCount, selectsByIdentity } from './polls.ts';
 import { allStatements, migrationsAround, statementsIn, type TableStatement } from './table-index.ts';
@@ -48,7 +47,7 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
       (one) => one.table === table && matchesClaimed(claim, one) === 'yes' && (!selectsByIdentity(one) || (one === write && testsAge(one))),
     );
     const next = assignmentTo(write, column)?.constant;
-    const isWaiting = typeof next !== 'string' || (POLLED_STATE.test(next) && !/^failed$/i.test(next));
+    const isWaiting = typeof next !== 'string' ? claim.state === undefined : (POLLED_STATE.test(next) && !/^failed$/i.test(next));
     return selections.map((one) => ({ ref: write.via ?? write.ref, requeues: isWaiting && testsAge(one) }));
   });
   const recovery = found.find(({ requeues }) => requeues) ?? found[0];
@@ -88,15 +87,13 @@ function testsAge({ filter, sql = '' }: TableStatement): boolean {
 
 /** A statement that may select claimed rows, with an effect that was not followed. */
 function mayRecover(program: Program, claim: Claim, other: TableStatement): boolean {
-  const { ref, sql, table, effect, operation } = other;
+  const { ref, sql, table, operation } = other;
   const match = matchesClaimed(claim, other);
   // SQL and a model may know one table by different names.
   const mayBeAlias = table === '' || (sql === undefined) !== (claim.statement.sql === undefined);
   if (table !== claim.table) return mayBeAlias && match === 'yes' && (testsAge(other) || (operation !== 'read' && !selectsByIdentity(other)));
   if (selectsByIdentity(other) && !testsAge(other)) return false;
-  const inputs = madeOf(ref.unit, effect.statement.chain.flatMap(argumentIds));
-  const texts = [sql ?? '', ...inputs.map((id) => textOf(ref.unit.facts.values[id]) ?? wordOf(ref.unit, id) ?? '')];
-  if (match === 'no' || (match === 'any' && !texts.some((text) => namesState(claim, text)))) return false;
+  if (match === 'no' || (match === 'any' && !textsOf(other).some((text) => namesState(claim, text)))) return false;
   if (operation !== 'read' || (match === 'yes' && testsAge(other))) return true;
   // A read that only requests lead to is a list for a person.
   const drivers = driversOf(program, ref);

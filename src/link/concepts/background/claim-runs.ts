@@ -7,18 +7,18 @@ import { chainOf } from '../../ir/chain.ts';
 import { usesIn } from '../../ir/uses.ts';
 import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
-import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
-import { callOf } from '../../values/words.ts';
-import { statementsAt, type TableStatement } from './table-index.ts';
+import { callOf, textOf, wordOf } from '../../values/words.ts';
+import { statementsAt, statementsReached, type TableStatement } from './table-index.ts';
 
 /** A call and those that it leads to, outermost first. */
 type CallPath = readonly [CallRef, ...CallRef[]];
 
-export interface Reached {
+interface Reached {
   readonly statement: TableStatement;
-  readonly hops: readonly CallRef[];
+  /** The call that leads to it, or its own. */
+  readonly from: CallRef;
 }
 
 export interface Claim {
@@ -57,17 +57,18 @@ export const readsBehind = defineQuery((program: Program, write: TableStatement)
     const data = inputs.filter((id) => unit.facts.values[id]?.kind !== 'function');
     return madeOf(unit, data).flatMap((id) => callOf(unit, id) ?? []).filter((one) => one !== call).map((one) => ({ unit, call: one }));
   });
-  const reached = statementsReached(program, calls, limits.claims.helperHops).map(({ statement }) => statement);
+  const reached = calls.flatMap((call) => statementsReached(program, call, limits.claims.helperHops));
   return [...statementsAt(program, write.ref), ...reached].filter(({ operation }) => operation === 'read');
 });
 
 /** The statements that the function of a call reaches after it. */
 export function statementsAfter(program: Program, { unit, call }: CallRef): readonly Reached[] {
   const later = callsIncludingCallbacks(unit, call.function).filter(({ span }) => span[0] >= call.span[1]);
-  return statementsReached(program, later.map((one) => ({ unit, call: one })), limits.claims.callerDepth);
+  return later.map((one) => ({ unit, call: one })).flatMap((from) => statementsReached(program, from, limits.claims.callerDepth).map((statement) => ({ statement, from })));
 }
 
-function statementsReached(program: Program, calls: readonly CallRef[], maxHops: number): readonly Reached[] {
-  const { effects } = sideEffectsOfCalls(program, calls, maxHops);
-  return effects.flatMap(({ effect, hops }) => statementsAt(program, effect.ref).map((statement) => ({ statement, hops })));
+/** The SQL, strings and names in the arguments of a statement. They include the tests that its filter lacks. */
+export function textsOf({ ref: { unit }, sql = '', effect }: TableStatement): readonly string[] {
+  const inputs = madeOf(unit, effect.statement.chain.flatMap(argumentIds));
+  return [sql, ...inputs.map((id) => textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? '')];
 }

@@ -7,6 +7,7 @@ import { defineQuery } from '../../query/query.ts';
 import { withLimitsAttributedTo } from '../../query/truncation.ts';
 import { functionCalledBy } from '../../sql/functions.ts';
 import { sessionHoldsAt } from '../../summaries/side-effects/holds/session-holds.ts';
+import { savedEntities } from '../../summaries/side-effects/statements/assignments.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
@@ -44,14 +45,14 @@ function markOf({ operation, assignments, filter }: TableStatement): Pick<Claim,
 
 function claimBy(program: Program, statement: TableStatement): Claim | undefined {
   const mark = markOf(statement);
-  if (mark === undefined || statement.effect.statement.verb === 'insert') return undefined;
+  if (mark === undefined || (statement.sql !== undefined && statement.effect.statement.verb === 'insert')) return undefined;
   const { column, state = '' } = mark;
   const poll = [statement, ...readsBehind(program, statement)].find((one) => ['', one.table].includes(statement.table) && isPoll(program, one));
   const isTested = statement.filter.some((test) => test.column === column) && usesOutcome(program, statement.ref);
   if (poll === undefined && !(isTested && WORKING_STATE.test(state) && statement.via === undefined)) return undefined;
   const claim = { ...mark, statement, poll, table: (poll ?? statement).table };
   for (const path of poll === undefined ? [] : pathsTo(program, statement)) {
-    const finishes = statementsAfter(program, path[0]).filter((one) => isFinish(program, claim, one.statement));
+    const finishes = statementsAfter(program, path[0]).filter(({ statement: write, from }) => isFinish(program, claim, { ...write, via: from }));
     if (finishes.length > 0) return { ...claim, path, finishes };
   }
   // An update in bulk whose rows nobody takes, as when scheduled events begin, has no holder.
@@ -74,8 +75,12 @@ function siteOf(program: Program, claim: Claim): ClaimSite {
   const { ref, via = ref } = statement;
   const recovery = rollbackOf(program, claim) ?? recoveryOf(program, claim);
   const lateFinish = typeof recovery === 'object' && recovery.requeues ? unfencedFinish(program, claim) : undefined;
+  // A saved record is claimed from the assignment of its status on.
+  const assigned = savedEntities(via)
+    .flatMap((entity) => via.unit.index.memberWrites.get(entity) ?? [])
+    .findLast(({ property, event }) => normaliseColumnName(String(property)) === column && event.span[1] <= via.call.span[0]);
   return {
-    location: placeOf(via),
+    location: locate(via.unit, [(assigned?.event ?? via.call).span[0], via.call.span[1]]),
     callee: calleeName(via.unit, via.call),
     table,
     state,
@@ -90,7 +95,7 @@ function siteOf(program: Program, claim: Claim): ClaimSite {
 /** A crash undoes a claim whose transaction lasts until the finishing write. */
 function rollbackOf(program: Program, { path: [start], finishes }: Claim): Recovery | undefined {
   const transactionsAt = (at: CallRef): readonly CallRef[] => sessionHoldsAt(program, at).flatMap(({ kind, ref }) => (kind === 'transaction' ? ref : []));
-  const atFinish = finishes.flatMap(({ hops, statement }) => transactionsAt(hops[0] ?? statement.ref));
+  const atFinish = finishes.flatMap(({ from }) => transactionsAt(from));
   const ref = start && transactionsAt(start).find(({ call }) => atFinish.some((one) => one.call === call));
   return ref && { ref, requeues: false };
 }

@@ -1,9 +1,10 @@
 /** The statements that access each table, with their filters and written values. */
 import { allUnits } from '../../callgraph/callers.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
-import { CLAIMED_STATE, POLLED_STATE } from '../../heuristics/job-tables.ts';
+import { CLAIMED_STATE, POLLED_STATE, RECORD_METHOD } from '../../heuristics/job-tables.ts';
 import { MODEL_SUFFIX, STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
-import { argumentIds } from '../../ir/calls.ts';
+import { argumentIds, isUsedAsPromise } from '../../ir/calls.ts';
+import { methodName } from '../../ir/chain.ts';
 import { OBJECT } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
@@ -14,14 +15,16 @@ import { functionCalledBy, statementsOfFunction } from '../../sql/functions.ts';
 import { FOR_UPDATE } from '../../sql/locks.ts';
 import { schemaFilesAround } from '../../summaries/schema-files.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
-import { sideEffectsAt, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { sideEffectOf, sideEffectsAt, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { sqlAssignments } from '../../summaries/side-effects/statements/assignments.ts';
 import { passedValue } from '../../summaries/side-effects/statements/callback-uses.ts';
 import { elementsOf, filterOf, type Operand } from '../../summaries/side-effects/statements/filter.ts';
 import { databaseFunctionOf } from '../../summaries/side-effects/statements/postgrest.ts';
 import { isRowStore, receiverName } from '../../summaries/side-effects/statements/store.ts';
 import { tableKey } from '../../summaries/side-effects/statements/table.ts';
+import { isUnresolvedCallee, unseenStore } from '../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { textOf, wordOf } from '../../values/words.ts';
 
@@ -54,11 +57,20 @@ export const statementsIn = defineQuery((program: Program, unit: FileUnit): read
 );
 
 export function statementsAt(program: Program, ref: CallRef): readonly TableStatement[] {
-  const [effect] = sideEffectsAt(program, ref, (callee) => isRowStore(program, ref, callee) || callee.name === 'rpc');
+  const [effect = recordWriteAt(program, ref)] = sideEffectsAt(program, ref, (callee) => isRowStore(program, ref, callee) || callee.name === 'rpc');
   if (effect === undefined) return [];
   const called = databaseFunctionOf(program, effect) ?? functionCalledBy(effect.statement.sql ?? '');
   const body = called === undefined ? [] : statementsOfFunction(migrationsAround(program, ref.unit), called.toLowerCase());
   return body.length > 0 ? body.map((sql) => inFunction(program, effect, sql)) : [fromEffect(program, effect)];
+}
+
+/** `row.save()`, `row.update({ status })` or `row.destroy()` on a record whose model is unresolved. */
+function recordWriteAt(program: Program, ref: CallRef): SideEffect | undefined {
+  const name = methodName(ref.unit, ref.call);
+  if (!RECORD_METHOD.test(name) || !isUsedAsPromise(ref.call) || !callees(program, ref).every(isUnresolvedCallee)) return undefined;
+  const operation = { is: 'remote-call', judged: 'client', effect: 'unknown' } as const;
+  const effect = sideEffectOf(program, ref, { is: 'operation', operation, library: unseenStore, name });
+  return effect.operation === 'delete' || effect.assignments.length > 0 ? effect : undefined;
 }
 
 export const migrationsAround = defineQuery((program: Program, unit: FileUnit): readonly string[] =>
@@ -130,10 +142,23 @@ function statementsOfHelper(program: Program, via: CallRef): readonly TableState
     return CLAIMED_STATE.test(word) || POLLED_STATE.test(word);
   });
   if (!passesState) return [];
-  return sideEffectsOfCalls(program, [via], limits.claims.helperHops).effects.flatMap(({ effect: { ref } }) => {
+  return statementsReached(program, via, limits.claims.helperHops).flatMap((bound) => {
+const { ref } = bound;
     const unbound = statementsAt(program, { unit: ref.unit, call: ref.call }).map(statesOf);
-    return statementsAt(program, ref).flatMap((bound) => (unbound.includes(statesOf(bound)) ? [] : { ...bound, via }));
+    return unbound.includes(statesOf(bound)) ? [] : { ...bound, via };
   });
+}
+
+/** The statements that a call sends or leads to. */
+export function statementsReached(program: Program, start: CallRef, maxHops: number): readonly TableStatement[] {
+  const found: TableStatement[] = [];
+  // Collected during the walk, since its result lacks the writes of unresolved records.
+  sideEffectsOfCalls(program, [start], maxHops, (ref) => {
+    const own = statementsAt(program, ref);
+    found.push(...own);
+    return own.length > 0;
+  });
+  return found;
 }
 
 function statesOf({ filter, assignments }: TableStatement): string {

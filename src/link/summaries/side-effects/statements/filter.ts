@@ -3,7 +3,7 @@ import { madeOf } from '../../../dataflow/made-of.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { arrayElements } from '../../../ir/literals.ts';
-import { insertedValues, whereClause } from '../../../sql/clauses.ts';
+import { firstTable, insertedValues, whereClause } from '../../../sql/clauses.ts';
 import { comparisonsIn } from '../../../sql/comparisons.ts';
 import { negatesTest, nullTestsIn } from '../../../sql/null-tests.ts';
 import { possibleValuesOf, type Ref } from '../../../values/abstract.ts';
@@ -40,7 +40,7 @@ export function filterOf(program: Program, access: Access, text?: BoundSql): rea
   const alternatives = disjunctionsOf(program, access).flat(2);
   const { sql = '', item } = access.statement;
   const isNegatedText = negatesTest(item?.conditionText ?? whereClause(sql));
-  const nested = sql === '' ? underSymbols(program, access).flatMap((test) => inField(program, access, test)) : [];
+  const nested = sql === '' ? underSymbols(program, access).flatMap((test) => inField(program, access, test)) : inSubqueries(text ?? boundSql(program, access.ref));
   return [...comparisonsOf(program, access, text), ...nested].map(({ column, operator, operands, optional, negated }) => {
     const values = operands.flatMap((one) => elementsOf(program, one)).flatMap((one) => constantsOf(program, one));
     const role = optional === true || alternatives.includes(column) ? 'alternative' : 'required';
@@ -88,6 +88,15 @@ function filterArgument(program: Program, { ref, callee, operation }: Access): r
   if (where !== undefined) return comparedIn(where, where.id);
   const takesFilter = argumentFactsOf(callee).filterFirst?.includes(callee.name) === true;
   return takesFilter ? conditionFields(program, first) : [];
+}
+
+/** The tests in `id IN (SELECT id FROM jobs WHERE …)`, which `comparisonsIn` takes for one operand. */
+function inSubqueries(bound: BoundSql | undefined): readonly Comparison[] {
+  if (bound === undefined) return [];
+  return comparisonsIn(whereClause(bound.text))
+    .filter(({ operator, operand }) => operatorNamed(operator) === '=' && /^\( ?select /i.test(operand))
+    .filter(({ operand }) => firstTable(operand) === firstTable(bound.text))
+    .flatMap(({ operand }) => inText(whereClause(operand), (text) => sqlOperand(bound, text)));
 }
 
 /** The tests under Sequelize's `[Op.or]` and `[Op.and]`. */
