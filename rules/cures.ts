@@ -261,7 +261,7 @@ export const cures = {
     },
     condition:
       "The key is a lock, not a permanent claim. Once it can expire, a release that ignores the owner can delete the next holder's lock.",
-    proof: { scenarios: ['owner-checked-release'] },
+    proof: { scenarios: ['owner-checked-release', 'job-table'] },
   },
   storeLease: {
     fix: 'Let the store check expiry with its own clock (expires_at < now() in the query), and fence the writes.',

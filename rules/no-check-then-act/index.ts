@@ -42,9 +42,13 @@ export default defineRule<object, MessageId>({
 
 const FAULTS = { unconditional: 'does not test that it is still waiting', ignored: 'the work runs even if no row matches' };
 
-function judgeClaim({ location, callee, state, polledAt, race }: ClaimSite, races: readonly CheckThenAct[]): readonly SiteVerdict<MessageId>[] {
+function judgeClaim(
+  { location, callee, state, polledAt, race }: ClaimSite,
+  races: readonly CheckThenAct[],
+): readonly SiteVerdict<MessageId>[] {
   if (race === undefined || polledAt === undefined || races.some((one) => one.location.end.offset === location.end.offset)) return [];
-  if (race.overlapsAt === undefined) return [unknown(location, { reason: 'two runs could claim the row, but none were proved to overlap' })];
+  if (race.overlapsAt === undefined)
+    return [unknown(location, { reason: 'two runs could claim the row, but none were proved to overlap' })];
   const related = [
     { location: polledAt, message: 'waiting rows are polled here' },
     { location: race.overlapsAt, message: 'a second run can start here before the first ends' },

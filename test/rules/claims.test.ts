@@ -27,7 +27,7 @@ const CLIENTS = {
     `for (const one of (await db.query("SELECT id FROM jobs WHERE status = 'running' AND updated_at < $1", [old])).rows) await mark(one.id, 'queued')`,
   ],
   knex: [
-    `import knex from 'knex'; const db = knex({ client: 'pg' });`,
+    `import knex from 'knex'; const db = knex({ client: 'pg', connection: process.env.DB });`,
     `await db('jobs').where({ status: 'queued' }).orderBy('id').limit(5)`,
     `await db('jobs').where('id', row.id).update({ status: 'STATE' })`,
     `await db('jobs').where('status', 'running').where('updated_at', '<', old).update({ status: 'queued' })`,
@@ -105,9 +105,24 @@ describe('claims in a job table', () => {
     ['a finish that tests the owner', safe.replace('{ id: row.id }', '{ id: row.id, owner: me }') + every(prisma[3]), ''],
     ['a job that is sent again', safe + every(`await queue.add(await db.job.findMany({ where: { status: 'running' } }))`), `${TTL}?`],
     ['an unresolved reaper', safe + `export const resetStuck = (store) => store.move('running', 'queued');`, `${TTL}?`],
-    ['a reaper in a fragment', worker(drizzle) + every("await db.update(jobs).set({ status: 'queued' }).where(sql`${jobs.status} = 'running'`)"), `${RACE} ${TTL}?`],
-    ['a condition in a fragment', worker(drizzle, "const [won] = await db.update(jobs).set({ status: 'running' }).where(and(eq(jobs.id, row.id), sql`status = 'queued'`)).returning(); if (!won) return"), TTL],
-    ['one transaction', `${prisma[0]} ${every(`await db.$transaction(async (db) => { const [row] = await db.$queryRaw\`SELECT id FROM jobs WHERE status = 'queued' FOR UPDATE\`; ${conditional}; await fetch(row.url); ${prisma[2]}; })`)}`, ''],
+    [
+      'a reaper in a fragment',
+      worker(drizzle) + every("await db.update(jobs).set({ status: 'queued' }).where(sql`${jobs.status} = 'running'`)"),
+      `${RACE} ${TTL}?`,
+    ],
+    [
+      'a condition in a fragment',
+      worker(
+        drizzle,
+        "const [won] = await db.update(jobs).set({ status: 'running' }).where(and(eq(jobs.id, row.id), sql`status = 'queued'`)).returning(); if (!won) return",
+      ),
+      TTL,
+    ],
+    [
+      'one transaction',
+      `${prisma[0]} ${every(`await db.$transaction(async (db) => { const [row] = await db.$queryRaw\`SELECT id FROM jobs WHERE status = 'queued' FOR UPDATE\`; ${conditional}; await fetch(row.url); ${prisma[2]}; })`)}`,
+      '',
+    ],
   ])('%s', async (_name, code, expected) => {
     expect(await reported(code)).toBe(expected);
   });

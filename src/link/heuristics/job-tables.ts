@@ -31,7 +31,15 @@ export const CLAIM_TIME_COLUMN = heuristic(
   ['runningsince', 'claimedat'],
   ['createdat'],
 );
-export const REAPER_NAME = heuristic(/stale|stuck|stalled|orphan|recover|reclaim|reap|zombie|interrupted/i, ['resetStuckJobs'], ['listJobs']);
+export const REAPER_NAME = heuristic(
+  /stale|stuck|stalled|orphan|recover|reclaim|reap|zombie|interrupted/i,
+  ['resetStuckJobs'],
+  ['listJobs'],
+);
 /** A framework or platform may call it by this name. */
-export const HOOK_NAME = heuristic(/^(?:on[A-Z]|handle|[A-Z]+$|(?:default|scheduled|register|main|run|process|execute)$)|Handler$/, ['onModuleInit'], ['startWorker']);
+export const HOOK_NAME = heuristic(
+  /^(?:on[A-Z]|handle|[A-Z]+$|(?:default|scheduled|register|main|run|process|execute)$)|Handler$/,
+  ['onModuleInit'],
+  ['startWorker'],
+);
 export const RECORD_METHOD = heuristic(/^(?:save|update|updateOne|destroy|deleteOne)$/, ['save'], ['reload']);

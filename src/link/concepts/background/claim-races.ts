@@ -23,17 +23,22 @@ export function raceOf(program: Program, claim: Claim): ClaimSite['race'] {
   if (poll === undefined || poll === statement) return undefined;
   const isConditional = statement.filter.some(({ column }) => assignmentTo(statement, column) !== undefined);
   // The condition may be in an SQL fragment or a spread, if the code looks at the result.
-  const mayBeConditional = isConditional || textsOf(statement).some((text) => /^(?:sql|raw|literal)$/.test(text)) || statement.filter.length === 0 && !ignoresResult(program, statement.ref);
+  const mayBeConditional =
+    isConditional ||
+    textsOf(statement).some((text) => /^(?:sql|raw|literal)$/.test(text)) ||
+    (statement.filter.length === 0 && !ignoresResult(program, statement.ref));
   if ((mayBeConditional && !ignoresMiss(program, claim)) || isExclusive(program, statement, poll)) return undefined;
   const { ref, via = ref } = statement;
-  const overlapping = finishes.length > 0 ? driversOf(program, via).find(({ kind, overlaps }) => overlaps && kind !== 'message') : undefined;
+  const overlapping =
+    finishes.length > 0 ? driversOf(program, via).find(({ kind, overlaps }) => overlaps && kind !== 'message') : undefined;
   return { cause: isConditional ? 'ignored' : 'unconditional', overlapsAt: overlapping?.at };
 }
 
 function ignoresMiss(program: Program, { statement, column, path, finishes }: Claim): boolean {
   // The winner may find its rows by the token that it wrote.
   const readsBack = statementsAfter(program, statement.ref).some(
-    ({ statement: { operation, filter } }) => operation === 'read' && filter.some((test) => test.column !== column && assignmentTo(statement, test.column) !== undefined),
+    ({ statement: { operation, filter } }) =>
+      operation === 'read' && filter.some((test) => test.column !== column && assignmentTo(statement, test.column) !== undefined),
   );
   const write = { effect: statement.effect, hops: path.slice(0, -1) };
   return (

@@ -47,7 +47,7 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
       (one) => one.table === table && matchesClaimed(claim, one) === 'yes' && (!selectsByIdentity(one) || (one === write && testsAge(one))),
     );
     const next = assignmentTo(write, column)?.constant;
-    const isWaiting = typeof next !== 'string' ? claim.state === undefined : (POLLED_STATE.test(next) && !/^failed$/i.test(next));
+    const isWaiting = typeof next !== 'string' ? claim.state === undefined : POLLED_STATE.test(next) && !/^failed$/i.test(next);
     return selections.map((one) => ({ ref: write.via ?? write.ref, requeues: isWaiting && testsAge(one) }));
   });
   const recovery = found.find(({ requeues }) => requeues) ?? found[0];
@@ -63,7 +63,10 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
 }
 
 /** Whether the filter selects claimed rows. `any`: it does not test the claim. */
-export function matchesClaimed({ column, state, statement: claiming }: Pick<Claim, 'column' | 'state' | 'statement'>, { filter }: TableStatement): 'yes' | 'no' | 'any' | 'unknown' {
+export function matchesClaimed(
+  { column, state, statement: claiming }: Pick<Claim, 'column' | 'state' | 'statement'>,
+  { filter }: TableStatement,
+): 'yes' | 'no' | 'any' | 'unknown' {
   const tests = state === undefined ? [] : filter.filter((test) => test.column === column);
   const answers = tests.map(({ operator, constants, role }) => {
     if (constants === undefined || operator === 'unknown') return 'unknown';
@@ -91,7 +94,8 @@ function mayRecover(program: Program, claim: Claim, other: TableStatement): bool
   const match = matchesClaimed(claim, other);
   // SQL and a model may know one table by different names.
   const mayBeAlias = table === '' || (sql === undefined) !== (claim.statement.sql === undefined);
-  if (table !== claim.table) return mayBeAlias && match === 'yes' && (testsAge(other) || (operation !== 'read' && !selectsByIdentity(other)));
+  if (table !== claim.table)
+    return mayBeAlias && match === 'yes' && (testsAge(other) || (operation !== 'read' && !selectsByIdentity(other)));
   if (selectsByIdentity(other) && !testsAge(other)) return false;
   if (match === 'no' || (match === 'any' && !textsOf(other).some((text) => namesState(claim, text)))) return false;
   if (operation !== 'read' || (match === 'yes' && testsAge(other))) return true;
@@ -101,19 +105,38 @@ function mayRecover(program: Program, claim: Claim, other: TableStatement): bool
 }
 
 function namesState({ state = '' }: Claim, text: string): boolean {
-  return text.toLowerCase().split(/['".,()]/).includes(state.toLowerCase());
+  return text
+    .toLowerCase()
+    .split(/['".,()]/)
+    .includes(state.toLowerCase());
 }
 
 /** A schedule in the database, or a function or procedure that is named like a reaper and has no resolved statement. */
 function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
   const migrations = migrationsAround(program, claim.statement.ref.unit);
-  const testsState = (sql: string): boolean => /\bupdate\b/i.test(sql) && namesState(claim, sql.split(/\bwhere\b/i).slice(1).join());
-  if (migrations.some((text) => /cron\.schedule|create event/i.test(text)) && migrations.flatMap((text) => text.split(';')).some(testsState)) return true;
+  const testsState = (sql: string): boolean =>
+    /\bupdate\b/i.test(sql) &&
+    namesState(
+      claim,
+      sql
+        .split(/\bwhere\b/i)
+        .slice(1)
+        .join(),
+    );
+  if (
+    migrations.some((text) => /cron\.schedule|create event/i.test(text)) &&
+    migrations.flatMap((text) => text.split(';')).some(testsState)
+  )
+    return true;
   return allUnits(program).some((unit) => {
     const statements = statementsIn(program, unit);
-    const procedures = statements.filter(({ table }) => table === '').map(({ ref }) => textOf(ref.unit.facts.values[argumentIds(ref.call)[0] ?? -1]) ?? '');
+    const procedures = statements
+      .filter(({ table }) => table === '')
+      .map(({ ref }) => textOf(ref.unit.facts.values[argumentIds(ref.call)[0] ?? -1]) ?? '');
     const reapers = unit.facts.functions.filter(({ name = '' }) => REAPER_NAME.test(name));
-    const isUnresolved = reapers.some(({ span }) => !statements.some(({ ref, via = ref, filter }) => contains(span, via.call.span) && filter.length > 0));
+    const isUnresolved = reapers.some(
+      ({ span }) => !statements.some(({ ref, via = ref, filter }) => contains(span, via.call.span) && filter.length > 0),
+    );
     return procedures.some((name) => REAPER_NAME.test(name)) || (isUnresolved && fileMentions(unit, (text) => namesState(claim, text)));
   });
 }

@@ -55,7 +55,10 @@ export const readsBehind = defineQuery((program: Program, write: TableStatement)
   const calls = pathsTo(program, write).flatMap(([{ unit, call }]) => {
     const inputs = chainOf(program, unit, call).flatMap((one) => [one.callee, ...argumentIds(one)]);
     const data = inputs.filter((id) => unit.facts.values[id]?.kind !== 'function');
-    return madeOf(unit, data).flatMap((id) => callOf(unit, id) ?? []).filter((one) => one !== call).map((one) => ({ unit, call: one }));
+    return madeOf(unit, data)
+      .flatMap((id) => callOf(unit, id) ?? [])
+      .filter((one) => one !== call)
+      .map((one) => ({ unit, call: one }));
   });
   const reached = calls.flatMap((call) => statementsReached(program, call, limits.claims.helperHops));
   return [...statementsAt(program, write.ref), ...reached].filter(({ operation }) => operation === 'read');
@@ -64,7 +67,9 @@ export const readsBehind = defineQuery((program: Program, write: TableStatement)
 /** The statements that the function of a call reaches after it. */
 export function statementsAfter(program: Program, { unit, call }: CallRef): readonly Reached[] {
   const later = callsIncludingCallbacks(unit, call.function).filter(({ span }) => span[0] >= call.span[1]);
-  return later.map((one) => ({ unit, call: one })).flatMap((from) => statementsReached(program, from, limits.claims.callerDepth).map((statement) => ({ statement, from })));
+  return later
+    .map((one) => ({ unit, call: one }))
+    .flatMap((from) => statementsReached(program, from, limits.claims.callerDepth).map((statement) => ({ statement, from })));
 }
 
 /** The SQL, strings and names in the arguments of a statement. They include the tests that its filter lacks. */

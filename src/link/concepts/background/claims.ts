@@ -31,7 +31,8 @@ export const claimsIn = defineQuery((program: Program, unit: FileUnit): readonly
 
 function suggestsClaim(text: string): boolean {
   if (!/rpc|ing|progress|flight|claim|locked|leased|reserved|\(/i.test(text)) return false;
-  const isClaimWord = (word: string): boolean => CLAIMED_STATE.test(word.replace(/^\w*?STAT(?:E|US)_/, '')) || CLAIM_TIME_COLUMN.test(normaliseColumnName(word));
+  const isClaimWord = (word: string): boolean =>
+    CLAIMED_STATE.test(word.replace(/^\w*?STAT(?:E|US)_/, '')) || CLAIM_TIME_COLUMN.test(normaliseColumnName(word));
   return text === 'rpc' || text.split(text.includes('=') ? /[^\w-]/ : "'").some(isClaimWord) || functionCalledBy(text) !== undefined;
 }
 
@@ -39,7 +40,11 @@ function markOf({ operation, assignments, filter }: TableStatement): Pick<Claim,
   if (operation === 'insert') return undefined;
   const written = assignments.map(({ column, constant }) => ({ column: normaliseColumnName(column), state: String(constant) }));
   const status = written.find(({ column, state }) => STATE_SUFFIX.test(column) && CLAIMED_STATE.test(state));
-  const time = written.find(({ column }) => CLAIM_TIME_COLUMN.test(column) && ['=', '<'].every((sign) => filter.some((test) => test.column === column && test.operator.startsWith(sign))));
+  const time = written.find(
+    ({ column }) =>
+      CLAIM_TIME_COLUMN.test(column) &&
+      ['=', '<'].every((sign) => filter.some((test) => test.column === column && test.operator.startsWith(sign))),
+  );
   return status ?? (time && { column: time.column, state: undefined });
 }
 
@@ -47,12 +52,16 @@ function claimBy(program: Program, statement: TableStatement): Claim | undefined
   const mark = markOf(statement);
   if (mark === undefined || (statement.sql !== undefined && statement.effect.statement.verb === 'insert')) return undefined;
   const { column, state = '' } = mark;
-  const poll = [statement, ...readsBehind(program, statement)].find((one) => ['', one.table].includes(statement.table) && isPoll(program, one));
+  const poll = [statement, ...readsBehind(program, statement)].find(
+    (one) => ['', one.table].includes(statement.table) && isPoll(program, one),
+  );
   const isTested = statement.filter.some((test) => test.column === column) && usesOutcome(program, statement.ref);
   if (poll === undefined && !(isTested && WORKING_STATE.test(state) && statement.via === undefined)) return undefined;
   const claim = { ...mark, statement, poll, table: (poll ?? statement).table };
   for (const path of poll === undefined ? [] : pathsTo(program, statement)) {
-    const finishes = statementsAfter(program, path[0]).filter(({ statement: write, from }) => isFinish(program, claim, { ...write, via: from }));
+    const finishes = statementsAfter(program, path[0]).filter(({ statement: write, from }) =>
+      isFinish(program, claim, { ...write, via: from }),
+    );
     if (finishes.length > 0) return { ...claim, path, finishes };
   }
   // An update in bulk whose rows nobody takes, as when scheduled events begin, has no holder.
@@ -94,7 +103,8 @@ function siteOf(program: Program, claim: Claim): ClaimSite {
 
 /** A crash undoes a claim whose transaction lasts until the finishing write. */
 function rollbackOf(program: Program, { path: [start], finishes }: Claim): Recovery | undefined {
-  const transactionsAt = (at: CallRef): readonly CallRef[] => sessionHoldsAt(program, at).flatMap(({ kind, ref }) => (kind === 'transaction' ? ref : []));
+  const transactionsAt = (at: CallRef): readonly CallRef[] =>
+    sessionHoldsAt(program, at).flatMap(({ kind, ref }) => (kind === 'transaction' ? ref : []));
   const atFinish = finishes.flatMap(({ from }) => transactionsAt(from));
   const ref = start && transactionsAt(start).find(({ call }) => atFinish.some((one) => one.call === call));
   return ref && { ref, requeues: false };
@@ -105,7 +115,10 @@ function unfencedFinish(program: Program, claim: Claim): TableStatement | undefi
   const { statement, finishes, table, column, state, poll } = claim;
   if (poll === undefined) return undefined;
   const isFenced = ({ filter }: TableStatement): boolean =>
-    filter.some((test) => (state === undefined || test.column !== column) && test.operator === '=' && assignmentTo(statement, test.column) !== undefined);
+    filter.some(
+      (test) =>
+        (state === undefined || test.column !== column) && test.operator === '=' && assignmentTo(statement, test.column) !== undefined,
+    );
   if (finishes.length > 0) return finishes.map((one) => one.statement).find((one) => !isFenced(one));
   const writes = statementsOn(program, table).filter((one) => one.operation !== 'delete' && isFinish(program, claim, one));
   return writes.some(isFenced) ? undefined : writes[0];

@@ -57,7 +57,11 @@ export const statementsIn = defineQuery((program: Program, unit: FileUnit): read
 );
 
 export function statementsAt(program: Program, ref: CallRef): readonly TableStatement[] {
-  const [effect = recordWriteAt(program, ref)] = sideEffectsAt(program, ref, (callee) => isRowStore(program, ref, callee) || callee.name === 'rpc');
+  const [effect = recordWriteAt(program, ref)] = sideEffectsAt(
+    program,
+    ref,
+    (callee) => isRowStore(program, ref, callee) || callee.name === 'rpc',
+  );
   if (effect === undefined) return [];
   const called = databaseFunctionOf(program, effect) ?? functionCalledBy(effect.statement.sql ?? '');
   const body = called === undefined ? [] : statementsOfFunction(migrationsAround(program, ref.unit), called.toLowerCase());
@@ -143,7 +147,7 @@ function statementsOfHelper(program: Program, via: CallRef): readonly TableState
   });
   if (!passesState) return [];
   return statementsReached(program, via, limits.claims.helperHops).flatMap((bound) => {
-const { ref } = bound;
+    const { ref } = bound;
     const unbound = statementsAt(program, { unit: ref.unit, call: ref.call }).map(statesOf);
     return unbound.includes(statesOf(bound)) ? [] : { ...bound, via };
   });

@@ -40,7 +40,10 @@ export function filterOf(program: Program, access: Access, text?: BoundSql): rea
   const alternatives = disjunctionsOf(program, access).flat(2);
   const { sql = '', item } = access.statement;
   const isNegatedText = negatesTest(item?.conditionText ?? whereClause(sql));
-  const nested = sql === '' ? underSymbols(program, access).flatMap((test) => inField(program, access, test)) : inSubqueries(text ?? boundSql(program, access.ref));
+  const nested =
+    sql === ''
+      ? underSymbols(program, access).flatMap((test) => inField(program, access, test))
+      : inSubqueries(text ?? boundSql(program, access.ref));
   return [...comparisonsOf(program, access, text), ...nested].map(({ column, operator, operands, optional, negated }) => {
     const values = operands.flatMap((one) => elementsOf(program, one)).flatMap((one) => constantsOf(program, one));
     const role = optional === true || alternatives.includes(column) ? 'alternative' : 'required';
