@@ -1,13 +1,15 @@
 /** Decides whether the arguments of a call chain rule out the branch that a call is in. */
-import type { Block, FunctionId, SwitchRegion, ValueId } from '../../extract/file-facts.ts';
+import type { Block, FunctionId, SwitchRegion, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds, callsIncludingCallbacks } from '../ir/calls.ts';
 import { enclosing } from '../ir/enclosing.ts';
-import { equalitiesOf, type Equality } from '../ir/equalities.ts';
+import { equalitiesOf } from '../ir/equalities.ts';
 import { isExit } from '../ir/exits.ts';
 import { GuardSearch, type Guard } from '../ir/guards.ts';
 import { operands } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
 import { possibleValuesOf, type CallRef, type Frame, type Ref } from './abstract.ts';
+import { projectCallees } from './callee.ts';
 import { isDefined, truthOf } from './operators.ts';
 import type { Program } from './program.ts';
 
@@ -63,24 +65,45 @@ const sharedFailingDispatch = defineQuery(failingDispatch);
 
 function failingDispatch(program: Program, frame: Frame, unit: FileUnit): GuardSearch {
   const isConstant = (id: ValueId): boolean => program.evaluate({ unit, id, frame }).is === 'constant';
-  return new GuardSearch(
-    unit,
-    (guard) =>
-      isDispatch(unit, guard) && comparedIn(unit, guard).every(({ subject }) => isConstant(subject)) && fails(program, frame, unit, guard),
-  );
-}
-
-function comparedIn({ facts }: FileUnit, { test }: Guard): readonly Equality[] {
-  return [true, false].flatMap((truth) => equalitiesOf(facts, test, truth));
-}
-
-/** A number literal is no label: it usually tests a counter, which a recursive call changes. */
-function isDispatch(unit: FileUnit, guard: Guard): boolean {
-  return comparedIn(unit, guard).some(({ label }) => {
-    const value = unit.facts.values[label];
-    return value?.kind === 'constant' ? typeof value.value === 'string' : value?.kind === 'member' || value?.kind === 'import';
+  return new GuardSearch(unit, (guard) => {
+    const compared = [true, false].flatMap((truth) => equalitiesOf(unit.facts, guard.test, truth));
+    const labels = compared.map(({ label }) => labelKind(unit.facts.values[label]));
+    if (!labels.some(Boolean) || !compared.every(({ subject }) => isConstant(subject))) return false;
+    return fails(program, frame, unit, guard) && (labels.includes('name') || !mayHoldCounter(program, frame));
   });
 }
+
+function labelKind(label: Value | undefined): 'name' | 'number' | undefined {
+  if (label?.kind !== 'constant') return label?.kind === 'member' || label?.kind === 'import' ? 'name' : undefined;
+  if (typeof label.value === 'number') return 'number';
+  return typeof label.value === 'string' ? 'name' : undefined;
+}
+
+/** A recursive call gets no frame, so a number that it changes is known only by its first value. */
+function mayHoldCounter(program: Program, { unit, function: id, call, callUnit, caller }: Frame): boolean {
+  if (isRecursiveInFile(program, unit, id)) return true;
+  if (call === undefined || callUnit === undefined || caller === undefined) return false;
+  const forwardsNumber = argumentIds(call)
+    .filter((argument) => callUnit.facts.values[argument]?.kind !== 'constant')
+    .map((argument) => program.evaluate({ unit: callUnit, id: argument, frame: caller }))
+    .some((value) => value.is === 'constant' && typeof value.value === 'number');
+  return forwardsNumber && mayHoldCounter(program, caller);
+}
+
+const isRecursiveInFile = defineQuery(
+  (program: Program, unit: FileUnit, id: FunctionId): boolean => {
+    const reached = new Set([id]);
+    for (const caller of reached) {
+      const called = callsIncludingCallbacks(unit, caller).flatMap((call) => projectCallees(program, { unit, call }));
+      for (const callee of called.filter((fn) => fn.unit === unit)) {
+        if (callee.function === id) return true;
+        reached.add(callee.function);
+      }
+    }
+    return false;
+  },
+  { variant: (_program, _unit, id) => id },
+);
 
 function isSkippedBySwitch(program: Program, { unit, call, frame }: CallRef): boolean {
   const constantAt = (id: ValueId): string | undefined => {
