@@ -5,6 +5,7 @@ import type { Binding } from './scopes.ts';
 import { blankOutside, lineStartsOf } from './source-text.ts';
 import type { Unfinished } from './walk/builders.ts';
 import { walkFile } from './walk/index.ts';
+import { markElidableImports } from './walk/modules.ts';
 import type { Walk } from './walk/walk.ts';
 
 export interface SourceText {
@@ -38,7 +39,7 @@ function read(text: string, language: Language, lineStarts: readonly number[]): 
     classes: walk.classes,
     bindings: walk.scan.bindings.map(bindingFacts),
     calls: numberCalls(walk),
-    imports: walk.imports,
+    imports: language.startsWith('ts') ? markElidableImports(walk) : walk.imports,
     exports: walk.exports,
     interfaces: walk.interfaces,
     assertions: walk.assertions,

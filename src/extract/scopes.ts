@@ -44,6 +44,8 @@ export class Binding {
   kind: BindingKind;
   type: TypeFacts | undefined = undefined;
   captured = false;
+  /** An expression reads it, or the module exports it. */
+  usedAsValue = false;
   using: BindingFacts['using'];
   writes: BindingFacts['writes'][number][] | undefined = undefined;
   /** A `var` declaration with an initialiser was seen. */

@@ -158,6 +158,18 @@ describe('an axios default in another module', () => {
     expect(await verdicts(code, { 'src/main.js': main, ...files })).toBe(expected);
   });
 
+  it.each([
+    ['ts', `import type { api } from './stock.js'; let client: typeof api;`, 'holds'],
+    ['ts', `import { api } from './stock.js'; let client: typeof api;`, 'unknown'],
+    ['ts', `import * as all from './stock.js'; export const show = (item: all.Item) => item;`, 'unknown'],
+    ['ts', `import { Item, stock } from './stock.js'; export const show = (): Item => stock();`, 'breaks'],
+    ['ts', `import { stock } from './stock.js'; export { stock };`, 'breaks'],
+    ['ts', `import './stock.js';`, 'breaks'],
+    ['js', `import { api } from './stock.js';`, 'breaks'],
+  ])('in a %s file that starts with %s: %s', async (extension, start, expected) => {
+    expect(await verdicts(code, { ...defaults, [`src/main.${extension}`]: start + early })).toBe(expected);
+  });
+
   it('reaches a factory only if that is called later', async () => {
     const factory = `${axios} export const open = () => axios.create(); export const stock = () => open().get('/');`;
     const files = { ...defaults, 'src/main.js': late };

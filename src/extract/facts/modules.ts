@@ -5,6 +5,8 @@ export interface ImportFacts {
   readonly specifier: string;
   readonly kind: 'import' | 'require' | 'dynamic' | 're-export';
   readonly typeOnly: boolean;
+  /** No imported name is used as a value, so TypeScript drops the import unless its options preserve it. */
+  readonly elidable?: true;
   readonly span: Span;
 }
 

@@ -8,6 +8,7 @@ import type { Walk } from './walk.ts';
 export function exportBinding(walk: Walk, name: string, local: ts.Identifier): void {
   const binding = resolve(walk.scope, nameText(local));
   if (binding === undefined) return;
+  binding.usedAsValue = true;
   if (binding.kind === 'type') walk.exports.push({ kind: 'type', name });
   else walk.exportedBindings.push({ at: walk.exports.length, name, binding });
 }

@@ -32,6 +32,16 @@ function isTypeOnly(clause: ts.ImportClause): boolean {
   return named.elements.length > 0 && named.elements.every((element) => element.isTypeOnly);
 }
 
+/** The imports of a TypeScript file, once the walk has seen every use of their names. */
+export function markElidableImports({ imports, scan }: Walk): readonly ImportFacts[] {
+  const imported = scan.bindings.filter(({ kind }) => kind === 'import');
+  return imports.map((entry) => {
+    if (entry.typeOnly) return entry;
+    const names = imported.filter(({ end }) => entry.span[0] < end && end <= entry.span[1]);
+    return names.length === 0 || names.some(({ usedAsValue }) => usedAsValue) ? entry : { ...entry, elidable: true };
+  });
+}
+
 function bindImport(walk: Walk, local: ts.Identifier, specifier: string, name: string): void {
   const binding = resolve(walk.scope, nameText(local));
   if (binding === undefined) return;

@@ -11,6 +11,7 @@ export function readName(walk: Walk, node: ts.Identifier): ValueId {
 }
 
 function readBinding(walk: Walk, binding: Binding, at: number): ValueId {
+  binding.usedAsValue = true;
   if (binding.owner !== walk.owner) {
     binding.captured = true;
     return settledValue(walk, binding);

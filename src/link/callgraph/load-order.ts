@@ -16,6 +16,7 @@ interface Load {
   readonly target: FileUnit;
   /** Where the importer waits for the target. Undefined inside a function, which may run at any time. */
   readonly offset: number | undefined;
+  readonly isElidable: boolean;
 }
 
 /** Static imports run before the first statement. */
@@ -26,7 +27,9 @@ const loadsOf = defineQuery((program: Program, unit: FileUnit): readonly Load[] 
     .flatMap((entry) => {
       const resolved = entry.typeOnly ? undefined : program.binder.resolve(unit.path, entry.specifier);
       const target = resolved?.kind === 'file' ? program.unit(resolved.path) : undefined;
-      return target === undefined ? [] : [{ target, offset: offsetOf(unit, entry), written: entry.span[0] }];
+      return target === undefined
+        ? []
+        : [{ target, offset: offsetOf(unit, entry), written: entry.span[0], isElidable: entry.elidable === true }];
     })
     .sort((a, b) => (a.offset ?? a.written) - (b.offset ?? b.written) || a.written - b.written),
 );
@@ -56,15 +59,21 @@ export const loadedWith = defineQuery((program: Program, unit: FileUnit): Readon
   return loaded;
 });
 
-/** Whether `first` runs before `second`, for each entry module that loads both at start-up. An entry is a module without importers. */
+/**
+ * Whether `first` runs before `second`, for each entry module that loads both at start-up. An entry is a module without importers.
+ * Compiler options decide whether an import that is used only as a type loads its module, so both orders are given.
+ */
 export function runsBefore(program: Program, first: LoadPoint, second: LoadPoint): readonly boolean[] {
   if (first.unit === second.unit) return [first.offset < second.offset];
   return loadersOf(program, second.unit)
     .filter((loader) => !importersIn(program).has(loader))
     .flatMap((entry) => {
-      const segments = segmentsFrom(program, entry);
-      const [a, b] = [first, second].map(({ unit, offset }) => segments.get(unit)?.findLast(({ start }) => start <= offset)?.rank);
-      return a === undefined || b === undefined ? [] : [a < b];
+      const [preserved, elided = false] = [false, true].map((elides) => {
+        const segments = segmentsFrom(program, entry, elides);
+        const [a, b] = [first, second].map(({ unit, offset }) => segments.get(unit)?.findLast(({ start }) => start <= offset)?.rank);
+        return a === undefined || b === undefined ? undefined : a < b;
+      });
+      return preserved === undefined ? [] : [preserved, elided];
     });
 }
 
@@ -74,16 +83,20 @@ interface Segment {
   readonly rank: number;
 }
 
-const segmentsFrom = defineQuery((program: Program, entry: FileUnit): ReadonlyMap<FileUnit, readonly Segment[]> => {
-  const segments = new Map<FileUnit, Segment[]>();
-  const stack = [{ unit: entry, start: HOISTED, next: 0 }];
-  for (let rank = 0, top = stack.pop(); top !== undefined; rank++, top = stack.pop()) {
-    const { unit, start, next } = top;
-    append(segments, unit, { start, rank });
-    const load = loadsOf(program, unit)[next];
-    if (load === undefined) continue;
-    stack.push({ unit, start: load.offset ?? start, next: next + 1 });
-    if (load.offset !== undefined && !segments.has(load.target)) stack.push({ unit: load.target, start: HOISTED, next: 0 });
-  }
-  return segments;
-});
+const segmentsFrom = defineQuery(
+  (program: Program, entry: FileUnit, elides: boolean): ReadonlyMap<FileUnit, readonly Segment[]> => {
+    const segments = new Map<FileUnit, Segment[]>();
+    const stack = [{ unit: entry, start: HOISTED, next: 0 }];
+    for (let rank = 0, top = stack.pop(); top !== undefined; rank++, top = stack.pop()) {
+      const { unit, start, next } = top;
+      append(segments, unit, { start, rank });
+      const load = loadsOf(program, unit)[next];
+      if (load === undefined) continue;
+      stack.push({ unit, start: load.offset ?? start, next: next + 1 });
+      if (elides && load.isElidable) continue;
+      if (load.offset !== undefined && !segments.has(load.target)) stack.push({ unit: load.target, start: HOISTED, next: 0 });
+    }
+    return segments;
+  },
+  { variant: (_program, _entry, elides) => elides },
+);
