@@ -12,6 +12,7 @@ const CASES = [
     'holds',
     `${READ} await db.query(\`~UPDATE accounts SET balance = $1, ~version = version + 1 WHERE id = $2 AND version ~= $3\`, ${VALUES}).then(({ rowCount }) => { if (rowCount === 0) throw new Error('stale'); });`,
   ],
+  ['no-unbounded-read', 'breaks', "const { rows } = await db.query(`SELECT *, 'limit 5' AS note FROM ~orders`); res.json(rows);"],
   ['no-unbounded-read', 'breaks', 'const { rows } = await db.query(`~SELECT * FROM ~orders~`); res.json(rows);'],
   [
     'no-wall-clock-ordering',

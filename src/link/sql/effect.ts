@@ -1,8 +1,9 @@
 import type { PlainEffect } from '../program-facts.ts';
 import { allAssignments } from './clauses.ts';
 import { clausesOf, writesIn } from './queries.ts';
+import { keywords } from './keywords.ts';
 
-const UPSERT = /on\s+conflict|on\s+duplicate\s+key/i;
+const UPSERT = keywords(/on\s+conflict|on\s+duplicate\s+key/i);
 const SUM = /^\(?(?:[\w"`.]+|coalesce\([^()]*\)) ?(?:\+|-(?!>))/i;
 
 /** What running the statement twice would do. */

@@ -12,8 +12,6 @@ export const BEGIN_STATEMENT = /^\s*(begin|start\s+transaction)\b/i;
 export const END_STATEMENT = /^\s*(commit|rollback|end)\b(?!\s+(to|prepared))/i;
 /** Takes an advisory lock until the transaction ends. */
 export const TRANSACTION_ADVISORY_LOCK = /\bpg_(try_)?advisory_xact_lock(_shared)?\s*\(/i;
-/** Claims the rows of a queue, which other workers then skip. */
-export const SKIP_LOCKED_CLAUSE = /\bskip\s+locked\b/i;
 /** Reads rows or settings, or sets a session variable. */
 export const NON_WRITING_STATEMENT = /^\s*(select|set|show)\b/i;
 /** A keyword of statements that may only prepare a transaction. */

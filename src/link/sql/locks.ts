@@ -1,5 +1,6 @@
 /** Locks that are taken in SQL, whichever client sends the text. */
 import type { LockFacts } from '../../catalog/schema.ts';
+import { keywords, type Keywords } from './keywords.ts';
 
 const session: LockFacts = {
   scope: 'session',
@@ -18,21 +19,21 @@ const session: LockFacts = {
 const transaction: LockFacts = { ...session, scope: 'transaction' };
 
 /** The statements that acquire a lock, each with the facts of that lock. */
-export const sqlLocks: readonly { readonly pattern: RegExp; readonly facts: LockFacts }[] = [
-  { pattern: /\bpg_(try_)?advisory_xact_lock(_shared)?\s*\(/i, facts: transaction },
-  { pattern: /\bpg_(try_)?advisory_lock(_shared)?\s*\(/i, facts: session },
-  { pattern: /\bget_lock\s*\(/i, facts: session },
-  { pattern: /\bselect\b.*\bfor\s+(no\s+key\s+)?update\b/is, facts: transaction },
+export const sqlLocks: readonly { readonly pattern: Keywords; readonly facts: LockFacts }[] = [
+  { pattern: keywords(/\bpg_(try_)?advisory_xact_lock(_shared)?\s*\(/i), facts: transaction },
+  { pattern: keywords(/\bpg_(try_)?advisory_lock(_shared)?\s*\(/i), facts: session },
+  { pattern: keywords(/\bget_lock\s*\(/i), facts: session },
+  { pattern: keywords(/\bselect\b.*\bfor\s+(no\s+key\s+)?update\b/is), facts: transaction },
 ];
 
 /** Matches a statement that releases a session lock. */
 export const sqlUnlock = /\b(pg_advisory_unlock(_all|_shared)?|release_lock)\s*\(/i;
-export const FOR_UPDATE = /\bfor\s+update\b/i;
+export const FOR_UPDATE = keywords(/\bfor\s+update\b/i);
 export const AGE_COMPARISON = /<|interval/i;
 export const NULL_LITERAL = /^null$/i;
 export const CLEARED_LITERAL = /^(null|false)$/i;
 /** An insert that leaves an existing row alone. */
-export const CONDITIONAL_INSERT = /\bdo\s+nothing\b|\binsert\s+ignore\b/i;
+export const CONDITIONAL_INSERT = keywords(/\bdo\s+nothing\b|\binsert\s+ignore\b/i);
 
 /**
  * Whether the condition requires a time to have passed: `now() - taken > interval '1 minute'`, `taken + ttl < now()`,

@@ -1,6 +1,7 @@
 /** Statements that write a row only if one of its columns grows, and the column that a query is ordered by. */
 import { assignments, insertedValues, ownCondition, setClauses, splitValues, whereClause } from './clauses.ts';
 import { placeholderIndexAt } from './placeholders.ts';
+import { keywords } from './keywords.ts';
 
 export interface GrowingColumn {
   readonly column: string;
@@ -8,7 +9,7 @@ export interface GrowingColumn {
   readonly parameters?: readonly [number, number];
 }
 
-const UPSERT = /\b(?:do update|on duplicate key update|when matched)\b/i;
+const UPSERT = keywords(/\b(?:do update|on duplicate key update|when matched)\b/i);
 const PROPOSED_IS_GREATER = /\b(?:excluded\.|values ?\()(\w{1,64})\)? ?>/gi;
 const STORED_IS_LESS = /<=? ?(?:excluded\.|values ?\()(\w{1,64})/gi;
 const SAME_COLUMN = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?\1\b/g;

@@ -1,5 +1,6 @@
 /** The parts of a condition that are no comparisons: `IS NULL` and `NOT`. */
 import type { SqlComparison } from './comparisons.ts';
+import { blankStrings } from './keywords.ts';
 
 /** `done_at IS NULL` as `done_at = null`, and likewise `IS NOT`, `TRUE` and `FALSE`. */
 export function nullTestsIn(condition: string): readonly SqlComparison[] {
@@ -12,5 +13,5 @@ export function nullTestsIn(condition: string): readonly SqlComparison[] {
 
 /** Whether `NOT` applies to a whole test, unlike in `NOT IN` and `IS NOT NULL`. */
 export function negatesTest(condition: string): boolean {
-  return /\bnot\b(?!\s+(?:in|null|true|false|like|between|distinct)\b)/i.test(condition.replaceAll(/'[^']*'/g, ''));
+  return /\bnot\b(?!\s+(?:in|null|true|false|like|between|distinct)\b)/i.test(blankStrings(condition));
 }

@@ -1,9 +1,10 @@
 // Parts of a statement that decide what happens when it runs twice.
 import { ownCondition, setClauses } from './clauses.ts';
 import { UPDATES_ON_CONFLICT } from './verbs.ts';
+import { keywords } from './keywords.ts';
 
 /** An INSERT that skips or replaces an existing row. */
-export const CONDITIONAL_INSERT = /\binsert\s+(ignore|or\s+(ignore|replace))\b|\binsert\b.*\b(where|and|if)\s+not\s+exists\b/is;
+export const CONDITIONAL_INSERT = keywords(/\binsert\s+(ignore|or\s+(ignore|replace))\b|\binsert\b.*\b(where|and|if)\s+not\s+exists\b/is);
 export const INSERT_STATEMENT = /^\s*insert\s/i;
 /** `ADD points :p`, `SET total = if_not_exists(total, :zero) + :amount`. */
 export const ADDITIVE_UPDATES = /\badd\s+[#\w.]+\s+(:\w+)|([#\w.]+)\s*=\s*(?:\2|if_not_exists\(\s*\2\s*,[^()]*\))\s*[+-]\s*(:\w+)/gi;
@@ -12,7 +13,7 @@ export const CONFLICT_ON_ID = /\bON CONFLICT ?\("?(?:id|uuid|idempotency_?key)"?
 
 /** An upsert that adds a parameter with no condition. Its id selects the row, and rejects no duplicate. */
 export function addsOnConflict(text: string): boolean {
-  if (!UPDATES_ON_CONFLICT.test(text) || ownCondition(text).start > text.search(UPDATES_ON_CONFLICT)) return false;
+  if (!UPDATES_ON_CONFLICT.test(text) || UPDATES_ON_CONFLICT.test(text.slice(0, ownCondition(text).start))) return false;
   return setClauses(text).some(
     ({ column, value }) => /^(?:["`\w]+\.)?["`]?(\w+)["`]? ?[+-] ?(?:[$?]|values\()/i.exec(value)?.[1] === column,
   );

@@ -1,4 +1,5 @@
 // What SQL text says about the number of rows that it returns.
+import { keywords } from './keywords.ts';
 
 /** A condition on a column that selects few rows. */
 export const SELECTS_BY_UNIQUE_COLUMN = /(?:where|and)\s+(?:\w+\.)?["`]?(?:id|uuid|email|token|phone|role)["`]?\s*(?:=|in\b)/i;
@@ -15,7 +16,8 @@ export const READS_SYSTEM_CATALOG = /^\s*show\b|\b(pg_|information_schema)/i;
 /** A plain `SELECT`. */
 export const STARTS_WITH_SELECT = /^\s*select\b/i;
 /** A fragment of a limit clause. */
-export const LIMIT_KEYWORD = /\b(limit|fetch\s+first)\b/i;
+export const LIMIT_KEYWORD = keywords(/\b(limit|fetch\s+first)\b/i);
 /** A limit with its count, in SQL or in a query string. */
-export const LIMIT_CLAUSE_OR_PARAMETER =
-  /\b(?:limit|top|fetch\s+first)\s+(\d+|[?$:@])|[?&](?:limit|per_page|page_?size|size|count|max\w*|top|first)=/i;
+export const LIMIT_CLAUSE_OR_PARAMETER = keywords(
+  /\b(?:limit|top|fetch\s+first)\s+(\d+|[?$:@])|[?&](?:limit|per_page|page_?size|size|count|max\w*|top|first)=/i,
+);

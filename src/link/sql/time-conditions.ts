@@ -1,5 +1,6 @@
 // Patterns of statements that compare or assign timestamps.
 import { ownCondition } from './clauses.ts';
+import { keywords } from './keywords.ts';
 
 export const TABLE_NAMES = /\b(?:update|from|into)\s+["`]?([\w.]{1,64})/gi;
 export const PARAMETER_OR_NOW = /^(?:[$?:@]|now\(|current_timestamp)/i;
@@ -8,7 +9,7 @@ export const HAS_COMPARISON = /(?:^|[\w"`)]) ?[<>]=? ?(?:[$?:@{]|(?:to_timestamp
 export const COLUMN_COMPARISONS =
   /(?:\b(\w{1,64})["`]?|\?)(?:, ?[\w']{1,20}\)|::\w{1,20})?(?:\s*([<>])=?\s*(?:(?:to_timestamp|from_unixtime)\()?|\.([gl])te?\.)(\$\d+|\?|[:@{]\w+)/gi;
 export const FROM_LOCK_TABLE = /\bfrom\s+["`]?\w*(locks?|leases?)\b/i;
-export const MODIFIES_ROWS = /\b(update\s+\S+\s+((as\s+)?\w+\s+)?(set|join)|do update|delete from)\b/i;
+export const MODIFIES_ROWS = keywords(/\b(update\s+\S+\s+((as\s+)?\w+\s+)?(set|join)|do update|delete from)\b/i);
 export const LOWER_BOUND_AT_END = /\b(\w{1,64})["`]?(?::?\s?>=?|\s(?:gt|ge))\s?(?:\w{1,30}\()?['"]?$/;
 export const SCHEDULED_STATE = /'scheduled'/i;
 /** `WHERE excluded.at > t.at`; column by column, `IF(VALUES(at) > at, …)`. */

@@ -271,9 +271,7 @@ function limitAt(program: Program, unit: FileUnit, id: ValueId, depth = 0): Size
   const value = program.evaluate({ unit, id });
   // What a function makes of its arguments is not the same for all who ask.
   if (value.is === 'object' && value.ref.frame === undefined) return limitAmong(program, value.ref, depth);
-  const text = sqlText(value);
-  const written = text === undefined ? undefined : LIMIT_CLAUSE_OR_PARAMETER.exec(text);
-  return written === undefined || written === null ? undefined : bounded('the limit of the query');
+  return LIMIT_CLAUSE_OR_PARAMETER.test(sqlText(value) ?? '') ? bounded('the limit of the query') : undefined;
 }
 
 /** In the options, their parameters, or what another file has for spreading into them. */

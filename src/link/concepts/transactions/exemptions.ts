@@ -4,7 +4,8 @@ import { Mentions, readingsOf } from '../../dataflow/index.ts';
 import { callsNamed, functionsWithin } from '../../ir/calls.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { NON_WRITING_STATEMENT, SKIP_LOCKED_CLAUSE, TRANSACTION_ADVISORY_LOCK } from '../../sql/housekeeping.ts';
+import { SKIPS_LOCKED_ROWS } from '../../sql/claims.ts';
+import { NON_WRITING_STATEMENT, TRANSACTION_ADVISORY_LOCK } from '../../sql/housekeeping.ts';
 import { outgoingOfCall, type Outgoing } from '../../summaries/outgoing.ts';
 import { callees } from '../../values/callee.ts';
 import { effectOf } from '../../values/effect.ts';
@@ -16,7 +17,7 @@ import { receiverOf } from '../../values/words.ts';
 export function lockedAloneUntil(program: Program, unit: FileUnit, calls: readonly CallEvent[]): number | undefined {
   const first = calls.find((call) => asksDatabase(program, unit, call));
   const text = first && sqlOf(program, { unit, call: first });
-  if (text !== undefined && SKIP_LOCKED_CLAUSE.test(text)) return Infinity;
+  if (text !== undefined && SKIPS_LOCKED_ROWS.test(text)) return Infinity;
   if (text === undefined || !TRANSACTION_ADVISORY_LOCK.test(text)) return undefined;
   const writing = calls.filter(
     (call) => call !== first && outgoingOfCall(program, { unit, call }, 'any').some((one) => writes(program, one)),

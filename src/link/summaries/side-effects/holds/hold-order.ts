@@ -7,7 +7,7 @@ import { isExit } from '../../../ir/exits.ts';
 import { functionAndParents } from '../../../ir/functions.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { SKIP_LOCKED_CLAUSE } from '../../../sql/housekeeping.ts';
+import { SKIPS_LOCKED_ROWS } from '../../../sql/claims.ts';
 import { REFUSABLE_LOCK } from '../../../sql/isolation.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
@@ -63,7 +63,7 @@ export function refusalStops(program: Program, request: CallRef, miss: MissValue
 /** What a lock statement gives without the lock. `pg_try_advisory_lock` gives one row with `false`, here in the shapes of all drivers. */
 export function refusalOfSql(sql: string): MissValue {
   if (!REFUSABLE_LOCK.test(sql)) return REJECTED;
-  if (SKIP_LOCKED_CLAUSE.test(sql)) return EMPTY;
+  if (SKIPS_LOCKED_ROWS.test(sql)) return EMPTY;
   const columns = sql.split(/\W+/).map((name) => [name, NOTHING] as const);
   const containing = (inner: MissValue): MissValue => ({ is: 'object', members: new Map([...columns, ['0', inner], ['rows', inner]]) });
   return containing(containing(containing(NOTHING)));
