@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { drivers } from '../../lab/misses/drivers.ts';
 import { readMissResult, shapeOf } from '../../lab/misses/results.ts';
-import { cacheMisses, catalog, missFacts, postgrestMisses, probedMembers, type MissShape } from '../../src/catalog/index.ts';
+import {
+  cacheMisses,
+  catalog,
+  missFacts,
+  postgrestMisses,
+  probedMembers,
+  rejectedMisses,
+  type MissShape,
+} from '../../src/catalog/index.ts';
 import { resultOfMiss } from '../../src/link/summaries/side-effects/results/miss-result.ts';
 import { fromShape, UNKNOWN, type MissValue } from '../../src/link/summaries/side-effects/results/miss-values.ts';
 import { accessOf } from '../../src/link/summaries/side-effects/statements/operation.ts';
@@ -22,15 +30,18 @@ function expectMeasured(stated: MissValue, driver: string, trial: string): void 
 }
 
 describe('the facts about misses', () => {
-  it.each(Object.entries({ ...missFacts, ...postgrestMisses, cacheMisses }))('of %s agree with their evidence', (_name, facts) => {
-    for (const { gives, evidence } of facts) {
-      expect(evidence.length > 0).toBe(gives !== 'unknown');
-      for (const { result } of evidence.filter((one) => one.kind === 'proven')) {
-        const [driver = '', trial = ''] = result.replace('lab/misses/results/', '').split('.json#');
-        expectMeasured(fromShape(gives), driver, trial);
+  it.each(Object.entries({ ...missFacts, ...postgrestMisses, ...rejectedMisses, cacheMisses }))(
+    'of %s agree with their evidence',
+    (_name, facts) => {
+      for (const { gives, evidence } of facts) {
+        expect(evidence.length > 0).toBe(gives !== 'unknown');
+        for (const { result } of evidence.filter((one) => one.kind === 'proven')) {
+          const [driver = '', trial = ''] = result.replace('lab/misses/results/', '').split('.json#');
+          expectMeasured(fromShape(gives), driver, trial);
+        }
       }
-    }
-  });
+    },
+  );
 
   it('name libraries of the catalog', () => {
     expect(catalog.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(missFacts)));

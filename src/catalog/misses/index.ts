@@ -6,6 +6,7 @@ import { mikroOrm, prisma, sequelize, typeorm } from './orms.ts';
 import { proven, type MissFact } from './shape.ts';
 
 export { postgrestMisses } from './postgrest.ts';
+export { rejectedMisses } from './rejections.ts';
 export { countMembers, probedMembers, rowMembers, type MissFact, type MissShape } from './shape.ts';
 
 /** The server's replies, which hold for every client of a cache. */

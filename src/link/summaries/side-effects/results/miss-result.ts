@@ -1,5 +1,5 @@
 /** What a call gives when it misses: the catalog's fact for its library, method, options and database. */
-import { cacheMisses, missFacts, postgrestMisses, type MissFact } from '../../../../catalog/index.ts';
+import { cacheMisses, missFacts, postgrestMisses, rejectedMisses, type MissFact } from '../../../../catalog/index.ts';
 import { versionLiesIn } from '../../../bind/index.ts';
 import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../heuristics/misses.ts';
 import { methodName } from '../../../ir/chain.ts';
@@ -33,10 +33,11 @@ export function resultOfMiss(program: Program, access: Access): MissValue {
   const failsOnDuplicate = statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
   if (isPostgrestQuery(callee))
     return cataloguedResult(program, access, postgrestMisses[failsOnDuplicate ? 'duplicate' : 'noRow']) ?? UNKNOWN;
-  if (library.items !== undefined || library.category !== 'database') return REJECTED;
+  if (library.items !== undefined) return cataloguedResult(program, access, rejectedMisses.itemCondition) ?? UNKNOWN;
+  if (library.category !== 'database') return REJECTED;
   // `ON CONFLICT DO UPDATE` without a condition affects a row either way.
   if (UPDATES_ON_CONFLICT.test(sql ?? '') && condition.length === 0) return UNKNOWN;
-  if (failsOnDuplicate) return REJECTED;
+  if (failsOnDuplicate) return cataloguedResult(program, access, rejectedMisses.duplicateInsert) ?? UNKNOWN;
   const result = presumedResult(program, access) ?? cataloguedResult(program, access, missFacts[library.id]) ?? UNKNOWN;
   return TRIES_LOCK.test(sql ?? '') && condition.length === 0 ? withOneRow(result) : result;
 }
