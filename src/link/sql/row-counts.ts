@@ -13,8 +13,6 @@ export const PLACEHOLDER_WITH_PREFIX = /(\S{0,12}?)\s{0,3}(?:\$[\d/({<[]|\?|(?<!
 export const RANGE_PREFIX = /(?:(?<![@-])[<>]=?|!=|[-+]|\b(?:between|interval|offset|from|join))['"(]?$/i;
 /** Reads the database's own catalog, which has a row per table or connection. */
 export const READS_SYSTEM_CATALOG = /^\s*show\b|\b(pg_|information_schema)/i;
-/** A plain `SELECT`. */
-export const STARTS_WITH_SELECT = /^\s*select\b/i;
 /** A fragment of a limit clause. */
 export const LIMIT_KEYWORD = keywords(/\b(limit|fetch\s+first)\b/i);
 /** A limit with its count, in SQL or in a query string. */

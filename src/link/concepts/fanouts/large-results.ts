@@ -5,7 +5,7 @@ import { DEVICE_TABLE, FOLLOWER_TABLE, GROWING_TABLE, NOTIFYING_FUNCTION, SUBSCR
 import { ANONYMOUS_REPOSITORY, TENANT_COLUMN, UNIQUE_FILTER_KEY } from '../../heuristics/fanout-queries.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { tableReference } from '../../sql/clauses.ts';
-import { STARTS_WITH_SELECT } from '../../sql/row-counts.ts';
+import { SELECT_STATEMENT } from '../../sql/verbs.ts';
 import type { Program } from '../../values/program.ts';
 import { variableNamesOf, textOf, wordOf } from '../../values/words.ts';
 import { isNarrowed } from './narrowing.ts';
@@ -50,7 +50,7 @@ export function isRawRead(unit: FileUnit, call: CallEvent): boolean {
   return (
     call.tagged &&
     wordOf(unit, call.callee) === '$queryRaw' &&
-    STARTS_WITH_SELECT.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '')
+    SELECT_STATEMENT.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '')
   );
 }
 

@@ -10,8 +10,9 @@ import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { BulkRead } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { tableReference } from '../../sql/clauses.ts';
-import { READS_SYSTEM_CATALOG, STARTS_WITH_SELECT } from '../../sql/row-counts.ts';
+import { READS_SYSTEM_CATALOG } from '../../sql/row-counts.ts';
 import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_LIST } from '../../sql/row-lists.ts';
+import { SELECT_STATEMENT } from '../../sql/verbs.ts';
 import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../summaries/api-calls.ts';
 import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../values/abstract.ts';
 import { argument, argumentsFrom } from '../../values/arguments.ts';
@@ -64,7 +65,7 @@ function sendsSql({ operation: { effect } }: RemoteCallee): boolean {
 }
 
 function selectsRows(sql: string): boolean {
-  return STARTS_WITH_SELECT.test(sql) && NAMES_TABLE.test(sql) && !READS_SYSTEM_CATALOG.test(sql);
+  return SELECT_STATEMENT.test(sql) && NAMES_TABLE.test(sql) && !READS_SYSTEM_CATALOG.test(sql);
 }
 
 function limitOf(program: Program, ref: CallRef, chain: readonly CallEvent[]): BulkRead['state'] | undefined {

@@ -324,7 +324,6 @@ function resultOfHelper(walk: Walk, call: CallEvent, given: readonly MissValue[]
     return result.value === REJECTED && isSynchronous ? 'throws' : result;
   }
   if (name === 'Number') return { value: truthOf(first) === undefined ? UNKNOWN : constant(numberOf(first)) };
-  if (name === 'Boolean' && truthOf(first) !== undefined) return { value: constant(truthOf(first)) };
   if ((name === 'all' || name === '$transaction') && first.is === 'object') {
     return { value: [...first.members.values()].includes(REJECTED) ? REJECTED : first };
   }

@@ -1,22 +1,23 @@
 /** Finds claims that no second process can repeat, because they move a row out of a state to which nothing returns it. */
 import { allUnits } from '../../../callgraph/callers.ts';
 import { STATE_SUFFIX, WAITING_STATE, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
-import { argumentIds } from '../../../ir/calls.ts';
-import { methodOf } from '../../../ir/chain.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { assignedString, requiredString } from '../../../sql/string-constants.ts';
-import type { CallRef, Ref } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
+import type { CallRef } from '../../../values/abstract.ts';
+import { callees, type OperationCallee } from '../../../values/callee.ts';
 import { effectOf } from '../../../values/effect.ts';
-import { fieldsOf } from '../../../values/fields.ts';
+import { stringOf } from '../../../values/constant-string.ts';
 import type { Program } from '../../../values/program.ts';
+import { filterOf } from './filter.ts';
+import { accessOf } from './operation.ts';
 import { calleesOrQuery } from './query-wrappers.ts';
 import { normaliseColumnName, statementOf, type Named, type Statement } from './statement.ts';
 import { isRowStore, storeOf } from './store.ts';
 
 interface Update extends Statement {
   readonly ref: CallRef;
+  readonly callee: OperationCallee;
   readonly table: string | undefined;
 }
 
@@ -25,8 +26,6 @@ interface Claim extends Update {
   readonly from: string;
   readonly to: string;
 }
-
-const EQUALITY_OPERATORS = new Set(['=', 'eq', 'where', 'andWhere']);
 
 /** Matches `SET status = 'running' WHERE status = 'queued'`, if no other update in the program can requeue or take over the row. */
 export const isOneWayClaim = defineQuery(
@@ -59,7 +58,7 @@ function updateAt(program: Program, ref: CallRef): Update | undefined {
   const isSqlUpsert = statement.verb === 'insert' && /\bupdate\b/i.test(statement.sql ?? '');
   if (statement.verb !== 'other' && !isSqlUpsert) return undefined;
   const { table } = storeOf(program, ref, callee, statement);
-  return { ...statement, ref, table: table && normaliseColumnName(table).replace(/s$/, '') };
+  return { ...statement, ref, callee, table: table && normaliseColumnName(table).replace(/s$/, '') };
 }
 
 function fileMayReopen(program: Program, unit: FileUnit, claim: Claim): boolean {
@@ -92,17 +91,11 @@ function mayReopen(program: Program, update: Update, claim: Claim): boolean {
 }
 
 /** The state that every matching row has. A test under `OR` or `NOT` requires none. */
-function requiredState(program: Program, { sql, condition, chain, ref: { unit } }: Update, column: string): string | undefined {
+function requiredState(program: Program, { sql, ref, callee }: Update, column: string): string | undefined {
   if (sql !== undefined) return requiredString(sql, column);
-  const [test] = columnsNamed(condition, column);
-  const hasAlternative = chain.some((call) => methodOf(unit, call)?.startsWith('orWhere'));
-  if (test === undefined || hasAlternative || !EQUALITY_OPERATORS.has(test.operator ?? '=')) return undefined;
-  const args = chain.flatMap((call) => argumentIds(call)).map((id) => ({ unit, id }));
-  const fields = args
-    .flatMap((arg) => fieldsOf(program, arg))
-    .flatMap((field) => (field.key === 'where' ? fieldsOf(program, field.ref) : [field]));
-  const isTopLevel = [...args, ...fields.map(({ ref }) => ref)].some((ref) => ref.unit === test.value?.unit && ref.id === test.value.id);
-  return isTopLevel ? stringOf(program, test.value) : undefined;
+  const test = filterOf(program, accessOf(program, ref, callee)).find((one) => one.column === normaliseColumnName(column));
+  const [state, ...others] = test?.role === 'required' && test.operator === '=' ? (test.constants ?? []) : [];
+  return typeof state === 'string' && others.length === 0 ? state : undefined;
 }
 
 function writtenState(program: Program, { sql }: Update, { name, value }: Named): string | undefined {
@@ -111,9 +104,4 @@ function writtenState(program: Program, { sql }: Update, { name, value }: Named)
 
 function columnsNamed(columns: readonly Named[], wanted: string): readonly Named[] {
   return columns.filter(({ name }) => normaliseColumnName(name) === normaliseColumnName(wanted));
-}
-
-function stringOf(program: Program, ref: Ref | undefined): string | undefined {
-  const value = ref && program.evaluate(ref);
-  return value?.is === 'constant' && typeof value.value === 'string' ? value.value : undefined;
 }

@@ -7,6 +7,7 @@ import { schemaName } from '../../../sql/migrations.ts';
 import type { CallRef, LibraryValue, Ref } from '../../../values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import { fieldsOf } from '../../../values/fields.ts';
+import { stringOf } from '../../../values/constant-string.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, receiverOf, variableNamesOf } from '../../../values/words.ts';
 import { boundSql } from '../../bound-sql.ts';
@@ -138,9 +139,4 @@ function tableInBuilder(program: Program, ref: CallRef): string | undefined {
 /** Whether the call creates a client, as `drizzle(url)` does. Such a call starts the method chain of every statement on that client. */
 export function isClientFactoryCall(program: Program, ref: CallRef): boolean {
   return libraryCallees(program, ref).some(({ operation }) => operation.is === 'client');
-}
-
-function stringOf(program: Program, ref: Ref): string | undefined {
-  const value = program.evaluate(ref);
-  return value.is === 'constant' && typeof value.value === 'string' ? value.value : undefined;
 }
