@@ -186,7 +186,7 @@ export const cures = {
     proof: { scenarios: ['version-in-store'] },
   },
   cursor: {
-    fix: 'Page by time and id, start each run at least an hour before the cursor to cover late commits and clock skew, and make the work safe to repeat.',
+    fix: 'Page by time and id, start each run a margin before the cursor to cover late commits and clock skew, and make the work safe to repeat.',
     condition:
       'That margin exceeds the longest transaction plus the clock skew. Without a margin, both a time and a serial id skip rows that commit late.',
     prevents: 'lost',

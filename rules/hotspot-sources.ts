@@ -1,4 +1,5 @@
 /** What each source of hotspots asks. As in the checklist, yes is the safe answer. */
+import type { HotspotSite } from '../src/link/program-facts.ts';
 import type { HotspotSource } from './finding.ts';
 
 export interface SourceDefinition {
@@ -13,6 +14,18 @@ export interface SourceDefinition {
 
 const LOCK_RULES = ['no-homegrown-leader-election', 'no-wall-clock-lease'];
 const REPEAT = { 'require-idempotency-key': 'Is it safe to run twice?' };
+
+/** These replace the wording of their source. */
+export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, SourceDefinition>> = {
+  'time-cursor': {
+    observation: (column) => `This query resumes from a time (${column}), and no margin was found.`,
+    questions: { 'no-wall-clock-ordering': 'Is a row still read if it commits late or has the same time as the cursor?' },
+  },
+  'sender-time': {
+    observation: (column) => `This log is read in the order of ${column}, which each sender supplies.`,
+    questions: { 'no-wall-clock-ordering': 'Do the senders share one clock, or is a wrong order harmless?' },
+  },
+};
 
 /** In order of rank: lost money and data, then outages, then load. */
 export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, SourceDefinition>> = {

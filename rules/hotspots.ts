@@ -4,7 +4,7 @@ import { questionsAboutClaim } from './claims.ts';
 import type { Hotspot, Judgement } from './finding.ts';
 import { fencesEveryVisibleWrite } from './require-fencing/index.ts';
 import { doubtAboutLeader } from './require-lease-renewal/index.ts';
-import { SOURCES } from './hotspot-sources.ts';
+import { SOURCES, VARIANTS } from './hotspot-sources.ts';
 import { isMigration } from './low-severity.ts';
 import { oneForEachCause } from './one-cause.ts';
 import { rules } from './registry.ts';
@@ -70,8 +70,12 @@ export function rulesAnswering({ source, rule }: Raised): readonly string[] {
   return [...Object.keys(questions), ...coveredBy];
 }
 
-function ask({ kind, subject, location, extent }: Candidate, file: HotspotInput, broken: readonly Judgement[]): Raised | undefined {
-  const { observation, questions, coveredBy = [], items } = SOURCES[kind];
+function ask(
+  { kind, variant, subject, location, extent }: Candidate,
+  file: HotspotInput,
+  broken: readonly Judgement[],
+): Raised | undefined {
+  const { observation, questions, coveredBy = [], items } = { ...SOURCES[kind], ...(variant && VARIANTS[variant]) };
   const isHere = (other: { readonly location: Location }): boolean => overlaps(other.location, extent);
   const reported = broken.filter((finding) => isHere(finding) || finding.related.some(isHere));
   if (reported.some(({ rule }) => coveredBy.includes(rule))) return undefined;

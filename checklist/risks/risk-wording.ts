@@ -54,6 +54,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-wall-clock-id/ownRow': 'uses a timestamp to tell whether it wrote a row',
   'no-wall-clock-lease': 'decides who owns a lease by its own clock',
   'no-wall-clock-ordering': 'decides what is newer by {subject}, which comes from the clocks of different processes',
+  'no-wall-clock-ordering/cursor': 'resumes reading after the last {subject} that it saw',
   'propagate-deadline': "calls {peer} without passing on its caller's deadline",
   'require-backoff': 'retries {retried} without consistent backoff',
   'require-backoff/none': 'retries {retried} with no delay',
@@ -114,6 +115,7 @@ export function headline(site: RiskSite): string {
 const CONSEQUENCES: Readonly<Record<string, string>> = {
   'no-remote-call-in-transaction/sends': 'The receiver can act before the commit, or on a change that is rolled back.',
   'no-floating-publish/leftRunning': 'The platform can stop the function first, and the work is lost.',
+  'no-wall-clock-ordering/cursor': 'Rows that share a time or commit late are never read.',
   'no-wall-clock-id/ownRow': 'Two writers can each take the row for their own.',
 };
 

@@ -3,7 +3,7 @@ import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-
 import type { ClockDecision } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
 
-export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'monotonicAcross';
+export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'cursor' | 'monotonicAcross';
 
 const MESSAGES: Partial<Record<ClockDecision['decides'], MessageId>> = {
   order: 'order',
@@ -52,6 +52,11 @@ export default defineRule<object, MessageId>({
       why: 'A row written with a slower clock, or committed late, falls behind the watermark and is never read.',
       fix: cures.cursor.fix,
     },
+    cursor: {
+      what: 'This query resumes after a time ({subject}), with no tie-break and no margin.',
+      why: 'A row that has the same time as the cursor, commits late or comes from a slower clock is never read.',
+      fix: cures.cursor.fix,
+    },
     monotonicAcross: {
       what: 'This monotonic clock reading ({subject}) is compared with one from another process.',
       why: 'Monotonic clocks have no common starting point, so the comparison is meaningless.',
@@ -71,6 +76,7 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     if (harmless === 'other') return [unknown(location, { reason: `nothing shows whether ${subject} orders events across processes` })];
     return [holds(location, HARMLESS[harmless])];
   }
+  if (site.fromRows === true) return [breaks(location, 'cursor', { subject }, { severity: 'medium' })];
   const messageId = MESSAGES[decides];
   if (messageId === undefined) return [];
   return [

@@ -76,8 +76,8 @@ describe('a message', () => {
   });
 
   it.each([
-    [60_000, [cures.cursor.fix]],
-    [3_600_000, []],
+    [1, [cures.cursor.fix]],
+    [60_000, []],
   ])('names a margin that clears the finding: %i ms', async (margin, fixes) => {
     const text = `import { PrismaClient } from '@prisma/client';
       const prisma = new PrismaClient();

@@ -12,6 +12,8 @@ export interface ClockDecision {
   readonly harmless?: 'duration' | 'expiry' | 'written' | 'schedule' | 'cleanup' | 'display' | 'one-clock' | 'hybrid' | 'other';
   /** For 'none': a search reached its limit before it could rule out this hazard, so the verdict is unknown. */
   readonly undecided?: 'order' | 'lease' | 'id';
+  /** For 'watermark': it is the time of the last row read, and not a clock reading. */
+  readonly fromRows?: true;
   /** For 'id': how much randomness the rest of the identifier adds. */
   readonly entropy?: 'none' | 'short' | 'enough' | 'unknown';
   /** For 'id': it is a deduplication key, so a resent message gets a new key and is not recognised. */

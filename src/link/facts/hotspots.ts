@@ -16,6 +16,8 @@ export type HotspotKind =
 
 export interface HotspotSite {
   readonly kind: HotspotKind;
+  /** A form of that kind with a question of its own. */
+  readonly variant?: 'time-cursor' | 'sender-time';
   readonly location: Location;
   /** The call or name to ask about, as written. */
   readonly subject: string;

@@ -38,6 +38,18 @@ export const EVENT_LOG = heuristic(
   [' order events '],
   [' users '],
 );
+/** A log whose entries are applied, and not only shown. */
+export const REPLAYED_LOG = heuristic(
+  / (events?|journal|(change|op) ?logs?|changes|ops|operations|commands) /,
+  [' board events '],
+  [' audit logs '],
+);
+/** When a sender says that it acted. The date of a calendar event is not a clock reading. */
+export const SENDER_TIME = heuristic(
+  / (timestamp|ts|(client|device) time|(created|occurred|sent|recorded|emitted|updated) at) $/,
+  [' client timestamp '],
+  [' date ', ' starts at '],
+);
 export const APPEND = heuristic(/^(insert|create|save|add|append|values|bulkCreate)(One|Many)?$/, ['insertOne'], ['update']);
 export const PRESENTATION = heuristic(/^(json|render|table)$/, ['render'], ['publish']);
 export const DEADLINE = heuristic(

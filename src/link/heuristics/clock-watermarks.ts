@@ -59,6 +59,22 @@ export const CHANGED_SINCE = heuristic(/(updated|modified|changed)_?since$/i, ['
 export const LAST_SYNC = heuristic(/^last_?(pull|sync)/i, ['lastPulledAt'], ['lastSeenAt']);
 export const LAST_PREFIX = heuristic(/^last/i, ['lastModified'], ['serverTime']);
 export const SYNC_TOKEN_PARAMETER = heuristic(/^(last_?(pull|sync)\w*|sync_?token)$/i, ['syncToken'], ['accessToken']);
+export const CURSOR = heuristic(/ (cursors?|checkpoint|water ?mark) /, [' next cursor '], [' since ']);
+/** May name a cursor, but also the start of a report's period. */
+export const RESUME_WORD = heuristic(/ (cursors?|checkpoint|water ?mark|since|after|last|latest|position) /, [' since '], [' start date ']);
+export const SYNC_CODE = heuristic(
+  / (sync(ed|er)?|synchroni[sz]e|replicat(e|ion|or)|pull(ed)?(?! request)|poll(er|ed|ing)|changes|changed|delta|incremental|catch ?up|relay|etl|cdc|checkpoint|water ?mark) |^ poll $/,
+  [' sync orders ', ' changes after '],
+  [' list orders ', ' pull requests ', ' poll votes '],
+);
+export const LAST_ROW = heuristic(/^(at|pop|last)$/, ['at'], ['find']);
+export const TIE_BREAK_COLUMN = heuristic(/ (id|uuid|seq|sequence|key) $/, [' event id '], [' paid ']);
+export const FILTER_CALLBACK = heuristic(/^((and|or)?where|\$?if|when|modify|brackets)$/i, ['andWhere'], ['get']);
+export const RETURNS_NO_FEED = heuristic(
+  /^(count|getCount|exists|sum|groupBy|update|delete|destroy|findFirst|findOne)/,
+  ['countDocuments'],
+  ['findMany'],
+);
 
 /** When a job last ran. It is a watermark if rows are queried by it. */
 export function isProgressTime(name: string): boolean {

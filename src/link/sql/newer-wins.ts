@@ -75,6 +75,10 @@ export function orderColumn(text: string): string | undefined {
   return /\border\s+by\s+(?:["`]?\w{1,64}["`]?\.)?["`]?(\w+)/i.exec(text)?.[1];
 }
 
+export function isOrderDescending(text: string): boolean {
+  return /\border\s+by\s+[^\s,]+\s+desc\b/i.test(text);
+}
+
 /** Returns `updated_at` for the column `synced_at` in `WHERE t.updated_at > t.synced_at`. */
 export function columnsComparedWith(statement: string, column: string): readonly string[] {
   return [...whereClause(normalise(statement)).matchAll(COLUMN_PAIR)].flatMap(([, left = '', right = '']) => {

@@ -4,10 +4,11 @@ import { keywords } from './keywords.ts';
 
 export const TABLE_NAMES = /\b(?:update|from|into)\s+["`]?([\w.]{1,64})/gi;
 export const PARAMETER_OR_NOW = /^(?:[$?:@]|now\(|current_timestamp)/i;
-export const HAS_COMPARISON = /(?:^|[\w"`)]) ?[<>]=? ?(?:[$?:@{]|(?:to_timestamp|from_unixtime)\()|(?:^|[\w"`)]) [<>]=? $|\.[gl]te?\.$/i;
+export const HAS_COMPARISON =
+  /(?:^|[\w"`)]) ?[<>]=? ?(?:[$?:@{]|(?:to_timestamp|from_unixtime)\()|\) ?[<>]=? ?\(|(?:^|[\w"`)]) [<>]=? $|\.[gl]te?\.$/i;
 /** `at < $1`, `COALESCE(at, 0) < $1`, `at::timestamptz < $1`, `at < to_timestamp($1)`; and `at.lt.?` of PostgREST. */
 export const COLUMN_COMPARISONS =
-  /(?:\b(\w{1,64})["`]?|\?)(?:, ?[\w']{1,20}\)|::\w{1,20})?(?:\s*([<>])=?\s*(?:(?:to_timestamp|from_unixtime)\()?|\.([gl])te?\.)(\$\d+|\?|[:@{]\w+)/gi;
+  /(?:\b(\w{1,64})["`]?|\?)(?:, ?[\w']{1,20}\)|::\w{1,20})?(?:\s*([<>])=?\s*(?:(?:to_timestamp|from_unixtime)\(|\((?=[^\s,()]{1,40},))?|\.([gl])te?\.)(\$\d+|\?|[:@{]\w+)/gi;
 export const FROM_LOCK_TABLE = /\bfrom\s+["`]?\w*(locks?|leases?)\b/i;
 export const MODIFIES_ROWS = keywords(/\b(update\s+\S+\s+((as\s+)?\w+\s+)?(set|join)|do update|delete from)\b/i);
 export const LOWER_BOUND_AT_END = /\b(\w{1,64})["`]?(?::?\s?>=?|\s(?:gt|ge))\s?(?:\w{1,30}\()?['"]?$/;
@@ -27,3 +28,9 @@ export function updateIfOlder(sql: string): { readonly column: string; readonly 
   const [whole, column = '', placeholder] = match;
   return { column, at: placeholder === undefined ? undefined : start + match.index + whole.length - placeholder.length };
 }
+/** Matches `id > $2`, `id.gt.`, `(at, id) > (…)` and `OFFSET`. */
+export const ID_TIE_BREAK = /(?:id|seq|key)["`]?(?:\s*>|\.gt)|,[^,()]{1,80}\)\s*>=?\s*\(|\boffset\s/i;
+export const SELECTS_AGGREGATE = /^\s*select\s+(?:count|sum|avg|max|min|exists)\s*\(/i;
+export const COMPUTES_TOTAL = /\b(?:sum|avg)\s*\(/i;
+/** Matches `$1 - interval '1 minute'` and `at > $1 - 60000`. */
+export const SUBTRACTS_INTERVAL = /-\s*(?:(?:make_)?interval\b|\$\d+::interval)|>=?\s*(?:\$\d+|\?|:\w+)(?:::\w+)?\s*-[^-]/i;

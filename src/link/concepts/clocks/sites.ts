@@ -23,11 +23,10 @@ import { recordOrderInQuery } from './ordering/in-queries.ts';
 import { sortsIn, storeSortedReplaysIn } from './ordering/sorts.ts';
 import { changedSinceLoad, changedSinceStart, deleteOlderThanStart } from './ordering/staleness.ts';
 import { clockVersionComparison, clockVersionsIn } from './ordering/versions.ts';
-import { fieldWatermarksIn } from './watermarks/in-fields.ts';
-import { storedWatermarksIn } from './watermarks/in-stores.ts';
-import { unnamedWatermarksIn } from './watermarks/in-unnamed-columns.ts';
-import { variableWatermarksIn, watermarkInQuery } from './watermarks/in-variables.ts';
-import { syncTokensIn } from './watermarks/sync-tokens.ts';
+import { decisionAt } from './times/decision.ts';
+import { timeCursorsIn } from './watermarks/cursors.ts';
+import { watermarksIn } from './watermarks/from-clock.ts';
+import { watermarkInQuery } from './watermarks/in-variables.ts';
 
 type Recogniser<Candidate> = (program: Program, unit: FileUnit, candidate: Candidate) => ClockDecision | undefined;
 
@@ -62,8 +61,19 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
   );
   const statements = lastWriteWinsInSql(program, unit);
   const writes = [...statements, ...conditionalWritesIn(program, unit, [...inQueries, ...statements])];
+  const cursors = timeCursorsIn(program, unit)
+    .map(({ span, column: subject, skipsRows }) =>
+      decisionAt(
+        unit,
+        span,
+        skipsRows ? { decides: 'watermark', fromRows: true, subject } : { decides: 'none', harmless: 'other', subject },
+      ),
+    )
+    .filter((cursor) => !inQueries.some((site) => site.decides !== 'none' && startsWithin(site, cursor)));
   // A condition that looks harmless by itself must not pass if its whole statement is a hazard.
-  const conditions = inQueries.filter((site) => site.decides !== 'none' || !writes.some((write) => startsWithin(site, write)));
+  const conditions = inQueries.filter(
+    (site) => site.decides !== 'none' || ![...writes, ...cursors].some((outer) => startsWithin(site, outer)),
+  );
   return [
     ...withoutDuplicateLeases(unit, [...inCode, ...conditions]),
     ...sortsIn(program, unit),
@@ -72,6 +82,7 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...holderEvictionsIn(program, unit),
     ...clockVersionsIn(program, unit),
     ...watermarksIn(program, unit, inQueries),
+    ...cursors,
     ...clockIdsIn(program, unit),
     ...writes,
     ...durationsIn(program, unit, inCode),
@@ -91,22 +102,4 @@ function firstDecision<T>(recognisers: readonly Recogniser<T>[], program: Progra
 
 function startsWithin({ location: inner }: ClockDecision, { location: outer }: ClockDecision): boolean {
   return outer.start.offset <= inner.start.offset && inner.start.offset < outer.end.offset;
-}
-
-/** Reports each clock reading as a watermark at most once, and not at all if a site in `inQueries` already covers it. */
-function watermarksIn(program: Program, unit: FileUnit, inQueries: readonly ClockDecision[]): readonly ClockDecision[] {
-  const covered = inQueries.filter(({ decides }) => decides === 'watermark').flatMap(({ readings }) => readings);
-  const reported = new Set(covered.map(({ location }) => location.start.offset));
-  const watermarks = [
-    ...fieldWatermarksIn(program, unit),
-    ...storedWatermarksIn(program, unit),
-    ...syncTokensIn(program, unit),
-    ...variableWatermarksIn(program, unit, reported),
-    ...unnamedWatermarksIn(program, unit),
-  ];
-  return watermarks.filter(({ location: { start } }) => {
-    const isFirst = !reported.has(start.offset);
-    reported.add(start.offset);
-    return isFirst;
-  });
 }

@@ -18,7 +18,9 @@ import {
   lastWriteWinsInCode,
   originOf,
   scriptedWritesIn,
+  senderOrderedAppends,
   sortsIn,
+  timeCursorsIn,
   toleratesCollision,
   valuesWrittenTo,
 } from '../clocks/index.ts';
@@ -71,7 +73,15 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
     .map(({ subject, location }): HotspotSite => ({ kind: 'clock-order', subject, location, extent: location }));
   const appends = clockOrderedAppends(program, unit).map(({ call, column }) => siteAt(unit, 'clock-order', column, call.span));
   const scripts = scriptedWritesIn(program, unit).map(({ span }) => siteAt(unit, 'clock-order', 'passed to the script', span));
-  return [...pairs, ...undecided, ...appends, ...scripts];
+  const received = senderOrderedAppends(program, unit).map(({ call, column }): HotspotSite => ({
+    ...siteAt(unit, 'clock-order', column, call.span),
+    variant: 'sender-time',
+  }));
+  const cursors = timeCursorsIn(program, unit).map(({ span, column }): HotspotSite => ({
+    ...siteAt(unit, 'clock-order', column, span),
+    variant: 'time-cursor',
+  }));
+  return [...pairs, ...undecided, ...appends, ...scripts, ...received, ...cursors];
 }
 
 /** Two write timestamps that are compared, or subtracted in a sort. */

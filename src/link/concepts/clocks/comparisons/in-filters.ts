@@ -15,6 +15,8 @@ interface RangeBound {
   readonly value: ValueId;
   /** True for `column > value` and `>=`, false for `column < value` and `<=`. */
   readonly isLowerBound: boolean;
+  /** Whether an equal value is excluded. */
+  readonly isStrict: boolean;
 }
 
 /** A comparison of a column with a value, which the data store evaluates. */
@@ -31,6 +33,10 @@ export interface QueryCondition extends RangeBound {
 }
 
 const COMBINATORS = new Set(['or', '$or', 'Or', 'not', '$not', 'Not']);
+
+export function isStrictOperator(operator: string): boolean {
+  return !/=|[gl]te$|equal/i.test(operator);
+}
 
 export function filterConditionsIn(unit: FileUnit): readonly QueryCondition[] {
   return [
@@ -53,7 +59,9 @@ function suffixConditions({ key, value, span, container }: FieldWrite): readonly
   if (!key.includes('_')) return [];
   // The initial is `g` for `gt` and `gte`, and `l` for `lt` and `lte`.
   const [, column, operatorInitial] = COMPARISON_SUFFIX.exec(key) ?? [];
-  return column === undefined ? [] : [{ span, container, column, value, isLowerBound: operatorInitial === 'g' }];
+  return column === undefined
+    ? []
+    : [{ span, container, column, value, isLowerBound: operatorInitial === 'g', isStrict: isStrictOperator(key) }];
 }
 
 /** Matches Drizzle's `lt(jobs.lockedAt, value)`. */
@@ -61,7 +69,14 @@ function functionConditions(unit: FileUnit, call: CallEvent): readonly QueryCond
   const column = accessedProperty(unit, argumentId(call, 0));
   if (column === undefined || call.arguments.length < 2) return [];
   return [
-    { span: call.span, container: call.result, column, value: argumentId(call, 1), isLowerBound: callName(unit, call).startsWith('g') },
+    {
+      span: call.span,
+      container: call.result,
+      column,
+      value: argumentId(call, 1),
+      isLowerBound: callName(unit, call).startsWith('g'),
+      isStrict: isStrictOperator(callName(unit, call)),
+    },
   ];
 }
 
@@ -79,7 +94,9 @@ function rangeBounds(unit: FileUnit, id: ValueId): readonly RangeBound[] {
   const name = callName(unit, call);
   if (name === 'Or' || name === 'Not') return combinedBounds(unit, name, argumentIds(call));
   const direction = COMPARISON_FUNCTION.exec(name)?.[1];
-  return direction === undefined ? [] : [{ value: argumentId(call, 0), isLowerBound: direction.toLowerCase() !== 'less' }];
+  return direction === undefined
+    ? []
+    : [{ value: argumentId(call, 0), isLowerBound: direction.toLowerCase() !== 'less', isStrict: isStrictOperator(name) }];
 }
 
 function boundsOfMember(unit: FileUnit, member: ObjectMember): readonly RangeBound[] {
@@ -87,11 +104,15 @@ function boundsOfMember(unit: FileUnit, member: ObjectMember): readonly RangeBou
   const name = member.kind === 'property' ? member.key : (accessedProperty(unit, member.key) ?? '');
   if (COMBINATORS.has(name)) return combinedBounds(unit, name, [member.value]);
   const operator = COMPARISON_KEY.exec(name)?.[1];
-  return operator === undefined ? [] : [{ value: member.value, isLowerBound: operator.startsWith('g') }];
+  return operator === undefined
+    ? []
+    : [{ value: member.value, isLowerBound: operator.startsWith('g'), isStrict: isStrictOperator(operator) }];
 }
 
 /** Matches `{ [Op.or]: [null, { [Op.lt]: value }] }`, `Or(IsNull(), LessThan(value))` and `{ $not: { $gt: value } }`. */
 function combinedBounds(unit: FileUnit, combinator: string, filters: readonly ValueId[]): readonly RangeBound[] {
   const bounds = filters.flatMap((id) => arrayElements(unit, id) ?? [id]).flatMap((id) => rangeBounds(unit, id));
-  return /not/i.test(combinator) ? bounds.map((bound): RangeBound => ({ ...bound, isLowerBound: !bound.isLowerBound })) : bounds;
+  return /not/i.test(combinator)
+    ? bounds.map((bound): RangeBound => ({ ...bound, isLowerBound: !bound.isLowerBound, isStrict: !bound.isStrict }))
+    : bounds;
 }

@@ -10,7 +10,7 @@ import { callName, callOf, previousCallInChain, receiverOf } from '../../../valu
 import { argumentId } from '../code/calls.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { stringAt } from '../code/values.ts';
-import { filterConditionsIn, type QueryCondition } from './in-filters.ts';
+import { filterConditionsIn, isStrictOperator, type QueryCondition } from './in-filters.ts';
 import { stringConditionsIn } from './in-query-strings.ts';
 
 const BUILDER_METHODS = ['where', 'andWhere', 'orWhere', 'eb', 'lt', 'lte', 'gt', 'gte'];
@@ -43,6 +43,7 @@ export function builderConditionsIn(unit: FileUnit): readonly QueryCondition[] {
         column: lastSegment(column),
         value,
         isLowerBound: /^[>g]/.test(operator),
+        isStrict: isStrictOperator(operator),
       },
     ];
   });

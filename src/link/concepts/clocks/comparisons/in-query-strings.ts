@@ -40,7 +40,8 @@ function conditionsOfString(program: Program, unit: FileUnit, query: Value, quer
     if (parameter === undefined) return [];
     // Some drivers take a parameter together with its type: `{ type, value }`.
     const value = literalProperty(unit, parameter, 'value') ?? parameter;
-    return [{ span: query.span, container: queryId, column, value, isLowerBound: sign === '>' || operatorInitial === 'g', text }];
+    const isStrict = !/=|\.[gl]te\./.test(comparison);
+    return [{ span: query.span, container: queryId, column, value, isLowerBound: sign === '>' || operatorInitial === 'g', isStrict, text }];
   });
 }
 

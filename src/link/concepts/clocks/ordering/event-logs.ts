@@ -1,27 +1,26 @@
-/** Finds the appends that store a clock reading in an event log, and the queries that sort the log by it. */
+/** Finds the appends that store a clock reading, or a sender's time, in an event log, and the queries that sort the log by it. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { allUnits } from '../../../callgraph/callers.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { APPEND, EVENT_LOG } from '../../../heuristics/clock-conflicts.ts';
-import { ORDER_OPTION } from '../../../heuristics/clock-storage.ts';
+import { APPEND, EVENT_LOG, REPLAYED_LOG, SENDER_TIME } from '../../../heuristics/clock-conflicts.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
 import { argumentIds, callsNamed } from '../../../ir/calls.ts';
-import { arrayElements, literalProperties, literalProperty } from '../../../ir/literals.ts';
+import { literalProperties, literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, CONTENTS, OPERATOR } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../query/query.ts';
+import { defineQuery } from '../../../query/query.ts';
 import { firstTable } from '../../../sql/clauses.ts';
-import { orderColumn } from '../../../sql/newer-wins.ts';
 import { boundColumns, placeholderIndexAt } from '../../../sql/placeholders.ts';
-import { lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf, previousCallInChain, receiverOf, stringsIn, wordOf } from '../../../values/words.ts';
-import { argumentId } from '../code/calls.ts';
-import { literalFieldsIn } from '../code/fields.ts';
+import { callName, callOf, previousCallInChain, receiverOf, stringsIn } from '../../../values/words.ts';
 import { receivingCall } from '../code/receiving-call.ts';
-import { hasWords, NO_VALUE, stringAt, valueNames } from '../code/values.ts';
+import { someFile } from '../code/scopes.ts';
+import { accessedProperty, hasWords, NO_VALUE, stringAt, valueNames } from '../code/values.ts';
+import { sortOrdersIn, type SortOrder } from '../comparisons/sort-orders.ts';
+import { isReceivedPayload } from '../storage/record-sources.ts';
 import { statementParameters } from '../storage/sql-parameters.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
+import { derivationOf } from '../times/conversions.ts';
 import { fieldReadAt, isUnshiftedWallClock, originOf } from '../times/origin.ts';
 
 interface LogAppend {
@@ -40,6 +39,25 @@ export function clockOrderedAppends(program: Program, unit: FileUnit): readonly 
     ({ tables, column }) => !toleratesSkew(column) && logColumnIds(tables, column).some(isSortColumn),
   );
   return [...inserts, ...sortedSetAppends(program, unit)];
+}
+
+/** Matches `events.insert({ at: request.body.timestamp })`, if some query reads that log oldest first by `at`. */
+export function senderOrderedAppends(program: Program, unit: FileUnit): readonly LogAppend[] {
+  return [...sqlInserts(program, unit, isSendersTime), ...ormInserts(program, unit, isSendersTime)].filter(({ tables, column }) => {
+    const ids = logColumnIds(
+      tables.filter((table) => hasWords(REPLAYED_LOG, table)),
+      column,
+    );
+    const replays = (file: FileUnit): boolean =>
+      logSortsIn(program, file).some(({ isDescending, columnIds }) => !isDescending && columnIds.some((id) => ids.includes(id)));
+    return ids.length > 0 && (replays(unit) || someFile(program, replays));
+  });
+}
+
+function isSendersTime(program: Program, unit: FileUnit, id = NO_VALUE): boolean {
+  return derivationOf(unit, [id]).some(
+    (time) => hasWords(SENDER_TIME, accessedProperty(unit, time) ?? '') && isReceivedPayload(program, { unit, id: time }),
+  );
 }
 
 /** Matches `Date.now()`, and `event.at` after `const event = { at: Date.now() }`. */
@@ -62,25 +80,25 @@ function logColumnIds(tables: readonly string[], column: string): readonly strin
 }
 
 /** Matches `query('INSERT INTO events (body, ts) VALUES ($1, $2)', [body, Date.now()])`. */
-function sqlInserts(program: Program, unit: FileUnit): readonly TimestampedInsert[] {
+function sqlInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): readonly TimestampedInsert[] {
   return stringsIn(unit).flatMap(({ id, text: sql }) => {
     const call = /^\s*insert\s/i.test(sql) ? receivingCall(program, unit, id) : undefined;
     if (call === undefined) return [];
     const parameters = statementParameters(program, unit, call);
     return boundColumns(sql)
-      .filter(({ at: offset }) => isCurrentTime(program, unit, parameters[placeholderIndexAt(sql, offset)]))
+      .filter(({ at: offset }) => isTime(program, unit, parameters[placeholderIndexAt(sql, offset)]))
       .map(({ column }) => ({ call, column, tables: [firstTable(sql) ?? ''] }));
   });
 }
 
 /** Matches `db.event.create({ data: { at: new Date() } })` and `db('events').insert({ at })`. */
-function ormInserts(program: Program, unit: FileUnit): readonly TimestampedInsert[] {
+function ormInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): readonly TimestampedInsert[] {
   return unit.facts.calls
     .filter((call) => APPEND.test(callName(unit, call)))
     .flatMap((call) =>
       insertedValues(unit, call)
         .flatMap((id) => literalProperties(unit, id))
-        .filter(({ value }) => isCurrentTime(program, unit, value))
+        .filter(({ value }) => isTime(program, unit, value))
         .map(({ key }) => ({ call, column: key, tables: receiverNames(unit, call) })),
     );
 }
@@ -124,40 +142,26 @@ interface SortedRead {
 
 /** The queries that sort a log, with `ORDER BY at`, `.orderBy('at')` or `{ orderBy: { at: 'asc' } }`. */
 export function sortedLogReads(program: Program, unit: FileUnit): readonly SortedRead[] {
-  const inSql = sqlSortsIn(unit).flatMap(({ statement, ...sort }) => {
-    const call = receivingCall(program, unit, statement);
-    return call === undefined ? [] : [{ ...sort, call }];
-  });
-  return [...inSql, ...ormSortsIn(program, unit)];
+  return logSortsIn(program, unit).flatMap(({ call, ...sort }) => (call === undefined ? [] : [{ ...sort, call }]));
 }
 
-function ormSortsIn(program: Program, unit: FileUnit): readonly SortedRead[] {
-  const byMethod = callsNamed(unit, ['order', 'orderBy', 'sort']).map((call) => ({ call, order: argumentId(call, 0) }));
-  const byOption = literalFieldsIn(unit)
-    .filter(({ key }) => ORDER_OPTION.test(key))
-    .map(({ value, container }) => ({ call: receivingCall(program, unit, container), order: value }));
-  return [...byMethod, ...byOption].flatMap(({ call, order }) => {
-    if (call === undefined) return [];
-    const column = firstSortColumn(unit, order);
-    const columnIds = logColumnIds(receiverNames(unit, call), column);
-    return columnIds.length === 0 ? [] : [{ call, column, columnIds }];
-  });
-}
+type LogSort = SortOrder & Pick<SortedRead, 'columnIds'> & { readonly call: CallEvent | undefined };
 
-const sqlSortsIn = defineLocalQuery((unit: FileUnit) =>
-  stringsIn(unit).flatMap(({ id: statement, text: sql }) => {
-    const column = orderColumn(sql);
-    if (column === undefined) return [];
-    const columnIds = logColumnIds([firstTable(sql) ?? ''], column);
-    return columnIds.length === 0 ? [] : [{ statement, column, columnIds }];
-  }),
-);
-
-const sortColumnsIn = defineQuery(
-  (program: Program, unit: FileUnit): readonly string[] =>
-    [...sqlSortsIn(unit), ...ormSortsIn(program, unit)].flatMap(({ columnIds }) => columnIds),
+const logSortsIn = defineQuery(
+  (program: Program, unit: FileUnit): readonly LogSort[] =>
+    sortOrdersIn(unit).flatMap((sort) => {
+      const sql = stringAt(unit, sort.container);
+      const call = callOf(unit, sort.container) ?? receivingCall(program, unit, sort.container);
+      const tables = sql === undefined && call !== undefined ? receiverNames(unit, call) : [firstTable(sql ?? '') ?? ''];
+      const columnIds = logColumnIds(tables, sort.column);
+      return columnIds.length === 0 ? [] : [{ ...sort, call, columnIds }];
+    }),
   { initial: [] },
 );
+
+function sortColumnsIn(program: Program, unit: FileUnit): readonly string[] {
+  return logSortsIn(program, unit).flatMap(({ columnIds }) => columnIds);
+}
 
 /** The ids of the log columns that the file's inserts fill from the local clock. */
 export const clockColumnsIn = defineQuery(
@@ -170,10 +174,3 @@ const allSortColumns = defineQuery(
   (program: Program): ReadonlySet<string> => new Set(allUnits(program).flatMap((unit) => sortColumnsIn(program, unit))),
   { initial: new Set<string>() },
 );
-
-/** Returns `at` for `'at DESC'`, `{ at: 'asc' }`, `[['at', 'ASC']]` and `asc(events.at)`. */
-function firstSortColumn(unit: FileUnit, order: ValueId): string {
-  const nested = arrayElements(unit, order)?.[0] ?? callOf(unit, order)?.arguments[0]?.value;
-  if (nested !== undefined) return firstSortColumn(unit, nested);
-  return lastSegment(literalProperties(unit, order)[0]?.key ?? stringAt(unit, order)?.split(' ')[0] ?? wordOf(unit, order) ?? '');
-}

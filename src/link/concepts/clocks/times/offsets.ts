@@ -1,4 +1,4 @@
-/** How far the code shifts a time. Clock skew can exceed a margin of seconds, but is assumed to stay below an hour. */
+/** How far the code shifts a time. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { LONG_TIME_UNIT } from '../../../heuristics/time-names.ts';
 import { argumentIds } from '../../../ir/calls.ts';
@@ -6,20 +6,36 @@ import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, wordsWithin } from '../../../values/words.ts';
-import { hasWords, valueKind } from '../code/values.ts';
+import { hasWords, literalText, valueKind } from '../code/values.ts';
 import { conversionOf, derivationOf } from './conversions.ts';
 
 export const HOUR_MS = 3_600_000;
 
-/**
- * Whether the outermost operation changes a time into an unrelated one: `now - DAY_MS`, `subDays(now, 1)`, or the future
- * time `now + ttl`. A small overlap (`now - 5000`) and a change of unit (`now / 1000`) do not.
- */
-export function isLargeShift(program: Program, unit: FileUnit, id: ValueId): boolean {
+/** Subtracting one millisecond or second only includes equal times. */
+const NO_MARGIN: readonly unknown[] = [0, 1, 1000];
+
+/** Whether the outermost operation subtracts a margin: `at - OVERLAP_MS`, `subMinutes(at, 5)`. */
+export function isSetBack(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const isNoMargin = (amount: ValueId): boolean => {
+    const known = program.evaluate({ unit, id: amount });
+    return known.is === 'constant' && NO_MARGIN.includes(known.value);
+  };
   const value = unit.facts.values[id];
-  if (value?.kind === 'binary') {
-    return value.operator === '-' ? isHourOrMore(program, unit, value.right) : !['*', '/'].includes(value.operator);
-  }
+  if (value?.kind === 'binary') return value.operator === '-' && !isNoMargin(value.right);
+  const call = callOf(unit, id);
+  if (call === undefined || conversionOf(unit, call)?.shifts !== true) return false;
+  const amounts = argumentIds(call);
+  const options = amounts.flatMap((amount) => literalProperties(unit, amount));
+  const words = [callName(unit, call), ...amounts.map((amount) => literalText(unit, amount)), ...options.map(({ key }) => key)].join(' ');
+  const isTick = /second|\bm?s\b/i.test(words) && [...amounts, ...options.map((option) => option.value)].some(isNoMargin);
+  return /^(?:sub|minus|startOf)| -\d/.test(words) && !isTick;
+}
+
+/** Whether the outermost operation gives a time a margin, or makes it a future time: `now + ttl`. A change of unit does neither. */
+export function isLargeShift(program: Program, unit: FileUnit, id: ValueId): boolean {
+  if (isSetBack(program, unit, id)) return true;
+  const value = unit.facts.values[id];
+  if (value?.kind === 'binary') return !['-', '*', '/'].includes(value.operator);
   const call = callOf(unit, id);
   const conversion = call && conversionOf(unit, call);
   if (call === undefined || conversion?.shifts !== true) return false;

@@ -1,6 +1,6 @@
 /**
  * Whether a stored time is a watermark: the position from which the next run fetches newer items.
- * The search follows the time forwards through conversions, small overlaps, objects and project functions.
+ * The search follows the time forwards through conversions, objects and project functions.
  */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { search } from '../../../dataflow/index.ts';
@@ -86,7 +86,7 @@ function followObjectWithTime(object: TrackedTime, use: Use): readonly TrackedTi
   return use.as === 'same' || use.as === 'spread' ? [{ ...object, id: use.by }] : [];
 }
 
-/** The call's result, if it still stands for the time: `time.toISOString()`, `subSeconds(time, 5)`, `Math.max(time, earliest)`. */
+/** The call's result, if it still stands for the time: `time.toISOString()`, `Math.max(time, earliest)`. */
 function convertedBy(program: Program, time: Ref, call: CallEvent): readonly Ref[] {
   const { unit } = time;
   const keepsTime =
