@@ -30,3 +30,12 @@ it.each(['schema.sql', 'worker.ts', 'main.ts'])('shows %s in the manual', (file)
 it('has no finding and no hotspot in the worker of the manual', async () => {
   expect(await rulesReporting('worker.ts')).toEqual([]);
 });
+
+it.each([
+  ['two-step-claim.ts', 'no-check-then-act'],
+  ['no-lease.ts', 'require-lock-ttl'],
+  ['finish-by-id.ts', 'require-fencing'],
+  ['no-key.ts', 'require-idempotency-key'],
+])('shows the fault of %s under %s', async (file, rule) => {
+  expect(await rulesReporting(file)).toContain(rule);
+});
