@@ -50,7 +50,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
     ...storedRetries(file, [...broken, ...pruned]),
     ...contestedClaims(file, [...broken, ...pruned]),
   ];
-  return firstOfEach(raised, ({ rule, location }) => `${rule} ${location.start.offset}`);
+  return firstOfEach([...raised, ...unsweptLocks(file), ...poppedJobs(file)], ({ rule, location }) => `${rule} ${location.start.offset}`);
 }
 
 /** A lock write, possibly in a helper, all of whose users in this file fence their writes. */
@@ -221,6 +221,24 @@ function discovery({ sites, ran }: HotspotInput): readonly Candidate[] {
     ...(ran.has('no-pinned-dns') ? suspects('kept-instances', sites.dnsLookups) : []),
     ...(ran.has('require-deregistration') ? suspects('untraced-removal', sites.registrations) : []),
   ];
+}
+
+function unsweptLocks({ sites, ran }: HotspotInput): readonly Raised[] {
+  const rule = 'require-lock-ttl';
+  return (ran.has(rule) ? sites.locks : []).flatMap(({ location, what, ttl, purpose }): Raised[] => {
+    if (ttl.kind !== 'unknown' || ttl.suspected !== true || purpose === 'for-callers') return [];
+    const question = `${what} takes a lock, and ${ttl.reason}. Is it freed if its holder crashes?`;
+    return [{ rule, source: 'lock-write', location, question, items: firstItemOf(rule) }];
+  });
+}
+
+function poppedJobs({ sites, ran }: HotspotInput): readonly Raised[] {
+  const rule = 'no-early-ack';
+  return (ran.has(rule) ? sites.acknowledgements : []).flatMap(({ location, timing }): Raised[] => {
+    if (timing.kind !== 'unknown' || timing.suspected !== true) return [];
+    const question = `${timing.reason}. If the process stops in between, is the job queued again or safe to lose?`;
+    return [{ rule, source: 'consumer-write', location, question, items: firstItemOf(rule) }];
+  });
 }
 
 function inUnusedCode({ rule, location, message = '' }: Judgement): Raised {

@@ -1,6 +1,6 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { ClaimSite, LockAcquisition } from '../../src/link/program-facts.ts';
+import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
 
 export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim';
@@ -44,7 +44,11 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks, claims = [] }) => [...judgeLocks(locks, judgeLock), ...claims.flatMap(judgeClaim)],
+  judge: ({ locks, twoStepLocks, claims = [] }) => [
+    ...judgeLocks(locks, judgeLock),
+    ...twoStepLocks.flatMap(judgeTwoSteps),
+    ...claims.flatMap(judgeClaim),
+  ],
 });
 
 function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: ClaimSite): readonly SiteVerdict<MessageId>[] {
@@ -56,7 +60,13 @@ function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: Cla
   return [breaks(location, 'claim', { callee, state }, { severity: 'medium', related })];
 }
 
-function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
+type Lock = Pick<LockAcquisition, 'location' | 'what' | 'library' | 'purpose' | 'scope' | 'ttl' | 'related' | 'sessionExpires'>;
+
+function judgeTwoSteps({ ttl, ...lock }: TwoStepLock): readonly SiteVerdict<MessageId>[] {
+  return ttl === undefined ? [] : [judgeLock({ ...lock, ttl, purpose: 'mutual-exclusion', scope: 'lease', related: [] })];
+}
+
+function judgeLock(lock: Lock): SiteVerdict<MessageId> {
   const { location, purpose, scope, ttl } = lock;
   if (purpose === 'claim') return notApplicable(location, `a permanent claim, not a lock. ${cures.permanentClaim.fix}`);
   if (purpose === 'for-callers' && !isSetLater(lock)) return notApplicable(location, 'it is checked at each caller');
@@ -74,14 +84,11 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   }
 }
 
-const isSetLater = ({ ttl, related }: LockAcquisition) => ttl.kind === 'none' && ttl.later === true && related.length === 0;
+const isSetLater = ({ ttl, related }: Lock) => ttl.kind === 'none' && ttl.later === true && related.length === 0;
 
 type Endless = Extract<LockAcquisition['ttl'], { kind: 'none' }>;
 
-function judgeEndless(
-  { location, scope, what, library, purpose, related }: LockAcquisition,
-  { why, later }: Endless,
-): SiteVerdict<MessageId> {
+function judgeEndless({ location, scope, what, library, purpose, related }: Lock, { why, later }: Endless): SiteVerdict<MessageId> {
   const data = { what, library: library.title, because: why === undefined ? '' : `: ${why}` };
   return breaks(location, scope === 'row' || scope === 'session' ? scope : later === true ? 'later' : 'none', data, {
     related,

@@ -140,6 +140,7 @@ export interface TwoStepLock {
   readonly what: string;
   readonly library: LibraryRef;
   readonly looked: Location;
+  readonly ttl?: LockAcquisition['ttl'];
   /** The release, if it can remove the next holder's lock: the key expires and stores no owner. */
   readonly freed?: { readonly location: Location; readonly what: string };
   /** The side effects before the release. */

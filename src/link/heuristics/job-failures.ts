@@ -48,3 +48,9 @@ export const COUNTS_DELIVERIES = heuristic(
 export const END_OF_BATCH = heuristic(/^(lastOffset|highWatermark|at|length)$/, ['lastOffset'], ['firstOffset']);
 /** Ends a transaction from within its callback. */
 export const ENDS_TRANSACTION = heuristic(/^(commit|rollback)(Transaction)?$/, ['commit'], ['commitOffsets']);
+/** In the key of a Redis collection, or the function that pops from it: the elements are work, not a pool of values. */
+export const QUEUED_WORK = heuristic(
+  /queue|job|task|event|message|outbox|pending|webhook|worker|consume|drain/i,
+  ['mail:queue'],
+  ['spare-numbers'],
+);

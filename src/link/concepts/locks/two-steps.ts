@@ -6,7 +6,8 @@
  *     try { … } finally { await cache.del(key); }     // clear
  */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { forwardSlice } from '../../dataflow/index.ts';
+import { forwardSlice, Mentions } from '../../dataflow/index.ts';
+import { EXPIRE_CALL } from '../../heuristics/lock-expiry.ts';
 import { CHECK_STEP, CLEAR_STEP, SET_STEP } from '../../heuristics/lock-helpers.ts';
 import { hasLockingWord } from '../../heuristics/lock-names.ts';
 import { callsIncludingCallbacks, directCalls } from '../../ir/calls.ts';
@@ -19,23 +20,25 @@ import type { TwoStepLock } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
 import { reachOfCall } from '../../summaries/reach.ts';
 import { lockFacts } from '../../summaries/scripts.ts';
-import type { OperationCallee } from '../../values/callee.ts';
+import { argument } from '../../values/arguments.ts';
+import { libraryCallees, type OperationCallee } from '../../values/callee.ts';
 import { effectOf, libraryRef } from '../../values/effect.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, receiverOf } from '../../values/words.ts';
-import { originOf } from '../clocks/index.ts';
+import { comparisonsIn, originOf } from '../clocks/index.ts';
+import { isLog } from '../errors/index.ts';
 import type { Primitive } from './model/acquisition.ts';
 import { isLockKey, isMarkerKey, isUnconditionalRelease } from './model/keys.ts';
 import { awaitingFunction, endsBefore, startsAfter } from './model/position.ts';
 import { resultValues } from './model/results.ts';
-import { describeCall } from './model/site-fields.ts';
+import { describeCall, UNRESOLVED_TTL, type Ttl } from './model/site-fields.ts';
 import { firstArgumentId, hasSameReceiver } from './model/syntax.ts';
-import { writeAsPrimitive } from './primitives/named-writes.ts';
+import { isBareRedisSet, writeAsPrimitive } from './primitives/named-writes.ts';
 import { durationUntil } from './section/duration.ts';
 import { newVisit } from './section/visit-state.ts';
 import { visitCalls } from './section/visit.ts';
 import { storeAccessOf } from './stores/store-calls.ts';
-import { sendsExpiry, ttlSentBy } from './stores/stored-expiry.ts';
+import { namesSweeper, sendsExpiry, ttlSentBy } from './stores/stored-expiry.ts';
 import { acquisitionAt } from './wrappers/acquisitions.ts';
 
 interface Steps {
@@ -79,8 +82,8 @@ function usesSameStoreAndKey(unit: FileUnit, call: CallEvent, clear: CallEvent):
 
 /** Whether the result of the check only decides to proceed, wait or leave. A cache would use the value itself. */
 function guardsSet(program: Program, unit: FileUnit, check: CallEvent, set: CallEvent): boolean {
-  const { ids: tests, ends: uses } = forwardSlice(program, unit, check.result, { edges: ['same', 'operand'] });
-  if (uses.some((use) => use.as !== 'test')) return false;
+  const { ids: tests, ends: uses } = forwardSlice(program, unit, check.result, { edges: ['same', 'operand', 'part'] });
+  if (uses.some((use) => use.as !== 'test' && !(use.as === 'argument' && isLog(program, unit, use.call)))) return false;
   // `if (!busy) { set(key, true); … }`
   if (storesFlag(program, unit, set) && enclosing(unit, set).some(({ region }) => region.kind === 'branch' && tests.has(region.test)))
     return true;
@@ -117,12 +120,28 @@ function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
       ...libraryRef(program, primitive.library, unit.path),
       ...(primitive.isLibraryPresumed === true && { title: 'the lock store' }),
     },
+    ttl: ttlOfBareSet(program, steps) ?? (ttl?.kind === 'finite' && set.arguments.length > 2 ? ttl : UNRESOLVED_TTL),
     looked: locate(unit, check.span),
     ...(mayClearNextHolder && { freed: describeCall({ unit, call: clear }) }),
     effects: [...visit.effects.values()],
     complete: visit.complete,
     ...(ttl !== undefined && !visit.renews && { lease: { ttl, lasts: durationUntil(program, ref, clear.span[0], section, primitive) } }),
   };
+}
+
+/** Undefined unless all that is sent is Redis's `SET key value`. */
+function ttlOfBareSet(program: Program, { unit, check, set }: Steps): Ttl | undefined {
+  const { calls } = reachOfCall(program, { unit, call: set });
+  if (calls.length === 0 || !calls.every(({ ref, callee }) => isBareRedisSet(ref, callee))) return undefined;
+  const expiries = unit.facts.calls.filter((call) => isStep(unit, call, EXPIRE_CALL) && hasSameReceiver(unit, call, set));
+  const own = expiries.filter((call) => call.function === set.function);
+  if (own.some((call) => isSameSyntax(unit, firstArgumentId(call), firstArgumentId(set)))) return { kind: 'none', later: true };
+  // The value may be a time, whose age the check or its helper tests.
+  const stored = new Mentions(unit, [check.result]);
+  const testsAge = comparisonsIn(unit).some(({ equality, value }) => !equality && stored.in(value));
+  const storesConstant = calls.every(({ ref }) => argument(program, ref, 1)?.is === 'constant');
+  const mayTestAge = !storesConstant && (testsAge || libraryCallees(program, { unit, call: check }).length === 0);
+  return mayTestAge || expiries.length > own.length || namesSweeper(unit) ? UNRESOLVED_TTL : { kind: 'none' };
 }
 
 /** All three steps must reach a shared cache. Any other store counts only for an expiring key that is named as a lock. */

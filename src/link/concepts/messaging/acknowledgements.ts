@@ -13,6 +13,7 @@ import { consumerAt, consumersIn, indirectConsumersIn, type Consumer } from './c
 import { explicitTiming } from './explicit-acks.ts';
 import { workIn } from './handler-work.ts';
 import { onReturnTiming } from './on-return.ts';
+import { poppedJobsIn } from './popped-jobs.ts';
 import { isTransient } from './subscription.ts';
 import { exempt, isLoss, noteOn, unresolved, type Timed } from './timing.ts';
 import { workflowTasksIn } from './workflow-tasks.ts';
@@ -37,7 +38,7 @@ export function acknowledgementsOf(program: Program, unit: FileUnit): readonly A
     if (ackMode === 'manual' && acks.size > 0) return [];
     return sitesAt(unit, [consumer.site], () => [{ location, broker, related: [], ...automaticTiming(program, unit, consumer) }]);
   });
-  return [...explicit, ...automatic];
+  return [...explicit, ...automatic, ...poppedJobsIn(program, unit)];
 }
 
 /** The helper acknowledges explicitly, or the same loss is already reported there. */

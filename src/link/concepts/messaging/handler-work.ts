@@ -33,16 +33,18 @@ export function workIn(program: Program, { unit, function: id, frame }: Function
       if (isInCatch(unit, call)) return false;
       const outgoing = outgoingOfCall(program, ref, 'any');
       if (outgoing.length > 0) return outgoing.some((one) => hasSideEffect(program, one));
-      if (call.used !== 'awaited' || isLog(program, unit, call) || calleeOf(program, ref).is === 'operation') return false;
-      return (
-        !WAITS_WITHOUT_WORK.test(calleeName(unit, call)) &&
-        !REPORTS_PROGRESS.test(calledName(unit, call) ?? '') &&
-        call.arguments.some(({ value }) => message.in(value))
-      );
+      return mayBeUnresolvedWork(program, ref) && call.arguments.some(({ value }) => message.in(value));
     });
 }
 
-function hasSideEffect(program: Program, { ref, callee }: Outgoing): boolean {
+/** Whether a call with no known remote call behind it is awaited, and is no log, pause or progress report. */
+export function mayBeUnresolvedWork(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  if (call.used !== 'awaited' || isLog(program, unit, call) || calleeOf(program, ref).is === 'operation') return false;
+  return !WAITS_WITHOUT_WORK.test(calleeName(unit, call)) && !REPORTS_PROGRESS.test(calledName(unit, call) ?? '');
+}
+
+export function hasSideEffect(program: Program, { ref, callee }: Outgoing): boolean {
   const {
     library: { category },
     operation,

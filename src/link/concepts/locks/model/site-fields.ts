@@ -40,3 +40,9 @@ export const RELEASED_ON_CANCELLATION: ReleasePaths = {
   kind: 'unknown',
   reason: 'it is released only when the work is cancelled, and may be meant to stay',
 };
+
+export const UNPROVEN_SWEEPER: Ttl = {
+  kind: 'unknown',
+  reason: 'no sweeper was shown to run and to free it when it is old',
+  suspected: true,
+};

@@ -34,10 +34,10 @@ import { callName } from '../../../values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { awaitingFunction, endsBefore } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
-import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
+import { UNPROVEN_SWEEPER, UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
 import { namesElection, writesKubernetesLease } from '../stores/kubernetes-writes.ts';
 import { storeAccessOf } from '../stores/store-calls.ts';
-import { arrangesExpiry, ttlSentBy } from '../stores/stored-expiry.ts';
+import { arrangesExpiry, namesSweeper, ttlSentBy } from '../stores/stored-expiry.ts';
 import { asRedisCall } from './primitive.ts';
 
 /** Whether a call acquires a lock of any other form. It is a parameter because its implementation imports this file. */
@@ -61,7 +61,7 @@ export function writeAsPrimitive(program: Program, ref: CallRef, releases: reado
   // An election through a Kubernetes Lease is a `LeaderLease` site.
   if (namesElection(ref.unit) && writesKubernetesLease(program, ref)) return undefined;
   const [callee] = libraryCallees(program, ref);
-  const expires = arrangesExpiry(program, ref.unit, awaitingFunction(ref.unit, ref.call.function));
+  const expires = arrangesExpiry(program, ref, awaitingFunction(ref.unit, ref.call.function));
   const ttl = expires ? ttlSentBy(program, ref) : ttlWithoutExpiry(program, ref, callee);
   const client = callee === undefined ? { isLibraryPresumed: true } : { library: callee.library, receiver: callee.on };
   const defaults = asRedisCall(program, ref);
@@ -70,9 +70,18 @@ export function writeAsPrimitive(program: Program, ref: CallRef, releases: reado
 
 /** Only Redis's `set(key, 1)` is known to stay forever. Other stores may have a default TTL, and other values may be timestamps. */
 function ttlWithoutExpiry(program: Program, ref: CallRef, callee: OperationCallee | undefined): Ttl {
-  const isBareRedisSet = callee?.name === 'set' && callee.library.locks !== undefined && ref.call.arguments.length === 2;
-  if (!isBareRedisSet || argument(program, ref, 1)?.is !== 'constant') return UNRESOLVED_TTL;
+  if (namesSweeper(ref.unit)) return UNPROVEN_SWEEPER;
+  if (!isBareRedisSet(ref, callee) || argument(program, ref, 1)?.is !== 'constant') return UNRESOLVED_TTL;
   return [...ref.unit.index.callsNamed.keys()].some((name) => EXPIRE_CALL.test(name)) ? UNRESOLVED_TTL : { kind: 'none' };
+}
+
+export function isBareRedisSet({ call }: CallRef, callee: OperationCallee | undefined): boolean {
+  return (
+    callee?.name === 'set' &&
+    callee.library.locks !== undefined &&
+    call.arguments.length === 2 &&
+    !call.arguments.some(({ spread }) => spread)
+  );
 }
 
 const acquirersIn = defineLocalQuery((unit: FileUnit) => unit.facts.functions.filter((fn) => isNamedAsAcquirer(unit, fn)));
@@ -119,7 +128,9 @@ function findNamedWrite(
   if (write === undefined || calls.some((call) => acquiresOtherLock(program, { unit, call }))) return undefined;
   // A cache entry may expire by default, but must be checked to exclude anyone. A row without an expiry may be meant to stay.
   const isCacheSet = UNCONDITIONAL_PUT.test(callName(unit, write));
-  const behavesAsLock = isCacheSet ? checksForHolder(program, unit, write) : arrangesExpiry(program, unit, id);
+  const behavesAsLock = isCacheSet
+    ? checksForHolder(program, unit, write)
+    : namesSweeper(unit) || arrangesExpiry(program, { unit, call: write }, id);
   if (!behavesAsLock) return undefined;
   // `withLock` releases in its own body, and `acquire` in a closure that it returns.
   const innerReleases = callsWithin(unit, id)

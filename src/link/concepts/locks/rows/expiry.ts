@@ -1,10 +1,12 @@
 /** When does a lock in a database row expire? */
 import { EXPIRY_COLUMN, TTL_INDEX_OPTION } from '../../../heuristics/lock-expiry.ts';
+import type { FileUnit } from '../../../ir/unit.ts';
 import { insertedValue, whereClause } from '../../../sql/clauses.ts';
 import { leaseInterval } from '../../../sql/intervals.ts';
 import { NULL_LITERAL } from '../../../sql/locks.ts';
 import { UPDATES_ON_CONFLICT } from '../../../sql/verbs.ts';
 import { BOUND_VALUE, boundSql } from '../../../summaries/bound-sql.ts';
+import { mayRun } from '../../../summaries/may-run.ts';
 import { possibleValuesOf, type CallRef } from '../../../values/abstract.ts';
 import { argumentRef } from '../../../values/arguments.ts';
 import { fieldsOf } from '../../../values/fields.ts';
@@ -12,7 +14,8 @@ import { isEndlessTtl } from '../../../values/duration-amounts.ts';
 import type { Program } from '../../../values/program.ts';
 import { ENDLESS_TTL, type Ttl } from '../model/site-fields.ts';
 import { argumentRefs } from '../model/syntax.ts';
-import { sweepsOldLocks, ttlSentBy } from '../stores/stored-expiry.ts';
+import { ttlSentBy } from '../stores/stored-expiry.ts';
+import { hasTtlIndex } from '../stores/ttl-indexes.ts';
 import type { RowStatement } from './statements.ts';
 import { statementsOn } from './tables.ts';
 
@@ -78,10 +81,21 @@ function expiryInSql(program: Program, ref: CallRef): Ttl | undefined {
   return mayBeNull ? { kind: 'none', why: 'its expiry defaults to NULL' } : { kind: 'finite' };
 }
 
+export function fileOfModel({ callee: { on: model }, ref }: RowStatement): FileUnit {
+  return model?.from?.creation?.unit ?? model?.creation?.unit ?? ref.unit;
+}
+
+/** Whether a takeover runs wherever the lock is used. Code outside the program that takes the lock may also call an exported sweeper. */
+export function someTakeoverRuns(program: Program, { ref }: RowStatement, takeovers: readonly RowStatement[]): boolean {
+  return takeovers.some(({ ref: takeover }) => {
+    if (takeover.unit === ref.unit && takeover.call.function === ref.call.function) return true;
+    return mayRun(program, takeover, !mayRun(program, ref)) || !mayRun(program, ref, true);
+  });
+}
+
 /** Whether old rows are removed by an expiry in the model's file, or by `createIndex(…, { expireAfterSeconds })` in any file. */
 export function expiresInStore(program: Program, statement: RowStatement): boolean {
-  const model = statement.callee.on;
-  if (sweepsOldLocks(model?.from?.creation?.unit ?? model?.creation?.unit ?? statement.ref.unit)) return true;
+  if (hasTtlIndex(program, fileOfModel(statement), statement.ref)) return true;
   return statementsOn(program, { statement, column: undefined }).some(({ ref }) => {
     const options = argumentRef(ref, 1);
     return options !== undefined && options !== 'spread' && fieldsOf(program, options).some(({ key }) => TTL_INDEX_OPTION.test(key));

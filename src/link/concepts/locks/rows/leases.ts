@@ -28,10 +28,11 @@ import { fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitingFunction } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
-import type { Ttl } from '../model/site-fields.ts';
+import { UNPROVEN_SWEEPER, type Ttl } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
+import { namesSweeper } from '../stores/stored-expiry.ts';
 import { boundedColumns, clockTestedColumnsIn, isComparedBefore, selectsOldRows } from './age-conditions.ts';
-import { expiresInStore, leaseLength, ttlOfInsert, unenforcedExpiry } from './expiry.ts';
+import { expiresInStore, fileOfModel, leaseLength, someTakeoverRuns, ttlOfInsert, unenforcedExpiry } from './expiry.ts';
 import { cleanupsAfter, isEmptyValue, type RowStatement } from './statements.ts';
 import { rowReleasesOf, rowTakeoversOf, type LockStorage } from './tables.ts';
 
@@ -78,6 +79,22 @@ function leaseByInsert(program: Program, statement: RowStatement): RowLease | un
   const takeovers = rowTakeoversOf(program, storage);
   const deletes = [...rowReleasesOf(program, storage), ...takeovers.filter(({ verb }) => verb === 'delete')];
   if (!replacesExpired && !deletes.some((release) => arePaired(statement, release))) return undefined;
+  if (reliesOnUnprovenSweeper(program, statement, takeovers)) return { ...storage, allowsTakeover: true, ttl: UNPROVEN_SWEEPER };
+  return { ...storage, ...expiryOfInsert(program, statement, takeovers) };
+}
+
+function reliesOnUnprovenSweeper(program: Program, statement: RowStatement, takeovers: readonly RowStatement[]): boolean {
+  const hasSweeper = takeovers.length > 0 || namesSweeper(fileOfModel(statement));
+  return (
+    hasSweeper &&
+    !overwritesOnConflict(statement) &&
+    !someTakeoverRuns(program, statement, takeovers) &&
+    !expiresInStore(program, statement)
+  );
+}
+
+function expiryOfInsert(program: Program, statement: RowStatement, takeovers: readonly RowStatement[]): Omit<RowLease, keyof LockStorage> {
+  const { sql = '' } = statement;
   const allowsTakeover = takeovers.length > 0 || overwritesOnConflict(statement) || expiresInStore(program, statement);
   // An insert that takes over by testing the expiry column cannot free a row that stores no expiry.
   const freesAnyOldRow = takeovers.some(({ verb, tested }) => verb !== 'insert' || !tested.some((column) => EXPIRY_COLUMN.test(column)));
@@ -86,7 +103,7 @@ function leaseByInsert(program: Program, statement: RowStatement): RowLease | un
   const ttl = ttlOfInsert(program, statement, fallback);
   // An upsert in SQL that takes over old rows is among the takeovers. The condition of an ORM's upsert may be unreadable.
   const isEnforced = takeovers.length > 0 || (isOrmCall ? allowsTakeover : expiresInStore(program, statement));
-  return { ...storage, allowsTakeover, ttl: ttl.kind === 'finite' && !isEnforced ? unenforcedExpiry(program, statement) : ttl };
+  return { allowsTakeover, ttl: ttl.kind === 'finite' && !isEnforced ? unenforcedExpiry(program, statement) : ttl };
 }
 
 /** `INSERT INTO leader … ON CONFLICT DO UPDATE … WHERE expires_at < now()`, which is a lock even without a release. */
@@ -153,14 +170,23 @@ function leaseByEmptyColumn(program: Program, statement: RowStatement, name: str
   const isReleased = releases.some(
     (release) => runInOneFunction(statement, release) || (isInProgressFlag(name) && isChecked && arePaired(statement, release)),
   );
-  if (rowTakeoversOf(program, storage).length > 0) {
+  const takeovers = rowTakeoversOf(program, storage);
+  if (takeovers.length > 0) {
     const isLease = isChecked && (isReleased || (isLockColumn && setsHolder(statement)));
-    return isLease ? { ...storage, allowsTakeover: true, ttl: { kind: 'finite' } } : undefined;
+    return isLease ? sweptLease(program, storage, takeovers) : undefined;
   }
   // A timestamp beside the flag suggests an expiry that was not found.
   const localReleases = isLockFlag(name) ? releases.filter(({ ref }) => ref.unit === statement.ref.unit) : [];
   const mayExpire = [statement, ...localReleases].some(usesTimeColumn);
   return isFlag && isReleased && !mayExpire ? { ...storage, allowsTakeover: false, ttl: { kind: 'none' } } : undefined;
+}
+
+function sweptLease(program: Program, storage: LockStorage, takeovers: readonly RowStatement[]): RowLease {
+  return {
+    ...storage,
+    allowsTakeover: true,
+    ttl: someTakeoverRuns(program, storage.statement, takeovers) ? { kind: 'finite' } : UNPROVEN_SWEEPER,
+  };
 }
 
 /** `WHERE locked_by IS NULL`. A renewal also tests and sets the column, but requires the holder's own value. */

@@ -11,11 +11,9 @@ import {
   MILLISECONDS_SUFFIX,
   SECONDS_SUFFIX,
   SETEX_COMMAND,
-  TTL_INDEX_OPTION,
 } from '../../../heuristics/lock-expiry.ts';
 import { GET_COMMAND, OVERWRITE_COMMAND } from '../../../heuristics/lock-stores.ts';
 import { callsIncludingCallbacks, directCalls } from '../../../ir/calls.ts';
-import { literalProperties } from '../../../ir/literals.ts';
 import { sameKey } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
@@ -32,16 +30,24 @@ import type { Ttl } from '../model/site-fields.ts';
 import { firstArgumentId, nameAndAliases, valueWords } from '../model/syntax.ts';
 import { isOptionsObject, ttlFromSetOptions } from './set-options.ts';
 import { storeAccessOf, valuesSent } from './store-calls.ts';
+import { hasTtlIndex, isOnOtherTable } from './ttl-indexes.ts';
 import { ttlFromValue } from './ttl-values.ts';
 
 /** Whether the acquiring function, or a function of the same file that it calls, arranges for the lock to expire. */
-export function arrangesExpiry(program: Program, unit: FileUnit, id: FunctionId): boolean {
+export function arrangesExpiry(program: Program, write: CallRef, id: FunctionId): boolean {
+  const { unit } = write;
   const calls = callsIncludingCallbacks(unit, id).flatMap((call) => {
     const helpers = projectCallees(program, { unit, call }).filter((fn) => fn.unit === unit);
     return [call, ...helpers.flatMap((fn) => callsIncludingCallbacks(unit, fn.function))];
   });
-  const storeCalls = calls.filter((call) => EXPIRE_CALL.test(callName(unit, call)) || storeAccessOf(program, { unit, call }) !== undefined);
-  return storeCalls.some((call) => sendsExpiry(program, { unit, call })) || comparesResultWithNow(unit, storeCalls) || sweepsOldLocks(unit);
+  const storeCalls = calls
+    .filter((call) => EXPIRE_CALL.test(callName(unit, call)) || storeAccessOf(program, { unit, call }) !== undefined)
+    .filter((call) => !isOnOtherTable(program, { unit, call }, write));
+  return (
+    storeCalls.some((call) => sendsExpiry(program, { unit, call })) ||
+    comparesResultWithNow(unit, storeCalls) ||
+    hasTtlIndex(program, unit, write)
+  );
 }
 
 /** `setex(…)`, `set(key, 1, 30)`, `insert({ expiresAt })`, `put(key, Date.now() + 5000)`. */
@@ -53,12 +59,9 @@ export function sendsExpiry(program: Program, { unit, call }: CallRef): boolean 
   );
 }
 
-/** Whether the file has a TTL index, `expires` in a schema, or a function that is named for removing old locks. */
-export function sweepsOldLocks(unit: FileUnit): boolean {
-  return (
-    unit.index.objects.some(({ id }) => literalProperties(unit, id).some(({ key }) => TTL_INDEX_OPTION.test(key))) ||
-    unit.facts.functions.some(({ name = '' }) => LOCK_SWEEPER.test(name))
-  );
+/** Whether a function is named for removing old locks. That proves no expiry, but leaves it unknown. */
+export function namesSweeper(unit: FileUnit): boolean {
+  return unit.facts.functions.some(({ name = '' }) => LOCK_SWEEPER.test(name));
 }
 
 /** `if ((await store.get(key)).until > Date.now())`. */

@@ -1,0 +1,52 @@
+/** A pop from Redis acknowledges a job on delivery: during its work, only the process has it. */
+import { spreadFrom, usesAt } from '../../dataflow/across-files.ts';
+import { QUEUED_WORK } from '../../heuristics/job-failures.ts';
+import { POP_COMMAND } from '../../heuristics/retry-safe-operations.ts';
+import { callsNamed } from '../../ir/calls.ts';
+import { isInCatch } from '../../ir/enclosing.ts';
+import { functionName } from '../../ir/functions.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { Acknowledgement } from '../../program-facts.ts';
+import { withLimitsAttributedTo } from '../../query/truncation.ts';
+import { outgoingOfCall } from '../../summaries/outgoing.ts';
+import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { calleeOf, libraryCallees } from '../../values/callee.ts';
+import { calleeName } from '../../values/name.ts';
+import type { Program } from '../../values/program.ts';
+import { hasSideEffect, mayBeUnresolvedWork } from './handler-work.ts';
+import { noteOn } from './timing.ts';
+
+export function poppedJobsIn(program: Program, unit: FileUnit): readonly Acknowledgement[] {
+  const names = [...unit.index.callsNamed.keys()].filter((name) => POP_COMMAND.test(name));
+  return callsNamed(unit, names).flatMap((call): Acknowledgement[] => {
+    if (!popsJob(program, { unit, call })) return [];
+    const work = withLimitsAttributedTo(unit, call.span, () => workOnResult(program, { unit, call }));
+    if (work === undefined) return [];
+    const reason = `${calleeName(unit, call)} removes a job from Redis before ${calleeName(work.unit, work.call)} runs`;
+    return [
+      { location: locate(unit, call.span), broker: 'Redis', timing: { kind: 'unknown', reason, suspected: true }, related: [noteOn(work)] },
+    ];
+  });
+}
+
+/** Only a consumer blocks. Any other pop may take a value from a pool. */
+function popsJob(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  const command = libraryCallees(program, ref).find(({ library }) => library.category === 'cache');
+  const id = call.arguments[0]?.value;
+  if (command === undefined || id === undefined) return false;
+  return command.name.startsWith('b') || QUEUED_WORK.test(`${keyText(program, { unit, id }).words} ${functionName(unit, call.function)}`);
+}
+
+/** A call that is given the job, also by a caller. Moving it within Redis is not its work. */
+function workOnResult(program: Program, { unit, call }: CallRef): CallRef | undefined {
+  return spreadFrom(program, [{ unit, id: call.result }])
+    .values.flatMap((at) => usesAt(at).flatMap((use) => (use.as === 'argument' ? [{ unit: at.unit, call: use.call }] : [])))
+    .find((ref) => {
+      if (isInCatch(ref.unit, ref.call)) return false;
+      const outgoing = outgoingOfCall(program, ref, 'any');
+      if (outgoing.length === 0) return calleeOf(program, ref).is !== 'function' && mayBeUnresolvedWork(program, ref);
+      return outgoing.some((one) => one.callee.library.category !== 'cache' && hasSideEffect(program, one));
+    });
+}
