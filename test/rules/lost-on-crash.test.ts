@@ -15,7 +15,13 @@ const work = (body) => pool.query('INSERT INTO shipments (body) VALUES ($1)', [b
 
 /** The message id of each finding, and `hotspot` for each hotspot. */
 async function outcome(rule: string, code: string): Promise<string> {
-  const { findings, hotspots = [] } = await checkJson(scratch({ 'main.js': CLIENTS + code }), '--rule', rule, '--show', 'hotspots');
+  const { findings, hotspots = [] } = await checkJson(
+    scratch({ 'main.js': CLIENTS + code, 'namesake.js': 'function sweep() {} sweep();' }),
+    '--rule',
+    rule,
+    '--show',
+    'hotspots',
+  );
   return [...findings.map(({ messageId }) => messageId), ...hotspots.map(() => 'hotspot')].join();
 }
 
@@ -59,7 +65,7 @@ describe('the expiry of a lock row', () => {
     [`${SWEEP} setInterval(sweep, 1000);`, ''],
     [`${SWEEP} setInterval(() => sweep(), 1000);`, ''],
     [SWEEP, 'hotspot'],
-    [`export ${SWEEP}`, 'hotspot'],
+    [`export ${SWEEP.replace('sweep', 'reap')}`, 'hotspot'],
     ['function clearStaleLocks() {} clearStaleLocks();', 'hotspot'],
     ['await locks.createIndex({ lockedAt: 1 }, { expireAfterSeconds: 60 });', ''],
     ["await db.collection('sessions').createIndex({ expiresAt: 1 }, { expireAfterSeconds: 0 });", 'row'],

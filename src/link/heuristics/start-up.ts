@@ -13,9 +13,3 @@ export const LAUNCH_FILE = heuristic(
   ['package.json', 'Dockerfile', 'start.sh'],
   ['package-lock.json', 'README.md'],
 );
-/** A framework or platform may call a function with such a name. */
-export const HOOK_NAME = heuristic(
-  /^(?:on[A-Z]|handle|[A-Z]+$|(?:default|scheduled|register|main|run|process|execute)$)|Handler$/,
-  ['onModuleInit'],
-  ['startWorker'],
-);

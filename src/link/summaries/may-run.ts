@@ -2,7 +2,7 @@
 import { callersOf, factsOf, functionOf, unitsMentioning, type FunctionRef } from '../callgraph/callers.ts';
 import { isFileLocal } from '../callgraph/file-local.ts';
 import { search } from '../dataflow/index.ts';
-import { HOOK_NAME } from '../heuristics/start-up.ts';
+import { HOOK_NAME } from '../heuristics/job-tables.ts';
 import { usesIn } from '../ir/uses.ts';
 import type { CallRef } from '../values/abstract.ts';
 import type { Program } from '../values/program.ts';
@@ -27,7 +27,8 @@ function hasUnresolvedUse(program: Program, fn: FunctionRef): boolean {
   const { name, decorators, value, kind, parent } = facts;
   if (decorators.length > 0 || kind === 'constructor' || parent !== 0 || HOOK_NAME.test(name)) return true;
   const resolved = new Set(callersOf(program, fn).map(({ call }) => call));
-  return unitsMentioning(program, fn.unit, name).some((unit) =>
+  const units = isFileLocal(fn.unit, fn.function) ? [fn.unit] : unitsMentioning(program, fn.unit, name);
+  return units.some((unit) =>
     [...usesIn(unit)].some(
       ([id, uses]) =>
         ((unit === fn.unit && id === value) || wordOf(unit, id) === name) &&

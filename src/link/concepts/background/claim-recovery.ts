@@ -1,18 +1,17 @@
 /** Does anything free the claim of a worker that has died? */
-import { allUnits, callersOf, factsOf, functionOf, unitsMentioning, type FunctionRef } from '../../callgraph/callers.ts';
-import { search } from '../../dataflow/index.ts';
-import { HOOK_NAME, POLLED_STATE, REAPER_NAME } from '../../heuristics/job-tables.ts';
+import { allUnits } from '../../callgraph/callers.ts';
+import { POLLED_STATE, REAPER_NAME } from '../../heuristics/job-tables.ts';
 import { AGE_COLUMN } from '../../heuristics/lock-columns.ts';
 import { argumentIds } from '../../ir/calls.ts';
 import { contains } from '../../ir/span.ts';
-import { usesIn } from '../../ir/uses.ts';
 import { whereClause } from '../../sql/clauses.ts';
 import { comparesAge } from '../../sql/locks.ts';
+import { mayRun } from '../../summaries/may-run.ts';
 import type { Assignment } from '../../summaries/side-effects/statements/assignments.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
-import { textOf, wordOf } from '../../values/words.ts';
+import { textOf } from '../../values/words.ts';
 import { fileMentions, followsAgeTest } from '../locks/index.ts';
 import { readsBehind, textsOf, type Claim } from './claim-runs.ts';
 import { driversOf } from './drivers.ts';
@@ -139,32 +138,4 @@ function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
     );
     return procedures.some((name) => REAPER_NAME.test(name)) || (isUnresolved && fileMentions(unit, (text) => namesState(claim, text)));
   });
-}
-
-/** False if every chain of callers ends at a function that is only declared and exported. */
-function mayRun(program: Program, ref: CallRef): boolean {
-  if (program.files === undefined) return true;
-  const { visited } = search<FunctionRef>([functionOf(ref)], {
-    key: factsOf,
-    next: (fn) => {
-      const { name, parent } = factsOf(fn) ?? {};
-      return name === undefined && parent !== undefined ? [{ unit: fn.unit, function: parent }] : callersOf(program, fn).map(functionOf);
-    },
-  });
-  return visited.some((fn) => fn.function === 0 || hasUnresolvedUse(program, fn));
-}
-
-function hasUnresolvedUse(program: Program, fn: FunctionRef): boolean {
-  const facts = factsOf(fn);
-  if (facts?.name === undefined) return false;
-  const { name, decorators, value, kind, parent } = facts;
-  if (decorators.length > 0 || kind === 'constructor' || parent !== 0 || HOOK_NAME.test(name)) return true;
-  const resolved = new Set(callersOf(program, fn).map(({ call }) => call));
-  return unitsMentioning(program, fn.unit, name).some((unit) =>
-    [...usesIn(unit)].some(
-      ([id, uses]) =>
-        ((unit === fn.unit && id === value) || wordOf(unit, id) === name) &&
-        uses.some((use) => (use.as === 'callee' ? !resolved.has(use.call) : use.as !== 'property' || use.key !== name || unit !== fn.unit)),
-    ),
-  );
 }
