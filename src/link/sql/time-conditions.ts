@@ -17,7 +17,6 @@ export const SCHEDULED_STATE = /'scheduled'/i;
 export const UPSERT_IF_NEWER = /\b(?:where\s+excluded\.|(?:if\s*\(\s*|when\s+)(?:values\s*\(|excluded\.))["`]?(\w{1,64})["`]?\)?\s*>/i;
 /** In CQL, the write with the greatest timestamp wins. */
 export const USING_TIMESTAMP = /\b(?:using|using ttl \S+ and) timestamp\s+\?/i;
-export const DELETE_STATEMENT = /^\s*delete\b/i;
 
 /** The column in `SET … WHERE at < $1`, and the offset of its placeholder if that is positional. */
 export function updateIfOlder(sql: string): { readonly column: string; readonly at: number | undefined } | undefined {

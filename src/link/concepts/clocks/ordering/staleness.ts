@@ -10,7 +10,7 @@ import { ROW_DELETE } from '../../../heuristics/clock-storage.ts';
 import { DATE_MUTATOR, DATE_SETTER, isChangeTime, TIMESTAMP } from '../../../heuristics/time-names.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
-import { DELETE_STATEMENT } from '../../../sql/time-conditions.ts';
+import { DELETE_STATEMENT } from '../../../sql/verbs.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, variableNamesOf, callName, wordOf } from '../../../values/words.ts';
 import { throughWrapper } from '../code/calls.ts';
