@@ -17,6 +17,7 @@ import { reviewTriage, withOwner } from './risks/triage.ts';
 import { blindSpots } from './scope/blind-spots.ts';
 import { selectReviewed, type ReviewMeta, type ReviewRun } from './scope/reviewed.ts';
 import { listActions } from './sections/actions.ts';
+import { backgroundWork } from './sections/background-work.ts';
 import { entryTable } from './sections/entry-table.ts';
 import { lockInventory } from './sections/lock-inventory.ts';
 import { lookedAt } from './sections/looked-at.ts';
@@ -48,6 +49,7 @@ export function buildReview(
   const found = systemRisks(items, reviewed).map((risk) => withOwner(risk, decisions));
   const ranked = rankRisks(found, recorded);
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
+  const background = backgroundWork(reviewed);
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
   return {
     $schema: `${meta.tool.homepage}/schema/review.schema.json`,
@@ -62,6 +64,7 @@ export function buildReview(
     dependencies: dependencyTable(reviewed.sites),
     entries: entryTable(reviewed),
     locks: lockInventory(reviewed),
+    ...(background.length > 0 && { background }),
     looked: lookedAt(analysis, meta, reviewed),
     findings: reviewed.findings,
     ...(meta.service !== undefined && { service: reviewed.system.services[0]?.name ?? meta.service }),

@@ -36,6 +36,7 @@ export interface Service {
 export interface ServiceEntryPoint {
   readonly name: string;
   readonly by: EntryPoint['by'];
+  readonly poller?: NonNullable<EntryPoint['poller']>;
   readonly at: Place;
   readonly delivery?: EntryPointDelivery;
 }

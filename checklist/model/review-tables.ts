@@ -59,6 +59,8 @@ export interface EntryPoint {
   /** As written, with the path as far as it is known: `app.post /orders`. */
   readonly name: string;
   readonly by: 'request' | 'message' | 'job' | 'cron';
+  /** With `by: 'cron'`: it polls a table or a queue from `setInterval`, a loop, or a timer that sets itself again. */
+  readonly poller?: 'interval' | 'loop' | 'timer';
   readonly at: Place;
   /** How long one run waits at most: all that it waits for, as its parts are nested. */
   readonly latency: Omit<Latency, 'amplification'>;
@@ -68,6 +70,32 @@ export interface EntryPoint {
   readonly requests: { readonly seen: number; readonly more: boolean };
   /** Remote calls that it waits for, the nearest first; not all where there are many. */
   readonly calls: readonly { readonly name: string; readonly library: string; readonly at: Place }[];
+}
+
+/** A table or queue in which work waits, as one driver works on it. */
+export interface BackgroundWork {
+  /** Absent if none was seen. */
+  readonly driver?: {
+    readonly kind: 'interval' | 'loop' | 'timer' | 'schedule' | 'request' | 'message';
+    readonly text: string;
+    readonly at: Place;
+    /** With environment variables at their defaults. */
+    readonly periodMs?: number;
+    /** No path from start-up to it was found. */
+    readonly startNotSeen?: true;
+  };
+  readonly source: { readonly kind: 'table' | 'queue'; readonly name?: string; readonly at: Place };
+  readonly claim: BackgroundFact;
+  readonly recovery: BackgroundFact;
+  readonly attempts: BackgroundFact;
+  /** The delay that is stored with failed work. The driver's period is not one. */
+  readonly delay: BackgroundFact;
+}
+
+export interface BackgroundFact {
+  readonly state: 'seen' | 'not-seen' | 'unknown';
+  readonly text: string;
+  readonly at?: Place;
 }
 
 export interface Timeout {

@@ -8,7 +8,7 @@ import type { ReviewChanges, ReviewScope } from './review-changes.ts';
 import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
 import type { GuidelineReview } from './review-items.ts';
 import type { BlindSpot, Chain, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
-import type { Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
+import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
 
 export type { Place } from './place.ts';
 export type * from './review-answers.ts';
@@ -37,6 +37,8 @@ export interface Review {
   /** Those that wait for a remote call, the worst first. */
   readonly entries: readonly EntryPoint[];
   readonly locks: readonly Lock[];
+  /** Absent if there is none. */
+  readonly background?: readonly BackgroundWork[];
   readonly looked: LookedAt;
   /** Sorted by path, line, column, rule; suppressed ones too. */
   readonly findings: readonly Finding[];

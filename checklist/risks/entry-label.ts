@@ -13,7 +13,7 @@ const GENERIC_NAME = /^(?:index|main|default|run|handler|lambda|route|page|src|\
 const TRIGGERS = { request: 'handler', message: 'consumer', job: 'job', cron: 'schedule' } as const;
 
 /** `POST /orders`, `the order:created consumer`, `the cleanup schedule`. */
-export function entryLabel({ service, entry: { name, by, location } }: ServiceEntry): string {
+export function entryLabel({ service, entry: { name, by, location, poller } }: ServiceEntry): string {
   const consumer = service.consumers.find(({ entry }) => entry?.name === name && siteKey(entry.location) === siteKey(location));
   const [callee = '', ...rest] = name.split(' ');
   const given = rest.join(' ');
@@ -27,7 +27,7 @@ export function entryLabel({ service, entry: { name, by, location } }: ServiceEn
   const isExported = service.functions.some(({ entry }) => entry?.exportName === name) && !GENERIC_NAME.test(name);
   const fallback = isExported ? name : moduleName(location.path);
   const own = given === '' || given.includes('*') ? fallback : given.replace(/^\//, '');
-  return `the ${consumer?.topics[0] ?? own} ${TRIGGERS[by]}`;
+  return `the ${consumer?.topics[0] ?? own} ${poller ? 'poller' : TRIGGERS[by]}`;
 }
 
 /** The last part of a path that says something: `orders` for `orders/src/index.ts`. */

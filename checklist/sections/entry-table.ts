@@ -9,13 +9,16 @@ import type { Reviewed } from '../scope/reviewed.ts';
 /** Every entry point that waits for a remote call, the worst first. */
 export function entryTable({ sites, system }: Reviewed): readonly EntryPoint[] {
   const modelled = system.services.flatMap(({ entries }) => entries);
-  const limits = new Map(modelled.map((entry) => [entry.latency, entry.limits]));
+  const models = new Map(modelled.map((entry) => [entry.latency, entry]));
   const reviewed = new Set(sites.map(({ path }) => path));
   const all = [...sites.flatMap((file) => file.entryLatencies), ...modelled.flatMap(({ latency }) => latency ?? [])];
   const found = new Map(
     all.filter(({ location }) => reviewed.has(location.path)).map((one) => [`${siteKey(one.location)}\n${one.entry.what}`, one]),
   );
-  return [...found.values()].sort(compare).map((site) => withShortestLimit(rowOf(site), limits.get(site) ?? []));
+  return [...found.values()].sort(compare).map((site) => {
+    const { limits = [], poller } = models.get(site) ?? {};
+    return withShortestLimit({ ...rowOf(site), ...(poller && { poller }) }, limits);
+  });
 }
 
 function withShortestLimit(row: EntryPoint, limits: readonly TimeLimit[]): EntryPoint {

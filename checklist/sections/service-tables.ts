@@ -26,6 +26,7 @@ export function serviceRows({ system, findings }: Reviewed): readonly Service[] 
       entryPoints: entries.map((entry) => ({
         name: entry.name,
         by: entry.by,
+        ...(entry.poller && { poller: entry.poller }),
         at: placeOf(entry.location),
         ...(entry.delivery && { delivery: entry.delivery }),
       })),

@@ -4,7 +4,7 @@ import { gapsAffecting } from '../scope/blind-spots.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { sitesOf } from './item-sites.ts';
 import { leanOf } from './leans.ts';
-import { countSubjects, nothingSeen } from './subjects.ts';
+import { concernsBackgroundWork, countSubjects, nothingSeen } from './subjects.ts';
 
 /** Answers one item from the sites that speak for it, and any `further` evidence. */
 export function judgeItem(item: Item, reviewed: Reviewed, further: readonly Evidence[] = []): ItemReview {
@@ -69,7 +69,9 @@ function basisOfPass({ subject }: Item, { total }: SiteCount): string {
 
 function withoutEvidence(item: Item, reviewed: Reviewed): Answer {
   const { subject, open, check, whenEmpty } = item;
-  if (subject && countSubjects(reviewed)[subject] === 0) return { verdict: 'n/a', because: nothingSeen[subject] };
+  const inBackground = concernsBackgroundWork(item, reviewed);
+  if (inBackground && !open) return notChecked(item, 'Not checked for the background work that was seen.', 'The table of background work.');
+  if (!inBackground && subject && countSubjects(reviewed)[subject] === 0) return { verdict: 'n/a', because: nothingSeen[subject] };
   if (open) return leftOpen(item, item.needsPerson ? 'Only a person can answer.' : 'Not checked by this tool.');
   if (subject === 'dependency' && reviewed.sites.every(({ deadlines }) => deadlines.length === 0)) {
     return notChecked(item, 'Other systems are called through clients that were not found.');
@@ -88,12 +90,12 @@ function leftOpen(item: Item, because: string): Answer {
   return { ...withOpen(item, 'review', because), undecided: item.needsPerson ? 'needs-person' : 'not-checked' };
 }
 
-function notChecked({ open, question, subject }: Item, because: string): Answer {
+function notChecked({ open, question, subject }: Item, because: string, place?: string): Answer {
   const lookAt = subject === 'clock' ? 'Code that sorts or compares timestamps.' : 'The code behind the rows of the dependency table.';
   return {
     verdict: 'review',
     because,
-    open: open ?? { question, lookAt },
+    open: open ?? { question, lookAt: place ?? lookAt },
     undecided: 'not-checked',
   };
 }

@@ -1,5 +1,5 @@
 import { countRetries } from '../checks/retries.ts';
-import type { Subject } from '../guidelines/item.ts';
+import type { Item, Subject } from '../guidelines/item.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 
 /** How much of each subject was seen. */
@@ -14,6 +14,16 @@ export function countSubjects(reviewed: Reviewed): Readonly<Record<Subject, numb
     lock: all((file) => [...file.locks, ...file.releases, ...file.twoStepLocks, ...file.leaderLeases]),
     clock: all((file) => file.clocks),
   };
+}
+
+/** The next poll repeats failed work, a claim is a lock, and a claim that is recovered is a lease. */
+export function concernsBackgroundWork({ subject, rules = [] }: Item, { sites }: Reviewed): boolean {
+  const work = sites.flatMap(({ background = [] }) => background);
+  if (subject === 'retry') return work.length > 0;
+  if (subject === 'lock') return work.some(({ claim }) => claim !== undefined);
+  return (
+    rules.some(({ rule }) => rule === 'no-wall-clock-lease') && work.some(({ claim }) => claim !== undefined && claim.recovery !== 'none')
+  );
 }
 
 export const nothingSeen: Readonly<Record<Subject, string>> = {

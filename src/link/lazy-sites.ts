@@ -36,6 +36,7 @@ export function noSites(path: string): FileSites {
     resent: [],
     livenesses: [],
     schedules: [],
+    background: [],
     coordinations: [],
     shortLived: [],
     safeguards: [],

@@ -1,5 +1,6 @@
 import { addressesOf } from './concepts/addresses/addresses.ts';
 import { claimsIn } from './concepts/background/claims.ts';
+import { backgroundOf } from './concepts/background/inventory.ts';
 import { breakersOf } from './concepts/breakers/breakers.ts';
 import { storedRetriesIn } from './concepts/background/stored-retries.ts';
 import { callLoopsOf } from './concepts/chatty/call-loops.ts';
@@ -89,6 +90,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   resent: (program, unit) => [...wrapperRetriesIn(program, unit), ...redeliveredIn(program, unit)],
   livenesses: livenessOf,
   schedules: scheduleSitesOf,
+  background: backgroundOf,
   coordinations: coordinationOf,
   shortLived: shortLivedIn,
   safeguards: (program, unit) => [

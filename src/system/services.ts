@@ -78,7 +78,7 @@ function filesOf(
     !reached.has(path) &&
     mayShip(service, path) &&
     packages.has(packageOf(path)) &&
-    topology.entriesIn(path).length > 0 &&
+    topology.entriesIn(path).some(({ poller }) => poller === undefined) &&
     topology.lifecycleOf(path).listens.length === 0;
   const othersEntries = new Set(
     deployment.services
@@ -111,6 +111,10 @@ function modelOf(service: DeployedService, files: readonly string[], input: Syst
   const registered = files
     .flatMap((path) => topology.entriesIn(path))
     .filter((entry) => !consumers.some(({ through }) => through.some((at) => isSameSpan(at, entry.location))))
+    // A loop around a known consumer is that consumer's entry point.
+    .filter(
+      ({ poller, reaches }) => !poller || !consumers.some(({ entry }) => entry && [...reaches].every((call) => entry.reaches.has(call))),
+    )
     .filter((entry) => (!areAllNamed || entry.paths.length > 0) && !named.some((other) => isSameEntry(other, entry)));
   const entries = [...registered, ...named].map((entry) => withLimits(entry, name, handlers, deployment));
   const probes = [

@@ -45,3 +45,13 @@ export const UNREPEATABLE_VALUE = heuristic(
   [' now ', ' random uuid '],
   [' today '],
 );
+
+/** A method or command, as written, that takes the next items of a queue. */
+export const QUEUE_RECEIVE = heuristic(
+  /^(b?[lr]pop(lpush)?|b?lmove|b?lmpop|b?zpopmin|xread(group)?|receiveMessage(s|Command)?)$/i,
+  ['brPop', 'xreadgroup', 'ReceiveMessageCommand'],
+  ['pop', 'lpush'],
+);
+
+/** An event name, as written, whose listener runs for each client or message. */
+export const PER_CLIENT_EVENT = heuristic(/^(connection|message|request|upgrade|data)$/, ['connection'], ['ready', 'open']);

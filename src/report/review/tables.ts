@@ -126,11 +126,11 @@ export function entrySection({ entries, services = [] }: Review, markup: Markup)
   const keyOf = ({ path, line }: Place): string => `${path}:${line}`;
   const owned = services.flatMap(({ name, entryPoints }) => entryPoints.map((entry) => ({ ...entry, service: name })));
   const owners = groupBy(owned, ({ at }) => keyOf(at));
-  const rows = entries.map(({ name, by, at, latency, bound, requests, calls }) => ({
+  const rows = entries.map(({ name, by, poller, at, latency, bound, requests, calls }) => ({
     services: owners.get(keyOf(at))?.map(({ service }) => service),
     cells: [
       `${code(name)}<br>${place(at)}`,
-      text(triggerOf(by, owners.get(keyOf(at))?.[0]?.delivery)),
+      text(triggerOf(poller ? 'poller' : by, owners.get(keyOf(at))?.[0]?.delivery)),
       text(latency.text),
       bound === undefined ? '–' : `${text(bound.text)}, ${code(bound.by)} ${place(bound.at)}`,
       requests.more ? `${requests.seen} or more` : String(requests.seen),

@@ -9,10 +9,12 @@ import { functionsRunIndirectly } from '../../summaries/indirect.ts';
 import { passedByName } from '../../summaries/passed-functions.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
+import { argument } from '../../values/arguments.ts';
 import { callees } from '../../values/callee.ts';
 import { passedValues } from '../../values/passed-values.ts';
 import { calleesByCallers } from '../../summaries/parameter-callees.ts';
 import type { Program } from '../../values/program.ts';
+import { callName } from '../../values/words.ts';
 
 export function callsOfFunction({ unit, function: id, frame }: FunctionValue): readonly CallRef[] {
   return callsRunNow(unit, id).map((call) => ({ unit, call, frame }));
@@ -36,7 +38,9 @@ const targetsOf = defineQuery(
   (program: Program, ref: CallRef): readonly FunctionValue[] =>
     calleesByCallers(program, ref).flatMap((callee) => {
       if (callee.is === 'function') return [callee.fn, ...passedByName(program, ref, callee)];
-      return callee.is === 'operation' ? passedByName(program, ref, callee) : functionsRunIndirectly(program, ref);
+      if (callee.is === 'operation') return passedByName(program, ref, callee);
+      const callback = ['then', 'finally', 'map', 'forEach'].includes(callName(ref.unit, ref.call)) ? argument(program, ref, 0) : undefined;
+      return callback === undefined ? functionsRunIndirectly(program, ref) : onlyFunctions(callback);
     }),
   { initial: [], key: (_program, { unit, frame }) => frame ?? unit, variant: (_program, { call }) => call.id },
 );

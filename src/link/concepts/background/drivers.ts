@@ -9,7 +9,7 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { readsWriteTarget } from '../../ir/same-value.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import type { Location } from '../../program-facts.ts';
+import type { BackgroundDriver } from '../../program-facts.ts';
 import { defineLocalQuery, defineQuery } from '../../query/query.ts';
 import { entriesIn } from '../../summaries/entries/entries.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -18,10 +18,7 @@ import { callClosure } from './call-closure.ts';
 import { periodOf } from './period.ts';
 import { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';
 
-export interface Driver {
-  readonly kind: Repeater['kind'] | 'request' | 'message';
-  readonly at: Location;
-  readonly periodMs?: number | undefined;
+export interface Driver extends BackgroundDriver {
   /** One process can start a second run before the first ends. Replicas are not considered. */
   readonly overlaps: boolean;
 }

@@ -7,11 +7,10 @@ import type { Repeater } from './repeaters.ts';
 const UNITS = ['SECOND', 'MINUTE', 'HOUR', 'DAY'];
 const UNIT_MS = [1000, 60_000, 3_600_000, 86_400_000];
 
-/** Undefined unless all pauses are resolved and equal. */
+/** Undefined unless all pauses are resolved and equal. A pause of zero only drains a backlog. */
 export function periodOf(program: Program, { kind, periods }: Repeater): number | undefined {
-  const [first, ...others] = periods.map(
-    (ref) => ref && ((kind === 'schedule' ? cronPeriod(program, ref) : undefined) ?? numberOf(program, ref)),
-  );
+  const all = periods.map((ref) => ref && ((kind === 'schedule' ? cronPeriod(program, ref) : undefined) ?? numberOf(program, ref)));
+  const [first, ...others] = all.filter((ms) => ms !== 0);
   return others.every((other) => other === first) ? first : undefined;
 }
 

@@ -1,5 +1,6 @@
 /** Code that runs again and again: schedules, `setInterval`, loops that sleep, and functions that schedule themselves. */
 import type { CallEvent, FunctionFacts, LoopRegion, Span } from '../../../extract/file-facts.ts';
+import { functionOf } from '../../callgraph/callers.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { callsInBlock, callsNamed, directCalls } from '../../ir/calls.ts';
 import { enclosing, isInCatch } from '../../ir/enclosing.ts';
@@ -22,6 +23,9 @@ import { callClosure, callsOfFunction, functionsIn, withCallbacks } from './call
 export interface Repeater extends CallRef {
   readonly kind: 'interval' | 'loop' | 'timer' | 'schedule';
   readonly span: Span;
+  readonly handlers: readonly FunctionValue[];
+  /** Its handler is the function around it. */
+  readonly loop?: LoopRegion;
   /** The calls with which each run begins. */
   readonly work: readonly CallRef[];
   /** Each pause between two runs, in milliseconds or as a cron expression. Undefined for one that is unresolved. */
@@ -30,11 +34,9 @@ export interface Repeater extends CallRef {
 
 export const repeatersIn = defineQuery(
   (program: Program, unit: FileUnit): readonly Repeater[] =>
-    [
-      ...scheduled(program, unit),
-      ...callsNamed(unit, ['setTimeout']).flatMap((call) => rescheduling(program, { unit, call }) ?? []),
-      ...unit.facts.functions.flatMap((fn) => loopsOf(program, unit, fn)),
-    ].map((one) => ({ ...one, work: withCallbacks(program, one.work) })),
+    [...scheduled(program, unit), ...timersIn(program, unit), ...unit.facts.functions.flatMap((fn) => loopsOf(program, unit, fn))].map(
+      (one) => ({ ...one, work: withCallbacks(program, one.work) }),
+    ),
   { initial: [] },
 );
 
@@ -52,13 +54,23 @@ const callbacksOf = (program: Program, ref: CallRef): readonly FunctionValue[] =
   functionsIn(program, argument(program, ref, 0) ?? { is: 'undefined' });
 
 function scheduled(program: Program, unit: FileUnit): readonly Repeater[] {
-  return schedulesIn(program, unit).flatMap(({ call, form, handlers, span }): readonly Repeater[] => {
+  return schedulesIn(program, unit).flatMap(({ call, form, handlers: named, span }): readonly Repeater[] => {
     const ref = { unit, call };
     const name = callName(unit, call);
     if (name === 'Timeout') return [];
-    const work = (handlers.length === 0 ? callbacksOf(program, ref) : handlers).flatMap(callsOfFunction);
+    const handlers = named.length === 0 ? callbacksOf(program, ref) : named;
+    const work = handlers.flatMap(callsOfFunction);
     const period = argumentAt(ref, form === 'timer' ? 1 : name === 'Interval' ? -1 : 0);
-    return [{ ...ref, kind: form === 'timer' ? 'interval' : 'schedule', span, work, periods: [period] }];
+    return [{ ...ref, kind: form === 'timer' ? 'interval' : 'schedule', span, handlers, work, periods: [period] }];
+  });
+}
+
+/** The timers of one function are the branches of one repeater. */
+function timersIn(program: Program, unit: FileUnit): readonly Repeater[] {
+  const timers = callsNamed(unit, ['setTimeout']).flatMap((call) => rescheduling(program, { unit, call }) ?? []);
+  return timers.flatMap((timer) => {
+    const siblings = timers.filter(({ call }) => call.function === timer.call.function);
+    return siblings[0] === timer ? { ...timer, periods: siblings.flatMap(({ periods }) => periods) } : [];
   });
 }
 
@@ -67,9 +79,10 @@ function rescheduling(program: Program, ref: CallRef): Repeater | undefined {
   const { unit, call } = ref;
   const passedTo = unit.index.passedTo.get(call.function)?.call;
   if (isInCatch(unit, call) || (passedTo !== undefined && ['catch', 'Promise'].includes(callName(unit, passedTo)))) return undefined;
-  const work = callbacksOf(program, ref).flatMap(callsOfFunction);
+  const handlers = callbacksOf(program, ref);
+  const work = handlers.flatMap(callsOfFunction);
   const repeats = callClosure(program, work, (one) => one.unit === unit && !isInCatch(unit, one.call)).has(call);
-  return repeats ? { ...ref, kind: 'timer', span: call.span, work, periods: [argumentAt(ref, 1)] } : undefined;
+  return repeats ? { ...ref, kind: 'timer', span: call.span, handlers, work, periods: [argumentAt(ref, 1)] } : undefined;
 }
 
 function loopsOf(program: Program, unit: FileUnit, fn: FunctionFacts): readonly Repeater[] {
@@ -83,7 +96,8 @@ function loopsOf(program: Program, unit: FileUnit, fn: FunctionFacts): readonly 
     const work = callsRunNow(unit, fn.id).flatMap((one) => (contains(loop.span, one.span) ? { unit, call: one } : []));
     // Without a pause, a loop that has an exit drains a batch. One that has none blocks on its receive.
     const drains = periods.length === 0 && leavesOnItsOwn(loop);
-    return call === undefined || drains ? [] : [{ unit, call, kind: 'loop', span: loop.headSpan, work, periods }];
+    if (call === undefined || drains) return [];
+    return [{ unit, call, kind: 'loop', span: loop.headSpan, handlers: [functionOf({ unit, call })], loop, work, periods }];
   });
   return found.length > 0 ? found : sleepingRecursion(program, unit, fn);
 }
@@ -99,16 +113,11 @@ function runsUntilStopped(unit: FileUnit, { test, over, body }: LoopRegion): boo
 }
 
 function leavesOnItsOwn({ body, head, test, form }: LoopRegion): boolean {
-  const assignsVariable = body.some((node) => node.kind === 'write' && node.target.kind === 'binding');
+  const steps = body.flatMap((node) => (node.kind === 'try' ? node.block : node));
+  const assignsVariable = steps.some((node) => node.kind === 'write' && node.target.kind === 'binding');
   if (form === 'do' || head.some(({ kind }) => kind === 'await') || (test !== undefined && assignsVariable)) return true;
-  return (
-    body.some((node) => node.kind === 'branch' && node.then.some(({ kind }) => kind === 'break' || kind === 'return')) ||
-    returnsResult(body)
-  );
+  return steps.flatMap((node) => (node.kind === 'branch' ? node.then : node)).some(({ kind }) => kind === 'break' || kind === 'return');
 }
-
-const returnsResult = (body: LoopRegion['body']): boolean =>
-  nodesIn(body).some((node) => node.kind === 'return' && node.value !== undefined);
 
 /** `async function poll() { await work(); await sleep(ms); return poll(); }` */
 function sleepingRecursion(program: Program, unit: FileUnit, { id, name = '' }: FunctionFacts): readonly Repeater[] {
@@ -116,7 +125,9 @@ function sleepingRecursion(program: Program, unit: FileUnit, { id, name = '' }: 
   const self = call && projectCallees(program, { unit, call }).find((fn) => fn.unit === unit && fn.function === id);
   if (call === undefined || self === undefined) return [];
   const periods = pausesAmong(program, unit, directCalls(unit, id));
-  return periods.length === 0 ? [] : [{ unit, call, kind: 'loop', span: call.span, work: callsOfFunction(self), periods }];
+  return periods.length === 0
+    ? []
+    : [{ unit, call, kind: 'loop', span: call.span, handlers: [self], work: callsOfFunction(self), periods }];
 }
 
 /** A pause after an error, between two items or inside the work is not the period. An unconditional pause is preferred. */

@@ -51,10 +51,10 @@ function isCycleOnly({ circular, ms, requests, because }: Time): boolean {
   return circular === true && ms + requests === 0 && because === calledAgain.because;
 }
 
-/** A part of a function, such as the section of a lock. */
-export function partTime(program: Program, unit: FileUnit, id: FunctionId, span: readonly [number, number]): Time {
+/** A part of a function, such as the section of a lock, or one run of a `block` in it. */
+export function partTime(program: Program, unit: FileUnit, id: FunctionId, span: readonly [number, number], block?: Block): Time {
   const part: Part = { program, unit, frame: undefined, timing: timingOf(program), side: sideBySide(program, unit, id), span };
-  return blockTime(part, unit.facts.functions[id]?.body ?? []);
+  return blockTime(part, block ?? unit.facts.functions[id]?.body ?? []);
 }
 
 interface Part {

@@ -1,4 +1,5 @@
 /** The worst case of each entry point of a file: all that it waits for, as its parts are nested. */
+import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { EntryLatency, Related } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
@@ -10,7 +11,7 @@ import type { FunctionValue } from '../../values/abstract.ts';
 import { libraryRef } from '../../values/effect.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { bodyTime } from './body.ts';
+import { bodyTime, partTime } from './body.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
 import { noTime, plus, type Time } from './time.ts';
 
@@ -24,17 +25,24 @@ export const latencyOfEntry = defineQuery(latencyOf, { key: (_program, _unit, en
 /** All that its handlers wait for, in the order in which they run. */
 export function timeOfEntry(program: Program, entry: Entry, isShown = false): Time {
   return handlersOf(program, entry)
-    .map(({ handler }) => bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function }, false, isShown))
+    .map(({ handler }) =>
+      entry.loop
+        ? partTime(program, handler.unit, handler.function, entry.loop.span, entry.loop.body)
+        : bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function }, false, isShown),
+    )
     .reduce(plus, noTime);
 }
 
 /** What only wraps a handler makes no call of its own. */
 function handlersOf(
   program: Program,
-  { handlers }: Entry,
+  { handlers, loop }: Entry,
 ): readonly { readonly handler: FunctionValue; readonly calls: readonly Outgoing[] }[] {
   return distinct(handlers)
-    .map((handler) => ({ handler, calls: waitedFor(program, handler) }))
+    .map((handler) => ({
+      handler,
+      calls: waitedFor(program, handler).filter(({ hops, ref }) => loop === undefined || contains(loop.span, (hops[0] ?? ref).call.span)),
+    }))
     .filter(({ calls }) => calls.length > 0);
 }
 

@@ -48,13 +48,19 @@ export function callsReached(
 }
 
 /** The spans of the functions and of all that they call. */
-export function functionsReached(program: Program, roots: readonly FunctionValue[]): ReadonlySet<Span> {
+export function functionsReached(program: Program, roots: readonly FunctionValue[], follows: (edge: Edge) => boolean): ReadonlySet<Span> {
   const reached = [...roots];
-  callsReached(program, roots, ({ targets }) => {
-    reached.push(...targets);
+  callsReached(program, roots, (edge) => {
+    if (!follows(edge)) return false;
+    reached.push(...edge.targets);
     return true;
   });
-  return new Set(reached.map((fn) => fn.unit.facts.functions[fn.function]?.span).filter((span) => span !== undefined));
+  return new Set(
+    reached
+      .filter((fn) => fn.function !== 0)
+      .map((fn) => fn.unit.facts.functions[fn.function]?.span)
+      .filter((span) => span !== undefined),
+  );
 }
 
 const edgesOf = defineFunctionQuery(

@@ -9,6 +9,7 @@ import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { Entry } from '../../summaries/entries/entries.ts';
 import { pathSays } from '../../summaries/entries/route-purpose.ts';
 import { nameOfEntry } from '../../summaries/entries/name-of-entry.ts';
+import { callsRunNow } from '../../summaries/run-now.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees } from '../../values/callee.ts';
@@ -34,19 +35,26 @@ export function reachOfEntry(
   anchored: ReadonlyMap<CallEvent, readonly PeerCall[]>,
   onBindings: ReadonlySet<CallEvent>,
 ): EntryReach {
-  const { by, paths, handlers, call } = entry;
+  const { by, paths, handlers, call, loop, poller } = entry;
+  const outside = new Set(
+    loop && handlers.flatMap((fn) => callsRunNow(unit, fn.function)).filter(({ span }) => !contains(loop.span, span)),
+  );
+  const isInside = (edge: Edge): boolean => !outside.has(edge.call);
   const over = (follows: (edge: Edge) => boolean): ReadonlySet<PeerCall> =>
-    new Set([...callsReached(program, handlers, follows, onBindings)].flatMap((one) => anchored.get(one) ?? []));
+    new Set(
+      [...callsReached(program, handlers, (edge) => isInside(edge) && follows(edge), onBindings)].flatMap((one) => anchored.get(one) ?? []),
+    );
   const reaches = over(() => true);
   const waitsFor = reaches.size === 0 ? reaches : over(({ waited }) => waited);
   const latency = latencyOfEntry(program, unit, entry);
   return {
     name: displayName(unit, entry),
     by,
+    ...(poller && { poller }),
     location: locate(unit, entry.span),
     paths,
     delivery: deliveryOf(program, unit, entry),
-    functions: functionsReached(program, handlers),
+    functions: functionsReached(program, handlers, isInside),
     reaches,
     waitsFor,
     unguarded: [...reaches].some(({ behindBreaker }) => behindBreaker) ? over(({ guarded }) => !guarded) : reaches,

@@ -3,7 +3,7 @@ import type { ServerlessPlatform } from '../../../catalog/index.ts';
 import type { Product } from '../../../catalog/index.ts';
 import type { Category, DeliverySemantics } from '../../../catalog/schema.ts';
 import type { Span } from '../../../extract/file-facts.ts';
-import type { EntryLatency, LibraryRef, Location, PlainEffect, RepeatedEffect } from '../../program-facts.ts';
+import type { EntryLatency, LibraryRef, Location, PlainEffect, PollerKind, RepeatedEffect } from '../../program-facts.ts';
 import type { CodeSubscription, ServiceLinks } from '../../facts/service-links.ts';
 import type { DeclaredBinding } from '../../values/declared-bindings.ts';
 
@@ -104,6 +104,7 @@ export interface EntryDelivery extends DeliverySemantics {
 export interface EntryReach {
   readonly name: string;
   readonly by: EntryLatency['entry']['by'];
+  readonly poller?: PollerKind;
   readonly location: Location;
   readonly paths: readonly string[];
   readonly delivery?: EntryDelivery | undefined;

@@ -7,6 +7,7 @@ import { exportedEntries } from '../../summaries/entries/file-routes.ts';
 import { possibleValuesOf, type FunctionValue } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { typedBindingsIn } from '../../values/declared-bindings.ts';
+import { pollerEntriesIn } from '../background/index.ts';
 import { bindingCallsFrom } from './binding-calls.ts';
 import { bindingReadsIn, byBinding } from './binding-reads.ts';
 import {
@@ -98,7 +99,9 @@ export function topologyOf(
       inFile(path, (unit) => [contextAt(program, unit, [start.offset, end.offset], byAnchor)])[0] ?? NO_CONTEXT,
     callsIn: (path) => byPath.get(path) ?? [],
     servesDirectly: (path) => inFile(path, (unit) => [servesDirectly(program, unit)]).includes(true),
-    entriesIn: remembering((path) => inFile(path, (unit) => entriesIn(program, unit).map((entry) => reachOf(unit, entry)))),
+    entriesIn: remembering((path) =>
+      inFile(path, (unit) => [...entriesIn(program, unit), ...pollerEntriesIn(program, unit)].map((entry) => reachOf(unit, entry))),
+    ),
     workerEntriesIn: (path) =>
       inFile(path, (unit) => workerEntriesIn(program, unit).map((entry) => ({ ...reachOf(unit, entry), name: entry.what }))),
     exportedEntry: (path, name, by) =>

@@ -1,9 +1,10 @@
 /** Finds the entry points of a file: the handlers of requests, messages, jobs and schedules. */
 import type { HandlerOperation } from '../../../catalog/schema.ts';
-import type { CallEvent, Span } from '../../../extract/file-facts.ts';
+import type { CallEvent, LoopRegion, Span } from '../../../extract/file-facts.ts';
 import { operationsIn, type FoundCall } from '../../callgraph/search.ts';
 import { SERVER_LIFECYCLE_HOOK } from '../../heuristics/entry-points.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import type { PollerKind } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
 import type { Abstract, FunctionValue } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
@@ -34,6 +35,9 @@ export interface Entry {
   readonly wrapped?: readonly FunctionValue[];
   /** The timeout option of a route object, in milliseconds. It replaces that of the server. */
   readonly timeout?: Abstract | undefined;
+  readonly poller?: PollerKind;
+  /** One run is one iteration of this loop in its handler. */
+  readonly loop?: LoopRegion | undefined;
 }
 
 /** The entry points of a file: registered handlers, exports that are run by convention, and resolvers. */

@@ -1,0 +1,61 @@
+/** The table of pollers, and of the claims and stored retries that no poller drives. */
+import { duration } from '../../rules/define-rule.ts';
+import type { BackgroundDriver, BackgroundSite, Location, RetryConstruct } from '../../src/link/program-facts.ts';
+import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
+import type { BackgroundFact, BackgroundWork } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+export function backgroundWork({ sites }: Reviewed): readonly BackgroundWork[] {
+  const all = sites.flatMap(({ background = [] }) => background);
+  const rows = all.filter(({ isPoller }) => isPoller);
+  for (const site of all.filter(({ isPoller }) => !isPoller)) {
+    if (rows.some(({ claim, retry }) => isSame(claim, site.claim) || isSame(retry, site.retry))) continue;
+    const row = rows.find((one) => isSame(one, site));
+    if (row === undefined) rows.push(site);
+    else rows[rows.indexOf(row)] = { ...row, claim: row.claim ?? site.claim, retry: row.retry ?? site.retry };
+  }
+  return rows.map(rowOf).sort((a, b) => comparePlaces(a.driver?.at ?? a.source.at, b.driver?.at ?? b.source.at));
+}
+
+function isSame(a: { readonly location: Location } | undefined, b: typeof a): boolean {
+  return a !== undefined && b !== undefined && siteKey(a.location) === siteKey(b.location);
+}
+
+function rowOf({ location, source, name, driver, claim, lockedAt, retry }: BackgroundSite): BackgroundWork {
+  return {
+    ...(driver && { driver: driverOf(driver) }),
+    source: { kind: source, ...(name !== '' && { name }), at: placeOf(location) },
+    claim: claim ? seen(`sets ${claim.state}`, claim.location) : lockedAt ? seen('locks its rows', lockedAt) : NOT_SEEN,
+    recovery: recoveryOf(claim?.recovery ?? 'none'),
+    attempts: retry ? attemptsOf(retry) : NOT_SEEN,
+    delay: retry ? delayOf(retry) : NOT_SEEN,
+  };
+}
+
+function driverOf({ kind, at, periodMs, startNotSeen }: BackgroundDriver): NonNullable<BackgroundWork['driver']> {
+  const text = `${kind}${periodMs === undefined ? '' : `, every ${duration(periodMs)}`}${startNotSeen ? '; start not seen' : ''}`;
+  return { kind, text, at: placeOf(at), ...(periodMs !== undefined && { periodMs }), ...(startNotSeen && { startNotSeen }) };
+}
+
+const NOT_SEEN: BackgroundFact = { state: 'not-seen', text: 'not seen' };
+const UNKNOWN: BackgroundFact = { state: 'unknown', text: 'unknown' };
+const seen = (text: string, at: Location): BackgroundFact => ({ state: 'seen', text, at: placeOf(at) });
+
+function recoveryOf(recovery: Location | 'none' | 'unknown'): BackgroundFact {
+  if (recovery === 'none') return NOT_SEEN;
+  return recovery === 'unknown' ? UNKNOWN : seen('frees the claim', recovery);
+}
+
+function attemptsOf({ attempts, stored, location }: RetryConstruct): BackgroundFact {
+  if (stored?.neverRuns !== undefined) return seen('the retry may never run', location);
+  if (attempts.kind === 'unknown') return { ...UNKNOWN, at: placeOf(location) };
+  if (attempts.kind === 'endless') return seen('no limit seen', location);
+  return seen(attempts.count === undefined ? 'limited' : `at most ${attempts.count}`, stored?.limitAt ?? location);
+}
+
+function delayOf({ delay, stored, location }: RetryConstruct): BackgroundFact {
+  const at = stored?.delayAt ?? location;
+  if (delay.kind === 'none') return NOT_SEEN;
+  if (delay.kind === 'unknown') return { ...UNKNOWN, at: placeOf(at) };
+  return seen(delay.kind === 'constant' && delay.ms !== undefined ? duration(delay.ms) : delay.kind, at);
+}

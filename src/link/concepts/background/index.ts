@@ -1,0 +1,1 @@
+export { pollerEntriesIn } from './pollers.ts';

@@ -1,0 +1,74 @@
+/** Joins each poll to its driver, claim and retry, for the review. */
+import { factsOf, functionOf } from '../../callgraph/callers.ts';
+import { contains } from '../../ir/span.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { BackgroundDriver, BackgroundSite, Location } from '../../program-facts.ts';
+import { entriesIn } from '../../summaries/entries/entries.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { callClosure, callsOfFunction } from './call-closure.ts';
+import { claimsIn } from './claims.ts';
+import { driversOf } from './drivers.ts';
+import { periodOf } from './period.ts';
+import { pollersIn, pollsAmong, type Poll } from './pollers.ts';
+import { callsOfRun, repeatersIn } from './repeaters.ts';
+import { storedRetriesIn } from './stored-retries.ts';
+
+/** The pollers and schedules of the file, and then its claims and stored retries, which a poller of any file may list too. */
+export function backgroundOf(program: Program, unit: FileUnit): readonly BackgroundSite[] {
+  const polled = pollersIn(program, unit).flatMap(({ repeater, polls, isStarted }) => {
+    const driver = { kind: repeater.kind, at: locate(unit, repeater.span), periodMs: periodOf(program, repeater) };
+    return sitesOfRun(program, isStarted ? driver : { ...driver, startNotSeen: true }, [...callsOfRun(program, repeater).values()], polls);
+  });
+  const byPlatform = entriesIn(program, unit)
+    .filter(({ by, call }) => by === 'cron' && !repeatersIn(program, unit).some((one) => one.call === call))
+    .flatMap(({ span, handlers }) => {
+      const calls = [...callClosure(program, handlers.flatMap(callsOfFunction)).values()];
+      return sitesOfRun(program, { kind: 'schedule', at: locate(unit, span) }, calls, pollsAmong(program, calls));
+    });
+  const claims = claimsIn(program, unit).flatMap((claim) =>
+    claim.polledAt ? { ...siteAt(program, claim.polledAt, claim.table), claim } : [],
+  );
+  const retries = storedRetriesIn(program, unit).map((retry) => ({
+    ...siteAt(program, retry.stored?.polledAt ?? retry.location, retry.stored?.table),
+    retry,
+  }));
+  return [...polled, ...byPlatform, ...claims, ...retries];
+}
+
+function sitesOfRun(
+  program: Program,
+  driver: BackgroundDriver,
+  calls: readonly CallRef[],
+  polls: readonly Poll[],
+): readonly BackgroundSite[] {
+  const units = [...new Set(calls.map(({ unit }) => unit))];
+  const isReached = ({ location: { path, start, end } }: { readonly location: Location }): boolean =>
+    calls.some((ref) => {
+      const fn = factsOf(functionOf(ref));
+      return (
+        ref.unit.path === path && contains(fn === undefined || fn.kind === 'module' ? ref.call.span : fn.span, [start.offset, end.offset])
+      );
+    });
+  return polls
+    .filter((poll) => poll === polls.find(({ key, source }) => key === poll.key && source === poll.source))
+    .map(({ ref, source, name, key }) => {
+      const locking = polls.find((poll) => poll.key === key && poll.locksRows)?.ref;
+      const claim = units.flatMap((unit) => claimsIn(program, unit)).find((one) => one.table === key && isReached(one));
+      const retry = units
+        .flatMap((unit) => storedRetriesIn(program, unit))
+        .find((one) => one.stored?.table === (source === 'table' ? key : undefined) && isReached(one));
+      const location = locate(ref.unit, ref.call.span);
+      return { location, source, name, driver, claim, retry, lockedAt: locking && locate(locking.unit, locking.call.span), isPoller: true };
+    });
+}
+
+function siteAt(program: Program, location: Location, table: string | undefined): BackgroundSite {
+  const unit = program.unit(location.path);
+  const call = unit?.facts.calls.find(
+    ({ span }) => contains(span, [location.start.offset, location.end.offset]) && span[0] === location.start.offset,
+  );
+  const ref = unit && call && { unit, call };
+  const name = (ref && pollsAmong(program, [ref])[0]?.name) ?? table ?? '';
+  return { location, source: table === undefined ? 'queue' : 'table', name, driver: ref && driversOf(program, ref)[0], isPoller: false };
+}

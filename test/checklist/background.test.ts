@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { analyse, buildReview, type Review } from '../../src/index.ts';
+import { toHtml, toMarkdown } from '../../src/report/index.ts';
+import { meta } from '../support/analysis-literals.ts';
+import { violations } from '../support/schemas.ts';
+import { scratch } from '../support/scratch.ts';
+
+const SETUP = `import { Pool } from 'pg'; import express from 'express'; import cron from 'node-cron'; import Redis from 'ioredis';
+const db = new Pool(); const app = express(); const redis = new Redis(); app.listen(80);
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));`;
+
+const POLL = `async function tick() {
+  const { rows } = await db.query("SELECT * FROM jobs WHERE status = 'pending' LIMIT 10");
+  for (const row of rows) await fetch('https://mail.acme.dev/' + row.id);
+  return rows.length;
+}`;
+
+const CLAIM = `async function tick() {
+  const { rows } = await db.query("UPDATE jobs SET status = 'running', locked_at = now() WHERE status = 'pending' RETURNING *");
+  for (const row of rows) {
+    try {
+      await fetch('https://mail.acme.dev/send', { method: 'POST', body: row.body });
+      await db.query("UPDATE jobs SET status = 'done' WHERE id = $1", [row.id]);
+    } catch {
+      await db.query('UPDATE jobs SET status = $2, attempts = attempts + 1 WHERE id = $1', [row.id, row.attempts + 1 >= 5 ? 'dead' : 'pending']);
+    }
+  }
+}`;
+
+async function reviewOf(driver: string, work = POLL): Promise<Review> {
+  const root = scratch({ 'server.ts': [SETUP, work, driver].join('\n') });
+  const review = buildReview(await analyse({ root, contexts: ['server'], preset: 'all' }), meta());
+  expect(violations('review', JSON.parse(JSON.stringify(review)))).toEqual([]);
+  return review;
+}
+
+const pollersOf = ({ services = [] }: Review) => services.flatMap(({ entryPoints }) => entryPoints).filter(({ poller }) => poller);
+const verdictOf = ({ guidelines }: Review, id: string) => guidelines.flatMap(({ items }) => items).find((item) => item.id === id)?.verdict;
+
+describe('a poller', () => {
+  it.each([
+    ['setInterval(tick, Number(process.env.POLL_MS ?? 2000));', 'interval'],
+    ['function every(ms, work) { setInterval(() => work(), ms); } every(2000, tick);', 'interval'],
+    ['export class Relay { onModuleInit() { setInterval(this.run.bind(this), 2000); } run() { return tick(); } }', 'interval'],
+    ['while (true) { try { await tick(); } catch { console.log(1); } await sleep(2000); }', 'loop'],
+    ['(async () => { for (;;) { try { if (!(await tick())) await sleep(2000); } catch { await sleep(9000); } } })();', 'loop'],
+    ['let failures = 0; while (true) { try { await tick(); failures = 0; } catch { failures++; } await sleep(2000); }', 'loop'],
+    [
+      'let retries = 0; while (true) { try { await tick(); retries = 0; } catch (e) { if (++retries > 9) throw e; } await sleep(2000); }',
+      'loop',
+    ],
+    ['while (true) { try { if (await tick()) continue; } catch { console.log("failed, retrying"); } await sleep(2000); }', 'loop'],
+    ['while (true) { try { await tick(); } catch { await sleep(2000); continue; } await sleep(2000); }', 'loop'],
+    ['async function run() { await tick(); await sleep(2000); return run(); } run();', 'loop'],
+    ['import { setInterval } from "node:timers/promises"; for await (const _ of setInterval(2000)) await tick();', 'loop'],
+    ['async function run() { try { await tick(); } finally { setTimeout(run, 2000); } } run();', 'timer'],
+    ['async function run() { try { await tick(); setTimeout(run, 2000); } catch { setTimeout(run, 2000); } } run();', 'timer'],
+    ['async function run() { if (await tick()) setTimeout(run, 0); else setTimeout(run, 2000); } run();', 'timer'],
+    ['function next() { setTimeout(() => { tick().finally(next); }, 2000); } next();', 'timer'],
+    ['function next() { setTimeout(async () => { await tick(); next(); }, 2000); } next();', 'timer'],
+  ])('is an entry point whose pause is no retry delay: %s', async (code, kind) => {
+    const review = await reviewOf(code);
+    expect(pollersOf(review)).toMatchObject([{ name: 'poll jobs', by: 'cron', poller: kind }]);
+    expect(review.background).toMatchObject([{ driver: { kind, periodMs: 2000 }, source: { name: 'jobs' }, delay: { state: 'not-seen' } }]);
+    expect(review.findings.map(({ rule }) => rule).filter((rule) => /backoff|jitter|retry/.test(rule))).toEqual([]);
+    expect(verdictOf(review, '3.1')).not.toBe('n/a');
+  });
+
+  it.each([
+    'setTimeout(tick, 2000);',
+    'setInterval(() => db.query("SELECT 1"), 2000);',
+    'app.get("/events", () => { setInterval(tick, 2000); });',
+    'for (let n = 0; n < 3; n++) { await tick(); await sleep(2000); }',
+    'while (true) { const count = await tick(); if (count === 0) break; }',
+    'while (true) { try { await tick(); break; } catch { await sleep(2000); } }',
+    'async function run() { try { await tick(); } catch { setTimeout(run, 2000); } } run();',
+  ])('is not: %s', async (code) => {
+    const review = await reviewOf(code);
+    expect([pollersOf(review), review.background]).toEqual([[], undefined]);
+  });
+
+  it('is listed, but is no entry point, if nothing starts it', async () => {
+    const review = await reviewOf('export function start() { setInterval(tick, 2000); }');
+    expect([pollersOf(review), review.background]).toMatchObject([[], [{ driver: { startNotSeen: true } }]]);
+  });
+
+  it.each([
+    ['DELETE FROM mails WHERE id = $1', 1],
+    ['UPDATE mails SET phase = 2 WHERE id = $1', 1],
+    ['UPDATE mails SET score = 2 WHERE id = $1', 0],
+  ])('needs no known status if it takes rows out of its own query: %s', async (write, count) => {
+    const work = `async function tick() { const { rows } = await db.query('SELECT * FROM mails WHERE phase = 1'); for (const row of rows) await db.query('${write}', [row.id]); }`;
+    expect(pollersOf(await reviewOf('setInterval(tick, 2000);', work))).toHaveLength(count);
+  });
+
+  it('is one entry point if it is also a consumer', async () => {
+    const { services = [], background } = await reviewOf(
+      `import { SQSClient, ReceiveMessageCommand } from '@aws-sdk/client-sqs';
+      const sqs = new SQSClient({});
+      async function run() { await db.query('SELECT 1'); while (true) { const { Messages } = await sqs.send(new ReceiveMessageCommand({ QueueUrl: 'mail' })); for (const one of Messages) await fetch(one.Body); } }
+      run();`,
+      '',
+    );
+    expect(services.flatMap(({ entryPoints }) => entryPoints)).toHaveLength(1);
+    expect(background).toMatchObject([{ driver: { kind: 'loop' }, source: { kind: 'queue' } }]);
+  });
+
+  it('waits only for the calls in its loop', async () => {
+    const { entries } = await reviewOf('await db.query("SELECT 1"); while (true) { await redis.brpop("mail", 5); }', '');
+    expect(entries).toMatchObject([{ name: 'poll mail', poller: 'loop', calls: [{ name: 'redis.brpop' }], requests: { more: false } }]);
+  });
+});
+
+describe('the table of background work', () => {
+  it.each([
+    ['*/5 * * * * *', 5000],
+    ['* * * * *', 60_000],
+    ['0 3 * * *', 86_400_000],
+    ['0 3 * * 1', undefined],
+  ])('has the period of the schedule %s', async (expression, ms) => {
+    const { background = [] } = await reviewOf(`cron.schedule('${expression}', tick);`);
+    expect(background.map(({ driver }) => [driver?.kind, driver?.periodMs])).toEqual([['schedule', ms]]);
+  });
+
+  it.each([
+    ['setInterval(tick, 1000);', 'interval'],
+    ['app.post("/work", async (req, res) => res.json(await tick()));', 'request'],
+  ])('joins the claim and the retry of %s', async (code, kind) => {
+    const review = await reviewOf(code, CLAIM);
+    expect(review.background).toMatchObject([
+      {
+        driver: { kind },
+        claim: { text: 'sets running', at: { line: 5 } },
+        recovery: { state: 'not-seen' },
+        attempts: { text: 'at most 5' },
+      },
+    ]);
+    expect(review.findings.filter(({ rule }) => /cron|hot-path/.test(rule))).toEqual([]);
+    expect(verdictOf(review, '7.3')).not.toBe('n/a');
+  });
+
+  it('counts a recovered claim as a lease', async () => {
+    const reap = `UPDATE jobs SET status = 'pending' WHERE status = 'running' AND locked_at < now() - interval '5 minutes'`;
+    const review = await reviewOf(`setInterval(async () => { await db.query("${reap}"); await tick(); }, 1000);`, CLAIM);
+    expect(review.background).toMatchObject([{ recovery: { state: 'seen', at: { line: 15 } } }]);
+    expect(verdictOf(review, '4.5')).not.toBe('n/a');
+  });
+
+  it('escapes names', async () => {
+    const review = await reviewOf('setInterval(() => redis.lpop("<img>|x"), 1000);', '');
+    expect(toMarkdown(review)).toContain('queue `<img>\\|x`');
+    const html = await toHtml(review, { source: () => undefined, rulePage: () => undefined });
+    expect(html).toContain('Background work (1)');
+    expect(html).not.toContain('<img>');
+  });
+});
