@@ -65,6 +65,7 @@ describe('the expiry of a lock row', () => {
     [`${SWEEP} setInterval(sweep, 1000);`, ''],
     [`${SWEEP} setInterval(() => sweep(), 1000);`, ''],
     [SWEEP, 'hotspot'],
+    [`{ const locks = db.collection('menu_locks'); ${SWEEP} sweep(); }`, 'row'],
     [`export ${SWEEP.replace('sweep', 'reap')}`, 'hotspot'],
     ['function clearStaleLocks() {} clearStaleLocks();', 'hotspot'],
     ['await locks.createIndex({ lockedAt: 1 }, { expireAfterSeconds: 60 });', ''],

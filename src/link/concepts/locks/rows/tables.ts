@@ -55,10 +55,17 @@ function searchWordOfTable(statement: RowStatement): string | undefined {
 }
 
 function isOnTable(candidate: RowStatement, { statement, column }: LockStorage): boolean {
+  if (areDifferentLockTables(candidate, statement)) return false;
   if (tableNames(statement).some((name) => tableNames(candidate).includes(name))) return true;
   // Within a file, the column is enough to identify a table whose name is unresolved.
   const isUnresolved = candidate.table === undefined || statement.table === undefined;
   return isUnresolved && column !== undefined && candidate.ref.unit === statement.ref.unit;
+}
+
+/** `menu_locks` and `banner_locks`, even if each file calls its collection `locks`. */
+function areDifferentLockTables(a: RowStatement, b: RowStatement): boolean {
+  const [first, second] = [a, b].map(({ sql, table, lockTable }) => (sql === undefined && table === lockTable ? table : undefined));
+  return first !== undefined && second !== undefined && tableKey(first) !== tableKey(second);
 }
 
 /** The possible names of a statement's table, normalised so that `job_locks`, `JobLock` and `jobLockRepository` are equal. */
