@@ -116,6 +116,7 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'no-remote-call-in-transaction/sends': 'The receiver can act before the commit, or on a change that is rolled back.',
   'no-floating-publish/leftRunning': 'The platform can stop the function first, and the work is lost.',
   'no-wall-clock-ordering/cursor': 'Rows that share a time or commit late are never read.',
+  'require-backoff/spent': 'A short outage uses up every attempt, and the work is never done.',
   'no-wall-clock-id/ownRow': 'Two writers can each take the row for their own.',
 };
 

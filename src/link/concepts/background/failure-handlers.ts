@@ -9,12 +9,13 @@ import { enclosing, isCatchClause } from '../../ir/enclosing.ts';
 import { guardOfArm } from '../../ir/guards.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import { sideEffectsOfCalls, type ReachedEffect, type ReachedEffects } from '../../summaries/side-effects/reached.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { projectCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, textOf, variableNamesOf, wordOf } from '../../values/words.ts';
 import { hasWait } from '../retries/index.ts';
+import { statementsAt } from './table-index.ts';
 
 export interface FailureHandler {
   /** The calls whose failure it handles. */
@@ -36,11 +37,22 @@ export function failureHandlersIn(program: Program, unit: FileUnit): readonly Fa
       .map((call) => ({ ref: { unit, call }, work: failedWorkAt(unit, call) }))
       .filter(({ work }) => work.length > 0);
     const refs = onFailure.map(({ ref }) => ref);
-    const { effects } = sideEffectsOfCalls(program, refs, MAX_HOPS);
+    const { effects } = effectsReached(program, refs, MAX_HOPS);
     const work = new Set(onFailure.filter(({ ref }) => effects.some((one) => startOf(one).call === ref.call)).flatMap((one) => one.work));
     for (const { call } of refs) work.delete(call);
     return effects.length === 0 ? [] : [{ work: [...work], effects }];
   });
+}
+
+/** Includes `row.update(…)` on a record whose model is unresolved, which only the table index recognises. */
+export function effectsReached(program: Program, calls: readonly CallRef[], maxHops: number): ReachedEffects {
+  const onTables: ReachedEffect[] = [];
+  const { effects, complete } = sideEffectsOfCalls(program, calls, maxHops, (ref, hops) => {
+    const [statement] = statementsAt(program, ref);
+    if (statement !== undefined) onTables.push({ effect: statement.effect, hops });
+    return statement !== undefined;
+  });
+  return { effects: [...onTables, ...effects], complete };
 }
 
 /** For a call in a catch clause, in a `.catch` callback, or under a test such as `!result.ok`. */

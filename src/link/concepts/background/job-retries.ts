@@ -41,7 +41,7 @@ export function jobRetry(program: Program, { work }: FailureHandler, reached: Re
       delayAt: delay && locate(ref.unit, ref.call.span),
       neverRuns: jobId && isSameEachAttempt(jobId) ? 'the queue ignores a job that has the jobId of the running one' : undefined,
     },
-    limits: limitsInCode(program, functions, () => false),
+    limits: limitsInCode(program, functions),
     isComplete: true,
     delay: delay === undefined ? () => (isImmediate ? 0 : undefined) : byFailures(program, delay),
     period: 0,

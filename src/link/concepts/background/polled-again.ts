@@ -1,14 +1,21 @@
 /** Decides whether a row still matches a poll after a write. */
-import { sourcesOf } from '../../dataflow/index.ts';
-import { functionBody } from '../../ir/enclosing.ts';
+import { flowsFromRef, sourcesOf } from '../../dataflow/index.ts';
+import { enclosuresOf, functionBody } from '../../ir/enclosing.ts';
+import { returnsOf } from '../../ir/exits.ts';
 import { guardsOf } from '../../ir/guards.ts';
+import { literalProperties } from '../../ir/literals.ts';
+import { ALIAS } from '../../ir/operands.ts';
+import { contains } from '../../ir/span.ts';
 import { setClauses } from '../../sql/clauses.ts';
+import { argumentsFor } from '../../summaries/configured-number.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
-import type { Assignment } from '../../summaries/side-effects/statements/assignments.ts';
+import { savedEntities, type Assignment } from '../../summaries/side-effects/statements/assignments.ts';
 import { passedValue } from '../../summaries/side-effects/statements/callback-uses.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
-import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
+import { possibleValuesOf, type CallRef, type Ref } from '../../values/abstract.ts';
+import { projectCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
+import { callOf, receiverOf } from '../../values/words.ts';
 import { enumMembers, statementsAt, type TableStatement } from './table-index.ts';
 
 export interface RowWrite extends TableStatement {
@@ -19,8 +26,52 @@ export const pathTo = ({ hops, effect }: ReachedEffect): readonly CallRef[] => [
 
 export function rowWritesOf(program: Program, effects: readonly ReachedEffect[]): readonly RowWrite[] {
   return effects
-    .flatMap((reached) => statementsAt(program, reached.effect.ref).map((statement) => ({ ...statement, reached })))
+    .flatMap((reached) =>
+      statementsAt(program, reached.effect.ref).map((statement) => ({
+        ...statement,
+        reached,
+        table: statement.table || tableOfRecord(program, statement.ref),
+      })),
+    )
     .filter(({ table, operation }) => table !== '' && operation !== 'read' && operation !== 'insert');
+}
+
+/** For `row.save()` and `manager.save(row)`, the table that the row was read from. */
+function tableOfRecord(program: Program, write: CallRef): string {
+  const callAt = (ref: Ref): readonly CallRef[] => [callOf(ref.unit, ref.id) ?? []].flat().map((call) => ({ ...ref, call }));
+  const tableAt = (ref: Ref): string => callAt(ref).flatMap((call) => statementsAt(program, call))[0]?.table ?? '';
+  const record = savedEntities(write).slice(0, 2).at(-1) ?? receiverOf(write.unit, write.call) ?? -1;
+  const { match } = flowsFromRef(
+    { ...write, id: record },
+    {
+      edges: [...ALIAS, 'element', 'receiver'],
+      matches: (_value, ref) => tableAt(ref) !== '',
+      follow: (value, ref) => {
+        const iteration = value.kind === 'parameter' ? ref.unit.index.passedTo.get(value.function)?.call : undefined;
+        if (iteration !== undefined) return [{ ...ref, id: iteration.result }];
+        const returned = callAt(ref)
+          .flatMap((call) => projectCallees(program, call))
+          .flatMap(({ unit, function: fn }) => returnsOf(functionBody(unit, fn)).map(({ value: id = -1 }) => ({ unit, id })));
+        const sources = [...argumentsFor(program, ref), ...returned];
+        return sources.length > 0 ? sources : undefined;
+      },
+    },
+  );
+  return match === undefined ? '' : tableAt(match);
+}
+
+/** `if (isLast) row.status = 'dead'` before the write, or `...(isLast && { status: 'dead' })` in it. */
+function isConditional({ ref: { unit, call }, effect }: TableStatement, { column, values: [assigned] }: Assignment): boolean {
+  if (assigned?.unit !== unit || effect.assignments.filter((one) => one.column === column).length > 1) return false;
+  const body = functionBody(unit, call.function);
+  const isInBranch = [...unit.index.memberWrites.values()]
+    .flat()
+    .filter(({ event }) => event.value === assigned.id)
+    .some(({ event }) => enclosuresOf(body, event).some(({ region }) => region.kind === 'branch' && !contains(region.span, call.span)));
+  const options = unit.facts.values.flatMap((value) =>
+    value.kind === 'choice' && [call, ...effect.statement.chain].some(({ span }) => contains(span, value.span)) ? value.options : [],
+  );
+  return isInBranch || options.some((id) => literalProperties(unit, id).some(({ key }) => key === column));
 }
 
 /** The SQL expression that a statement assigns. */
@@ -65,6 +116,7 @@ export function effectOnPoll(
     const values = assignedValues(program, write, assignment);
     const passes = (value: unknown): boolean => tests.some(({ operator, constants }) => constants?.includes(value) === (operator === '='));
     if (values.some((value) => value !== undefined && passes(value))) return 'accepted';
+    if (isConditional(write, assignment)) return 'untouched';
     return values.includes(undefined) && !passes(null) ? 'unknown' : 'excluded';
   });
   return (['excluded', 'unknown', 'accepted'] as const).find((outcome) => outcomes.includes(outcome)) ?? 'untouched';

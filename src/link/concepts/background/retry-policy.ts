@@ -52,11 +52,11 @@ export function readsField(program: Program, start: Ref, name: RegExp): boolean 
   }).found;
 }
 
-/** The comparisons of the attempt count or the age. `isCounted` says that the count already includes the attempt that failed. */
+/** The comparisons of the attempt count or the age. `uncountedAt` gives the attempts made minus the count that a test there sees. */
 export function limitsInCode(
   program: Program,
   functions: readonly FunctionRef[],
-  isCounted: (unit: FileUnit, offset: number) => boolean,
+  uncountedAt: (unit: FileUnit, offset: number) => number = () => 1,
 ): readonly Limit[] {
   return comparisonsInCode(functions).flatMap(({ unit, id, value }): readonly Limit[] => {
     const at = locate(unit, value.span);
@@ -68,8 +68,8 @@ export function limitsInCode(
     const test = byFailures(program, { unit, id });
     const first = test(0, 0);
     const last = first === undefined ? undefined : FAILURES.find((failures) => test(failures, 0) !== first);
-    const includesFailure = isCounted(unit, value.span[0]) || isRaisedInPlace(unit, value);
-    return [{ by: 'count', count: last && last + (includesFailure ? 0 : 1), at }];
+    const uncounted = uncountedAt(unit, value.span[0]) - Number(isRaisedInPlace(unit, value));
+    return [{ by: 'count', count: last && last + uncounted, at }];
   });
 }
 

@@ -1,6 +1,7 @@
 /** Reads the limit, delay and polling period of a row retry from the statements on its table. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { functionOf } from '../../callgraph/callers.ts';
+import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
 import { AGE_FIELD, ATTEMPT_COUNTER, DUE_TIME, TIME_FIELD } from '../../heuristics/stored-retries.ts';
 import { locate } from '../../ir/unit.ts';
 import type { Location } from '../../program-facts.ts';
@@ -55,7 +56,11 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
   const isRaisedByPoll = raisesCounter(poll);
   const limits = [
     ...[poll, ...writes, ...statements.filter(({ operation }) => operation !== 'read')].flatMap((one) => limitsInStatement(program, one)),
-    ...limitsInCode(program, functions, (unit, offset) => isRaisedByPoll || (unit === site.unit && isBeforeWork(site, work, offset))),
+    ...limitsInCode(
+      program,
+      functions,
+      (unit, offset) => 1 - Number(isRaisedByPoll) - Number(unit === site.unit && isBeforeWork(site, work, offset)),
+    ),
     ...poll.filter.filter(({ operator }) => operator.startsWith('>')).map((): Limit => ({ by: 'time', at: placeOf(poll) })),
   ];
   const due = storedDelay(program, poll, writes);
@@ -63,8 +68,8 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
     writes.some(
       ({ reached, assignments }) => pausesIn(program, pathTo(reached)) || assignments.some(({ column }) => DUE_TIME.test(column)),
     ) ||
-    poll.filter.some(({ column, operator }) => operator !== '=' && operator !== '!=' && !ATTEMPT_COUNTER.test(column)) ||
-    /\b(?:now|interval|current_timestamp)\b/i.test(whereClause(poll.sql ?? '')) ||
+    poll.filter.some(({ column, operator }) => operator !== '=' && operator !== '!=' && mayPostpone(column, poll, writes, statements)) ||
+    /\+|\b(?:date_add|extract|coalesce|timestampdiff)\b/i.test(whereClause(poll.sql ?? '')) ||
     comparisonsInCode(functions).some((ref) => readsField(program, ref, TIME_FIELD));
   const otherDelay = due !== undefined || mayWaitOtherwise() ? undefined : 0;
   const isLimitedElsewhere = (): boolean =>
@@ -76,7 +81,6 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
     limitsInCode(
       program,
       statements.map(({ ref }) => functionOf(ref)),
-      () => false,
     ).length > 0;
   return {
     site,
@@ -87,6 +91,18 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
     delay: due?.delay ?? (() => otherDelay),
     period: periodOf(program, poll),
   };
+}
+
+/** Whether a column that the poll compares with a time may change with each attempt. */
+function mayPostpone(name: string, poll: TableStatement, onFailure: readonly TableStatement[], all: readonly TableStatement[]): boolean {
+  if (ATTEMPT_COUNTER.test(name)) return false;
+  const sets = ({ operation, assignments }: TableStatement): boolean =>
+    operation !== 'insert' && assignments.some(({ column, constant }) => normaliseColumnName(column) === name && constant !== null);
+  if (/updated|modified/.test(name) || onFailure.some(sets)) return true;
+  // In `status = 'queued' OR (status = 'running' AND locked_until < now())`, the lease does not hold back a requeued row.
+  const hasOwnState = !DUE_TIME.test(name) && poll.filter.filter(({ column }) => STATE_SUFFIX.test(column)).length > 1;
+  const resetsState = onFailure.some(({ assignments }) => assignments.some(({ column }) => STATE_SUFFIX.test(column)));
+  return all.some(sets) && !(hasOwnState && resetsState);
 }
 
 /** A test before the work sees only finished attempts. */

@@ -1,13 +1,13 @@
 /** Recognises a row that a poll finds again after its work has failed. */
 import { factsOf } from '../../callgraph/callers.ts';
-import { ATTEMPT_COUNTER, DUE_TIME } from '../../heuristics/stored-retries.ts';
+import { ATTEMPT_COUNTER, DUE_TIME, RETRY_STATE } from '../../heuristics/stored-retries.ts';
 import { enclosingTries } from '../../ir/enclosing.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
-import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { driversOf } from './drivers.ts';
-import { failedWorkAt, functionsAbove, startOf, type FailureHandler } from './failure-handlers.ts';
+import { effectsReached, failedWorkAt, functionsAbove, startOf, type FailureHandler } from './failure-handlers.ts';
 import { effectOnPoll, pathTo, requeuingWrites, rowWritesOf, type RowWrite } from './polled-again.ts';
 import { isCount, isPoll, selectsByIdentity } from './polls.ts';
 import type { Policy } from './retry-policy.ts';
@@ -19,11 +19,12 @@ export function rowRetries(program: Program, { work, effects }: FailureHandler):
   const all = rowWritesOf(program, effects);
   return [...new Map(all.map((write) => [write.table, write])).values()].flatMap((last): readonly Policy[] => {
     const writes = all.filter(({ table }) => table === last.table);
+    if (!writes.some(({ assignments }) => assignments.some(({ column }) => RETRY_STATE.test(column) || DUE_TIME.test(column)))) return [];
     const statements = statementsAround(program, last);
     const polls = nearestPolls(program, startOf(last.reached), statements);
     const policyAt = (write: RowWrite, poll: TableStatement): Policy =>
       rowPolicy(program, { site: startOf(write.reached), work, poll, writes });
-    const isCounted = statements.some(raisesCounter);
+    const isCounted = [...writes, ...statements].some(raisesCounter);
     for (const poll of polls) {
       const requeuing = requeuingWrites(program, writes, poll);
       const write = requeuing.find(raisesCounter) ?? requeuing[0];
@@ -72,7 +73,7 @@ export function unfinishedRowRetry(program: Program, poll: TableStatement): Poli
   const { unit, call } = poll.ref;
   if (poll.operation !== 'read' || !picksWork(program, poll) || periodOf(program, poll) === undefined) return undefined;
   const work = callsRunNow(unit, call.function).filter(({ span }) => span[0] >= call.span[1]);
-  const { effects, complete } = sideEffectsOfCalls(
+  const { effects, complete } = effectsReached(
     program,
     work.map((one) => ({ unit, call: one })),
     3,

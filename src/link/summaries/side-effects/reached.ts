@@ -43,14 +43,14 @@ export function sideEffectsOfCalls(
   program: Program,
   calls: readonly CallRef[],
   maxHops = Infinity,
-  skips?: (ref: CallRef) => boolean,
+  skips?: (ref: CallRef, hops: readonly CallRef[]) => boolean,
 ): ReachedEffects {
   const effects: ReachedEffect[] = [];
   const entered = new Set<string>();
   const queue = calls.map((ref): readonly [CallRef, readonly CallRef[]] => [ref, []]);
   let complete = true;
   for (const [ref, hops] of queue) {
-    if (isInUnselectedCase(program, ref) || skips?.(ref) === true) continue;
+    if (isInUnselectedCase(program, ref) || skips?.(ref, hops) === true) continue;
     for (const callee of calleesAt(program, ref)) {
       if (callee.is === 'operation' && callee.operation.is === 'remote-call') {
         const effect = sideEffectOf(program, ref, callee);
