@@ -96,6 +96,20 @@ describe('a row retry', () => {
     ['a delay that the code tests', { 'try {': 'if (Date.now() - row.updatedAt < 60000) continue; try {' }, []],
     ['no limit', UNLIMITED, ['require-retry-limit']],
     ['a limit before the work', { ...UNLIMITED, 'try {': 'if (row.attempts >= 5) continue; try {' }, [spent('4 s')]],
+    [
+      'a counted loop but no limit',
+      { ...UNLIMITED, 'try {': 'for (let attempt = 0; attempt < 3; attempt++) console.log(attempt); try {' },
+      ['require-retry-limit'],
+    ],
+    [
+      'a second counter',
+      {
+        'try {':
+          'if (row.hookAttempts < 9) await db.task.update({ where: { id: row.id }, data: { hookAttempts: { increment: 1 } } }); try {',
+      },
+      [spent('4 s')],
+    ],
+    ['a row that stays claimed', { 'try {': "await db.task.update({ where: { id: row.id }, data: { status: 'running' } }); try {" }, []],
     ['a limit on the age', { 'attempts: { lt: 5 }': 'createdAt: { gt: new Date(Date.now() - 1e7) }' }, []],
     ['a failure that is final', { 'data: {': "data: { status: 'failed'," }, []],
     ['a due time that no poll sees', { ...dueIn('60000'), 'attempts: { inc': "status: 'failed', attempts: { inc" }, ['require-backoff']],

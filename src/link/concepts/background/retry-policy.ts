@@ -8,6 +8,7 @@ import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { Location, RetryConstruct, StoredRetry } from '../../program-facts.ts';
 import { argumentsFor, numberOf } from '../../summaries/configured-number.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { variableNamesOf, wordOf } from '../../values/words.ts';
@@ -17,6 +18,8 @@ export interface Limit {
   readonly by: 'count' | 'time';
   readonly count?: number | undefined;
   readonly at: Location;
+  /** Whether it tests this normalised column. */
+  readonly tests?: (column: string) => boolean;
 }
 
 /** The delay in ms after a failure, given the number of earlier failures and the result of `Math.random()`. */
@@ -43,12 +46,15 @@ export function byFailures(program: Program, ref: Ref): DelayFunction {
   return (failures, random) => numberOf(program, ref, { random, field: (name) => (ATTEMPT_COUNTER.test(name) ? failures : undefined) });
 }
 
-export function readsField(program: Program, start: Ref, name: RegExp): boolean {
+/** Such a variable may be the counter of a loop within one attempt, so its name says nothing. */
+const COMPUTED_LOCALLY = new Set<Value['kind']>(['constant', 'merge', 'variable', 'binary', 'unary']);
+
+export function readsField(program: Program, start: Ref, name: Pick<RegExp, 'test'>): boolean {
   return flowsFromRef(start, {
     edges: [...ALIAS, 'binary', 'unary', 'argument', 'receiver', 'template'],
     follow: (value, ref) => (value.kind === 'parameter' ? argumentsFor(program, ref) : undefined),
     matches: (value, { unit, id }) =>
-      value.kind !== 'constant' && [wordOf(unit, id) ?? '', ...variableNamesOf(unit, id)].some((word) => name.test(word)),
+      !COMPUTED_LOCALLY.has(value.kind) && [wordOf(unit, id) ?? '', ...variableNamesOf(unit, id)].some((word) => name.test(word)),
   }).found;
 }
 
@@ -69,7 +75,8 @@ export function limitsInCode(
     const first = test(0, 0);
     const last = first === undefined ? undefined : FAILURES.find((failures) => test(failures, 0) !== first);
     const uncounted = uncountedAt(unit, value.span[0]) - Number(isRaisedInPlace(unit, value));
-    return [{ by: 'count', count: last && last + uncounted, at }];
+    const tests = (column: string): boolean => readsField(program, { unit, id }, { test: (word) => normaliseColumnName(word) === column });
+    return [{ by: 'count', count: last && last + uncounted, at, tests }];
   });
 }
 
@@ -111,14 +118,16 @@ export function describeStoredRetry(program: Program, policy: Policy): RetryCons
   const shape = shapeOfDelay(delay);
   const attempts = limit?.count ?? (shape.delay.kind === 'growing' ? Infinity : USUAL_ATTEMPTS);
   const span = period === undefined || limit?.by !== 'count' ? undefined : totalWait(delay, attempts, Number(period) || 0);
-  const unlimited = policy.isComplete
-    ? ({ kind: 'endless' } as const)
-    : ({ kind: 'unknown', reason: 'other code may limit the attempts' } as const);
+  const unlimited =
+    policy.isComplete && limit === undefined
+      ? ({ kind: 'endless' } as const)
+      : ({ kind: 'unknown', reason: 'a test of the age or other code may limit the attempts' } as const);
   return {
     location: locate(unit, call.span),
     form: 'queue',
     what: `the retry of a failed ${stored.in}`,
-    attempts: limit === undefined ? unlimited : { kind: 'finite', by: limit.by, ...(limit.count !== undefined && { count: limit.count }) },
+    attempts:
+      limit?.by !== 'count' ? unlimited : { kind: 'finite', by: limit.by, ...(limit.count !== undefined && { count: limit.count }) },
     ...shape,
     purpose: runs.length > 0 ? 'remote' : 'unknown',
     lifetime: 'process',

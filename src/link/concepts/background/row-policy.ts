@@ -41,6 +41,13 @@ export function raisesCounter({ operation, assignments }: TableStatement): boole
   );
 }
 
+function countersOf(statements: readonly TableStatement[]): readonly string[] {
+  return statements
+    .filter(raisesCounter)
+    .flatMap(({ assignments }) => assignments.map(({ column }) => normaliseColumnName(column)))
+    .filter((column) => ATTEMPT_COUNTER.test(column));
+}
+
 /** The shortest period of the timers that run the statement. */
 export function periodOf(program: Program, { ref }: TableStatement): Policy['period'] {
   const timers = driversOf(program, ref).filter(({ kind }) => kind !== 'request' && kind !== 'message');
@@ -54,6 +61,9 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
   const entered = writes.flatMap(({ reached }) => functionsEntered(reached));
   const functions = withHelpers(program, [...functionsAbove(program, site, 3), ...entered, functionOf(poll.ref)]);
   const isRaisedByPoll = raisesCounter(poll);
+  // One table may count several kinds of attempt.
+  const own = countersOf(writes);
+  const others = own.length === 0 ? [] : countersOf(statements).filter((column) => !own.includes(column));
   const limits = [
     ...[poll, ...writes, ...statements.filter(({ operation }) => operation !== 'read')].flatMap((one) => limitsInStatement(program, one)),
     ...limitsInCode(
@@ -62,7 +72,7 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
       (unit, offset) => 1 - Number(isRaisedByPoll) - Number(unit === site.unit && isBeforeWork(site, work, offset)),
     ),
     ...poll.filter.filter(({ operator }) => operator.startsWith('>')).map((): Limit => ({ by: 'time', at: placeOf(poll) })),
-  ];
+  ].filter(({ tests }) => tests === undefined || own.some(tests) || !others.some(tests));
   const due = storedDelay(program, poll, writes);
   const mayWaitOtherwise = (): boolean =>
     writes.some(

@@ -1,5 +1,6 @@
 /** Recognises a row that a poll finds again after its work has failed. */
 import { factsOf } from '../../callgraph/callers.ts';
+import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
 import { ATTEMPT_COUNTER, DUE_TIME, RETRY_STATE } from '../../heuristics/stored-retries.ts';
 import { enclosingTries } from '../../ir/enclosing.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
@@ -28,7 +29,11 @@ export function rowRetries(program: Program, { work, effects }: FailureHandler):
     for (const poll of polls) {
       const requeuing = requeuingWrites(program, writes, poll);
       const write = requeuing.find(raisesCounter) ?? requeuing[0];
-      if (write !== undefined && (isCounted || periodOf(program, poll) !== undefined)) return [policyAt(write, poll)];
+      if (write === undefined || (!isCounted && periodOf(program, poll) === undefined)) continue;
+      // A row that stays claimed returns only when its claim is recovered.
+      const isClaimed = statements.some(({ assignments }) => assignments.some(({ constant }) => CLAIMED_STATE.test(String(constant))));
+      const staysClaimed = isClaimed && requeuing.every((one) => effectOnPoll(program, one, poll) !== 'accepted');
+      return [{ ...policyAt(write, poll), ...(staysClaimed && { period: undefined, isComplete: false }) }];
     }
     const [poll] = polls;
     const scheduling = writes.find(({ assignments }) =>
