@@ -35,6 +35,7 @@ it.each([
   ['two-step-claim.ts', 'no-check-then-act'],
   ['no-lease.ts', 'require-lock-ttl'],
   ['finish-by-id.ts', 'require-fencing'],
+  ['no-delay.ts', 'require-backoff'],
   ['no-key.ts', 'require-idempotency-key'],
 ])('shows the fault of %s under %s', async (file, rule) => {
   expect(await rulesReporting(file)).toContain(rule);

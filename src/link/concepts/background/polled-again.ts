@@ -40,7 +40,8 @@ export function rowWritesOf(program: Program, effects: readonly ReachedEffect[])
 function tableOfRecord(program: Program, write: CallRef): string {
   const callAt = (ref: Ref): readonly CallRef[] => [callOf(ref.unit, ref.id) ?? []].flat().map((call) => ({ ...ref, call }));
   const tableAt = (ref: Ref): string => callAt(ref).flatMap((call) => statementsAt(program, call))[0]?.table ?? '';
-  const record = savedEntities(write).slice(0, 2).at(-1) ?? receiverOf(write.unit, write.call) ?? -1;
+  const record =
+    savedEntities(write).findLast((id) => write.unit.facts.values[id]?.kind !== 'object') ?? receiverOf(write.unit, write.call) ?? -1;
   const { match } = flowsFromRef(
     { ...write, id: record },
     {
