@@ -99,6 +99,27 @@ describe('claims in a job table', () => {
     ['the rows of one user', plain.replace('Status.queued', 'Status.queued, userId'), ''],
     ['another row than the polled one', plain.replace('await handle(row)', 'await handle(other)'), ''],
     ['no finishing write', safe.replace('status: Status.done', 'seen: true'), `${TTL}?`],
+    [
+      'a numeric enum',
+      plain.replace(', Status }', ' }').replace('const db', 'enum Status { queued, running, done } const db'),
+      `${RACE} ${TTL}`,
+    ],
+    [
+      'a cancelled batch',
+      safe + every(`await db.job.updateMany({ where: { batchId, status: 'running' }, data: { status: 'cancelled' } })`),
+      `${TTL}?`,
+    ],
+    [
+      'a write by id',
+      worker(CLIENTS.mongoose) +
+        every(`const made = await Job.create({ status: 'running' }); await Job.findByIdAndUpdate(made.id, { status: 'done' })`),
+      `${RACE} ${TTL}`,
+    ],
+    [
+      'a filter in a helper',
+      worker(CLIENTS.knex) + `export const old = (query) => query.orWhere({ status: 'running' });`,
+      `${RACE} ${TTL}?`,
+    ],
     ['a count', safe + every(`await db.job.count({ where: { status: 'running' } })`), TTL],
     ['a reset at start-up', safe + `await db.job.updateMany({ where: { status: 'running' }, data: { status: 'queued' } });`, ''],
     ['a reaper that fails rows', safe + every(prisma[3].replace('Status.queued', 'Status.failed')), ''],

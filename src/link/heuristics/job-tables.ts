@@ -32,7 +32,7 @@ export const CLAIM_TIME_COLUMN = heuristic(
   ['createdat'],
 );
 export const REAPER_NAME = heuristic(
-  /stale|stuck|stalled|orphan|recover|reclaim|reap|zombie|interrupted/i,
+  /stale|stuck|(?<!in)stalled|orphan|recover|reclaim|reap(?!p)|zombie|interrupted/i,
   ['resetStuckJobs'],
   ['listJobs'],
 );

@@ -1,8 +1,12 @@
 /** Does anything free the claim of a worker that has died? */
 import { allUnits } from '../../callgraph/callers.ts';
+import { madeOf } from '../../dataflow/made-of.ts';
 import { POLLED_STATE, REAPER_NAME } from '../../heuristics/job-tables.ts';
 import { AGE_COLUMN } from '../../heuristics/lock-columns.ts';
+import { WHERE_METHOD } from '../../heuristics/lock-queries.ts';
 import { argumentIds } from '../../ir/calls.ts';
+import { methodName } from '../../ir/chain.ts';
+import { isInCatchOrFinally } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
 import { whereClause } from '../../sql/clauses.ts';
 import { comparesAge } from '../../sql/locks.ts';
@@ -11,7 +15,7 @@ import type { Assignment } from '../../summaries/side-effects/statements/assignm
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
-import { textOf } from '../../values/words.ts';
+import { textOf, wordOf } from '../../values/words.ts';
 import { fileMentions, followsAgeTest } from '../locks/index.ts';
 import { readsBehind, textsOf, type Claim } from './claim-runs.ts';
 import { driversOf } from './drivers.ts';
@@ -43,7 +47,10 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
   const found = writes.flatMap((write): readonly Recovery[] => {
     if (matchesClaimed(claim, write) === 'no') return [];
     const selections = [write, ...readsBehind(program, write)].filter(
-      (one) => one.table === table && matchesClaimed(claim, one) === 'yes' && (!selectsByIdentity(one) || (one === write && testsAge(one))),
+      (one) =>
+        one.table === table &&
+        matchesClaimed(claim, one) === 'yes' &&
+        (testsAge(one) ? one === write || !selectsByIdentity(one) : selectsAll(one)),
     );
     const next = assignmentTo(write, column)?.constant;
     const isWaiting = typeof next !== 'string' ? claim.state === undefined : POLLED_STATE.test(next) && !/^failed$/i.test(next);
@@ -57,6 +64,7 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
     matchesClaimed(claim, poll) !== 'no' ||
     others.some((one) => mayRecover(program, claim, one) && !isIdle(one)) ||
     writes.some((one) => !isFinish(one) && followsAgeTest(program, one)) ||
+    hasDetachedFilter(program, claim) ||
     hasUnresolvedReaper(program, claim);
   return isDoubtful ? 'unknown' : 'none';
 }
@@ -68,7 +76,7 @@ export function matchesClaimed(
 ): 'yes' | 'no' | 'any' | 'unknown' {
   const tests = state === undefined ? [] : filter.filter((test) => test.column === column);
   const answers = tests.map(({ operator, constants, role }) => {
-    if (constants === undefined || operator === 'unknown') return 'unknown';
+    if (constants === undefined || typeof constants[0] === 'number' || operator === 'unknown') return 'unknown';
     if (constants.some((value) => String(value).toLowerCase() === state?.toLowerCase()) !== (operator === '=')) return 'no';
     return role === 'unknown' ? 'unknown' : 'yes';
   });
@@ -77,6 +85,11 @@ export function matchesClaimed(
   const ages = filter.filter((test) => isAgeTest(test) && assignmentTo(claiming, test.column) !== undefined);
   if (tests.length === 0) return ages.length > 0 ? 'yes' : 'any';
   return ages.length > 0 && [...ages, ...tests].every(({ role }) => role !== 'required') ? 'unknown' : 'no';
+}
+
+/** A reset of every claim, as at start-up, unlike the cancellation of one batch or the holder's own error handling. */
+function selectsAll({ filter, ref, via = ref }: TableStatement): boolean {
+  return filter.every(({ constants, operator }) => constants !== undefined || operator !== '=') && !isInCatchOrFinally(via);
 }
 
 function isAgeTest({ column, operator }: TableStatement['filter'][number]): boolean {
@@ -90,11 +103,11 @@ function testsAge({ filter, sql = '' }: TableStatement): boolean {
 /** A statement that may select claimed rows, with an effect that was not followed. */
 function mayRecover(program: Program, claim: Claim, other: TableStatement): boolean {
   const { ref, sql, table, operation } = other;
-  const match = matchesClaimed(claim, other);
   // SQL and a model may know one table by different names.
   const mayBeAlias = table === '' || (sql === undefined) !== (claim.statement.sql === undefined);
-  if (table !== claim.table)
-    return mayBeAlias && match === 'yes' && (testsAge(other) || (operation !== 'read' && !selectsByIdentity(other)));
+  if (table !== claim.table && !mayBeAlias) return false;
+  const match = matchesClaimed(claim, other);
+  if (table !== claim.table) return match === 'yes' && (testsAge(other) || (operation !== 'read' && !selectsByIdentity(other)));
   if (selectsByIdentity(other) && !testsAge(other)) return false;
   if (match === 'no' || (match === 'any' && !textsOf(other).some((text) => namesState(claim, text)))) return false;
   if (operation !== 'read' || (match === 'yes' && testsAge(other))) return true;
@@ -110,6 +123,17 @@ function namesState({ state = '' }: Claim, text: string): boolean {
     .includes(state.toLowerCase());
 }
 
+/** A filter on the working status, beside the claim or its poll, that belongs to no resolved statement: a helper returns the builder. */
+function hasDetachedFilter(program: Program, claim: Claim): boolean {
+  return [claim.statement, claim.poll ?? claim.statement].some(({ ref: { unit } }) => {
+    const attached = new Set(statementsIn(program, unit).flatMap(({ effect }) => effect.statement.chain));
+    const filters = unit.facts.calls.filter((call) => WHERE_METHOD.test(methodName(unit, call)) && !attached.has(call));
+    return madeOf(unit, filters.flatMap(argumentIds)).some((id) =>
+      namesState(claim, textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? ''),
+    );
+  });
+}
+
 /** A schedule in the database, or a function or procedure that is named like a reaper and has no resolved statement. */
 function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
   const migrations = migrationsAround(program, claim.statement.ref.unit);
@@ -123,7 +147,7 @@ function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
         .join(),
     );
   if (
-    migrations.some((text) => /cron\.schedule|create event/i.test(text)) &&
+    migrations.some((text) => /cron\.schedule|\bon schedule\b/i.test(text)) &&
     migrations.flatMap((text) => text.split(';')).some(testsState)
   )
     return true;

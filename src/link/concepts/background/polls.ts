@@ -29,7 +29,8 @@ function selectsWaiting({ column, operator, constants = [] }: FilterTest): boole
 }
 
 /** `id = $1`, but not `id IN (SELECT …)` or the join `jobs.id = picked.id`. */
-export function selectsByIdentity({ filter, sql = '' }: TableStatement): boolean {
+export function selectsByIdentity({ filter, sql = '', effect }: TableStatement): boolean {
+  if (/By(?:Id|Pk)/.test(effect.callee.name)) return true;
   const hasSubquery = /\(\s*select\b|\bjoin\b/i.test(sql);
   return filter.some(
     ({ column, operator, operands, constants }) =>

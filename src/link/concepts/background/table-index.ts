@@ -26,7 +26,7 @@ import { isUnresolvedCallee, unseenStore } from '../../summaries/unresolved-clie
 import type { CallRef } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
-import { textOf, wordOf } from '../../values/words.ts';
+import { textOf, variableNamesOf, wordOf } from '../../values/words.ts';
 
 export interface TableStatement extends Pick<SideEffect, 'ref' | 'operation' | 'filter' | 'assignments'> {
   /** The call that passes the status to a helper: `setStatus(id, 'running')`. */
@@ -94,11 +94,15 @@ function fromEffect(program: Program, effect: SideEffect): TableStatement {
     operation,
     sql: statement.sql,
     table: tableKey(resource.table ?? model),
-    assignments: assignments.map((one) => ({ ...one, constant: one.constant ?? enumMembers(program, one.column, one.values)?.[0] })),
+    assignments: assignments.map((one) => ({
+      ...one,
+      constant: typeof one.constant === 'string' ? one.constant : (enumMembers(program, one.column, one.values)?.[0] ?? one.constant),
+    })),
     get filter(): TableStatement['filter'] {
       return (filter ??= effect.filter.map((one) => ({
         ...one,
-        constants: one.constants ?? enumMembers(program, one.column, one.operands),
+        constants:
+          typeof one.constants?.[0] === 'string' ? one.constants : (enumMembers(program, one.column, one.operands) ?? one.constants),
       })));
     },
     get locksRows(): boolean {
@@ -107,7 +111,7 @@ function fromEffect(program: Program, effect: SideEffect): TableStatement {
   };
 }
 
-/** A member of a generated enum, such as Prisma's `JobStatus.RUNNING`, stands for its name. */
+/** A member of a numeric enum, or of a generated one such as Prisma's `JobStatus.RUNNING`, stands for its name. */
 export function enumMembers(program: Program, column: string, operands: readonly Operand[]): readonly unknown[] | undefined {
   if (!STATE_SUFFIX.test(column)) return undefined;
   const names = operands
@@ -116,7 +120,8 @@ export function enumMembers(program: Program, column: string, operands: readonly
       if (typeof operand === 'string') return undefined;
       const { unit, id } = passedValue(operand);
       const value = unit.facts.values[id];
-      const isMember = value?.kind === 'member' && /^[A-Z]|stat(?:e|us)/.test(wordOf(unit, value.object) ?? '');
+      const owner = value?.kind === 'member' ? [wordOf(unit, value.object) ?? '', ...variableNamesOf(unit, value.object)] : [];
+      const isMember = owner.some((name) => /^[A-Z]|stat(?:e|us)/.test(name));
       return isMember ? wordOf(unit, id) : undefined;
     });
   return names.length === 0 || names.includes(undefined) ? undefined : names;
