@@ -148,6 +148,12 @@ describe('claims in a job table', () => {
     expect(await reported(code)).toBe(expected);
   });
 
+  it('reads a poll in a subquery', async () => {
+    const [setUp, , write] = CLIENTS['pg with a helper'];
+    const sql = `UPDATE jobs SET status='running' WHERE id IN (SELECT id FROM jobs WHERE status = 'queued' FOR UPDATE SKIP LOCKED) RETURNING *`;
+    expect(await reported(worker([setUp, `(await db.query("${sql}")).rows`, write, ''], ''))).toBe(TTL);
+  });
+
   it('reads the last definition of an SQL function', async () => {
     const code = worker([supabase[0], `(await db.rpc('take')).data`, supabase[2], ''], '');
     const take = (condition: string): string => `create or replace function public.take() returns setof jobs as $$ begin return query

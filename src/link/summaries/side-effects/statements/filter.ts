@@ -44,7 +44,10 @@ export function filterOf(program: Program, access: Access, text?: BoundSql): rea
     sql === ''
       ? underSymbols(program, access).flatMap((test) => inField(program, access, test))
       : inSubqueries(text ?? boundSql(program, access.ref));
-  return [...comparisonsOf(program, access, text), ...nested].map(({ column, operator, operands, optional, negated }) => {
+  const own = comparisonsOf(program, access, text).filter(
+    (test) => test.operator !== 'unknown' || !nested.some(({ column }) => column === test.column),
+  );
+  return [...own, ...nested].map(({ column, operator, operands, optional, negated }) => {
     const values = operands.flatMap((one) => elementsOf(program, one)).flatMap((one) => constantsOf(program, one));
     const role = optional === true || alternatives.includes(column) ? 'alternative' : 'required';
     const constants = values.length === 0 || values.includes(undefined) ? undefined : values;
