@@ -2,7 +2,8 @@
 import { ephemeralNodeLock } from '../../../../catalog/index.ts';
 import { ACQUIRE_CANDIDATE } from '../../../heuristics/lock-names.ts';
 import { chainOf } from '../../../ir/chain.ts';
-import { sqlLocks } from '../../../sql/locks.ts';
+import { FOR_UPDATE, sqlLocks } from '../../../sql/locks.ts';
+import { DELETE_STATEMENT, SELECT_STATEMENT, SESSION_CONTROL, SET_OR_INTO_KEYWORD } from '../../../sql/verbs.ts';
 import { isCustomCommand, lockFacts, lockScript } from '../../../summaries/scripts.ts';
 import { calleesOrQuery } from '../../../summaries/side-effects/statements/query-wrappers.ts';
 import type { CallRef, LibraryValue, Ref } from '../../../values/abstract.ts';
@@ -20,7 +21,7 @@ import { usesOutcome } from '../model/results.ts';
 import { argumentRefs, firstArgumentText } from '../model/syntax.ts';
 import { leaseAcquiredBy, ROW_LEASE_FACTS } from '../rows/leases.ts';
 import { rowStatementAt } from '../rows/statements.ts';
-import { isOnPool, pooledQueriesBehind } from '../stores/pools.ts';
+import { isOnPool, pooledQueriesBehind, usesAnyConnection } from '../stores/pools.ts';
 import { rawSetNx } from '../stores/raw-commands.ts';
 import { ttlSentBy } from '../stores/stored-expiry.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
@@ -100,7 +101,14 @@ function isPlainRead(program: Program, { ref, operation }: CallFields): boolean 
 function fromSql(program: Program, fields: CallFields): Primitive | undefined {
   const sql = libraryCallees(program, fields.ref).length > 0 ? sqlOf(program, fields.ref) : undefined;
   const lock = sql === undefined ? undefined : sqlLocks.find(({ pattern }) => pattern.test(sql));
-  return lock && { ...fields, facts: lock.facts, receiver: connectionOfQuery(program, fields) };
+  const primitive = lock && { ...fields, facts: lock.facts, receiver: connectionOfQuery(program, fields) };
+  return primitive && !endsWithStatement(program, primitive, sql ?? '') ? primitive : undefined;
+}
+
+/** On a pool, `UPDATE … WHERE id IN (SELECT … FOR UPDATE)` commits at once, so no later call runs under its row locks. */
+function endsWithStatement(program: Program, primitive: Primitive, sql: string): boolean {
+  const isWrite = DELETE_STATEMENT.test(sql) || (!SELECT_STATEMENT.test(sql) && SET_OR_INTO_KEYWORD.test(sql));
+  return isWrite && FOR_UPDATE.test(sql) && !SESSION_CONTROL.test(sql) && usesAnyConnection(program, primitive);
 }
 
 /** The receiver of the query, or `db` in `statement.execute(db)`. */

@@ -21,8 +21,13 @@ import { argumentRefs } from '../model/syntax.ts';
 /** A pool that is created in one of these kinds of function outlives any single call. */
 const LONG_LIVED_SCOPES: ReadonlySet<string | undefined> = new Set(['module', 'constructor', 'field', 'static-block']);
 
-export function isOnPool(program: Program, { facts, receiver, library, ref }: Primitive): boolean {
-  if (facts.scope !== 'session' || receiver === undefined) return false;
+export function isOnPool(program: Program, primitive: Primitive): boolean {
+  return primitive.facts.scope === 'session' && usesAnyConnection(program, primitive);
+}
+
+/** Whether the statement runs on whichever connection of a pool is free. */
+export function usesAnyConnection(program: Program, { receiver, library, ref }: Primitive): boolean {
+  if (receiver === undefined) return false;
   const pooled = library.kinds[receiver.kind]?.pooled;
   // With 'as-made', the client itself is a pool, but a handle of the same kind that is obtained from it is not.
   if (pooled === undefined || (pooled === 'as-made' && !isRootClient(program, receiver))) return false;
