@@ -56,6 +56,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
 /** A lock write, possibly in a helper, all of whose users in this file fence their writes. */
 function acquiresFencedLock({ sites, ran }: HotspotInput, { kind, extent }: HotspotSite): boolean {
   if (kind !== 'lock-write' || !ran.has('require-fencing')) return false;
+  if (sites.claims?.some(({ location, isFenced, isLock }) => isFenced && !isLock && overlaps(location, extent)) === true) return true;
   const leases = sites.leaderLeases.filter(({ location }) => overlaps(location, extent));
   if (leases.length > 0 && leases.every(({ deadline }) => deadline?.kind === 'checked' && deadline.isFenced)) return true;
   const locks = sites.locks.filter((lock) => [lock, ...lock.related].some(({ location }) => overlaps(location, extent)));

@@ -18,4 +18,6 @@ export interface ClaimSite {
   readonly race: { readonly cause: 'unconditional' | 'ignored'; readonly overlapsAt: Location | undefined } | undefined;
   /** A finishing write that still succeeds after the row has gone to another worker. */
   readonly lateFinish: Location | undefined;
+  /** Its finishing writes were found, and each tests a value that the claim wrote. */
+  readonly isFenced: boolean;
 }

@@ -98,6 +98,7 @@ function siteOf(program: Program, claim: Claim): ClaimSite {
     isLock: rowStatementsIn(program, ref.unit).some((row) => row.ref.call === ref.call && leaseAcquiredBy(program, row) !== undefined),
     race: raceOf(program, claim),
     lateFinish: lateFinish && placeOf(lateFinish.ref),
+    isFenced: poll !== undefined && claim.finishes.length > 0 && unfencedFinish(program, claim) === undefined,
   };
 }
 
