@@ -26,6 +26,21 @@ const CLIENTS = {
     `await mark(row.id, 'STATE')`,
     `for (const one of (await db.query("SELECT id FROM jobs WHERE status = 'running' AND updated_at < $1", [old])).rows) await mark(one.id, 'queued')`,
   ],
+  'pg with arrays': [
+    `import { Pool } from 'pg'; const db = new Pool();`,
+    `(await db.query('SELECT * FROM jobs WHERE status = ANY($1::text[])', [['queued', 'failed']])).rows`,
+    `await db.query("UPDATE jobs SET status = 'STATE' WHERE id = ANY($1)", [[row.id]])`,
+    `await db.query("UPDATE jobs SET status = 'queued' WHERE status = ANY('{running,sending}') AND updated_at < $1", [old])`,
+  ],
+  'sqlite3 behind promises': [
+    `import sqlite3 from 'sqlite3'; const db = new sqlite3.Database('jobs.db');
+     const all = (sql, values) => new Promise((resolve) => db.all(sql, values, (error, rows) => resolve(rows)));
+     function due() { return all("SELECT * FROM jobs WHERE status = 'queued'"); }
+     function mark(id, to) { return all('UPDATE jobs SET status = ? WHERE id = ?', [to, id]); }`,
+    `await due()`,
+    `await mark(row.id, 'STATE')`,
+    `await all("UPDATE jobs SET status = 'queued' WHERE status = 'running' AND datetime(updated_at) < datetime(?)", [old])`,
+  ],
   knex: [
     `import knex from 'knex'; const db = knex({ client: 'pg', connection: process.env.DB });`,
     `await db('jobs').where({ status: 'queued' }).orderBy('id').limit(5)`,
@@ -83,6 +98,19 @@ describe('claims in a job table', () => {
   it.each(Object.entries(CLIENTS))('%s', async (_name, client) => {
     expect(await reported(worker(client))).toBe(`${RACE} ${TTL}`);
     expect(await reported(worker(client) + every(client[3]))).toBe(`${RACE} ${FENCE}?`);
+  });
+
+  it('reads the prepared statements of a synchronous driver', async () => {
+    const reaper = `db.prepare("UPDATE jobs SET status = 'queued' WHERE status = 'running' AND updated_at < ?")`;
+    const code = worker([
+      `import Database from 'better-sqlite3'; const db = new Database('jobs.db'); const mark = db.prepare('UPDATE jobs SET status = ? WHERE id = ?');`,
+      `db.prepare('SELECT * FROM jobs WHERE status = ? LIMIT 1').all(['queued'])`,
+      `mark.run('STATE', row.id)`,
+      reaper,
+    ]);
+    expect(await reported(code)).toBe(TTL);
+    expect(await reported(code + every(`${reaper}.run(old)`))).toBe(`${FENCE}?`);
+    expect(await reported(`${code} register(${reaper});`)).toBe(`${TTL}?`);
   });
 
   const { prisma, supabase, drizzle } = CLIENTS;

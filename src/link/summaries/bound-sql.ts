@@ -5,7 +5,7 @@ import { ANY_STATEMENT } from '../sql/statement-start.ts';
 import type { CallRef, Ref } from '../values/abstract.ts';
 import { argument } from '../values/arguments.ts';
 import { fieldsOf, type Field } from '../values/fields.ts';
-import { preparingCall } from '../values/prepared-statements.ts';
+import { embeddedPreparation, preparingCall } from '../values/prepared-statements.ts';
 import type { Program } from '../values/program.ts';
 import { sqlParts } from '../values/sql-text.ts';
 import { callOf, receiverOf } from '../values/words.ts';
@@ -24,7 +24,10 @@ export const BOUND_VALUE = /\?(\d+)\?/g;
 export function boundSql(program: Program, ref: CallRef): BoundSql | undefined {
   const { unit, call } = ref;
   const tagged = [call.arguments[0]?.value, receiverOf(unit, call)].map((id) => callOf(unit, id ?? -1)).find((one) => one?.tagged);
-  const written = sqlParts(program, preparingCall(program, ref, 'sql') ?? { ...ref, call: tagged ?? call });
+  const written = sqlParts(
+    program,
+    preparingCall(program, ref, 'sql') ?? embeddedPreparation(program, ref) ?? { ...ref, call: tagged ?? call },
+  );
   if (written === undefined || !ANY_STATEMENT.test(written.text)) return undefined;
   const named = namedParameters(program, ref);
   let anonymous = 0;
@@ -50,12 +53,12 @@ function namedParameters(program: Program, { unit, call, frame }: CallRef): read
 }
 
 function parametersOf(program: Program, ref: CallRef): readonly Ref[] {
-  const binding = preparingCall(program, ref, 'parameters');
-  if (binding !== undefined) {
+  const binding = preparingCall(program, ref, 'parameters') ?? (embeddedPreparation(program, ref) && ref);
+  const given = argument(program, binding ?? ref, binding === undefined ? 1 : 0);
+  if (binding !== undefined && given?.is !== 'array') {
     const { unit, call, frame } = binding;
     return call.arguments.some(({ spread }) => spread) ? [] : call.arguments.map(({ value: id }) => ({ unit, id, frame }));
   }
-  const given = argument(program, ref, 1);
   const list =
     given?.is === 'object' ? parameterOptions.map((name) => program.property(given, name)).find(({ is }) => is === 'array') : given;
   if (list?.is !== 'array') return [];

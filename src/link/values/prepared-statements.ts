@@ -4,6 +4,7 @@ import { possibleValuesOf, type CallRef, type LibraryValue } from './abstract.ts
 import { argument } from './arguments.ts';
 import { libraryCalleeOf, type OperationCallee } from './callee.ts';
 import type { Program } from './program.ts';
+import { calledName, callOf, receiverOf } from './words.ts';
 
 /** The call that was given the SQL or the parameters of this call's statement. Undefined if the statement is not a prepared one. */
 export function preparingCall(program: Program, ref: CallRef, part: NonNullable<Kind['prepared']>): CallRef | undefined {
@@ -15,6 +16,18 @@ export function preparingCall(program: Program, ref: CallRef, part: NonNullable<
     if (kinds[value.kind]?.prepared === part) return value.creation;
   }
   return undefined;
+}
+
+/** `db.prepare(sql)` for `statement.run(id)` of a SQLite driver. These make no remote calls, so the catalog does not describe them. */
+export function embeddedPreparation(program: Program, ref: CallRef): CallRef | undefined {
+  const { unit, call, frame } = ref;
+  const id = /^(?:run|get|all|iterate)$/.test(calledName(unit, call) ?? '') ? receiverOf(unit, call) : undefined;
+  if (id === undefined || libraryCalleeOf(program, ref) !== undefined) return undefined;
+  const own = callOf(unit, id);
+  const creations = possibleValuesOf(program.evaluate({ unit, id, frame })).flatMap((one) =>
+    one.is === 'unknown' ? (one.made ?? []) : [],
+  );
+  return (own === undefined ? creations : [{ unit, call: own, frame }]).find((one) => calledName(one.unit, one.call) === 'prepare');
 }
 
 /** The calls that build the statements of `db.batch([a, b])`, where the list is a literal. */

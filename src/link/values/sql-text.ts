@@ -7,13 +7,13 @@ import { ANY_STATEMENT } from '../sql/statement-start.ts';
 import { possibleValuesOf, type CallRef, type Ref } from './abstract.ts';
 import { callees } from './callee.ts';
 import { sqlText } from './effect.ts';
-import { preparingCall } from './prepared-statements.ts';
+import { embeddedPreparation, preparingCall } from './prepared-statements.ts';
 import type { Program } from './program.ts';
 import { calledName, callOf, receiverOf } from './words.ts';
 
 /** The SQL of `query('SELECT …')`, `query({ text: 'SELECT …' })` or a tagged template, with `?` for each interpolation. */
 export function sqlOf(program: Program, sender: CallRef): string | undefined {
-  const ref = preparingCall(program, sender, 'sql') ?? sender;
+  const ref = preparingCall(program, sender, 'sql') ?? embeddedPreparation(program, sender) ?? sender;
   const receiver = receiverOf(ref.unit, ref.call);
   // `` sql`SELECT …`.execute(db) ``.
   const isStatement = receiver !== undefined && calledName(ref.unit, ref.call) === 'execute' && callOf(ref.unit, receiver)?.tagged === true;

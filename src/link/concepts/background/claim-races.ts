@@ -3,13 +3,16 @@ import { forwardSlice } from '../../dataflow/index.ts';
 import { LOCK_OR_LEADER } from '../../heuristics/lock-names.ts';
 import { madeOf } from '../../dataflow/made-of.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
+import { isUsedAsPromise } from '../../ir/calls.ts';
 import { conditionsUpTo } from '../../ir/guards.ts';
 import type { ClaimSite } from '../../program-facts.ts';
 import { heldProtectionOf } from '../../summaries/side-effects/holds/protection.ts';
 import { sessionHeldAt } from '../../summaries/side-effects/holds/session-holds.ts';
 import { missStops } from '../../summaries/side-effects/results/miss.ts';
+import { unseenStore } from '../../summaries/unresolved-clients.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { embeddedPreparation } from '../../values/prepared-statements.ts';
 import type { Program } from '../../values/program.ts';
 import { wordOf } from '../../values/words.ts';
 import { lockedAt } from '../locks/index.ts';
@@ -54,10 +57,15 @@ function ignoresResult(program: Program, { unit, call }: CallRef): boolean {
   return ends.every((use) => use.as === 'object' && use.property === 'error');
 }
 
+/** A synchronous driver, as for SQLite, need leave no gap between the poll and the claim. */
+function isSynchronous(program: Program, { ref, effect }: TableStatement): boolean {
+  if (effect.callee.library !== unseenStore || ref.call.used === 'awaited') return false;
+  return embeddedPreparation(program, ref) !== undefined || !isUsedAsPromise(ref.call);
+}
+
 function isExclusive(program: Program, statement: TableStatement, poll: TableStatement): boolean {
-  const { ref, via = ref, effect } = statement;
-  // A synchronous driver, as for SQLite, leaves no gap between the two statements.
-  if (poll.locksRows || effect.callee.library.id.includes('sqlite')) return true;
+  const { ref, via = ref } = statement;
+  if (poll.locksRows || isSynchronous(program, statement)) return true;
   if (lockedAt(program, via) !== 'none' || sessionHeldAt(program, via, ({ kind }) => kind.endsWith('-lock')) !== 'none') return true;
   if (heldProtectionOf(program, { site: via, read: poll.effect, write: ref }, lockedAt) !== 'none') return true;
   return pathsTo(program, statement).some(([{ unit, call }]) => {

@@ -4,7 +4,7 @@ import { madeOf } from '../../dataflow/made-of.ts';
 import { POLLED_STATE, REAPER_NAME } from '../../heuristics/job-tables.ts';
 import { AGE_COLUMN } from '../../heuristics/lock-columns.ts';
 import { WHERE_METHOD } from '../../heuristics/lock-queries.ts';
-import { argumentIds } from '../../ir/calls.ts';
+import { argumentIds, callsNamed } from '../../ir/calls.ts';
 import { methodName } from '../../ir/chain.ts';
 import { isInCatchOrFinally } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
@@ -15,6 +15,7 @@ import type { Assignment } from '../../summaries/side-effects/statements/assignm
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
+import { sqlOf } from '../../values/sql-text.ts';
 import { textOf, wordOf } from '../../values/words.ts';
 import { fileMentions, followsAgeTest } from '../locks/index.ts';
 import { readsBehind, textsOf, type Claim } from './claim-runs.ts';
@@ -134,7 +135,7 @@ function hasDetachedFilter(program: Program, claim: Claim): boolean {
   });
 }
 
-/** A schedule in the database, or a function or procedure that is named like a reaper and has no resolved statement. */
+/** A schedule in the database, a prepared statement with no resolved use, or a reaper by name with no resolved statement. */
 function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
   const migrations = migrationsAround(program, claim.statement.ref.unit);
   const testsState = (sql: string): boolean =>
@@ -152,6 +153,8 @@ function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
   )
     return true;
   return allUnits(program).some((unit) => {
+    const prepared = callsNamed(unit, ['prepare']).flatMap((call) => sqlOf(program, { unit, call }) ?? []);
+    if (prepared.some((sql) => namesState(claim, whereClause(sql)) && !allStatements(program).some((one) => one.sql === sql))) return true;
     const statements = statementsIn(program, unit);
     const procedures = statements
       .filter(({ table }) => table === '')

@@ -3,6 +3,7 @@ import { allUnits } from '../../callgraph/callers.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
 import { CLAIMED_STATE, POLLED_STATE, RECORD_METHOD } from '../../heuristics/job-tables.ts';
 import { MODEL_SUFFIX, STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
+import { SQL_SENDER } from '../../heuristics/lock-queries.ts';
 import { argumentIds, isUsedAsPromise } from '../../ir/calls.ts';
 import { methodName } from '../../ir/chain.ts';
 import { OBJECT } from '../../ir/operands.ts';
@@ -13,6 +14,7 @@ import { sitesAt } from '../../query/truncation.ts';
 import { firstTable } from '../../sql/clauses.ts';
 import { functionCalledBy, statementsOfFunction } from '../../sql/functions.ts';
 import { FOR_UPDATE } from '../../sql/locks.ts';
+import { DATA_STATEMENT } from '../../sql/verbs.ts';
 import { schemaFilesAround } from '../../summaries/schema-files.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
 import { sideEffectOf, sideEffectsAt, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
@@ -26,7 +28,8 @@ import { isUnresolvedCallee, unseenStore } from '../../summaries/unresolved-clie
 import type { CallRef } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
-import { textOf, variableNamesOf, wordOf } from '../../values/words.ts';
+import { sqlOf } from '../../values/sql-text.ts';
+import { callName, textOf, variableNamesOf, wordOf } from '../../values/words.ts';
 
 export interface TableStatement extends Pick<SideEffect, 'ref' | 'operation' | 'filter' | 'assignments'> {
   /** The call that passes the status to a helper: `setStatus(id, 'running')`. */
@@ -57,7 +60,7 @@ export const statementsIn = defineQuery((program: Program, unit: FileUnit): read
 );
 
 export function statementsAt(program: Program, ref: CallRef): readonly TableStatement[] {
-  const [effect = recordWriteAt(program, ref)] = sideEffectsAt(
+  const [effect = recordWriteAt(program, ref) ?? uncataloguedSqlAt(program, ref)] = sideEffectsAt(
     program,
     ref,
     (callee) => isRowStore(program, ref, callee) || callee.name === 'rpc',
@@ -72,9 +75,20 @@ export function statementsAt(program: Program, ref: CallRef): readonly TableStat
 function recordWriteAt(program: Program, ref: CallRef): SideEffect | undefined {
   const name = methodName(ref.unit, ref.call);
   if (!RECORD_METHOD.test(name) || !isUsedAsPromise(ref.call) || !callees(program, ref).every(isUnresolvedCallee)) return undefined;
-  const operation = { is: 'remote-call', judged: 'client', effect: 'unknown' } as const;
-  const effect = sideEffectOf(program, ref, { is: 'operation', operation, library: unseenStore, name });
+  const effect = asStoreAccess(program, ref, name);
   return effect.operation === 'delete' || effect.assignments.length > 0 ? effect : undefined;
+}
+
+/** SQL for an embedded database, or for a helper whose driver is unresolved. */
+function uncataloguedSqlAt(program: Program, ref: CallRef): SideEffect | undefined {
+  const name = callName(ref.unit, ref.call);
+  const sendsSql = (SQL_SENDER.test(name) || name === 'iterate') && DATA_STATEMENT.test(sqlOf(program, ref) ?? '');
+  return sendsSql ? asStoreAccess(program, ref, 'query') : undefined;
+}
+
+function asStoreAccess(program: Program, ref: CallRef, name: string): SideEffect {
+  const operation = { is: 'remote-call', judged: 'client', effect: 'unknown' } as const;
+  return sideEffectOf(program, ref, { is: 'operation', operation, library: unseenStore, name });
 }
 
 export const migrationsAround = defineQuery((program: Program, unit: FileUnit): readonly string[] =>
