@@ -100,7 +100,7 @@ export const riskKinds = {
     impact: 'data',
     severity: 'high',
     rules: ['no-check-then-act'],
-    consequence: 'Concurrent requests pass the same check, and each moves money or stock.',
+    consequence: 'Concurrent runs pass the same check, and each moves the money or stock, or does the job.',
     fix: cures.claim.fix,
   },
   'unfenced-lock': {

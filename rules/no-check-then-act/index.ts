@@ -8,8 +8,8 @@ const MOVES_TWICE = 'Two concurrent runs both pass the test, so {movement} moves
 
 export default defineRule<object, MessageId>({
   id: 'no-check-then-act',
-  description: 'Disallow moving money or stock on a check that a concurrent run can also pass.',
-  question: 'Can only one of two concurrent requests pass a check that guards money or stock?',
+  description: 'Disallow moving money or stock, or claiming a job, on a check that a concurrent run can also pass.',
+  question: 'Can only one of two concurrent runs pass a check that guards money, stock or a job?',
   fallacy: 'latency is zero',
   severity: 'high',
   preset: 'strict',

@@ -182,6 +182,37 @@ describe('claims in a job table', () => {
     expect(await reported(worker([setUp, `(await db.query("${sql}")).rows`, write, ''], ''))).toBe(TTL);
   });
 
+  const [pg, , mark] = CLIENTS['pg with a helper'];
+  const pick = `SELECT id FROM jobs WHERE status = 'queued' LIMIT 1`;
+  const update = `UPDATE jobs SET status = 'running'`;
+  const claiming = (sql: string): string => worker([pg, `(await db.query(\`${sql} RETURNING *\`)).rows`, mark, ''], '');
+
+  it.each([
+    [`${update} WHERE id = (${pick})`, `${RACE} ${TTL}`],
+    [`WITH next AS (${pick}) ${update} FROM next WHERE jobs.id = next.id`, `${RACE} ${TTL}`],
+    [`${update} WHERE id = (${pick}) AND status = 'queued'`, TTL],
+    [`${update} WHERE id = (${pick} FOR NO KEY UPDATE)`, TTL],
+    [`${update} WHERE id = (${pick} \${suffix})`, TTL],
+    [`${update} WHERE status = 'queued' AND (SELECT count(*) FROM jobs WHERE status = 'running') < 5`, `${TTL}?`],
+  ])('claims with %s', async (sql, expected) => {
+    expect(await reported(claiming(sql))).toBe(expected);
+  });
+
+  it('needs no lock in the subquery on SQLite', async () => {
+    expect(
+      await reported(
+        worker([CLIENTS['sqlite3 behind promises'][0], `await all("${update} WHERE id = (${pick}) RETURNING *")`, mark, ''], ''),
+      ),
+    ).toBe(TTL);
+  });
+
+  it('takes the results of CASE for its values, and not what it compares', async () => {
+    const compares = `await db.query("UPDATE jobs SET status = CASE WHEN kind = $1 THEN 'a' ELSE 'b' END WHERE id = $2", ['running', row.id])`;
+    const reaper = `await db.query("UPDATE jobs SET status = CASE WHEN tries > $1 THEN 'dead' ELSE 'queued' END WHERE status = 'running' AND updated_at < $2", [3, old])`;
+    expect(await reported(worker(CLIENTS['pg with a helper'], compares))).toBe('');
+    expect(await reported(claiming(`${update} WHERE id = (${pick} FOR UPDATE)`) + every(reaper))).toBe(`${FENCE}?`);
+  });
+
   it('reads the last definition of an SQL function', async () => {
     const code = worker([supabase[0], `(await db.rpc('take')).data`, supabase[2], ''], '');
     const take = (condition: string): string => `create or replace function public.take() returns setof jobs as $$ begin return query

@@ -62,6 +62,19 @@ export function ownCondition(sql: string): { readonly condition: string; readonl
   return { condition: sql.slice(start, tokens.at(-1)?.end ?? 0), start };
 }
 
+/**
+ * The names in a write's WHERE, outside its subqueries. PostgreSQL tests only these again after waiting for another writer.
+ * Undefined for a read, and if there is no subquery or one of them locks its rows.
+ */
+export function recheckedNames(sql: string): readonly string[] | undefined {
+  const queries = queriesIn(sql);
+  if (writesIn(sql).length === 0 || queries.length === 1 || queries.some((query) => hasClause(query, 'for'))) return undefined;
+  return clausesOf(mainQuery(sql), 'where').flatMap(({ tokens, subqueries }) => {
+    const nested = new Set(subqueries.flatMap(({ clauses }) => clauses.flatMap((clause) => clause.tokens())));
+    return tokens().flatMap((token) => (nested.has(token) ? [] : token.text.split(/\W+/)));
+  });
+}
+
 /** The table that is written, or else read, in lower case and without its schema. Undefined if it is interpolated. */
 export function firstTable(sql: string): string | undefined {
   return /^\w+/.exec(tableReference(sql))?.[0].toLowerCase();

@@ -6,9 +6,13 @@ import { tokenise } from '../../heuristics/tokenise.ts';
 import { isUsedAsPromise } from '../../ir/calls.ts';
 import { conditionsUpTo } from '../../ir/guards.ts';
 import type { ClaimSite } from '../../program-facts.ts';
+import { recheckedNames } from '../../sql/clauses.ts';
+import { databaseNamed, impliedDatabase } from '../../summaries/databases.ts';
+import { productOfModule } from '../../summaries/products.ts';
 import { heldProtectionOf } from '../../summaries/side-effects/holds/protection.ts';
 import { sessionHeldAt } from '../../summaries/side-effects/holds/session-holds.ts';
 import { missStops } from '../../summaries/side-effects/results/miss.ts';
+import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import { unseenStore } from '../../summaries/unresolved-clients.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -23,18 +27,32 @@ import type { TableStatement } from './table-index.ts';
 
 export function raceOf(program: Program, claim: Claim): ClaimSite['race'] {
   const { statement, poll, finishes } = claim;
-  if (poll === undefined || poll === statement) return undefined;
-  const isConditional = statement.filter.some(({ column }) => assignmentTo(statement, column) !== undefined);
+  if (poll === undefined || (poll === statement && !picksWithoutLock(program, statement))) return undefined;
+  const isConditional = poll !== statement && statement.filter.some(({ column }) => assignmentTo(statement, column) !== undefined);
   // The condition may be in an SQL fragment or a spread, if the code looks at the result.
   const mayBeConditional =
     isConditional ||
     textsOf(statement).some((text) => /^(?:sql|raw|literal)$/.test(text)) ||
     (statement.filter.length === 0 && !ignoresResult(program, statement.ref));
-  if ((mayBeConditional && !ignoresMiss(program, claim)) || isExclusive(program, statement, poll)) return undefined;
+  if ((poll !== statement && mayBeConditional && !ignoresMiss(program, claim)) || isExclusive(program, statement, poll)) return undefined;
   const { ref, via = ref } = statement;
   const overlapping =
     finishes.length > 0 ? driversOf(program, via).find(({ kind, overlaps }) => overlaps && kind !== 'message') : undefined;
   return { cause: isConditional ? 'ignored' : 'unconditional', overlapsAt: overlapping?.at };
+}
+
+/** On PostgreSQL, two runs of `UPDATE … WHERE id = (SELECT … LIMIT 1)` both get the row. SQLite has one writer. */
+function picksWithoutLock(program: Program, statement: TableStatement): boolean {
+  const { ref, sql = '', effect } = statement;
+  if (recheckedNames(sql)?.some((name) => assignmentTo(statement, normaliseColumnName(name)) !== undefined) !== false) return false;
+  // An SQL function may take a lock in another statement, and an interpolated clause may be one.
+  if (sql !== effect.statement.sql || /advisory|\block\b|[\w')?](?<!\b(?:limit|offset|from|update))\s+\?/i.test(sql)) return false;
+  const { id, packages } = effect.callee.library;
+  const postgres = databaseNamed('postgres');
+  return (
+    productOfModule(packages[0] ?? '') === postgres ||
+    (embeddedPreparation(program, ref) === undefined && impliedDatabase(program, ref.unit, id) === postgres)
+  );
 }
 
 function ignoresMiss(program: Program, { statement, column, path, finishes }: Claim): boolean {

@@ -20,6 +20,7 @@ import { textOf, wordOf } from '../../values/words.ts';
 import { fileMentions, followsAgeTest } from '../locks/index.ts';
 import { readsBehind, textsOf, type Claim } from './claim-runs.ts';
 import { driversOf } from './drivers.ts';
+import { assignedValues } from './polled-again.ts';
 import { isCount, selectsByIdentity } from './polls.ts';
 import { allStatements, migrationsAround, statementsIn, type TableStatement } from './table-index.ts';
 
@@ -53,8 +54,10 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
         matchesClaimed(claim, one) === 'yes' &&
         (testsAge(one) ? one === write || !selectsByIdentity(one) : selectsAll(one)),
     );
-    const next = assignmentTo(write, column)?.constant;
-    const isWaiting = typeof next !== 'string' ? claim.state === undefined : POLLED_STATE.test(next) && !/^failed$/i.test(next);
+    const assignment = assignmentTo(write, column);
+    const isWaiting = (assignment === undefined ? [] : [assignment.constant, ...assignedValues(program, write, assignment)]).some((next) =>
+      typeof next !== 'string' ? claim.state === undefined : POLLED_STATE.test(next) && !/^failed$/i.test(next),
+    );
     return selections.map((one) => ({ ref: write.via ?? write.ref, requeues: isWaiting && testsAge(one) }));
   });
   const recovery = found.find(({ requeues }) => requeues) ?? found[0];
@@ -73,7 +76,7 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
 /** Whether the filter selects claimed rows. `any`: it does not test the claim. */
 export function matchesClaimed(
   { column, state, statement: claiming }: Pick<Claim, 'column' | 'state' | 'statement'>,
-  { filter }: TableStatement,
+  { filter, sql }: TableStatement,
 ): 'yes' | 'no' | 'any' | 'unknown' {
   const tests = state === undefined ? [] : filter.filter((test) => test.column === column);
   const answers = tests.map(({ operator, constants, role }) => {
@@ -81,11 +84,13 @@ export function matchesClaimed(
     if (constants.some((value) => String(value).toLowerCase() === state?.toLowerCase()) !== (operator === '=')) return 'no';
     return role === 'unknown' ? 'unknown' : 'yes';
   });
-  if (answers.includes('yes')) return 'yes';
+  // In `status = 'queued' AND (SELECT count(*) … WHERE status = 'running') < 5`, the tests are about different rows.
+  const isExcluded = sql !== undefined && tests.some(({ role }, index) => role !== 'alternative' && answers[index] === 'no');
+  if (answers.includes('yes')) return isExcluded ? 'unknown' : 'yes';
   if (answers.includes('unknown')) return 'unknown';
   const ages = filter.filter((test) => isAgeTest(test) && assignmentTo(claiming, test.column) !== undefined);
   if (tests.length === 0) return ages.length > 0 ? 'yes' : 'any';
-  return ages.length > 0 && [...ages, ...tests].every(({ role }) => role !== 'required') ? 'unknown' : 'no';
+  return ages.length > 0 && [...ages, ...tests].every(({ role }) => role === 'alternative' || role === 'unknown') ? 'unknown' : 'no';
 }
 
 /** A reset of every claim, as at start-up, unlike the cancellation of one batch or the holder's own error handling. */

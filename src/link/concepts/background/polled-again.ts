@@ -81,7 +81,7 @@ export function assignedText({ sql = '' }: TableStatement, { column }: Assignmen
 }
 
 /** Undefined stands for a value that is no constant. */
-function assignedValues(program: Program, write: TableStatement, assignment: Assignment): readonly unknown[] {
+export function assignedValues(program: Program, write: TableStatement, assignment: Assignment): readonly unknown[] {
   const text = assignedText(write, assignment);
   if (/^\(?case\b/i.test(text)) return [...text.matchAll(/\b(?:then|else)\s+(?:'(\w+)')?/gi)].map(([, value]) => value);
   if (/^(?:null|false|\d+)$/i.test(text)) return [JSON.parse(text.toLowerCase())];

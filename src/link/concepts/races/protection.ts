@@ -86,6 +86,7 @@ function byCondition(program: Program, { check, movement }: Race, { site, write,
   if (reached === undefined) return 'none';
   const { effect } = reached;
   if (effect.guard === 'none' || effect.guard === 'row-lock') return filtersOnField(check, effect) ? 'possible' : 'none';
+  if (testsSnapshot(check, effect)) return 'possible';
   if (effect.guard === 'unknown')
     return hasOpaqueFilter(program, effect) || columnTestsOf(program, effect).length > 0 ? 'possible' : 'none';
   // `SET status = 'refunded' WHERE status <> 'lost'` matches a second time.
@@ -118,6 +119,7 @@ function hasOpaqueFilter(program: Program, { ref, statement: { chain, condition,
 function byBound(program: Program, { check, movement }: Race, isMinimum: boolean): RaceProtection {
   const { effect } = movement;
   const relation = isMinimum ? 'above' : 'below';
+  if (testsSnapshot(check, effect)) return 'possible';
   const isBounded = columnTestsOf(program, effect).some((test) => isCheckedField(check, test.column) && test.relation === relation);
   if (isBounded || effect.guard === 'version') return provesConflictNoticed(program, siteOf(movement), effect) ? 'bound' : 'possible';
   return filtersOnField(check, effect) || hasOpaqueFilter(program, effect) || effect.guard === 'condition' ? 'possible' : 'none';
@@ -180,4 +182,8 @@ function byOtherWrite(program: Program, movement: Movement, other: ReachedEffect
   if (inTransaction === 'none') return 'none';
   const sharesConnection = runsOn(connectionOf(program, movement.effect.ref), connectionOf(program, effect.ref)) === 'yes';
   return inTransaction === 'all' && sharesConnection ? proved : 'possible';
+}
+
+function testsSnapshot(check: Check, { filter }: SideEffect): boolean {
+  return filter.some(({ column, role }) => role === 'snapshot' && isCheckedField(check, column));
 }

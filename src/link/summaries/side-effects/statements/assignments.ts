@@ -41,6 +41,9 @@ function constantOf(program: Program, ref: Ref | undefined): unknown {
   return value?.is === 'constant' ? value.value : undefined;
 }
 
+/** With or without a cast. A parameter inside `CASE` or a sum is not the stored value. */
+const SINGLE_PARAMETER = /^(?:'?\?\d+\?'?(?:::[\w".]+)?|cast ?\(\?\d+\? as [\w".]+\))$/i;
+
 export function sqlAssignments(program: Program, bound: BoundSql): readonly Assignment[] {
   return setClauses(bound.text).map(({ column, value }) => {
     const values = [...value.matchAll(BOUND_VALUE)].flatMap(([, index]) => bound.values[Number(index)] ?? []);
@@ -50,7 +53,7 @@ export function sqlAssignments(program: Program, bound: BoundSql): readonly Assi
     return {
       column,
       values,
-      constant: literal ?? constantOf(program, values[0]),
+      constant: literal ?? (SINGLE_PARAMETER.test(value) ? constantOf(program, values[0]) : undefined),
       relative: namesItself && /[+*]|-\s*[\w?$(]/.test(expression),
     };
   });

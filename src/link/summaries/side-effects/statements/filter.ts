@@ -3,7 +3,7 @@ import { madeOf } from '../../../dataflow/made-of.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { arrayElements } from '../../../ir/literals.ts';
-import { firstTable, insertedValues, whereClause } from '../../../sql/clauses.ts';
+import { firstTable, insertedValues, recheckedNames, whereClause } from '../../../sql/clauses.ts';
 import { comparisonsIn } from '../../../sql/comparisons.ts';
 import { negatesTest, nullTestsIn } from '../../../sql/null-tests.ts';
 import { possibleValuesOf, type Ref } from '../../../values/abstract.ts';
@@ -31,8 +31,11 @@ export interface Comparison extends Pick<Named, 'anyValue' | 'optional' | 'negat
 export interface FilterTest extends Pick<Comparison, 'column' | 'operator' | 'operands'> {
   /** Every value that the column may be compared with. Undefined unless all of them are known. */
   readonly constants: readonly unknown[] | undefined;
-  /** `required`: every matching row passes it. `alternative`: its column appears under `OR`. `unknown`: it may be under `NOT`. */
-  readonly role: 'required' | 'alternative' | 'unknown';
+  /**
+   * `required`: every matching row passes it. `alternative`: its column appears under `OR`. `unknown`: it may be under `NOT`.
+   * `snapshot`: only a subquery without a lock tests it, so the row may have changed before the write.
+   */
+  readonly role: 'required' | 'alternative' | 'snapshot' | 'unknown';
 }
 
 /** The tests that could be resolved. A missing column does not prove that the statement leaves it untested. */
@@ -47,9 +50,11 @@ export function filterOf(program: Program, access: Access, text?: BoundSql): rea
   const own = comparisonsOf(program, access, text).filter(
     (test) => test.operator !== 'unknown' || !nested.some(({ column }) => column === test.column),
   );
+  const rechecked = recheckedNames(sql)?.map(normaliseColumnName);
   return [...own, ...nested].map(({ column, operator, operands, optional, negated }) => {
     const values = operands.flatMap((one) => elementsOf(program, one)).flatMap((one) => constantsOf(program, one));
-    const role = optional === true || alternatives.includes(column) ? 'alternative' : 'required';
+    const role =
+      optional === true || alternatives.includes(column) ? 'alternative' : rechecked?.includes(column) === false ? 'snapshot' : 'required';
     const constants = values.length === 0 || values.includes(undefined) ? undefined : values;
     return { column, operator, operands, constants, role: negated === true || isNegatedText ? 'unknown' : role };
   });
