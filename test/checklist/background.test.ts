@@ -93,6 +93,47 @@ describe('a poller', () => {
     expect(pollersOf(await reviewOf('setInterval(tick, 2000);', work))).toHaveLength(count);
   });
 
+  it.each([
+    [`await db.query("UPDATE pools SET status = 'closed' WHERE status = 'open' AND cutoff < now()")`, ['pools']],
+    [`await db.query("UPDATE pools SET score = 0 WHERE status = 'open'")`, []],
+    [`await db.query("UPDATE pools SET status = 'closed' WHERE status = 'open' AND id = $1", [id])`, []],
+    [`await db.query('SELECT * FROM lines'); await db.query('DELETE FROM lines WHERE run_id = $1', [id])`, []],
+    [
+      `for (const row of (await db.query('SELECT * FROM lines')).rows) await db.query('DELETE FROM lines WHERE line_id = $1', [row.line_id])`,
+      ['lines'],
+    ],
+    [`for (const job of await redis.zrangebyscore('due', 0, Date.now())) await redis.zrem('due', job)`, ['due']],
+    [`for (const job of await redis.lrange('due', 0, -1)) await redis.lrem('other', 1, job)`, []],
+  ])('consumes what it selects: %s', async (work, names) => {
+    const { background = [] } = await reviewOf(`setInterval(async () => { ${work}; }, 2000);`, '');
+    expect(background.map(({ source }) => source.name)).toEqual(names);
+  });
+
+  it.each([
+    ['while (true) { tick().catch(console.error); await sleep(2000); }', true],
+    ['function run() { void tick(); setTimeout(run, 2000); } run();', true],
+    ['async function run() { setTimeout(run, 2000); await tick(); } run();', true],
+    ['while (true) { await tick(); await sleep(2000); }', false],
+    ['function run() { tick().finally(() => setTimeout(run, 2000)); } run();', false],
+    ['function next() { setTimeout(() => { tick().finally(next); }, 2000); } next();', false],
+    ['async function run() { await tick(); setTimeout(() => { void run(); }, 2000); } run();', false],
+    ['async function run() { if (app.paused) { setTimeout(run, 2000); return; } await tick(); setTimeout(run, 2000); } run();', false],
+    [
+      'let busy = false; async function once() { if (busy) return; busy = true; await tick(); busy = false; } while (true) { void once(); await sleep(2000); }',
+      false,
+    ],
+  ])('overlaps only if it does not wait for its work: %s', async (code, overlaps) => {
+    const work = `async function tick() {
+      for (const row of (await db.query("SELECT * FROM jobs WHERE status = 'pending'")).rows) {
+        await db.query("UPDATE jobs SET status = 'running' WHERE id = $1", [row.id]);
+        await fetch(row.url);
+        await db.query("UPDATE jobs SET status = 'done' WHERE id = $1", [row.id]);
+      }
+    }`;
+    const { findings } = await reviewOf(code, work);
+    expect(findings.some(({ rule }) => rule === 'no-check-then-act')).toBe(overlaps);
+  });
+
   it('is one entry point if it is also a consumer', async () => {
     const { services = [], background } = await reviewOf(
       `import { SQSClient, ReceiveMessageCommand } from '@aws-sdk/client-sqs';
@@ -144,6 +185,27 @@ describe('the table of background work', () => {
     const review = await reviewOf(`setInterval(async () => { await db.query("${reap}"); await tick(); }, 1000);`, CLAIM);
     expect(review.background).toMatchObject([{ recovery: { state: 'seen', at: { line: 15 } } }]);
     expect(verdictOf(review, '4.5')).not.toBe('n/a');
+  });
+
+  it.each([
+    ['claimed', 'at most 5'],
+    ['row', 'at most 6'],
+  ])('counts attempts by the %s record if the claim raises the counter', async (record, text) => {
+    const work = `async function tick() {
+      for (const row of (await db.query("SELECT * FROM jobs WHERE status = 'pending'")).rows) {
+        const { rows: [claimed] } = await db.query("UPDATE jobs SET status = 'running', attempts = attempts + 1 WHERE id = $1 RETURNING *", [row.id]);
+        try { await fetch(row.url); } catch {
+          await db.query('UPDATE jobs SET status = $2 WHERE id = $1', [row.id, ${record}.attempts >= 5 ? 'dead' : 'pending']);
+        }
+      }
+    }`;
+    expect((await reviewOf('setInterval(tick, 1000);', work)).background).toMatchObject([{ attempts: { text } }]);
+  });
+
+  it('names a claimed column as it is written', async () => {
+    const claim = `running_since = now() WHERE (running_since IS NULL OR running_since < now() - interval '1 hour') AND`;
+    const { background } = await reviewOf('setInterval(tick, 1000);', CLAIM.replace("status = 'running', locked_at = now() WHERE", claim));
+    expect(background).toMatchObject([{ claim: { text: 'sets running_since' } }]);
   });
 
   it('escapes names', async () => {

@@ -53,5 +53,9 @@ export const QUEUE_RECEIVE = heuristic(
   ['pop', 'lpush'],
 );
 
+/** Redis commands, as written, that read and remove the items of a queue in two steps. */
+export const QUEUE_RANGE = heuristic(/^[lz]range(?:byscore)?(?:withscores)?$/i, ['lRange', 'zrangebyscore'], ['getrange']);
+export const QUEUE_REMOVE = heuristic(/^(?:[lz]rem|ltrim|zremrangebyscore)$/i, ['lRem', 'zrem'], ['srem']);
+
 /** An event name, as written, whose listener runs for each client or message. */
 export const PER_CLIENT_EVENT = heuristic(/^(connection|message|request|upgrade|data)$/, ['connection'], ['ready', 'open']);

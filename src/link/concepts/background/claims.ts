@@ -80,7 +80,7 @@ function isFinish(program: Program, claim: Omit<Claim, 'path' | 'finishes'>, wri
 const placeOf = ({ unit, call }: CallRef): Location => locate(unit, call.span);
 
 function siteOf(program: Program, claim: Claim): ClaimSite {
-  const { statement, table, column, state = column, poll } = claim;
+  const { statement, table, column, state = assignmentTo(statement, column)?.column ?? column, poll } = claim;
   const { ref, via = ref } = statement;
   const recovery = rollbackOf(program, claim) ?? recoveryOf(program, claim);
   const lateFinish = typeof recovery === 'object' && recovery.requeues ? unfencedFinish(program, claim) : undefined;

@@ -4,14 +4,17 @@ import { callersOf, factsOf, functionOf, unitsInScope, type FunctionRef } from '
 import { search } from '../../dataflow/index.ts';
 import { isTestOrMockPath } from '../../heuristics/unresolved-clients.ts';
 import { atomsOf } from '../../ir/atoms.ts';
+import { enclosing } from '../../ir/enclosing.ts';
 import { literalAt, literalProperties } from '../../ir/literals.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { readsWriteTarget } from '../../ir/same-value.ts';
+import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
 import type { BackgroundDriver } from '../../program-facts.ts';
 import { defineLocalQuery, defineQuery } from '../../query/query.ts';
 import { entriesIn } from '../../summaries/entries/entries.ts';
+import { isWaitedFor, lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callClosure } from './call-closure.ts';
@@ -61,11 +64,25 @@ function functionsLeadingTo(program: Program, ref: CallRef, accepts: (ref: CallR
   return new Set(visited.map(factsOf));
 }
 
-function overlapsAt(program: Program, { kind, unit, call, work }: Repeater, target: CallRef): boolean {
-  if (kind === 'loop' || kind === 'timer') return false;
+function overlapsAt(program: Program, repeater: Repeater, target: CallRef): boolean {
+  const { kind, unit, call } = repeater;
+  const work = kind === 'loop' || kind === 'timer' ? unawaitedWork(program, repeater) : repeater.work;
   const options = call.arguments.flatMap(({ value }) => literalProperties(unit, value));
   if (options.some(({ key, value }) => overlapOptions.includes(key) && literalAt(unit, value) !== false)) return false;
   return callClosure(program, work, (ref) => !isBehindRunningFlag(ref)).has(target.call);
+}
+
+/** The calls that the next run does not wait for. One that is passed a variable may only handle a row of an awaited poll. */
+function unawaitedWork(program: Program, repeater: Repeater): readonly CallRef[] {
+  const { kind, call: next, loop, work } = repeater;
+  const isScheduledFirst = kind === 'timer' && enclosing(repeater.unit, next).length === 0;
+  return work.filter((ref) => {
+    const { unit, call } = ref;
+    if (isScheduledFirst && unit === repeater.unit && call.function === next.function && next.span[1] <= call.span[0]) return true;
+    if (isWaitedFor(ref) || call.arguments.some(({ value }) => literalAt(unit, value) === undefined)) return false;
+    const chain = work.filter((one) => one.unit === unit && contains(lastOfChain(unit, call).span, one.call.span));
+    return loop !== undefined || !callClosure(program, chain).has(next);
+  });
 }
 
 function isBehindRunningFlag({ unit, call }: CallRef): boolean {

@@ -1,12 +1,14 @@
 /** The repeaters that poll a table or a queue. */
-import type { FunctionFacts } from '../../../extract/file-facts.ts';
+import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import { callbackEdgeOf, callersByName, callersOf, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../callgraph/callers.ts';
 import { search } from '../../dataflow/index.ts';
-import { PER_CLIENT_EVENT, QUEUE_RECEIVE, STARTUP_HOOK } from '../../heuristics/schedules.ts';
+import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
+import { PER_CLIENT_EVENT, QUEUE_RANGE, QUEUE_RECEIVE, QUEUE_REMOVE, STARTUP_HOOK } from '../../heuristics/schedules.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { isTestOrMockPath } from '../../heuristics/unresolved-clients.ts';
 import { callsInPlace } from '../../ir/called-in-place.ts';
 import { literalAt } from '../../ir/literals.ts';
+import { sameValue } from '../../ir/same-value.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
 import { firstTable } from '../../sql/clauses.ts';
@@ -18,6 +20,7 @@ import type { CallRef } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, callOf } from '../../values/words.ts';
+import { readsBehind } from './claim-runs.ts';
 import { isCount, isPoll, selectsByIdentity } from './polls.ts';
 import { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';
 import { statementsAt, type TableStatement } from './table-index.ts';
@@ -32,33 +35,54 @@ export interface Poll {
   readonly locksRows: boolean;
 }
 
-/** The polls among the calls of one run. */
+/** The polls among the calls of one run. Those of waiting rows come first. */
 export function pollsAmong(program: Program, calls: readonly CallRef[]): readonly Poll[] {
   const statements = calls.flatMap((ref) => statementsAt(program, ref));
   const ofTables = statements
     .filter((one) => isPoll(program, one) || isConsumed(program, one, statements))
+    .sort((a, b) => Number(isPoll(program, b)) - Number(isPoll(program, a)))
     .map(({ ref, table, effect, sql = '', locksRows }): Poll => {
       const name = [effect.resource.table, firstTable(sql)].find((one) => one !== undefined && tableKey(one) === table) ?? table;
       return { ref, source: 'table', name, key: table, locksRows };
     });
-  return [...ofTables, ...calls.flatMap((ref) => receiveAt(program, ref) ?? [])];
+  return [...ofTables, ...calls.flatMap((ref) => receiveAt(program, ref, calls) ?? [])];
 }
 
-/** Whatever its columns are called, a read is a poll if the run then deletes single rows, or changes a column that the read tests. */
-function isConsumed(program: Program, read: TableStatement, run: readonly TableStatement[]): boolean {
-  if (read.operation !== 'read' || read.table === '' || selectsByIdentity(read) || isCount(program, read)) return false;
+/**
+ * Whatever its columns are called, a read is a poll if the run then deletes its rows, or changes a column that the read tests.
+ * So is a bulk update that moves rows from one status to another.
+ */
+function isConsumed(program: Program, query: TableStatement, run: readonly TableStatement[]): boolean {
+  if (query.table === '' || selectsByIdentity(query) || isCount(program, query)) return false;
   // An equality with a variable is a lookup.
-  if (read.filter.some(({ operator, constants }) => operator === '=' && constants === undefined)) return false;
-  const isTested = (column: string): boolean => read.filter.some((test) => test.column === normaliseColumnName(column));
+  if (query.filter.some(({ operator, constants }) => operator === '=' && constants === undefined)) return false;
+  const testedColumns = ({ assignments }: TableStatement): readonly string[] =>
+    assignments.map(({ column }) => normaliseColumnName(column)).filter((name) => query.filter.some(({ column }) => column === name));
+  if (query.operation !== 'read') return query.operation !== 'insert' && testedColumns(query).some((name) => STATE_SUFFIX.test(name));
   return run
-    .filter((write) => write.table === read.table && selectsByIdentity(write))
-    .some(({ operation, assignments }) => operation === 'delete' || assignments.some(({ column }) => isTested(column)));
+    .filter((write) => write.table === query.table && selectsByIdentity(write))
+    .some((write) =>
+      write.operation === 'delete'
+        ? write.filter.some(({ column }) => column === 'id') || readsBehind(program, write).some(({ ref }) => ref.call === query.ref.call)
+        : testedColumns(write).length > 0,
+    );
 }
 
-function receiveAt(program: Program, ref: CallRef): Poll | undefined {
+/** A read of a Redis list or sorted set from which the run removes items. */
+function isConsumedRange(ref: CallRef, run: readonly CallRef[]): boolean {
+  const keyOf = ({ call }: CallRef): ValueId => call.arguments[0]?.value ?? -1;
+  const isSameKey = (id: ValueId): boolean =>
+    sameValue(ref.unit, keyOf(ref), id) || (literalAt(ref.unit, id) ?? NaN) === literalAt(ref.unit, keyOf(ref));
+  const removesItem = (other: CallRef): boolean =>
+    other.unit === ref.unit && QUEUE_REMOVE.test(callName(other.unit, other.call)) && isSameKey(keyOf(other));
+  return QUEUE_RANGE.test(callName(ref.unit, ref.call)) && run.some(removesItem);
+}
+
+function receiveAt(program: Program, ref: CallRef, run: readonly CallRef[]): Poll | undefined {
   const { unit, call } = ref;
   const command = callName(unit, call) === 'send' ? callOf(unit, call.arguments[0]?.value ?? -1) : undefined;
-  if (!QUEUE_RECEIVE.test(callName(unit, command ?? call)) || sideEffectsAt(program, ref).length === 0) return undefined;
+  const receives = QUEUE_RECEIVE.test(callName(unit, command ?? call)) || isConsumedRange(ref, run);
+  if (!receives || sideEffectsAt(program, ref).length === 0) return undefined;
   const first = argument(program, ref, 0);
   // A stream read begins with a keyword.
   const name = first?.is === 'constant' && typeof first.value === 'string' && !callName(unit, call).startsWith('x') ? first.value : '';

@@ -62,7 +62,7 @@ export function readsField(program: Program, start: Ref, name: Pick<RegExp, 'tes
 export function limitsInCode(
   program: Program,
   functions: readonly FunctionRef[],
-  uncountedAt: (unit: FileUnit, offset: number) => number = () => 1,
+  uncountedAt: (comparison: Ref, offset: number) => number = () => 1,
 ): readonly Limit[] {
   return comparisonsInCode(functions).flatMap(({ unit, id, value }): readonly Limit[] => {
     const at = locate(unit, value.span);
@@ -74,7 +74,7 @@ export function limitsInCode(
     const test = byFailures(program, { unit, id });
     const first = test(0, 0);
     const last = first === undefined ? undefined : FAILURES.find((failures) => test(failures, 0) !== first);
-    const uncounted = uncountedAt(unit, value.span[0]) - Number(isRaisedInPlace(unit, value));
+    const uncounted = uncountedAt({ unit, id }, value.span[0]) - Number(isRaisedInPlace(unit, value));
     const tests = (column: string): boolean => readsField(program, { unit, id }, { test: (word) => normaliseColumnName(word) === column });
     return [{ by: 'count', count: last && last + uncounted, at, tests }];
   });

@@ -1,8 +1,11 @@
 /** Reads the limit, delay and polling period of a row retry from the statements on its table. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { functionOf } from '../../callgraph/callers.ts';
+import { callsBehind } from '../../dataflow/index.ts';
+import { madeOf } from '../../dataflow/made-of.ts';
 import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
 import { AGE_FIELD, ATTEMPT_COUNTER, DUE_TIME, TIME_FIELD } from '../../heuristics/stored-retries.ts';
+import { ALIAS } from '../../ir/operands.ts';
 import { locate } from '../../ir/unit.ts';
 import type { Location } from '../../program-facts.ts';
 import { whereClause } from '../../sql/clauses.ts';
@@ -12,13 +15,14 @@ import { numberOf } from '../../summaries/configured-number.ts';
 import { functionsEntered } from '../../summaries/side-effects/reached.ts';
 import { sqlOperand, type Operand } from '../../summaries/side-effects/statements/filter.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
-import type { CallRef } from '../../values/abstract.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
+import { wordOf } from '../../values/words.ts';
 import { driversOf } from './drivers.ts';
 import { functionsAbove, pausesIn, withHelpers } from './failure-handlers.ts';
 import { assignedText, effectOnPoll, pathTo, type RowWrite } from './polled-again.ts';
 import { byFailures, comparisonsInCode, limitsInCode, readsField, type DelayFunction, type Limit, type Policy } from './retry-policy.ts';
-import { statementsIn, statementsOn, type TableStatement } from './table-index.ts';
+import { statementsIn, statementsOn, statementsReached, type TableStatement } from './table-index.ts';
 
 interface RowRetry {
   readonly site: CallRef;
@@ -69,7 +73,10 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
     ...limitsInCode(
       program,
       functions,
-      (unit, offset) => 1 - Number(isRaisedByPoll) - Number(unit === site.unit && isBeforeWork(site, work, offset)),
+      (test, offset) =>
+        1 -
+        Number(isRaisedByPoll || readsRaisedCounter(program, test)) -
+        Number(test.unit === site.unit && isBeforeWork(site, work, offset)),
     ),
     ...poll.filter.filter(({ operator }) => operator.startsWith('>')).map((): Limit => ({ by: 'time', at: placeOf(poll) })),
   ].filter(({ tests }) => tests === undefined || own.some(tests) || !others.some(tests));
@@ -113,6 +120,14 @@ function mayPostpone(name: string, poll: TableStatement, onFailure: readonly Tab
   const hasOwnState = !DUE_TIME.test(name) && poll.filter.filter(({ column }) => STATE_SUFFIX.test(column)).length > 1;
   const resetsState = onFailure.some(({ assignments }) => assignments.some(({ column }) => STATE_SUFFIX.test(column)));
   return all.some(sets) && !(hasOwnState && resetsState);
+}
+
+/** `const claimed = await claim(row); … claimed.attempts >= 5`. The row that was polled still has the old count. */
+function readsRaisedCounter(program: Program, { unit, id }: Ref): boolean {
+  const counters = madeOf(unit, [id]).filter((one) => ATTEMPT_COUNTER.test(wordOf(unit, one) ?? ''));
+  return callsBehind(unit, counters, { edges: [...ALIAS, 'member', 'element'] })
+    .calls.flatMap((call) => statementsReached(program, { unit, call }, 1))
+    .some(raisesCounter);
 }
 
 /** A test before the work sees only finished attempts. */
