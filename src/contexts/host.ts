@@ -9,6 +9,8 @@ export interface ContextHost {
   readText(path: string): string | undefined;
   /** A parsed data file, or undefined if it does not exist. */
   readData(path: string): { readonly value: unknown } | { readonly error: string } | undefined;
+  /** The documents of a YAML file or Helm template. */
+  readDocuments(path: string): readonly unknown[];
 }
 
 /** Where the code of a file runs. */

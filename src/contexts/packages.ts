@@ -7,7 +7,7 @@ import { impliesServer } from './libraries.ts';
 import { SERVING_LIBRARY, fields, names, readManifest, type Manifest } from './manifest.ts';
 import { readNpmScripts, type NpmScripts } from './npm-scripts.ts';
 import { readPipelines } from './pipelines.ts';
-import { readDeployedCommands, readStartCommands, startScriptsOf } from './start-commands.ts';
+import { readDeployedCommands, readStartCommands, startScriptsOf, type DeployedCommands } from './start-commands.ts';
 import { toolingOf } from './tool-packages.ts';
 import { readPublished, type Published } from './unpublished.ts';
 
@@ -70,10 +70,11 @@ const TYPE_FIELDS = ['types', 'typings'];
 /** Returns a cached lookup of a directory's package: the nearest manifest that has dependencies. */
 export function readPackages(host: ContextHost): (directory: string) => Package {
   const known = new Map<string, Package>();
+  const commandsOf = readDeployedCommands(host);
   function find(directory: string): Package {
     let pkg = known.get(directory);
     if (pkg === undefined) {
-      pkg = readPackage(host, directory) ?? (directory === '' ? NO_PACKAGE : find(directoryOf(directory)));
+      pkg = readPackage(host, directory, commandsOf) ?? (directory === '' ? NO_PACKAGE : find(directoryOf(directory)));
       known.set(directory, pkg);
     }
     return pkg;
@@ -94,14 +95,14 @@ const NO_PACKAGE: Package = {
   startCommands: readNpmScripts({}),
 };
 
-function readPackage(host: ContextHost, directory: string): Package | undefined {
+function readPackage(host: ContextHost, directory: string, commandsOf: DeployedCommands): Package | undefined {
   const inside = (name: string): string => (directory === '' ? name : `${directory}/${name}`);
   const manifest = readManifest(host, inside('package.json'));
   if (manifest === undefined) return undefined;
   const frameworks = frameworksOf(manifest);
   const hasApp = [inside('app'), inside('src/app')].some((place) => host.listDirectory(place) !== undefined);
   const scripts = fields(manifest.fields.scripts);
-  const deployed = readDeployedCommands(host, directory);
+  const deployed = commandsOf(directory, manifest.fields.name);
   const startCommands = readStartCommands([...deployed, ...startScriptsOf(scripts)], scripts);
   const tooling = toolingOf(host, manifest, directory, () => startCommands.services.size > 0 || hasHostedCode(host, directory));
   const { published } = manifest;

@@ -1,63 +1,73 @@
 /** Finds the files that a package runs in production. */
-import { parseManifest, valuesAt } from '../conventions/index.ts';
+import { directoryOf } from '../base/directory-of.ts';
+import { remembering } from '../base/remembering.ts';
 import type { ContextHost } from './host.ts';
 import { fields } from './manifest.ts';
 import { readNpmScripts, type NpmScripts } from './npm-scripts.ts';
+import { NOT_A_SERVICE, readProcesses, type Process } from './processes.ts';
 
 type Scripts = Readonly<Record<string, unknown>>;
 
-/** In the name of a process, script or manifest: it runs once, or not in production. */
-const NOT_A_SERVICE =
-  /(?:^|[^a-z])(?:release|postdeploy|console|migrat[a-z]{1,4}|seed(?:er|s)?|init|setup|build|deploy|dev|development|local|watch|tests?|e2e|ci|mocks?|bench|docs)(?![a-z])/i;
+/** The commands that manifests run in a package, given its directory and name. Their paths are relative to the package. */
+export type DeployedCommands = (directory: string, name: unknown) => readonly string[];
+
 /** `start`, `start:mailer`, `worker`, `mail:worker`. `worker:status` only inspects one. */
 const START_SCRIPT = /^start(?:$|[:-])|^(?:\w+[:-])?workers?(?::start|:prod)?$/;
-const MENTIONS_RUNNER = /\b(?:node|tsx|bun|deno|p?npm|yarn)[\s"',]/;
+/** `pnpm --filter mail`, `yarn workspace mail`, `cd apps/mail`. */
+const SELECTS_PACKAGE = /(?:^|\s)(?:--filter|--workspace|--prefix|--cwd|--dir|-[wFC]|workspace|cd)[\s=]{1,9}([\w@./-]{1,200})/;
+/** The usual places of a package in its image. */
+const IMAGE_ROOT = /\s\/(?:usr\/src\/|home\/node\/|opt\/)?app\//g;
 
-/** The keys under which a manifest has commands. `*` is the name of a process. */
-const COMMAND_KEYS: readonly (readonly [file: RegExp, keys: readonly string[]])[] = [
-  [/^fly(?:\.[\w-]+)?\.toml$/, ['processes.*']],
-  [/^(?:docker-)?compose(?:\.[\w-]+)?\.ya?ml$/, ['services.*.command', 'services.*.entrypoint']],
-  [/^render\.ya?ml$/, ['services.startCommand', 'services.dockerCommand']],
-  [/^railway(?:\.[\w-]+)?\.(?:json|toml)$/, ['deploy.startCommand']],
-];
+/** Reads the manifests beside a package and above it, each directory once. */
+export function readDeployedCommands(host: ContextHost): DeployedCommands {
+  const processesAt = remembering((directory) => readProcesses(host, directory));
+  return (directory, name) => {
+    const commands = processesAt(directory)
+      .filter((process) => !runsInSubpackage(host, directory, process))
 
-/** The commands of the containers and processes that the manifests in a directory declare. */
-export function readDeployedCommands(host: ContextHost, directory: string): readonly string[] {
-  return (host.listDirectory(directory) ?? [])
-    .filter((name) => !NOT_A_SERVICE.test(name))
-    .flatMap((name) => commandsIn(host, directory === '' ? name : `${directory}/${name}`, name));
+      // A package's own Dockerfile is often built from the root.
+      .flatMap(({ command }) =>
+        directory === '' ? [command] : [command, inPackage({ command: unquoted(command) }, directory, name) ?? command],
+      );
+    for (let above = directory; above !== '';) {
+      above = directoryOf(above);
+      const prefix = above === '' ? '' : `${above}/`;
+      for (const process of processesAt(above)) {
+        const scripts = fields(fields(fields(host.readData(`${prefix}package.json`)).value).scripts);
+        const reached = withScripts([process.command], runsInSubpackage(host, above, process) ? {} : scripts);
+        commands.push(...reached.flatMap((command) => inPackage({ ...process, command }, directory.slice(prefix.length), name) ?? []));
+      }
+    }
+    return commands.map((command) => unquoted(command).replace(IMAGE_ROOT, ' '));
+  };
 }
 
-function commandsIn(host: ContextHost, path: string, name: string): readonly string[] {
-  const text = (): string => host.readText(path) ?? '';
-  const captures = (pattern: RegExp): string[] => [...text().matchAll(pattern)].map(([, captured = '']) => captured);
-  if (name === 'Procfile')
-    return [...text().matchAll(/^([\w-]{1,60}):(.{1,500})/gm)].flatMap(([, process = '', command = '']) =>
-      NOT_A_SERVICE.test(process) ? [] : [command],
-    );
-  if (/^(?:Docker|Container)file(?:\.[\w-]+)?$|\.Dockerfile$/.test(name))
-    return text()
-      .split(/^FROM\s/m)
-      .map(commandOfStage);
-  if (/^ecosystem\.config\.[cm]?js$/.test(name)) return captures(/\bscript:\s{0,9}['"]([^'"\n]{1,200})/g).map((file) => `node ${file}`);
-  const keys = COMMAND_KEYS.find(([file]) => file.test(name))?.[1];
-  if (keys === undefined || !MENTIONS_RUNNER.test(text())) return [];
-  const data = /\.ya?ml$/.test(name) ? fields(host.readData(path)).value : parseManifest(name, text());
-  return keys.flatMap((key) => commandsAt(data, key));
+/** Its build context or working directory is a package below the manifest. */
+function runsInSubpackage(host: ContextHost, directory: string, { directories = [] }: Process): boolean {
+  return directories.some((path) => {
+    const parts = ` ${path}`
+      .replace(IMAGE_ROOT, '')
+      .trim()
+      .split('/')
+      .filter((part) => part !== '.' && part !== '');
+    if (parts.length === 0 || parts.includes('..') || /^\/app\/?$/.test(path)) return false;
+    return host.isFile([directory, ...parts, 'package.json'].filter(Boolean).join('/'));
+  });
 }
 
-function commandOfStage(stage: string): string {
-  return [...stage.matchAll(/^(?:CMD|ENTRYPOINT)\s(.{1,500})/gm)].map(([, command = '']) => command).join(' ');
-}
-
-function commandsAt(data: unknown, key: string): readonly string[] {
-  const textsAt = (value: unknown, at: string): readonly string[] => valuesAt(value, at).filter((one) => typeof one === 'string');
-  const [table = '', rest] = key.split('.*');
-  if (rest === undefined) return textsAt(data, key);
-  return valuesAt(data, table)
-    .flatMap((processes) => Object.entries(fields(processes)))
-    .filter(([name]) => !NOT_A_SERVICE.test(name))
-    .map(([, process]) => textsAt({ process }, `process${rest}`).join(' '));
+/** The command as the package at `path` would write it, or undefined if nothing ties the process to that package. */
+function inPackage({ command, directories = [], image }: Process, path: string, name: unknown): string | undefined {
+  const isPackage = (place: string): boolean => `/${place}`.replace(/\/\.?$/, '').endsWith(`/${path}`);
+  const selected = SELECTS_PACKAGE.exec(command)?.[1];
+  if (selected !== undefined && (selected === name || isPackage(selected))) return command.replace(SELECTS_PACKAGE, '');
+  const words = command.split(/\s+/);
+  const files = words.map((word) => {
+    const at = `/${word}`.lastIndexOf(`/${path}/`);
+    return at === -1 ? word : word.slice(at + path.length + 1);
+  });
+  if (files.some((file, at) => file !== words[at])) return files.join(' ');
+  const hasItsImage = image?.split('/').at(-1)?.split(/[:@]/)[0] === path.split('/').at(-1);
+  return selected === undefined && (hasItsImage || directories.some(isPackage)) ? command : undefined;
 }
 
 export function startScriptsOf(scripts: Scripts): readonly string[] {
@@ -68,14 +78,26 @@ export function startScriptsOf(scripts: Scripts): readonly string[] {
 
 /** The files that the commands run, directly or through npm scripts, as `services`. */
 export function readStartCommands(commands: readonly string[], scripts: Scripts): NpmScripts {
-  // In `node migrate.js && node server.js`, only the last command keeps running.
-  const lastOf = (command: string): string => (command.split('&&').at(-1) ?? '').replace(/["'[\],]/g, ' ');
-  const reached = new Set(commands.map(lastOf));
+  return readNpmScripts({ start: withScripts(commands, scripts).map(lastOf).join(';') });
+}
+
+/** The commands, and those of the npm scripts that they run. */
+function withScripts(commands: readonly string[], scripts: Scripts): readonly string[] {
+  const reached = new Set(commands.map(unquoted));
   for (const command of reached) {
-    for (const [, name = ''] of command.matchAll(/\b(?:p?npm|yarn|bun)[\s:]{1,9}(?:run\s{1,9})?(\w[\w:-]{0,80})/g)) {
+    for (const [, name = ''] of lastOf(command).matchAll(/\b(?:p?npm|yarn|bun)[\s:]{1,9}(?:run\s{1,9})?(\w[\w:-]{0,80})/g)) {
       const script = scripts[name];
-      if (typeof script === 'string' && !NOT_A_SERVICE.test(name)) reached.add(lastOf(script));
+      if (typeof script === 'string' && !NOT_A_SERVICE.test(name)) reached.add(unquoted(script));
     }
   }
-  return readNpmScripts({ start: [...reached].join(';') });
+  return [...reached];
+}
+
+/** In `node migrate.js && node server.js`, only the last command keeps running. */
+function lastOf(command: string): string {
+  return command.split('&&').at(-1) ?? '';
+}
+
+function unquoted(command: string): string {
+  return command.replace(/["'[\],]/g, ' ');
 }

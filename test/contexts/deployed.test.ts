@@ -17,6 +17,47 @@ const PROJECT = {
   'scripts/report.ts': `await ${CALL};`,
 };
 
+const workload = (container: string, kind = 'Deployment', list = 'containers'): string =>
+  `kind: Service\n---\nkind: ${kind}\nmetadata:\n  name: {{ .Release.Name }}\nspec:\n  template:\n    spec:\n      ${list}:\n        - { ${container} }`;
+
+describe('a manifest in a monorepo', () => {
+  const MONOREPO = Object.fromEntries(
+    ['', 'apps/mail/', 'apps/email/'].flatMap((directory): [string, string][] => [
+      [
+        `${directory}package.json`,
+        JSON.stringify({
+          name: `@${directory}`.slice(0, -1),
+          scripts: { relay: 'tsx scripts/relay.ts', outbox: 'tsx apps/mail/scripts/relay.ts' },
+          dependencies: { pg: '*' },
+        }),
+      ],
+      [`${directory}src/index.ts`, 'export {};'],
+      [`${directory}scripts/relay.ts`, `await ${CALL};`],
+    ]),
+  );
+
+  it.each<Files>([
+    { Dockerfile: 'FROM node\nCMD ["node", "/srv/apps/mail/dist/scripts/relay.js"]' },
+    { Dockerfile: 'FROM node\nWORKDIR /app/apps/mail\nCMD npm run relay' },
+    { Dockerfile: 'FROM node\nCOPY apps/mail/ .\nCMD npm run relay' },
+    { Dockerfile: 'FROM node\nCMD npm run outbox' },
+    { 'apps/mail/Dockerfile': 'FROM node\nCMD node ./apps/mail/dist/scripts/relay.js' },
+    { 'docker/Dockerfile': 'FROM node\nCMD ["pnpm", "--filter", "@apps/mail", "relay"]' },
+    { 'compose.yaml': 'services:\n  relay:\n    build: ./apps/mail\n    command: npm run relay' },
+    { 'k8s/relay.yaml': workload('command: [yarn, workspace, "@apps/mail", relay]') },
+  ])('deploys only the package that it names: %j', async (files) => {
+    expect(await check({ ...MONOREPO, ...files })).toEqual(['apps/mail/scripts/relay.ts:1']);
+  });
+
+  it.each([
+    ['mail', ['apps/mail/scripts/relay.ts:1']],
+    ['other', []],
+  ])('matches the image %s to a package', async (image, expected) => {
+    const files = { 'package.json': '{}', 'k8s/relay.yaml': workload(`image: "acme/${image}:1", args: [npm, run, relay]`) };
+    expect(await check({ ...MONOREPO, ...files })).toEqual(expected);
+  });
+});
+
 describe('a file in scripts/', () => {
   it.each<Files>([
     { 'package.json': manifest({ start: 'tsx scripts/report.ts && tsx scripts/relay.ts' }) },
@@ -26,6 +67,7 @@ describe('a file in scripts/', () => {
     { 'fly.toml': '[processes]\nrelay = "npm run relay"' },
     { 'compose.yaml': 'services:\n  relay:\n    command: [npm, run, relay]\n  migrate:\n    command: tsx scripts/report.ts' },
     { 'render.yaml': 'services:\n  - startCommand: pnpm relay' },
+    { 'deploy/base/relay.yaml': workload('command: [node], args: [/app/dist/scripts/relay.js]') },
     { 'railway.json': '{ "deploy": { "startCommand": "npm run relay" } }' },
     { 'ecosystem.config.js': "module.exports = { apps: [{ script: './scripts/relay.ts' }] };" },
     { 'wrangler.toml': 'main = "scripts/relay.ts"' },
@@ -37,6 +79,10 @@ describe('a file in scripts/', () => {
     {},
     { 'package.json': manifest({ 'start:dev': 'tsx scripts/relay.ts', 'worker:status': 'tsx scripts/report.ts' }) },
     { 'package.json': manifest({ start: 'npm run again', again: 'npm start' }) },
+    { 'k8s/relay.yaml': workload('command: [npm, run, relay]', 'Job') },
+    { 'k8s/relay.yaml': workload('command: [npm, run, relay]', 'Deployment', 'containers: []\n      initContainers') },
+    { 'k8s/relay.yaml': workload('livenessProbe: { exec: { command: [npm, run, relay] } }') },
+    { 'k8s/dev/relay.yaml': workload('command: [npm, run, relay]') },
     { 'compose.test.yaml': 'services:\n  relay:\n    command: npm run relay' },
     { 'fly.toml': '[deploy]\nrelease_command = "npm run relay"' },
   ])('stays tooling given %j', async (files) => {
