@@ -54,3 +54,6 @@ export const QUEUED_WORK = heuristic(
   ['mail:queue'],
   ['spare-numbers'],
 );
+/** Redis commands that together take a job from a list or a sorted set. */
+export const READS_ELEMENTS = heuristic(/^(lindex|lrange|zrange(ByScore)?)$/i, ['lRange', 'zrangebyscore'], ['lmove']);
+export const REMOVES_ELEMENT = heuristic(/^[lz]rem$/i, ['lRem', 'zrem'], ['zremrangebyscore']);
