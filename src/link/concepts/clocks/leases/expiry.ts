@@ -13,7 +13,7 @@ import type { ClockDecision } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { MODIFIES_ROWS } from '../../../sql/time-conditions.ts';
 import { projectCallees } from '../../../values/callee.ts';
-import { isOneWayClaim } from '../../../summaries/side-effects/statements/one-way-claim.ts';
+import { mayBeOneWayClaim } from '../../../summaries/side-effects/statements/one-way-claim.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
@@ -67,7 +67,7 @@ export function leaseExpiryInQuery(program: Program, unit: FileUnit, condition: 
   if (queryCalls.some((call) => ROW_COUNT.test(callName(unit, call)))) return undefined;
   const selectsExpired = !condition.isLowerBound;
   if (isConditionOfWrite(program, unit, condition)) {
-    const cannotTakeOver = (call: CallEvent): boolean => onlyInserts(unit, call) || isOneWayClaim(program, { unit, call });
+    const cannotTakeOver = (call: CallEvent): boolean => onlyInserts(unit, call) || mayBeOneWayClaim(program, { unit, call });
     return selectsExpired && !queryCalls.some(cannotTakeOver) ? leaseDecision(check) : undefined;
   }
   // A read may only feed a dashboard. Code that competes for the lease also writes the column.

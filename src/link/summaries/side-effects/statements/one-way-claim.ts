@@ -1,5 +1,5 @@
 /** Finds claims that no second process can repeat, because they move a row out of a state to which nothing returns it. */
-import { allUnits } from '../../../callgraph/callers.ts';
+import { unitsInScope } from '../../../callgraph/callers.ts';
 import { STATE_SUFFIX, WAITING_STATE, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
@@ -28,11 +28,15 @@ interface Claim extends Update {
 }
 
 /** Matches `SET status = 'running' WHERE status = 'queued'`, if no other update in the program can requeue or take over the row. */
-export const isOneWayClaim = defineQuery(
+export function isOneWayClaim(program: Program, ref: CallRef): boolean {
+  return program.files !== undefined && mayBeOneWayClaim(program, ref);
+}
+
+/** The same for the files that are analysed. With only one, it can withhold a finding but proves nothing. */
+export const mayBeOneWayClaim = defineQuery(
   (program: Program, ref: CallRef): boolean => {
     const claim = claimAt(program, ref);
-    if (claim === undefined || program.files === undefined) return false;
-    return !allUnits(program).some((unit) => fileMayReopen(program, unit, claim));
+    return claim !== undefined && !unitsInScope(program, ref.unit).some((unit) => fileMayReopen(program, unit, claim));
   },
   { initial: false, key: (_program, { call }) => call },
 );
