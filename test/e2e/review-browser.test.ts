@@ -84,7 +84,7 @@ describe('the HTML report', () => {
     expect(await page.locator('#risks mark:visible').innerText()).toContain('stripe.paymentIntents.create');
     await tabTo(page, '[href="#rule-no-early-ack"]');
     await page.keyboard.press('Enter');
-    await expect.poll(() => page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);
+    expect(await page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);
   });
 
   it('selects a dependency by its arrow or from the list', async () => {

@@ -2,8 +2,8 @@ import type { Review } from '../../../checklist/index.ts';
 import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
 import { wantsColours } from '../colours.ts';
-import { explain } from '../explain/explain.ts';
 import type { Io } from '../io.ts';
+import { rulePage } from '../rule-page.ts';
 import { terminalWidth } from '../terminal-width.ts';
 
 export type ReviewFormat = 'md' | 'html' | 'summary' | 'checklist' | 'json';
@@ -27,7 +27,7 @@ export async function renderReview(review: Review, { format, root, output, withh
       return toMarkdownChecklist(review);
     case 'html': {
       const read = sourceReader(root);
-      return toHtml(review, { source: (path) => (withheld.includes(path) ? undefined : read(path)), rulePage: explain });
+      return toHtml(review, { source: (path) => (withheld.includes(path) ? undefined : read(path)), rulePage });
     }
     case 'summary':
       return toSummary(review, output === undefined ? { colours: wantsColours(io), width: terminalWidth(io) } : { colours: false });
