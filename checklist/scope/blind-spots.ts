@@ -113,7 +113,7 @@ function unknownPackages({ unknownImports }: SystemModel, only: ServiceModel | u
     name,
     location: { path, start },
   } of unknownImports) {
-    if (kind === 'missing' || gaps.has(name) || only?.files.has(path) === false) continue;
+    if ((kind !== 'queue' && kind !== 'lock') || gaps.has(name) || only?.files.has(path) === false) continue;
     const { what, hides, checks } = BEHIND_PACKAGE[kind];
     const reason = `${name} looks like a ${kind} package and is not in the catalog, so its ${what} may be missed.`;
     gaps.set(name, { path, line: start.line, kind: `unknown ${kind} package`, name, reason, hides, checks });

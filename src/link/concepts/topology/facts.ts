@@ -138,7 +138,7 @@ export interface LostUpdate {
 
 /** A queue or lock package that the catalog does not describe, or a module of the project that was not found. */
 export interface UnknownImport {
-  readonly kind: 'queue' | 'lock' | 'missing';
+  readonly kind: 'queue' | 'lock' | 'store' | 'retry' | 'http' | 'missing';
   readonly name: string;
   readonly location: Location;
 }
