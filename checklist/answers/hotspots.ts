@@ -20,7 +20,12 @@ export function settleHotspots(hotspots: readonly Hotspot[], answers: readonly H
     .map((hotspot): ReviewedHotspot => {
       const given = answerTo.get(hotspot.fingerprint);
       if (given && whyInvalid(given, date) === undefined)
-        return { ...hotspot, status: STATUS_BY_ANSWER[given.answer], note: attribution(given) };
+        return {
+          ...hotspot,
+          status: STATUS_BY_ANSWER[given.answer],
+          ...(given.answer === 'n/a' && { notApplicable: true }),
+          note: attribution(given),
+        };
       if (hotspot.suppression === undefined) return { ...hotspot, status: 'open', ...(given && pendingNote(given)) };
       const { reason, until = date } = hotspot.suppression;
       if (reason === undefined) return { ...hotspot, status: 'open', note: 'Its suppression gives no reason.' };
@@ -50,8 +55,8 @@ const VERDICT_BY_STATUS = { settled: 'holds', accepted: 'accepted', confirmed: '
 
 /** What people decided about hotspots, as evidence. */
 export function hotspotEvidence(hotspots: readonly ReviewedHotspot[]): readonly Evidence[] {
-  return hotspots.flatMap(({ status, rule, location, question, note = '', services }) => {
-    if (status === 'open') return [];
+  return hotspots.flatMap(({ status, notApplicable, rule, location, question, note = '', services }) => {
+    if (status === 'open' || notApplicable) return [];
     return [{ ...placeOf(location), verdict: VERDICT_BY_STATUS[status], rule, note: `${question} ${note}`, ...(services && { services }) }];
   });
 }

@@ -1,7 +1,7 @@
 /** Retries that the rules do not judge, or tolerate: library defaults, broker redelivery and the mesh. */
 import { duration } from '../../rules/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
-import type { ConsumerModel, DependencyModel, ServiceModel } from '../../src/system/index.ts';
+import type { ConsumerModel, DependencyModel, Line, ServiceModel } from '../../src/system/index.ts';
 import { retriesFor } from '../dependencies/retries-of-dependency.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Evidence, Retry } from '../model/review.ts';
@@ -242,11 +242,12 @@ export function retryBudgets(reviewed: Reviewed): readonly Evidence[] {
   ];
 }
 
-/** How many retries the tables show, of any kind. */
-export function countRetries(reviewed: Reviewed): number {
+/** The retries that the tables show, of any kind. */
+export function retryPlaces(reviewed: Reviewed): readonly (Location | Line)[] {
   const inCode = reviewed.sites.flatMap(({ retries, deadlines }) => [
     ...retries,
     ...deadlines.filter(({ retry }) => retry && retry.attempts !== 1),
   ]);
-  return inCode.length + redelivered(reviewed).length + reviewed.system.dependencies.filter(retriedByMesh).length;
+  const elsewhere = [...redelivered(reviewed).map(({ consumer }) => consumer), ...reviewed.system.dependencies.filter(retriedByMesh)];
+  return [...inCode.map(({ location }) => location), ...elsewhere.map(({ at }) => at)];
 }

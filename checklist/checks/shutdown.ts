@@ -42,11 +42,11 @@ export function deregistration(reviewed: Reviewed): readonly Evidence[] {
 }
 
 /** Lambda, Workers and Vercel route requests and retire instances themselves. */
-function signalled(reviewed: Reviewed): readonly ServiceModel[] {
+export function signalled(reviewed: Reviewed): readonly ServiceModel[] {
   return longRunning(reviewed).filter(({ platform }) => platform !== 'lambda' && platform !== 'workers' && platform !== 'vercel');
 }
 
-function onlyConsumes({ kind, entries }: ServiceModel): boolean {
+export function onlyConsumes({ kind, entries }: ServiceModel): boolean {
   return kind === 'worker' || (kind === 'unknown' && entries.some(({ by }) => by === 'job' || by === 'message'));
 }
 

@@ -10,7 +10,6 @@ export const centraliseComplexity: Guideline = {
       question: 'Do all locks come from a library, a database or a coordination service?',
       subject: 'lock',
       check: 'provenCoordination',
-      whenEmpty: 'No lock was seen, apart from any throttles and claims.',
     },
     {
       id: '8.2',

@@ -53,7 +53,7 @@ export const coordinationIsExpensive: Guideline = {
       title: 'A check that guards money or stock is atomic with its write',
       question: 'Can only one of two concurrent requests pass a check that guards money or stock?',
       rules: [{ rule: 'no-check-then-act' }],
-      whenEmpty: 'No test of a stored status or limit was seen to guard money, a balance or stock.',
+      scope: { appliesWith: ['write to a store'], looksFor: 'tests of a stored status or limit that guard money or stock' },
     },
   ],
 };

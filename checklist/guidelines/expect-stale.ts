@@ -9,6 +9,7 @@ export const expectStale: Guideline = {
       title: 'No hardcoded addresses',
       question: 'Can every peer be moved without a code change?',
       rules: [{ rule: 'no-hardcoded-address', passesOn: 'peer-address' }],
+      scope: { appliesWith: ['literal address of a peer'], looksFor: 'addresses that are given to a client' },
     },
     {
       id: '5.2',
@@ -27,7 +28,7 @@ export const expectStale: Guideline = {
       rules: [{ rule: 'no-dependency-check-in-liveness' }],
       check: 'probes',
       needs: ['services', 'workloads'],
-      whenEmpty: 'No long-running service was seen; functions and jobs have no probes.',
+      scope: { appliesWith: ['long-running service'], looksFor: 'probes and health routes' },
     },
     {
       id: '5.4',
@@ -36,7 +37,7 @@ export const expectStale: Guideline = {
       rules: [{ rule: 'require-deregistration', againstOnly: true }],
       check: 'deregistration',
       needs: ['services', 'workloads'],
-      whenEmpty: 'No long-running server was seen.',
+      scope: { appliesWith: ['long-running server'], looksFor: 'signal handlers' },
     },
     {
       id: '5.5',

@@ -20,7 +20,7 @@ export const failureIsInput: Guideline = {
       question: 'Does every long-running service have a health endpoint?',
       check: 'healthEndpoints',
       needs: ['services'],
-      whenEmpty: 'No long-running service was seen; functions and jobs need no health endpoint.',
+      scope: { appliesWith: ['long-running service'], looksFor: 'probes and health routes' },
     },
     {
       id: '9.3',
@@ -28,7 +28,7 @@ export const failureIsInput: Guideline = {
       question: 'Does every service finish its work on SIGTERM, within the grace period?',
       check: 'gracefulShutdown',
       needs: ['services', 'workloads'],
-      whenEmpty: 'No long-running service was seen; functions and jobs have nothing to drain.',
+      scope: { appliesWith: ['service that a signal stops'], looksFor: 'signal handlers' },
     },
     {
       id: '9.4',
@@ -44,7 +44,7 @@ export const failureIsInput: Guideline = {
       question: 'Does every service have at least two replicas, a memory limit and a disruption budget?',
       check: 'capacity',
       needs: ['services', 'workloads'],
-      whenEmpty: 'No JavaScript or TypeScript service was seen.',
+      scope: { appliesWith: ['service'], looksFor: 'deployment manifests' },
     },
     {
       id: '9.6',

@@ -15,7 +15,7 @@ export interface Item {
   readonly title: string;
   /** Answerable by yes or no; yes is good. */
   readonly question: string;
-  /** What it is about: where none of that was seen, the item is n/a. Absent: it is always asked. */
+  /** What it is about, which gives it a default scope. With neither subject nor scope, it always applies. */
   readonly subject?: Subject;
   /** Rules whose judgements answer it. */
   readonly rules?: readonly RuleAnswer[];
@@ -23,10 +23,7 @@ export interface Item {
   readonly check?: CheckName;
   /** What it depends on besides source files. A blind spot there blocks pass and n/a. 'calls' is the call graph. */
   readonly needs?: readonly (DeploymentTopic | 'calls')[];
-  /** Why it is n/a when there is no evidence. */
-  readonly whenEmpty?: string;
-  /** Why it is left to review when its subject was seen, but there is no evidence. */
-  readonly whenUnrecognised?: string;
+  readonly scope?: Partial<Scope>;
   /** Its open question is about intent, so no analysis could answer it. */
   readonly needsPerson?: true;
   /** It speaks of every remote call: a library of which no client is seen is an unknown site. */
@@ -40,6 +37,56 @@ export interface Item {
 }
 
 export type Subject = 'dependency' | 'retry' | 'lock' | 'clock';
+
+/** When an item may be n/a or pass. That no site was recognised is never enough. */
+export interface Scope {
+  /** Without evidence, the item is n/a only if the code has none of these. */
+  readonly appliesWith: readonly Feature[];
+  /** The item concerns these, and its rules and check do not judge them. */
+  readonly cannotPassWith?: readonly Feature[];
+  /** What its rules and check recognise. */
+  readonly looksFor: string;
+}
+
+/** Reports print these names. */
+export type Feature =
+  | 'remote call'
+  | 'synchronous call'
+  | 'call to another service'
+  | 'loop that awaits'
+  | 'write to a store'
+  | 'write to a second system'
+  | 'handler that writes to two systems'
+  | 'transaction'
+  | 'broker'
+  | 'consumer'
+  | 'webhook'
+  | 'unverified webhook'
+  | 'comparison of update times'
+  | 'stored event'
+  | 'poller'
+  | 'table poller'
+  | 'poller without a claim'
+  | 'scheduled write'
+  | 'retry'
+  | 'name of a retry'
+  | 'repeated work'
+  | 'lock'
+  | 'claim'
+  | 'name of a lock'
+  | 'working status'
+  | 'working status without a claim'
+  | 'stored lease'
+  | 'quorum service'
+  | 'lock beside a cache'
+  | 'clock-based decision'
+  | 'clock reading in a name'
+  | 'literal address of a peer'
+  | 'service'
+  | 'long-running service'
+  | 'service that a signal stops'
+  | 'long-running server'
+  | 'suppression';
 
 export interface RuleAnswer {
   readonly rule: string;

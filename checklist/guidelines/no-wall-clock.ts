@@ -13,7 +13,7 @@ export const noWallClock: Guideline = {
         { rule: 'no-wall-clock-ordering', decides: ['order', 'watermark', 'none'], passesOn: 'event-order' },
         { rule: 'no-wall-clock-ordering', decides: ['last-write-wins'], againstOnly: true },
       ],
-      whenUnrecognised: 'Clocks are read, but no code that orders events was recognised.',
+      scope: { appliesWith: ['clock-based decision', 'stored event'] },
     },
     {
       id: '4.2',
@@ -21,6 +21,7 @@ export const noWallClock: Guideline = {
       question: 'Are conflicting writes resolved without comparing timestamps?',
       subject: 'clock',
       rules: [{ rule: 'no-wall-clock-ordering', decides: ['last-write-wins'] }],
+      scope: { appliesWith: ['stored event', 'comparison of update times'] },
     },
     {
       id: '4.3',
@@ -28,6 +29,7 @@ export const noWallClock: Guideline = {
       question: 'Are ids, versions and epochs independent of the clock?',
       subject: 'clock',
       rules: [{ rule: 'no-wall-clock-ordering', decides: ['version'] }, { rule: 'no-wall-clock-id' }],
+      scope: { appliesWith: ['clock reading in a name'], looksFor: 'clock readings in ids and versions' },
     },
     {
       id: '4.4',
@@ -47,6 +49,7 @@ export const noWallClock: Guideline = {
       question: 'Does the store, rather than the local clock, decide who holds a lease?',
       subject: 'clock',
       rules: [{ rule: 'no-wall-clock-lease' }],
+      scope: { appliesWith: ['stored lease'] },
     },
     {
       id: '4.6',

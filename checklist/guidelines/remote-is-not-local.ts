@@ -15,7 +15,7 @@ export const remoteIsNotLocal: Guideline = {
       ],
       check: 'breakers',
       needs: ['mesh'],
-      whenEmpty: 'No synchronous call to another service was seen; databases, caches and brokers are not counted.',
+      scope: { appliesWith: ['call to another service'] },
     },
     {
       id: '2.2',
@@ -41,7 +41,7 @@ export const remoteIsNotLocal: Guideline = {
       subject: 'dependency',
       rules: [{ rule: 'no-remote-call-in-loop' }],
       needs: ['calls'],
-      whenEmpty: 'No loop over a collection was seen to make a remote call.',
+      scope: { appliesWith: ['loop that awaits'], looksFor: 'loops with one remote call for each element' },
     },
     {
       id: '2.4',
@@ -50,7 +50,7 @@ export const remoteIsNotLocal: Guideline = {
       subject: 'dependency',
       check: 'chains',
       needs: ['calls', 'services', 'environment'],
-      whenEmpty: 'No synchronous call was seen.',
+      scope: { appliesWith: ['synchronous call'] },
     },
     {
       id: '2.5',
@@ -71,7 +71,7 @@ export const remoteIsNotLocal: Guideline = {
       rules: [{ rule: 'no-remote-call-in-transaction' }],
       check: 'callsUnderLocks',
       needs: ['calls'],
-      whenEmpty: 'No transaction or lock was seen around other work.',
+      scope: { appliesWith: ['transaction', 'name of a lock'], looksFor: 'calls inside transactions and locks' },
     },
   ],
 };

@@ -39,6 +39,10 @@ export const retriesAreDesigned: Guideline = {
       rules: [{ rule: 'require-idempotency-key' }],
       check: 'repeatedWrites',
       needs: ['mesh', 'queues'],
+      scope: {
+        appliesWith: ['poller', 'scheduled write', 'consumer', 'broker', 'webhook', 'retry', 'name of a retry'],
+        cannotPassWith: ['repeated work', 'unverified webhook'],
+      },
     },
     {
       id: '3.5',
@@ -74,7 +78,11 @@ export const retriesAreDesigned: Guideline = {
       rules: [{ rule: 'no-early-ack' }],
       check: 'consumers',
       needs: ['queues', 'functions'],
-      whenEmpty: 'No message consumer was seen.',
+      scope: {
+        appliesWith: ['consumer', 'broker', 'poller', 'webhook'],
+        cannotPassWith: ['webhook', 'table poller'],
+        looksFor: 'consumers of catalogued brokers',
+      },
     },
     {
       id: '3.9',
@@ -83,7 +91,11 @@ export const retriesAreDesigned: Guideline = {
       rules: [{ rule: 'no-dual-write' }],
       check: 'distantDualWrites',
       needs: ['calls'],
-      whenEmpty: 'No handler was seen to both write to a database and publish.',
+      scope: {
+        appliesWith: ['write to a second system'],
+        cannotPassWith: ['handler that writes to two systems'],
+        looksFor: 'database writes beside a publish',
+      },
     },
     {
       id: '3.10',

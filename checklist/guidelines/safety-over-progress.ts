@@ -1,4 +1,10 @@
-import type { Guideline } from './item.ts';
+import type { Guideline, Scope } from './item.ts';
+
+/** A row that a worker has taken is a lock. */
+const CLAIMS: Partial<Scope> = {
+  appliesWith: ['lock', 'claim', 'name of a lock', 'table poller', 'working status'],
+  cannotPassWith: ['poller without a claim', 'working status without a claim'],
+};
 
 export const safetyOverProgress: Guideline = {
   number: 7,
@@ -11,6 +17,7 @@ export const safetyOverProgress: Guideline = {
       subject: 'lock',
       rules: [{ rule: 'require-lock-ttl' }],
       check: 'lockExpiry',
+      scope: CLAIMS,
     },
     {
       id: '7.2',
@@ -18,6 +25,7 @@ export const safetyOverProgress: Guideline = {
       question: "Is a write rejected once the writer's lease has expired?",
       subject: 'lock',
       rules: [{ rule: 'require-fencing' }],
+      scope: CLAIMS,
     },
     {
       id: '7.3',
@@ -61,7 +69,7 @@ export const safetyOverProgress: Guideline = {
       question: 'Do locks and leader elections stay correct when one node is lost?',
       check: 'quorums',
       needs: ['stores'],
-      whenEmpty: 'No quorum service and no Redis lock was seen.',
+      scope: { appliesWith: ['quorum service', 'lock beside a cache'], looksFor: 'Redis locks and cluster sizes' },
     },
   ],
 };

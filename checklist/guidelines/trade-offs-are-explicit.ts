@@ -26,12 +26,14 @@ export const tradeOffsAreExplicit: Guideline = {
       title: 'Suppressions carry a reason',
       question: 'Does every suppression give a reason?',
       suppressions: 'have a reason',
+      scope: { appliesWith: ['suppression'], looksFor: 'suppression comments' },
     },
     {
       id: '10.4',
       title: 'Accepted risks have an owner and an expiry, none expired',
       question: 'Does every accepted risk have an owner and an expiry date in the future?',
       suppressions: 'have owner and expiry',
+      scope: { appliesWith: ['suppression'], looksFor: 'suppression comments' },
     },
     {
       id: '10.5',

@@ -40,6 +40,10 @@ export interface ItemReview {
   readonly lean?: Lean;
   /** Why the verdict is 'review': the repository could tell but this tool does not check it, or only a person knows. */
   readonly undecided?: 'not-checked' | 'needs-person';
+  /** For a 'review' that stands in for a pass or n/a: what the rules and the check recognise. */
+  readonly lookedFor?: string;
+  /** With `lookedFor`: a feature of the code that the item concerns, and that they did not decide. */
+  readonly appliesBecause?: { readonly feature: string; readonly at: Place };
   /** Ranked by source; absent if there are none. An open one prevents pass and n/a. */
   readonly hotspots?: readonly ReviewedHotspot[];
 }
@@ -47,6 +51,8 @@ export interface ItemReview {
 export interface ReviewedHotspot extends Hotspot {
   /** 'confirmed': a person answered no, which fails the item. */
   readonly status: 'open' | 'settled' | 'accepted' | 'confirmed';
+  /** It is settled by the answer n/a, and so is no evidence. */
+  readonly notApplicable?: true;
   /** The answer or suppression, or why the suppression does not count. */
   readonly note?: string;
   readonly services?: readonly string[];

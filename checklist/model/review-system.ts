@@ -181,6 +181,8 @@ export interface BlindSpot {
 /** A question for the meeting about one place in this repository. */
 export interface Question {
   readonly item: string;
+  /** The items of one guideline that were left undecided and share this question, `item` first. */
+  readonly items?: readonly string[];
   readonly question: string;
   readonly at: Place;
   readonly service?: string;

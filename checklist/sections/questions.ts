@@ -3,6 +3,7 @@ import type { Location } from '../../src/link/program-facts.ts';
 import type { Line, ServiceModel } from '../../src/system/index.ts';
 import { groupHotspots } from '../answers/hotspot-groups.ts';
 import { homeOf, judgedServices } from '../checks/evidence.ts';
+import { guidelines } from '../guidelines/index.ts';
 import { placeOf } from '../model/place.ts';
 import type { ItemReview, Question, ReviewedHotspot } from '../model/review.ts';
 import { entriesLabel, entryLabel, peerLabel } from '../risks/entry-label.ts';
@@ -19,7 +20,20 @@ export function questions(
   reviewed: Reviewed,
 ): readonly Question[] {
   const specific = hotspotQuestions(openHotspots);
-  return [...specific, ...generalQuestions(unanswered, reviewed)].slice(0, MAX_QUESTIONS);
+  return [...specific, ...generalQuestions(unanswered, reviewed), ...undecidedQuestions(unanswered)].slice(0, MAX_QUESTIONS);
+}
+
+/** One for each guideline, about its items that apply although nothing of their kind was recognised. */
+function undecidedQuestions(unanswered: readonly ItemReview[]): readonly Question[] {
+  return guidelines.flatMap((guideline) => {
+    const own = unanswered.filter(({ id, appliesBecause }) => appliesBecause && guideline.items.some((item) => item.id === id));
+    const [first] = own;
+    if (first?.appliesBecause === undefined) return [];
+    const items = own.map(({ id }) => id);
+    const others = items.length > 1 ? ` Also undecided: ${items.slice(1).join(', ')}.` : '';
+    const { feature, at } = first.appliesBecause;
+    return { item: first.id, items, question: `No rule decides this ${feature}.${others} ${first.question}`, at };
+  });
 }
 
 /** One for each group of like hotspots. */

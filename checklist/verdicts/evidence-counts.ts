@@ -5,7 +5,7 @@ const BEST_FIRST = ['holds', 'unknown', 'accepted', 'breaks'] as const;
 
 /**
  * Adds up the evidence of a guideline's items, or the part of it that concerns one service.
- * It reads only fields that every release wrote, so stored reports are counted alike.
+ * Items with `lookedFor` share one question. Every release wrote the other fields, so stored reports are counted alike.
  */
 export function countEvidence(items: readonly ItemReview[], service?: string): EvidenceCounts {
   const isCounted = ({ services = [] }: { readonly services?: readonly string[] }): boolean =>
@@ -14,7 +14,9 @@ export function countEvidence(items: readonly ItemReview[], service?: string): E
   const openItems = service === undefined ? items.filter(({ verdict }) => verdict === 'review') : [];
   return {
     ...countSites(worstOfEachSite(items.flatMap(({ evidence }) => evidence).filter(isCounted))),
-    questions: openItems.length + new Set(hotspots.map(({ fingerprint }) => fingerprint)).size,
+    questions:
+      new Set(openItems.map(({ id, lookedFor }) => (lookedFor === undefined ? id : 'shared'))).size +
+      new Set(hotspots.map(({ fingerprint }) => fingerprint)).size,
   };
 }
 

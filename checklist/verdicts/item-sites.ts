@@ -21,12 +21,14 @@ export function sitesOf(item: Item, reviewed: Reviewed): readonly Evidence[] {
       );
   const { check } = item;
   const checked = check && reviewed.hasSystem ? runCheck(check, reviewed).map((site) => withDismissal(site, reviewed.dismissals)) : [];
-  const answered = hotspotEvidence(reviewed.hotspots.filter(({ items }) => items.includes(item.id)));
+  const answered = reviewed.hotspots.filter(({ items, status }) => items.includes(item.id) && status !== 'open');
   // The answer to a hotspot also decides what a rule left unknown at that place.
-  const unanswered = sites.filter((site) => site.verdict !== 'unknown' || !answered.some((other) => comparePlaces(site, other) === 0));
+  const unanswered = sites.filter(
+    (site) => site.verdict !== 'unknown' || !answered.some(({ location }) => comparePlaces(site, placeOf(location)) === 0),
+  );
   const worst = new Map<string, Evidence>();
   const unjudged = item.everyCall ? [...unseenClients(reviewed), ...bindingCalls(reviewed)] : [];
-  for (const site of [...unanswered, ...answered, ...unjudged, ...checked]) {
+  for (const site of [...unanswered, ...hotspotEvidence(answered), ...unjudged, ...checked]) {
     // One line of a manifest can say several things, each about several services.
     const key = [site.path, site.line, site.column, site.services ? site.note : '', site.dismissedBy].join('\n');
     const other = worst.get(key);

@@ -1,10 +1,11 @@
 import type { Item } from '../guidelines/item.ts';
+import { anyOf, scopeOf } from '../guidelines/preconditions.ts';
 import type { Evidence, ItemReview, ReviewedHotspot, SiteCount } from '../model/review.ts';
 import { gapsAffecting } from '../scope/blind-spots.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
+import { findFeature } from './features.ts';
 import { sitesOf } from './item-sites.ts';
 import { leanOf } from './leans.ts';
-import { concernsBackgroundWork, countSubjects, nothingSeen } from './subjects.ts';
 
 /** Answers one item from the sites that speak for it, and any `further` evidence. */
 export function judgeItem(item: Item, reviewed: Reviewed, further: readonly Evidence[] = []): ItemReview {
@@ -13,7 +14,7 @@ export function judgeItem(item: Item, reviewed: Reviewed, further: readonly Evid
   const evidence = [...failing, ...sitesOf(item, reviewed), ...further.filter((site) => !failing.includes(site))];
   const sites = countSites(evidence);
   const hotspots = reviewed.hotspots.filter(({ items }) => items.includes(id));
-  const found = withHotspots(item, answer(item, sites, reviewed), hotspots);
+  const found = withHotspots(item, answer(item, sites, hotspots, reviewed), hotspots);
   const because = found.because + dismissalNote(evidence);
   const judged = { id, title, question, sites, evidence, ...found, because, ...(hotspots.length > 0 && { hotspots }) };
   const lean = judged.verdict === 'n/a' || judged.verdict === 'pass' ? undefined : leanOf(item, reviewed);
@@ -25,18 +26,18 @@ function dismissalNote(evidence: readonly Evidence[]): string {
   return dismissed === 0 ? '' : ` A reviewer dismissed ${dismissed}.`;
 }
 
-type Answer = Pick<ItemReview, 'verdict' | 'because' | 'open' | 'undecided'>;
+type Answer = Pick<ItemReview, 'verdict' | 'because' | 'open' | 'undecided' | 'lookedFor' | 'appliesBecause'>;
 
-function answer(item: Item, sites: SiteCount, reviewed: Reviewed): Answer {
+function answer(item: Item, sites: SiteCount, hotspots: readonly ReviewedHotspot[], reviewed: Reviewed): Answer {
   if (sites.breaks > 0) return withOpen(item, 'fail', `${sites.breaks} of ${sites.total} ${sites.breaks === 1 ? 'fails' : 'fail'}.`);
   const off = (item.rules ?? []).map(({ rule }) => rule).filter((rule) => !reviewed.rules.includes(rule));
   if (off.length > 0) return notChecked(item, `Not checked: ${off.join(' and ')} did not run.`);
   if (item.check && !reviewed.hasSystem) return notChecked(item, 'Not checked: this analysis has no model of the system.');
-  const found = sites.total === 0 ? withoutEvidence(item, reviewed) : withoutFailure(item, sites);
+  const found = sites.total === 0 ? withoutEvidence(item, hotspots, reviewed) : withoutFailure(item, sites, reviewed);
   const gaps = gapsAffecting(item, reviewed.gaps);
   const packages = gaps.flatMap(({ name }) => name ?? []);
   const named = packages.length === 0 ? '' : ` Not in the catalog: ${packages.join(', ')}.`;
-  const [gap, ...more] = found.verdict === 'review' || found.verdict === 'partial' ? [] : gaps;
+  const [gap, ...more] = isLeftOpen(found) || found.verdict === 'partial' ? [] : gaps;
   if (gap === undefined) return { ...found, because: found.because + named };
   const where = `${gap.path === '.' ? gap.kind : gap.path}${more.length > 0 ? ` and ${more.length} more` : ''}`;
   return withOpen(item, 'partial', `${found.because} A blind spot could change that: ${where}.${named}`);
@@ -47,10 +48,15 @@ function withHotspots(item: Item, found: Answer, hotspots: readonly ReviewedHots
   if (open === 0 || found.verdict === 'fail') return found;
   const note = `${open === 1 ? '1 hotspot is' : `${open} hotspots are`} open.`;
   const because = found.verdict === 'n/a' ? note : `${found.because} ${note}`;
-  return found.verdict === 'review' ? { ...found, because } : withOpen(item, 'partial', because);
+  return isLeftOpen(found) ? { ...found, because } : withOpen(item, 'partial', because);
 }
 
-function withoutFailure(item: Item, sites: SiteCount): Answer {
+/** A hotspot or blind spot says more than that nothing was recognised, so it makes such an item partial. */
+function isLeftOpen({ verdict, lookedFor }: Answer): boolean {
+  return verdict === 'review' && lookedFor === undefined;
+}
+
+function withoutFailure(item: Item, sites: SiteCount, reviewed: Reviewed): Answer {
   const proven = `${sites.holds} of ${sites.total} ${sites.holds === 1 ? 'passes' : 'pass'}`;
   if (sites.unknown > 0) return withOpen(item, 'partial', `${proven}; ${sites.unknown === 1 ? '1 is' : `${sites.unknown} are`} unknown.`);
   const because =
@@ -58,6 +64,8 @@ function withoutFailure(item: Item, sites: SiteCount): Answer {
       ? `${sites.accepted} of ${sites.total} ${sites.accepted === 1 ? 'fails and is' : 'fail and are'} accepted.`
       : `${proven}.`;
   if (item.open) return leftOpen(item, `${because} The rest ${item.needsPerson ? 'needs a person' : 'is not checked by this tool'}.`);
+  const rest = sites.accepted > 0 ? undefined : unrecognised(item, 'cannotPassWith', reviewed);
+  if (rest) return { ...rest, because: `${because} ${rest.because}` };
   return { verdict: sites.accepted > 0 ? 'accepted' : 'pass', because: because + basisOfPass(item, sites) };
 }
 
@@ -67,19 +75,26 @@ function basisOfPass({ subject }: Item, { total }: SiteCount): string {
   return ` This rests on ${total} ${total === 1 ? 'site' : 'sites'}; others may be unrecognised.`;
 }
 
-function withoutEvidence(item: Item, reviewed: Reviewed): Answer {
-  const { subject, open, check, whenEmpty } = item;
-  const inBackground = concernsBackgroundWork(item, reviewed);
-  if (inBackground && !open) return notChecked(item, 'Not checked for the background work that was seen.', 'The table of background work.');
-  if (!inBackground && subject && countSubjects(reviewed)[subject] === 0) return { verdict: 'n/a', because: nothingSeen[subject] };
-  if (open) return leftOpen(item, item.needsPerson ? 'Only a person can answer.' : 'Not checked by this tool.');
-  if (subject === 'dependency' && reviewed.sites.every(({ deadlines }) => deadlines.length === 0)) {
-    return notChecked(item, 'Other systems are called through clients that were not found.');
+function withoutEvidence(item: Item, hotspots: readonly ReviewedHotspot[], reviewed: Reviewed): Answer {
+  const scope = scopeOf(item);
+  if (!item.open && hotspots.length > 0 && hotspots.every(({ notApplicable }) => notApplicable)) {
+    const because = `${hotspots.length === 1 ? 'Its hotspot is' : `All ${hotspots.length} hotspots are`} answered n/a.`;
+    return unrecognised(item, 'cannotPassWith', reviewed) ?? { verdict: 'n/a', because };
   }
-  if (item.whenUnrecognised !== undefined) return notChecked(item, item.whenUnrecognised);
-  if (whenEmpty !== undefined) return { verdict: 'n/a', because: whenEmpty };
-  if (check && subject) return notChecked(item, `Not checked for the kinds of ${subject} that were seen.`);
-  return { verdict: 'n/a', because: item.suppressions ? 'No suppression was seen.' : 'No code of that kind was seen.' };
+  const applies = unrecognised(item, 'cannotPassWith', reviewed) ?? unrecognised(item, 'appliesWith', reviewed);
+  if (scope && !applies) return { verdict: 'n/a', because: `No ${anyOf(scope.appliesWith)} was seen.` };
+  if (item.open) return leftOpen(item, item.needsPerson ? 'Only a person can answer.' : 'Not checked by this tool.');
+  return applies ?? notChecked(item, 'Not checked by this tool.');
+}
+
+/** Leaves the item to review if the code has one of the features in this list of its scope. */
+function unrecognised(item: Item, list: 'appliesWith' | 'cannotPassWith', reviewed: Reviewed): Answer | undefined {
+  const scope = scopeOf(item);
+  const found = findFeature(scope?.[list] ?? [], reviewed);
+  if (scope === undefined || found === undefined) return undefined;
+  const place = `${found.feature} at ${found.at.path}:${found.at.line}`;
+  const because = `Looked for ${scope.looksFor}, which leaves the ${place} undecided.`;
+  return { ...notChecked(item, because, `The ${place}, and others like it.`), lookedFor: scope.looksFor, appliesBecause: found };
 }
 
 function withOpen({ open }: Item, verdict: ItemReview['verdict'], because: string): Answer {

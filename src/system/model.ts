@@ -23,10 +23,11 @@ import type {
   PeerCall,
   PublishSite,
   Shutdown,
+  Sign,
   UnknownImport,
 } from '../link/index.ts';
 
-export type { DeploymentTopic, Line, Workload };
+export type { DeploymentTopic, Line, Sign, Workload };
 
 export interface SystemModel {
   readonly services: readonly ServiceModel[];
@@ -46,6 +47,8 @@ export interface SystemModel {
   /** Source files whose calls could not be traced. */
   readonly abandoned: readonly string[];
   readonly unknownImports: readonly UnknownImport[];
+  /** By file. */
+  readonly signs?: ReadonlyMap<string, readonly Sign[]>;
   readonly unreached: readonly UnreachedFile[];
 }
 

@@ -79,7 +79,7 @@ describe('an item that rules answer', () => {
 
   it('is n/a over no sites, never pass, and says why', () => {
     expect(item(review({ sites: [sites('a.ts')] }), '1.1')).toMatchObject({ verdict: 'n/a', because: 'No remote call was seen.' });
-    expect(item(review({}), '5.1')).toMatchObject({ verdict: 'n/a', because: 'No code of that kind was seen.' });
+    expect(item(review({}), '5.1')).toMatchObject({ verdict: 'n/a', because: 'No literal address of a peer was seen.' });
   });
 
   it('does not say that every lock expires beside one in the inventory that does not', () => {
@@ -100,8 +100,8 @@ describe('an item that rules answer', () => {
     expect(item(review({ sites: [sites('a.ts', { releases: [release] })] }), '7.2').verdict).toBe('partial');
   });
 
-  it('is n/a where every site is not applicable', () => {
-    expect(item(review({ judgements: [judgement('require-timeout', 'not-applicable', call)] }), '1.1').verdict).toBe('n/a');
+  it('is left to review where the rule exempts every site', () => {
+    expect(item(review({ judgements: [judgement('require-timeout', 'not-applicable', call)] }), '1.1').verdict).toBe('review');
   });
 
   it('stays open where rules answer a part of it', () => {
@@ -202,7 +202,7 @@ describe('an item for a person', () => {
   });
 
   it('is n/a where its subject was not seen', () => {
-    expect(item(review({}), '6.1')).toMatchObject({ verdict: 'n/a', because: 'No distributed lock was seen.' });
+    expect(item(review({}), '6.1')).toMatchObject({ verdict: 'n/a', because: 'No lock, claim or name of a lock was seen.' });
     expect(item(review({ sites: [sites('a.ts', { locks: [lock(call)] })] }), '6.1').verdict).toBe('review');
   });
 

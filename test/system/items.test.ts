@@ -202,7 +202,7 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
       } });`,
       ),
     ],
-    ['n/a', 'decoy: the service only publishes', posting(kafka, publish)],
+    ['review', 'decoy: the service has a broker, and no consumer was recognised', posting(kafka, publish)],
   ],
   '3.9': [
     [
@@ -216,7 +216,7 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
   '6.5': [
     ['pass', 'the update repeats the limit', posting(db, takeOne('stock', 'AND stock > 0'))],
     ['fail', 'only the read tests the limit', posting(db, takeOne('stock'))],
-    ['n/a', 'decoy: the counter holds no value', posting(db, takeOne('reminders'))],
+    ['review', 'decoy: the counter holds no value', posting(db, takeOne('reminders'))],
   ],
   '4.6': [
     [

@@ -40,7 +40,7 @@ describe('Lambda event sources', () => {
     [{ maximumRetryAttempts: 0 }, 'pass'],
     [{ maximumRecordAgeInSeconds: 60 }, 'pass'],
     [{ maximumRetryAttempts: '${ssm:retries}' }, 'partial'],
-    [{ enabled: false }, 'n/a'],
+    [{ enabled: false }, 'review'],
   ])('a stream with %j: %s', async (options, verdict) => {
     const events = [{ stream: { arn: 'arn:aws:kinesis:eu-west-1:1:stream/orders', ...options } }];
     expect(itemOf(await reviewOf(serverless({ events })), '3.1').verdict).toBe(verdict);

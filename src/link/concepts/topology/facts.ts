@@ -25,6 +25,7 @@ export interface Topology {
   outlineOf(path: string): ModuleOutline;
   lifecycleOf(path: string): Lifecycle;
   unknownImportsIn(path: string): readonly UnknownImport[];
+  signsIn(path: string): readonly Sign[];
   linksIn(path: string): ServiceLinks;
   /** Whether a chain of callers within these files leads to the code. Undefined if it has no known caller at all. */
   isCalledWithin(location: Location, files: ReadonlySet<string>): boolean | undefined;
@@ -141,6 +142,24 @@ export interface UnknownImport {
   readonly kind: 'queue' | 'lock' | 'store' | 'retry' | 'http' | 'missing';
   readonly name: string;
   readonly location: Location;
+}
+
+/** Syntax or a name which suggests that the code deals with a subject. It proves nothing. */
+export interface Sign {
+  readonly kind:
+    | 'retry'
+    | 'lock'
+    | 'lease'
+    | 'working status'
+    | 'transaction'
+    | 'waiting loop'
+    | 'compared update times'
+    | 'clock in a name'
+    | 'timer'
+    | 'webhook';
+  readonly location: Location;
+  /** The function that a timer runs, if it is resolved. */
+  readonly callback?: Location;
 }
 
 export type LineAndColumn = Pick<Location['start'], 'line' | 'column'>;

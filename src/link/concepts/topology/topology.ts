@@ -28,6 +28,7 @@ import { NO_OUTLINE, outlineOf } from './module-outline.ts';
 import { servesDirectly } from './nest-transports.ts';
 import { guardedCalls, peerCallsIn } from './peer-calls.ts';
 import { workerEntriesIn } from './platform-entries.ts';
+import { signsIn } from './signs.ts';
 import { unknownImportsIn } from './unknown-imports.ts';
 import { filesUsedBy } from '../../callgraph/used-files.ts';
 
@@ -79,8 +80,12 @@ export function topologyOf(
     return reachOf(handler.unit, { by, what, paths: [], span, handlers: [handler] });
   }
 
-  return {
+  const topology: Topology = {
     abandoned,
+    signsIn: (path) => {
+      const entries = topology.entriesIn(path);
+      return inFile(path, (unit) => signsIn(program, unit, entries));
+    },
     linksIn: remembering((path) => ({
       targets: inFile(path, (unit) => targetsIn(program, unit)),
       ports: inFile(path, (unit) => portsIn(program, unit)),
@@ -121,4 +126,5 @@ export function topologyOf(
       (path) => inFile(path, (unit) => [lifecycleIn(program, unit)])[0] ?? { listens: [], namesHealthPath: false, shutdowns: [] },
     ),
   };
+  return topology;
 }

@@ -1,0 +1,180 @@
+/** Finds the features that make an item apply. Each rests on dependencies, entry points or names, and errs towards being present. */
+import type { FileSites, Location } from '../../src/link/program-facts.ts';
+import type { DependencyModel, EntryModel, Line, Sign } from '../../src/system/index.ts';
+import { homeOf, judgedServices, longRunning } from '../checks/evidence.ts';
+import { retryPlaces } from '../checks/retries.ts';
+import { onlyConsumes, signalled } from '../checks/shutdown.ts';
+import type { Feature } from '../guidelines/item.ts';
+import { placeOf } from '../model/place.ts';
+import type { Place } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+type Finder = (reviewed: Reviewed) => readonly (Location | Line)[];
+type Call = DependencyModel['calls'][number];
+
+/** The first of these features that the reviewed code has. */
+export function findFeature(
+  features: readonly Feature[],
+  reviewed: Reviewed,
+): { readonly feature: Feature; readonly at: Place } | undefined {
+  for (const feature of features) {
+    const [at] = FINDERS[feature](reviewed);
+    if (at !== undefined) return { feature, at: placeOf(at) };
+  }
+  return undefined;
+}
+
+function sites(list: (file: FileSites) => readonly { readonly location: Location }[]): Finder {
+  return (reviewed) => reviewed.sites.flatMap(list).map(({ location }) => location);
+}
+
+function background(accepts: (site: NonNullable<FileSites['background']>[number]) => boolean): Finder {
+  return sites((file) => file.background?.filter(accepts) ?? []);
+}
+
+function dependencies(accepts: (dependency: DependencyModel) => boolean): Finder {
+  return ({ system }) => system.dependencies.filter(accepts).map(({ at }) => at);
+}
+
+function entries(accepts: (entry: EntryModel) => boolean): Finder {
+  return ({ system }) => system.services.flatMap((service) => service.entries.filter(accepts)).map(({ location }) => location);
+}
+
+function signs(kind: Sign['kind'], accepts: (sign: Sign, reviewed: Reviewed) => boolean = () => true): Finder {
+  return (reviewed) =>
+    sites(({ path }) => reviewed.system.signs?.get(path)?.filter((sign) => sign.kind === kind && accepts(sign, reviewed)) ?? [])(reviewed);
+}
+
+function either(...finders: readonly Finder[]): Finder {
+  return (reviewed) => finders.flatMap((find) => find(reviewed));
+}
+
+/** The places of `find`, if there is also one of `required`. */
+function given(required: Finder, find: Finder): Finder {
+  return (reviewed) => (required(reviewed).length > 0 ? find(reviewed) : []);
+}
+
+const isStore = ({ peer }: DependencyModel): boolean => peer.kind === 'database' || peer.kind === 'cache';
+const isWrite = ({ role, effect }: Call): boolean => role === 'call' && effect !== 'read';
+/** A client whose calls were not traced may write. */
+const mayWrite = ({ calls }: DependencyModel): boolean => calls.some(isWrite) || calls.every(({ role }) => role === 'client');
+
+const remoteCall = either(
+  sites((file) => [...file.deadlines, ...file.latencies, ...file.transactions, ...file.locks]),
+  dependencies(() => true),
+);
+const remoteWrite = dependencies(mayWrite);
+const storeWrite = dependencies((one) => isStore(one) && mayWrite(one));
+const lock = sites((file) => [...file.locks, ...file.releases, ...file.twoStepLocks, ...file.leaderLeases]);
+const claim = background((site) => site.claim !== undefined);
+const consumer = either(
+  entries(({ by }) => by === 'message' || by === 'job'),
+  ({ system }) => system.services.flatMap(({ consumers }) => consumers).map(({ at }) => at),
+);
+const webhook = given(remoteWrite, signs('webhook'));
+const retryName = given(remoteCall, signs('retry'));
+
+/** Schedules and timers that may write, other than pollers. */
+const scheduledWrite: Finder = (reviewed) => {
+  const drivers = reviewed.sites.flatMap((file) => file.background ?? []).flatMap(({ driver }) => driver?.at ?? []);
+  const timers = signs(
+    'timer',
+    ({ callback }, { system }) => callback === undefined || system.contextOf?.(callback).calls.some(isWrite) === true,
+  );
+  const schedules = entries(
+    ({ by, poller, reaches }) => by === 'cron' && poller === undefined && (reaches.size === 0 || [...reaches].some(isWrite)),
+  );
+  return given(
+    remoteWrite,
+    either(schedules, timers),
+  )(reviewed)
+    .map(placeOf)
+    .filter(({ path, line }) => !drivers.some((driver) => driver.path === path && driver.start.line === line));
+};
+
+/** The next poll or run repeats failed work. So may a consumer, or code named as a retry, where only library defaults were judged. */
+const repeatedWork: Finder = (reviewed) => {
+  const retrying = reviewed.sites.filter(({ retries }) => retries.length > 0).map(({ path }) => path);
+  const judged = reviewed.system.services.filter(
+    ({ files, consumers }) => retrying.some((path) => files.has(path)) || consumers.some(({ redelivery }) => redelivery === 'limited'),
+  );
+  const isJudged = ({ path }: Line | Location): boolean =>
+    retrying.includes(path) || judged.some(({ files, consumers }) => files.has(path) || consumers.some(({ at }) => at.path === path));
+  const polls = background(({ retry, source }) => retry === undefined && source === 'table');
+  const others = either(
+    background(({ retry }) => retry === undefined),
+    consumer,
+    retryName,
+  );
+  return [...polls(reviewed), ...scheduledWrite(reviewed), ...others(reviewed).filter((at) => !isJudged(at))];
+};
+
+/** A write to a second system in a service that writes to a first. */
+const secondSystem: Finder = ({ system }) =>
+  system.services.flatMap((service) => {
+    const written = system.dependencies.filter((one) => one.service === service && mayWrite(one));
+    const second = written.find((one) => !isStore(one)) ?? written[1];
+    return written.length > 1 && second !== undefined ? [second.calls.find(isWrite)?.origin ?? second.at] : [];
+  });
+
+/** Entry points that write to two systems, neither through a message. */
+const twoSystemHandler: Finder = (reviewed) => {
+  const peerOf = new Map(reviewed.system.dependencies.flatMap(({ peer, calls }) => calls.map((call) => [call, peer.name] as const)));
+  const peersOf = ({ reaches }: EntryModel): readonly string[] =>
+    [...reaches].filter((call) => isWrite(call) && call.kind === 'sync').flatMap((call) => peerOf.get(call) ?? []);
+  return entries((entry) => new Set(peersOf(entry)).size > 1)(reviewed);
+};
+
+const FINDERS: Readonly<Record<Feature, Finder>> = {
+  'remote call': remoteCall,
+  'synchronous call': dependencies(({ kind }) => kind === 'sync'),
+  'call to another service': dependencies((one) => one.kind === 'sync' && !isStore(one) && one.peer.kind !== 'broker'),
+  'loop that awaits': given(remoteCall, signs('waiting loop')),
+  'write to a store': storeWrite,
+  'write to a second system': secondSystem,
+  'handler that writes to two systems': twoSystemHandler,
+  transaction: given(storeWrite, signs('transaction')),
+  broker: dependencies(({ peer }) => peer.kind === 'broker' || peer.type === 'queue'),
+  consumer,
+  webhook,
+  'unverified webhook': (reviewed) =>
+    webhook(reviewed).filter(
+      (at) => !reviewed.sites.some(({ path, webhookRepeats = [] }) => path === at.path && webhookRepeats.length > 0),
+    ),
+  'comparison of update times': given(storeWrite, signs('compared update times')),
+  'stored event': given(storeWrite, either(consumer, webhook)),
+  poller: background(() => true),
+  'table poller': background(({ source }) => source === 'table'),
+  'poller without a claim': background((site) => site.source === 'table' && site.claim === undefined && site.lockedAt === undefined),
+  'scheduled write': scheduledWrite,
+  retry: retryPlaces,
+  'name of a retry': retryName,
+  'repeated work': repeatedWork,
+  lock,
+  claim,
+  'name of a lock': given(remoteWrite, signs('lock')),
+  'working status': given(storeWrite, signs('working status')),
+  'working status without a claim': (reviewed) => (claim(reviewed).length > 0 ? [] : FINDERS['working status'](reviewed)),
+  'stored lease': either(
+    background((site) => site.claim !== undefined && site.claim.recovery !== 'none'),
+    given(storeWrite, signs('lease')),
+  ),
+  'quorum service': dependencies(({ peer }) => peer.role === 'coordination'),
+  'lock beside a cache': given(
+    dependencies(({ peer }) => peer.kind === 'cache'),
+    signs('lock'),
+  ),
+  'clock-based decision': sites(({ clocks }) => clocks),
+  'clock reading in a name': given(remoteWrite, signs('clock in a name')),
+  'literal address of a peer': sites(({ addresses }) =>
+    addresses.filter(({ verdict }) => verdict !== 'listen' && verdict !== 'documentation'),
+  ),
+  service: (reviewed) => judgedServices(reviewed).map(homeOf),
+  'long-running service': (reviewed) => longRunning(reviewed).map(homeOf),
+  'service that a signal stops': (reviewed) => signalled(reviewed).map(homeOf),
+  'long-running server': (reviewed) =>
+    signalled(reviewed)
+      .filter((service) => !onlyConsumes(service))
+      .map(homeOf),
+  suppression: ({ findings }) => findings.flatMap(({ suppression }) => suppression?.location ?? []),
+};

@@ -1,0 +1,118 @@
+/** Syntax and names that code has if it deals with a subject, whether or not a recogniser understands that code. */
+import type { CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
+import { WRITE_STAMP } from '../../heuristics/hotspots.ts';
+import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
+import { CALLBACK_ROUTE, LEASE_SIGN, LOCK_SIGN, NON_POST_NAME, RETRY_SIGN, TRANSACTION_CALL } from '../../heuristics/signs.ts';
+import { spacedWords } from '../../heuristics/tokenise.ts';
+import { WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts';
+import { enclosing } from '../../ir/enclosing.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import { webhooksIn } from '../../summaries/entries/webhooks.ts';
+import { argumentsFrom } from '../../values/arguments.ts';
+import type { Program } from '../../values/program.ts';
+import { calledName, callOf, receiverOf, stringsIn, textOf, wordOf, wordsWithin } from '../../values/words.ts';
+import type { EntryReach, Sign } from './facts.ts';
+
+interface Spanned {
+  readonly span: Span;
+}
+type Name = Spanned & { readonly text: string };
+
+const SQL = /^\s*(?:select|update|insert|delete|with)\s[^]*\b(?:from|set|into|\w+\()/i;
+const ITERATORS = ['map', 'flatMap', 'forEach', 'reduce'];
+const CLOCK_READINGS = ['now', 'getTime', 'unix'];
+
+/** The signs of a file with these entry points: every timer and webhook, and the first of each other kind. */
+export function signsIn(program: Program, unit: FileUnit, entries: readonly EntryReach[]): readonly Sign[] {
+  const { calls, values } = unit.facts;
+  const strings = stringsIn(unit).map(({ text, value }) => ({ text, span: value.span }));
+  const statements = strings.filter(({ text }) => SQL.test(text));
+  const properties = unit.index.objects.flatMap(({ members }) => members).filter((member) => member.kind === 'property');
+  const keys = properties.map(({ key, span }) => ({ text: key, span }));
+  const names = [...namesIn(unit), ...statements];
+  const named = (pattern: RegExp, list: readonly Name[]): Spanned | undefined => list.find(({ text }) => pattern.test(spacedWords(text)));
+  const isWorking = (id: ValueId = -1): boolean => CLAIMED_STATE.test(textOf(values[id]) ?? wordOf(unit, id) ?? '');
+  const first: readonly (readonly [Sign['kind'], Spanned | undefined])[] = [
+    // As a key, `retries` is an option of a library, which the catalog describes.
+    ['retry', named(RETRY_SIGN, names)],
+    ['lock', named(LOCK_SIGN, [...names, ...keys])],
+    ['lease', named(LEASE_SIGN, [...names, ...keys])],
+    [
+      'working status',
+      [...properties, ...[...unit.index.memberWrites.values()].flat().map(({ event }) => event)].find(({ value }) => isWorking(value)) ??
+        calls.find((call) => call.arguments.slice(1).some(({ value }) => isWorking(value))) ??
+        statements.find(({ text }) => text.split("'").some((quoted) => CLAIMED_STATE.test(quoted))),
+    ],
+    [
+      'transaction',
+      calls.find((call) => TRANSACTION_CALL.test(calledName(unit, call) ?? '')) ??
+        strings.find(({ text }) => /^(?:BEGIN|START TRANSACTION)\b/.test(text)),
+    ],
+    ['waiting loop', calls.find((call) => waitsForEach(unit, call))],
+    ['compared update times', values.find((value) => comparesUpdateTimes(unit, value))],
+    ['clock in a name', values.find((value) => namePartsOf(unit, value).some((part) => readsClock(unit, part)))],
+  ];
+  const timers = calls.filter((call) => calledName(unit, call) === 'setInterval');
+  return [
+    ...first.flatMap(([kind, found]) => (found === undefined ? [] : [{ kind, location: locate(unit, found.span) }])),
+    ...timers.map((call) => timerSign(program, unit, call)),
+    ...[...webhooksIn(program, unit).map(({ span }) => ({ location: locate(unit, span) })), ...entries.filter(mayBeWebhook)].map(
+      ({ location }): Sign => ({ kind: 'webhook', location }),
+    ),
+  ];
+}
+
+function timerSign(program: Program, unit: FileUnit, call: CallEvent): Sign {
+  const callback = argumentsFrom(program, { unit, call }, 0).find((one) => one.is === 'function');
+  const span = callback?.unit.facts.functions[callback.function]?.span;
+  return { kind: 'timer', location: locate(unit, call.span), ...(callback && span && { callback: locate(callback.unit, span) }) };
+}
+
+function namesIn(unit: FileUnit): readonly Name[] {
+  const { functions, bindings, values, calls } = unit.facts;
+  return [
+    ...calls.map((call) => ({ text: calledName(unit, call) ?? '', span: call.span })),
+    ...functions.map(({ name = '', nameSpan }) => ({ text: name, span: nameSpan })),
+    ...bindings.flatMap(({ name, writes }) => writes.slice(0, 1).map(({ span }) => ({ text: name, span }))),
+    ...values.flatMap((value) =>
+      value.kind === 'member' && typeof value.property === 'string' ? [{ text: value.property, span: value.span }] : [],
+    ),
+  ];
+}
+
+/** An `await` in a loop, or `list.map(async …)`. */
+function waitsForEach(unit: FileUnit, call: CallEvent): boolean {
+  if (call.used !== 'awaited') return false;
+  const iterator = unit.index.passedTo.get(call.function)?.call;
+  if (iterator !== undefined && ITERATORS.includes(calledName(unit, iterator) ?? '')) return true;
+  return enclosing(unit, call).some(({ region }) => region.kind === 'loop');
+}
+
+function comparesUpdateTimes(unit: FileUnit, value: Value): boolean {
+  if (value.kind !== 'binary' || !/^[<>]=?$/.test(value.operator)) return false;
+  return [value.left, value.right].every((id) => wordsWithin(unit, id).some((word) => WRITE_STAMP.test(word)));
+}
+
+/** The values that are joined into a string without spaces, which can be a key and is no message. */
+function namePartsOf(unit: FileUnit, value: Value): readonly ValueId[] {
+  const isName = (text: string | undefined): boolean => text !== undefined && !/[\s?&]/.test(text);
+  if (value.kind === 'template') return value.quasis.every(isName) ? value.parts : [];
+  if (value.kind !== 'binary' || value.operator !== '+') return [];
+  const operands = [value.left, value.right];
+  return operands.some((id) => isName(textOf(unit.facts.values[id]))) ? operands : [];
+}
+
+/** `Date.now()`, also at the start of a chain such as `.toString(36).slice(2)`. */
+function readsClock(unit: FileUnit, id: ValueId): boolean {
+  for (let call = callOf(unit, id); call !== undefined; call = callOf(unit, receiverOf(unit, call) ?? -1)) {
+    if (CLOCK_READINGS.includes(calledName(unit, call) ?? '')) return true;
+  }
+  return false;
+}
+
+/** A router is often mounted under `/webhooks` elsewhere, so the name of its file counts too. */
+function mayBeWebhook({ by, name, paths, location, isMiddleware }: EntryReach): boolean {
+  if (by !== 'request' || isMiddleware || NON_POST_NAME.test(name) || paths.some((path) => WEBHOOK_MANAGEMENT.test(path))) return false;
+  const text = [name, ...paths, location.path.split('/').slice(-2).join('/')].join(' ');
+  return WEBHOOK_ROUTE.test(text) || CALLBACK_ROUTE.test(text);
+}
