@@ -58,13 +58,15 @@ const isStore = ({ peer }: DependencyModel): boolean => peer.kind === 'database'
 const isWrite = ({ role, effect }: Call): boolean => role === 'call' && effect !== 'read';
 /** A client whose calls were not traced may write. */
 const mayWrite = ({ calls }: DependencyModel): boolean => calls.some(isWrite) || calls.every(({ role }) => role === 'client');
+const firstWrite = ({ calls, at }: DependencyModel): Location | Line =>
+  (calls.find(({ effect }) => effect === 'write') ?? calls.find(isWrite))?.origin ?? at;
 
 const remoteCall = either(
   sites((file) => [...file.deadlines, ...file.latencies, ...file.transactions, ...file.locks]),
   dependencies(() => true),
 );
 const remoteWrite = dependencies(mayWrite);
-const storeWrite = dependencies((one) => isStore(one) && mayWrite(one));
+const storeWrite: Finder = ({ system }) => system.dependencies.filter((one) => isStore(one) && mayWrite(one)).map(firstWrite);
 const lock = sites((file) => [...file.locks, ...file.releases, ...file.twoStepLocks, ...file.leaderLeases]);
 const claim = background((site) => site.claim !== undefined);
 const consumer = either(
@@ -114,7 +116,7 @@ const secondSystem: Finder = ({ system }) =>
   system.services.flatMap((service) => {
     const written = system.dependencies.filter((one) => one.service === service && mayWrite(one));
     const second = written.find((one) => !isStore(one)) ?? written[1];
-    return written.length > 1 && second !== undefined ? [second.calls.find(isWrite)?.origin ?? second.at] : [];
+    return written.length > 1 && second !== undefined ? [firstWrite(second)] : [];
   });
 
 /** Entry points that write to two systems, neither through a message. */
