@@ -383,7 +383,7 @@ export interface DeploymentOptions {
   readonly valuesFiles?: readonly string[] | undefined;
   /** Compose files that are merged into one project; later ones win. */
   readonly composeFiles?: readonly string[] | undefined;
-  /** Follows a CDK or SST program, or a webpack configuration. Without it, what they declare is a blind spot. */
+  /** Follows a CDK or SST program, or a bundler's configuration. Without it, what they declare is a blind spot. */
   readonly trace?: ((request: TraceRequest) => InfrastructureTrace) | undefined;
   /** The Serverless or SST stage. */
   readonly stage?: string | undefined;

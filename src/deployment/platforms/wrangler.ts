@@ -3,6 +3,7 @@ import { directoryOf } from '../../base/directory-of.ts';
 import type { Entry } from '../deployment.ts';
 import { baseName, isDevelopmentPath, join } from '../paths.ts';
 import type { Repository } from '../repository.ts';
+import { sourceOfBundle } from '../bundlers/bundles.ts';
 import { bundlerInputs, sourceOf } from '../services/entries.ts';
 import { projectLanguage } from '../services/packages.ts';
 import type { Registry } from '../services/registry.ts';
@@ -89,7 +90,8 @@ function codeOf(repository: Repository, config: Tree, main: Tree): Pick<HostedCo
     return undefined;
   }
   const language = projectLanguage(repository, directory) ?? 'javascript';
-  const entries = bundlerInputs(repository, directory).map((path) => ({ path, at: main.at }));
+  const bundled = sourceOfBundle(repository, directory, main.partialText);
+  const entries = (bundled === undefined ? bundlerInputs(repository, directory) : [bundled]).map((path) => ({ path, at: main.at }));
   if (language === 'javascript' && entries.length === 0) {
     repository.report('unmatched', main.at, "The source of this Worker's main file was not found.", ['functions']);
   }

@@ -1,9 +1,9 @@
 import { findSource } from '../../link/index.ts';
+import { sourceOfBundle } from '../bundlers/bundles.ts';
 import { splitCommand } from '../container.ts';
 import { baseName, isInside, join, suffixes } from '../paths.ts';
 import type { Repository } from '../repository.ts';
 import { manifestOf, packageDirectories } from './packages.ts';
-import { onlySource, webpackBundles, withoutExtension } from './webpack.ts';
 
 const RUNNER = /^(?:node|nodejs|nodemon|ts-node(?:-dev|-esm)?|tsnd|tsx|babel-node|bun|deno|pm2(?:-runtime)?|forever|fastify)$/;
 const PACKAGE_MANAGER = /^(?:npm|yarn|pnpm|bun)$/;
@@ -138,15 +138,10 @@ function directLaunch(repository: Repository, directory: string, command: readon
     if (!baseName(target).includes('.') && repository.host.isFile(join(directory, target))) return { kind: 'framework', directory };
     const bundled = /^(?:dist|build|out)\//.test(join(target)) ? bundlerInputs(repository, directory) : [];
     const file =
-      sourceOf(repository, directory, target) ?? (bundled.length === 1 ? bundled[0] : webpackSource(repository, directory, target));
+      sourceOf(repository, directory, target) ?? (bundled.length === 1 ? bundled[0] : sourceOfBundle(repository, directory, target));
     if (file !== undefined) return { kind: 'file', directory, file };
   }
   return undefined;
-}
-
-function webpackSource(repository: Repository, directory: string, target: string): string | undefined {
-  const paths = suffixes(withoutExtension(target)).map((path) => join(directory, path));
-  return onlySource(webpackBundles(repository, directory), ({ output }) => paths.includes(output));
 }
 
 function nestEntry(repository: Repository, directory: string, command: readonly string[]): string {

@@ -1,3 +1,4 @@
+import { bundlesOf, onlySource } from '../bundlers/bundles.ts';
 import type { Entry } from '../deployment.ts';
 import type { DeclaredFunction } from '../inventory.ts';
 import { ancestors, baseName, join } from '../paths.ts';
@@ -6,7 +7,6 @@ import { bundlerInputs, sourceOf } from './entries.ts';
 import { nameOf, projectOf, runtimeLanguage, sourcesIn } from './packages.ts';
 import { addEvidence } from './registry.ts';
 import type { Draft, Registry } from './registry.ts';
-import { onlySource, webpackBundles } from './webpack.ts';
 
 /** Adds a function to the service of its package, or to `chosen`. Undefined if its code is not in the repository. */
 export function addFunction(repository: Repository, registry: Registry, declared: DeclaredFunction, chosen?: Draft): Draft | undefined {
@@ -50,7 +50,7 @@ function findHandler(repository: Repository, { code, handler }: DeclaredFunction
       : (sourceOf(repository, project, join(code.replace(/\.zip$/, '').slice(project.length), `${module}.js`)) ??
         sourceOf(repository, home, `${module}.js`));
   const hasModuleName = (file: string): boolean => `/${file}`.includes(`/${baseName(module)}.`);
-  const bundles = webpackBundles(repository, project);
+  const bundles = bundlesOf(repository, project);
   const archive = (code ?? home).replace(/\.zip$/, '');
   const ofModule = bundles.filter(({ output }) => `/${output}`.endsWith(`/${join(module)}`));
   const path =

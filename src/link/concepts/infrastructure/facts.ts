@@ -12,15 +12,17 @@ export interface LibraryReference {
   readonly members: readonly string[];
 }
 
-export type StaticValue = { readonly at: SourceLine } & (
-  | { readonly kind: 'absent' | 'unknown' }
-  | { readonly kind: 'constant'; readonly value: string | number | boolean }
-  /** A `text` is the concatenation of its items. */
-  | { readonly kind: 'list' | 'text'; readonly items: readonly StaticValue[] }
-  /** An open object may have more fields. */
-  | { readonly kind: 'object'; readonly fields: ReadonlyMap<string, StaticValue>; readonly open: boolean }
-  | { readonly kind: 'reference'; readonly to: LibraryReference }
-);
+export type StaticValue = { readonly at: SourceLine } &
+  /** With `options`, it is one of them. */
+  (
+    | { readonly kind: 'absent' | 'unknown'; readonly options?: readonly StaticValue[] }
+    | { readonly kind: 'constant'; readonly value: string | number | boolean }
+    /** A `text` is the concatenation of its items. */
+    | { readonly kind: 'list' | 'text'; readonly items: readonly StaticValue[] }
+    /** An open object may have more fields. */
+    | { readonly kind: 'object'; readonly fields: ReadonlyMap<string, StaticValue>; readonly open: boolean }
+    | { readonly kind: 'reference'; readonly to: LibraryReference }
+  );
 
 export interface LibraryCall {
   readonly at: SourceLine;

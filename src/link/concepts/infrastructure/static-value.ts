@@ -16,6 +16,7 @@ export function staticValue(program: Program, heap: Heap, value: Abstract, at: S
   if (value.is === 'constant' && value.value !== null) return { kind: 'constant', value: value.value, at };
   if (isNullish(value)) return { kind: 'absent', at };
   if (value.is === 'function') return changedBy(value, at);
+  if (value.is === 'choice') return { kind: 'unknown', options: value.options.map((option) => copy(option)), at };
   const to = heap.referenceOf(value);
   if (to) return { kind: 'reference', to, at };
   const items = heap.itemsOf(value);

@@ -63,6 +63,8 @@ class Tracer {
   #configure(path: string, tool: string): void {
     const exported = this.#state.member({ is: 'namespace', path }, 'default');
     const config = exported.is === 'function' ? this.#invoke(exported, [NOT_STATIC, NOT_STATIC]) : exported;
+    const entry = this.#state.member(config, 'entry');
+    if (entry.is === 'function') this.#setField(config, 'entry', this.#invoke(entry, []));
     this.#record({ path, line: 1 }, 'call', { root: tool, members: [] }, [config]);
   }
 
@@ -140,7 +142,7 @@ class Tracer {
     }
     const reference = state.heap.referenceOf(callee) ?? { root: '', members: [method ?? ''] };
     const name = [reference.root, ...reference.members].join('.');
-    if (name === '$config' || name === 'Promise.all') return args[0] ?? absent;
+    if (name === '$config' || name === 'Promise.all' || name.endsWith('.defineConfig')) return args[0] ?? absent;
     const known = standardFunction(name, standard) ?? builtinResult(state.program, { unit, call, frame }, name);
     return known.is === 'unknown' ? this.#callLibrary(at, call, reference, args) : known;
   }
