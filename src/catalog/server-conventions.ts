@@ -1,6 +1,6 @@
 /** Where each platform, framework and runtime keeps server code. `src/conventions` matches files against this table. */
 import type { Evidence } from './schema/evidence.ts';
-import type { ServerConvention } from './schema/server-conventions.ts';
+import type { ServerConvention, ServerFiles } from './schema/server-conventions.ts';
 
 const HTTP_METHOD = /^(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)$/;
 const DEFAULT = /^default$/;
@@ -14,6 +14,23 @@ const NUXT_SUFFIX = /(?:(?:^|\/)index)?(?:\.(get|post|put|patch|delete|head|opti
 const SERVE = /^serve$/;
 const BUN_SERVE = { registers: SERVE, routeTables: ['routes.*', 'routes.*.*'] };
 const TANSTACK_START = /^@tanstack\/(?:react-|solid-)?start(?:\/|$)/;
+
+/** A default export that may be an object, in a file that has a member `fetch`. */
+const EXPORTS_FETCH =
+  /^(?=[\s\S]*\bexport default (?!function|async|class))[\s\S]*[{,\n][ \t]{0,20}(?:async fetch\(|fetch(?:\((?:_?req|\))|\s{0,9}[:,}]))/;
+
+/** `export default { fetch }` is a server only in the file that the runtime starts. Elsewhere it may be an API client. */
+function defaultServer(launchedBy: RegExp): readonly ServerFiles[] {
+  const server = { folders: [''], scope: 'file', exports: DEFAULT, members: ['fetch'] } as const;
+  return [
+    { ...server, launchedBy, identifiedBy: EXPORTS_FETCH },
+    {
+      ...server,
+      entries: /^(?:src\/)?(?:index|main|server)$/,
+      identifiedBy: /^export default \{[^{}]{0,200}\bfetch(?:: (?:async )?)?\(_?req/m,
+    },
+  ];
+}
 
 const documented = (...addresses: readonly string[]): readonly Evidence[] => addresses.map((address) => ({ kind: 'documented', address }));
 
@@ -105,7 +122,7 @@ export const serverConventions: readonly ServerConvention[] = [
         entryKeys: ['main', 'env.*.main'],
         scope: 'file',
         exports: DEFAULT,
-        members: ['fetch', 'scheduled', 'queue', 'email'],
+        members: ['fetch', 'scheduled', 'queue', 'email', 'tail', 'tailStream'],
       },
     ],
     evidence: [],
@@ -202,7 +219,9 @@ export const serverConventions: readonly ServerConvention[] = [
     id: 'bun',
     title: 'Bun',
     kind: 'runtime',
-    files: [],
+    manifest: /^(?:bunfig\.toml|bun\.lockb?)$/,
+    packages: /^(?:@types\/bun|bun-types)$/,
+    files: defaultServer(/\bbun (?!build |test |x )/),
     calls: [
       { names: ['Bun.serve'], ...BUN_SERVE, scope: 'file' },
       { names: ['serve'], from: /^bun$/, ...BUN_SERVE, scope: 'file' },
@@ -213,8 +232,10 @@ export const serverConventions: readonly ServerConvention[] = [
     id: 'deno',
     title: 'Deno',
     kind: 'runtime',
-    files: [],
+    manifest: /^deno\.jsonc?$/,
+    files: defaultServer(/\bdeno serve |^CMD serve /),
     calls: [
+      { names: ['Deno.cron'], registers: /^cron$/, schedules: true, scope: 'file' },
       { names: ['Deno.serve'], registers: SERVE, scope: 'file' },
       { names: ['serve'], from: /(?:^|[/@])std(?:@[\w.]+)?\/(?:http|server)\b/, registers: SERVE, scope: 'file' },
     ],
@@ -412,9 +433,16 @@ export const serverConventions: readonly ServerConvention[] = [
     manifest: /^astro\.config\.[cm]?[jt]s$/,
     packages: /^astro$/,
     files: [
-      { folders: ['src/pages', 'pages'], entries: /^(?!_|.*\/_)/, scope: 'file', exports: HTTP_METHOD, route: '' },
-      { folders: ['src'], entries: /^(?:middleware(?:\/index)?|actions\/index)$/, scope: 'file' },
+      {
+        folders: ['src/pages', 'pages'],
+        entries: /^(?!_|.*\/_)/,
+        scope: 'file',
+        exports: /^(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|ALL)$/,
+        route: '',
+      },
+      { folders: ['src'], entries: /^(?:middleware|actions)(?:\/index)?$/, scope: 'file' },
     ],
+    calls: [{ names: ['defineAction'], from: /^astro:actions$/, registers: /^defineAction$/, scope: 'file' }],
     evidence: [],
   },
   {

@@ -21,7 +21,11 @@ export function asDeployed(
   const { segments, inPackage } = significant;
   const abovePackage = segments.slice(0, segments.length - inPackage.length);
   if (segments.some(isExampleFolder) || abovePackage.some(isToolingFolder) || toolingByPath(significant) !== undefined) return undefined;
-  const named = places().filter(({ namedEntries, project }) => project === pkg.directory && namedEntries.includes(place.path));
+  // A command of Bun or Deno may start a mock server.
+  const named = places().filter(
+    ({ namedEntries, project, convention }) =>
+      convention.kind !== 'runtime' && project === pkg.directory && namedEntries.includes(place.path),
+  );
   return named.length > 0 || isStartedAsService(place, pkg, signals) ? asServerEntry(place, pkg, named, signals) : undefined;
 }
 

@@ -134,7 +134,7 @@ function readPackage(host: ContextHost, directory: string, commandsOf: DeployedC
 function hasHostedCode(host: ContextHost, directory: string): boolean {
   return serverFoldersOf(host, readProject(host, directory)).some(
     ({ namedEntries, isDeclared, folder }) =>
-      namedEntries.length > 0 || (isDeclared && folder !== directory && host.listDirectory(folder) !== undefined),
+      isDeclared && (namedEntries.length > 0 || (folder !== directory && host.listDirectory(folder) !== undefined)),
   );
 }
 

@@ -1,6 +1,7 @@
 /** Finds the folders in which the project in one directory may keep server code. */
 import { posix } from 'node:path';
 import { serverConventions, type ServerConvention, type ServerFiles } from '../catalog/index.ts';
+import { COMMAND_FILE, launchedFiles } from './launched-files.ts';
 import { fieldsOf, parseManifest, valuesAt } from './manifest-values.ts';
 
 /** Paths are relative to the root, with forward slashes. */
@@ -55,6 +56,7 @@ function foldersOf(host: ConventionHost, project: Project, convention: ServerCon
   const { directory, dependencies } = project;
   const manifest = manifestOf(project, convention);
   const isUsed = manifest !== undefined || dependencies.some((name) => convention.packages?.test(name) === true);
+  if (convention.kind === 'runtime') return runtimeFolders(host, project, convention, isUsed);
   return convention.files
     .filter((files) => isUsed || mayBeUndeclared(project, files))
     .flatMap((files) => {
@@ -64,6 +66,27 @@ function foldersOf(host: ConventionHost, project: Project, convention: ServerCon
       const common = { convention, files, project: directory, manifest, isDeclared, namedEntries };
       return (configured.length > 0 ? configured : files.folders).map((folder) => ({ ...common, folder: join(directory, folder) }));
     });
+}
+
+/** A runtime also runs scripts and front ends, so it declares no file as a server. */
+function runtimeFolders(
+  host: ConventionHost,
+  { directory, names }: Project,
+  convention: ServerConvention,
+  isUsed: boolean,
+): readonly ServerFolder[] {
+  const launched = (launcher: RegExp): readonly string[] =>
+    names
+      .filter((name) => COMMAND_FILE.test(name))
+      .flatMap((name) => launchedFiles(name, host.readText(join(directory, name)) ?? '', launcher))
+      .map((path) => join(directory, path));
+  return convention.files.flatMap((files) => {
+    const namedEntries = files.launchedBy ? launched(files.launchedBy) : [];
+    const applies = files.launchedBy ? namedEntries.length > 0 : isUsed;
+    return applies
+      ? [{ convention, files, project: directory, folder: directory, manifest: undefined, isDeclared: false, namedEntries }]
+      : [];
+  });
 }
 
 function manifestOf({ directory, names }: Project, { manifest, kind }: ServerConvention): string | undefined {

@@ -4,7 +4,7 @@ import type { Evidence } from './evidence.ts';
 export interface ServerConvention {
   readonly id: string;
   readonly title: string;
-  /** A platform deploys functions, a framework serves one package, and a runtime starts a server through a call. */
+  /** A platform deploys functions, a framework serves one package, and a runtime starts a server through a call or an export. */
   readonly kind: 'platform' | 'framework' | 'runtime';
   /** A full-stack framework, which renders on the server and in the browser. */
   readonly rendersPages?: true;
@@ -31,6 +31,8 @@ export interface ServerFiles {
   readonly entries?: RegExp;
   /** Dotted keys in the manifest whose values are entry files. `*` is any key. */
   readonly entryKeys?: readonly string[];
+  /** A command that runs an entry file. The files of a runtime must also match `identifiedBy`. */
+  readonly launchedBy?: RegExp;
   /** What is server code: the whole folder, each entry file, or only the `exports` of an entry file that also has browser code. */
   readonly scope: 'folder' | 'file' | 'exports';
   /** The exports that are called. Absent if handlers are registered through `calls`, or if the files have no handlers. */
@@ -70,6 +72,8 @@ export interface ServerCall {
   readonly part?: string;
   /** The module's functions or chained methods whose arguments are entry points. */
   readonly registers?: RegExp;
+  /** Its handler runs on a schedule, which the first argument names. */
+  readonly schedules?: true;
   /** Options of such a call that hold handlers by path or HTTP method. `*` is any key. */
   readonly routeTables?: readonly string[];
   /** What is server code: the calling file, or only the call. */

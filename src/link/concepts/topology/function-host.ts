@@ -27,6 +27,7 @@ export function functionHostOf(program: Program, unit: FileUnit): FunctionHost |
   const [platform] = platforms;
   if (platform === undefined || manifest === undefined) return undefined;
   const isFrameworkRoute =
-    exported.entries.length > 0 || conventionCalls(program, unit).some(({ convention }) => convention.kind === 'framework');
+    (exported.entries.length > 0 && exported.place?.convention.kind !== 'runtime') ||
+    conventionCalls(program, unit).some(({ convention }) => convention.kind === 'framework');
   return isFrameworkRoute || isServerDeployed ? { platform: platform.id, directory: project, isBackend: false, manifest } : undefined;
 }

@@ -1,16 +1,23 @@
 /** The handlers that Cloudflare calls in a Worker without a registration in the code. */
 import { workerClassesModule } from '../../../catalog/index.ts';
+import { callsNamed } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { Entry } from '../../summaries/entries/entries.ts';
+import { functionsOf } from '../../summaries/entries/handlers.ts';
 import { workerHandlers } from '../../summaries/entries/serverless.ts';
 import type { Program } from '../../values/program.ts';
+import { receiverOf, textOf } from '../../values/words.ts';
 
 const TRIGGERS = new Map<string, Entry['by']>([
   ['scheduled', 'cron'],
   ['alarm', 'cron'],
   ['queue', 'message'],
   ['email', 'message'],
+  ['tail', 'message'],
+  ['tailStream', 'message'],
 ]);
+/** The triggers in `WorkerGlobalScopeEventMap` of @cloudflare/workers-types. */
+const GLOBAL_EVENTS: readonly string[] = ['fetch', 'scheduled', 'queue'];
 
 /** `export default { fetch, scheduled }`, and the methods of `class Room extends DurableObject`. */
 export function workerEntriesIn(program: Program, unit: FileUnit): readonly Entry[] {
@@ -21,7 +28,24 @@ export function workerEntriesIn(program: Program, unit: FileUnit): readonly Entr
     span,
     handlers,
   }));
-  return [...exported, ...classEntries(unit).filter(({ span }) => !exported.some((other) => other.span[0] === span[0]))];
+  return [
+    ...exported,
+    ...eventListeners(program, unit),
+    ...classEntries(unit).filter(({ span }) => !exported.some((other) => other.span[0] === span[0])),
+  ];
+}
+
+/** `addEventListener('fetch', (event) => event.respondWith(handle(event.request)))`. */
+function eventListeners(program: Program, unit: FileUnit): readonly Entry[] {
+  const { values } = unit.facts;
+  return callsNamed(unit, ['addEventListener']).flatMap((call): readonly Entry[] => {
+    const [event, listener] = call.arguments;
+    const what = textOf(values[event?.value ?? -1]) ?? '';
+    if (listener === undefined || !GLOBAL_EVENTS.includes(what) || values[receiverOf(unit, call) ?? call.callee]?.kind !== 'global')
+      return [];
+    const handlers = functionsOf(program, { unit, id: listener.value }, 0);
+    return handlers.length === 0 ? [] : [{ what, by: TRIGGERS.get(what) ?? 'request', paths: [], span: call.span, handlers }];
+  });
 }
 
 /** A method that the class calls itself counts as a helper. */

@@ -14,6 +14,7 @@ import { callOf, textOf, variableNamesOf } from '../../values/words.ts';
 import type { Entry } from './entries.ts';
 import { methodsOf, writtenProperties } from './exported-handlers.ts';
 import { functionsByPath, functionsOf } from './handlers.ts';
+import { ownName } from './name-of-entry.ts';
 import { routeOf } from './route-files.ts';
 import { functionPlaceOf } from './serverless-host.ts';
 
@@ -23,6 +24,7 @@ interface Registration extends CallRef {
   readonly convention: ServerConvention;
   readonly what: string;
   readonly routeTables?: readonly string[] | undefined;
+  readonly schedules?: true | undefined;
   /** `/orders` of `createFileRoute('/orders')(…)`. */
   readonly basePath?: string | undefined;
 }
@@ -63,7 +65,7 @@ function registrationAt({ unit, call }: CallRef, convention: ServerConvention, r
   if (!(isImported || isGlobal) || row.registers?.test(called) !== true) return undefined;
   const what = isGlobal ? qualified : (names.find((name) => row.names.includes(name)) ?? called);
   const [basePath] = ids.flatMap((id) => textOf(unit.facts.values[callOf(unit, id)?.arguments[0]?.value ?? -1]) ?? []);
-  return { unit, call, convention, what, routeTables: row.routeTables, basePath };
+  return { unit, call, convention, what, routeTables: row.routeTables, schedules: row.schedules, basePath };
 }
 
 /** `export const send = authenticatedAction({ args, handler })`. */
@@ -104,10 +106,11 @@ function directEntries(program: Program, registration: Registration): readonly C
   });
   if (handlers.length === 0) return [];
   const entry = entryOf(registration, handlers);
+  if (registration.schedules) return [{ ...entry, by: 'cron' }];
   const route = mountedRoute(unit, call) ?? fileRoute(program, unit);
   if (route !== undefined) return [{ ...entry, paths: [route.path], label: `${route.method ?? ''} ${route.path}`.trim() }];
   const exported = unit.facts.exports.flatMap((one) => (one.kind === 'value' && one.value === call.result ? [one.name] : []));
-  const [name = ''] = [...exported, ...variableNamesOf(unit, call.result)];
+  const [name = ownName(unit, call) ?? ''] = [...exported, ...variableNamesOf(unit, call.result)];
   return [{ ...entry, label: `${what} ${name}`.trim() }];
 }
 

@@ -27,6 +27,7 @@ export const conventionExports = defineQuery(
       const { exports, handlers: names = exports, members, page } = place.files;
       const entries = exportedHandlers(program, unit, (name) => names?.test(name) === true, members)
         .filter(({ handlers }) => page !== 'component' || handlers.some((handler) => factsOf(handler)?.async))
+        .filter(({ member }) => member !== undefined || place.convention.kind !== 'runtime')
         .map((exported) => entryAt(unit, place, exported));
       if (entries.length > 0) return { place, entries };
     }
@@ -45,6 +46,7 @@ function entryAt(unit: FileUnit, place: RoutePlace, exported: ExportedHandler): 
   const { files, stem } = place;
   const { name, member } = exported;
   const entry = withoutRoute(exported);
+  if (place.convention.kind === 'runtime') return { ...entry, label: member ?? name };
   const route = routeOf(place);
   if (files.routesBelow !== undefined) return { ...entry, paths: [route.path] };
   // A page gets no path, so that `/live` is not taken for a probe.

@@ -18,7 +18,7 @@ export function nameOfEntry(unit: FileUnit, { what, paths: [path], call, label }
 }
 
 /** The method that it decorates, or the key or the variable that holds what it gives. */
-function ownName(unit: FileUnit, { result }: CallEvent): string | undefined {
+export function ownName(unit: FileUnit, { result }: CallEvent): string | undefined {
   const decorated =
     unit.facts.functions.find(({ decorators }) => decorators.includes(result)) ??
     unit.facts.classes.find(({ decorators }) => decorators.includes(result));

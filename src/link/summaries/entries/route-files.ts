@@ -4,7 +4,7 @@ import type { ServerPlace } from '../../../conventions/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import type { Program } from '../../values/program.ts';
 import { serverPlacesOf } from '../../values/server-places.ts';
-import { functionPlaceOf } from './serverless-host.ts';
+import { functionPlaceOf, serverlessHostOf } from './serverless-host.ts';
 
 export type RoutePlace = Pick<ServerPlace, 'convention' | 'files' | 'stem'>;
 
@@ -18,7 +18,11 @@ const SLASH_OR_DOT = /\/|(?<!\[\.{0,2})\./;
 /** A platform's function first, then the frameworks of the project, then those that only the path suggests. */
 export const handlerPlaces = defineQuery((program: Program, path: string): readonly RoutePlace[] => {
   const deployed = functionPlaceOf(program, path);
-  const frameworks = serverPlacesOf(program, path).filter(({ convention }) => convention.kind === 'framework');
+  // A Worker has the same export as a Bun server, and may use Bun to install its packages.
+  const isWorker = (): boolean => serverlessHostOf(program, path).platforms.some(({ id }) => id === 'workers');
+  const frameworks = serverPlacesOf(program, path).filter(
+    ({ convention: { kind } }) => kind === 'framework' || (kind === 'runtime' && !isWorker()),
+  );
   const declared = [...(deployed ? [deployed] : []), ...frameworks].filter(({ isEntry }) => isEntry);
   return [...declared, ...placesByFolderName(path)];
 });

@@ -145,7 +145,7 @@ function frameworkEntries(program: Program, unit: FileUnit): readonly Serverless
   // The async functions of a page are its server components and inline actions.
   const inPage = isPage ? functions.filter(({ async, name }) => async && name !== undefined) : [];
   const found: readonly Handlers[] = [
-    ...(place?.convention.kind === 'platform' ? [] : entries),
+    ...(place === undefined || place.convention.kind === 'framework' ? entries : []),
     ...calls.filter(({ convention }) => convention.kind === 'framework'),
     ...inPage.map(({ id, nameSpan }): Handlers => ({ span: nameSpan, handlers: [{ is: 'function', unit, function: id }] })),
     ...(runsRegisteredRoutes ? entriesIn(program, unit).filter(isRegistered) : []),
