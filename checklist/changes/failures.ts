@@ -19,7 +19,10 @@ export interface Difference {
   readonly unchanged: number;
 }
 
-const SYSTEM_ROUNDS = [0, 1, 2, 3].map((position): Round<Failure> => ({ keyOf: ({ keys }) => keys[position] }));
+/** In `GET / (orders) in api can take 9 s`. It comes and goes with other entry points of that name, and older reviews lack it. */
+const ENTRY_QUALIFIER = /(?: \([^()]{1,300}\)){1,2}(?= in \S| moves money )/;
+
+const SYSTEM_ROUNDS = [0, 1, 2, 3, 4].map((position): Round<Failure> => ({ keyOf: ({ keys }) => keys[position] }));
 
 /** Pairs the failures of two reviews one to one, and returns those without a partner. */
 export function compareFailures(earlier: Review, current: Review, exists: Exists): Difference {
@@ -57,10 +60,11 @@ function systemFailures({ guidelines }: Review): readonly Failure[] {
       for (const service of services) {
         const exact = key(risk, service, path, line, note);
         const change = { item, severity, message: note, at: { path, line, column }, risk, ...(service && { service }) };
-        const withOtherFigures = key(risk, service, note.replace(/[\d.]+/g, ''));
+        const unqualified = note.replace(ENTRY_QUALIFIER, '');
+        const withOtherFigures = key(risk, service, unqualified.replace(/[\d.]+/g, ''));
         // A partial fix changes the note and the line of a manifest's failure.
         const reworded = /\.[cm]?[jt]sx?$/.test(path) ? key(risk, path, line) : key(risk, path, service);
-        const keys = [exact, key(risk, service, path, note), withOtherFigures, reworded];
+        const keys = [exact, key(risk, service, path, note), key(risk, service, path, unqualified), withOtherFigures, reworded];
         // Several items can show the same evidence.
         if (!found.has(exact)) found.set(exact, { change, keys });
       }

@@ -46,8 +46,8 @@ function callerLimits({ system, deadlineAt }: Reviewed): ReadonlyMap<EntryModel,
 }
 
 /** Where several functions of a service export `handler`, the function's name tells them apart. */
-function nameOf({ functions }: ServiceModel, { name, location }: EntryModel): string {
-  const namesakes = functions.filter(({ entry }) => entry?.exportName === name);
+function nameOf({ functions }: ServiceModel, { name, sharedName = name, location }: EntryModel): string {
+  const namesakes = functions.filter(({ entry }) => entry?.exportName === sharedName);
   const [own, another] = namesakes.filter(({ entry }) => entry?.path === location.path);
   return namesakes.length > 1 && own !== undefined && another === undefined ? own.name : name;
 }

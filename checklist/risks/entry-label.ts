@@ -1,5 +1,5 @@
 /** Names entry points and peers in a sentence. */
-import type { EntryModel, Peer, ServiceModel } from '../../src/system/index.ts';
+import { qualified, qualifiersOf, type EntryModel, type Peer, type ServiceModel } from '../../src/system/index.ts';
 import { count } from '../checks/evidence.ts';
 import { siteKey } from '../model/place.ts';
 
@@ -12,20 +12,36 @@ const HTTP_METHOD = /^(?:get|post|put|patch|delete|head)$/i;
 const GENERIC_NAME = /^(?:index|main|default|run|handler|lambda|route|page|src|\[.*)$/;
 const TRIGGERS = { request: 'handler', message: 'consumer', job: 'job', cron: 'schedule' } as const;
 
-/** `POST /orders`, `the order:created consumer`, `the cleanup schedule`. */
-export function entryLabel({ service, entry: { name, by, location, poller } }: ServiceEntry): string {
+const qualifiersByService = new WeakMap<ServiceModel, ReadonlyMap<EntryModel, string>>();
+
+/** `POST /orders`, `the order:created consumer`, `the cleanup schedule`. No two in a service are equal. */
+export function entryLabel({ service, entry }: ServiceEntry): string {
+  const qualifiers =
+    qualifiersByService.get(service) ??
+    qualifiersOf(
+      service.entries,
+      (one) => shortLabel(service, one),
+      ({ qualifier, name, handlerName }) => [qualifier, name.split(' ')[0], handlerName],
+    );
+  qualifiersByService.set(service, qualifiers);
+  return qualified(shortLabel(service, entry), qualifiers.get(entry));
+}
+
+function shortLabel(service: ServiceModel, model: EntryModel): string {
+  const { sharedName: name = model.name, qualifier, by, location, poller, registeredAt } = model;
   const consumer = service.consumers.find(({ entry }) => entry?.name === name && siteKey(entry.location) === siteKey(location));
   const [callee = '', ...rest] = name.split(' ');
   const given = rest.join(' ');
   if (by === 'request' && given !== '') {
     const verb = callee.slice(callee.lastIndexOf('.') + 1).replace(/^onRequest/, '');
     // `/` and `/:id` of a mounted router say nothing without their module.
-    const router = /^\/(?::\w+)?$/.test(given) ? ` (${moduleName(location.path)})` : '';
+    const router = /^\/(?::\w+)?$/.test(given) ? ` (${qualifier ?? moduleName(location.path)})` : '';
     if (HTTP_METHOD.test(verb)) return `${verb.toUpperCase()} ${given}${router}`;
     return given.startsWith('/') ? given : `the ${given} handler`;
   }
   const isExported = service.functions.some(({ entry }) => entry?.exportName === name) && !GENERIC_NAME.test(name);
-  const fallback = isExported ? name : moduleName(location.path);
+  const lambda = service.functions.find((one) => one.name === qualifier);
+  const fallback = lambda?.name ?? (isExported || registeredAt ? name : moduleName(location.path));
   const own = given === '' || given.includes('*') ? fallback : given.replace(/^\//, '');
   return `the ${consumer?.topics[0] ?? own} ${poller ? 'poller' : TRIGGERS[by]}`;
 }

@@ -75,7 +75,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
     const entries = new Map<string, ServiceEntry>();
     // A handler that several services include counts once.
     for (const one of reaching.flatMap((each) => each.entries)) {
-      const identity = `${one.entry.name} ${keyOf(one.entry.location)}`;
+      const identity = `${one.entry.sharedName ?? one.entry.name} ${keyOf(one.entry.location)}`;
       if (!entries.has(identity)) entries.set(identity, one);
     }
     const peer =
@@ -128,7 +128,13 @@ function entriesReaching(service: ServiceModel, key: string, calls: readonly Pee
     .filter(({ at, location, queue }) =>
       [at, location, queue?.visibilityTimeoutMs.at].some((place) => place !== undefined && keyOf(place) === key),
     )
-    .flatMap(({ entry }) => (entry ? [keyOf(entry.location)] : []));
+    .flatMap(({ entry, location, topics }) => [
+      ...(entry ? [entry] : []),
+      ...service.entries.filter(
+        ({ registeredAt, name }) => registeredAt && (registeredAt.path === location?.path || name === `on ${topics.join(', ')}`),
+      ),
+    ])
+    .map(({ location }) => keyOf(location));
   const nearness = ({ path }: Location): number =>
     path.split('/').findIndex((part, index) => part !== key.split('/')[index]) + Number(key.startsWith(`${path}:`));
   return service.entries

@@ -1,6 +1,6 @@
 import { duration } from '../../rules/define-rule.ts';
 import type { EntryLatency } from '../../src/link/program-facts.ts';
-import type { TimeLimit } from '../../src/system/index.ts';
+import { qualified, qualifiersOf, type TimeLimit } from '../../src/system/index.ts';
 import { RANK, textOf } from '../dependencies/latency.ts';
 import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
 import type { EntryPoint } from '../model/review.ts';
@@ -8,16 +8,27 @@ import type { Reviewed } from '../scope/reviewed.ts';
 
 /** Every entry point that waits for a remote call, the worst first. */
 export function entryTable({ sites, system }: Reviewed): readonly EntryPoint[] {
-  const modelled = system.services.flatMap(({ entries }) => entries);
+  const modelled = system.services.flatMap(({ name, entries }) => entries.map((entry) => ({ ...entry, service: name })));
   const models = new Map(modelled.map((entry) => [entry.latency, entry]));
   const reviewed = new Set(sites.map(({ path }) => path));
-  const all = [...sites.flatMap((file) => file.entryLatencies), ...modelled.flatMap(({ latency }) => latency ?? [])];
+  // A subscription in a base class or wrapper is listed through its users.
+  const wrapped = system.services.flatMap(({ consumers }) => consumers.flatMap(({ through, entry }) => (entry?.latency ? through : [])));
+  const generic = new Set([...wrapped, ...modelled.flatMap(({ registeredAt }) => registeredAt ?? [])].map(siteKey));
+  const inFiles = sites.flatMap((file) => file.entryLatencies).filter(({ location }) => !generic.has(siteKey(location)));
+  const all = [...inFiles, ...modelled.flatMap(({ latency }) => latency ?? [])];
   const found = new Map(
     all.filter(({ location }) => reviewed.has(location.path)).map((one) => [`${siteKey(one.location)}\n${one.entry.what}`, one]),
   );
-  return [...found.values()].sort(compare).map((site) => {
-    const { limits = [], poller } = models.get(site) ?? {};
-    return withShortestLimit({ ...rowOf(site), ...(poller && { poller }) }, limits);
+  const sorted = [...found.values()].sort(compare);
+  const acrossServices = qualifiersOf(
+    sorted,
+    (site) => qualified(site.entry.what, models.get(site)?.qualifier),
+    (site) => [models.get(site)?.service, models.get(site)?.handlerName],
+  );
+  return sorted.map((site) => {
+    const { limits = [], poller, qualifier } = models.get(site) ?? {};
+    const name = qualified(site.entry.what, qualifier, acrossServices.get(site));
+    return withShortestLimit({ ...rowOf(site), name, ...(poller && { poller }) }, limits);
   });
 }
 

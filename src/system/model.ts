@@ -106,6 +106,9 @@ export interface Environment {
 }
 
 export interface EntryModel extends EntryReach {
+  /** Where the service has several of one name, `name` is `sharedName (qualifier)`. */
+  readonly sharedName?: string;
+  readonly qualifier?: string;
   readonly limits: readonly TimeLimit[];
 }
 

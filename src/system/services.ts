@@ -2,8 +2,10 @@
 import type { BlindSpot, DeployedService, Workload } from '../deployment/index.ts';
 import type { Location } from '../link/index.ts';
 import type { SystemInput } from './build-system.ts';
+import { withDistinctNames } from './entry-names.ts';
 import { isSameEntry, lambdaHandlers, withLimits } from './entry-points.ts';
 import { isSameSpan } from './line.ts';
+import { withListeners } from './listeners.ts';
 import { consumersIn, publishesIn } from './messaging.ts';
 import type { Environment, ServiceModel } from './model.ts';
 import { onPlatform } from './platforms/on-platform.ts';
@@ -116,7 +118,9 @@ function modelOf(service: DeployedService, files: readonly string[], input: Syst
       ({ poller, reaches }) => !poller || !consumers.some(({ entry }) => entry && [...reaches].every((call) => entry.reaches.has(call))),
     )
     .filter((entry) => (!areAllNamed || entry.paths.length > 0) && !named.some((other) => isSameEntry(other, entry)));
-  const entries = [...registered, ...named].map((entry) => withLimits(entry, name, handlers, deployment));
+  const entries = withListeners([...registered, ...named], consumers, files, topology).map((entry) =>
+    withLimits(entry, name, handlers, deployment),
+  );
   const probes = [
     ...workloads.flatMap((workload) => workload.probes.map((probe) => ({ probe, workload }))),
     ...(image?.healthcheck ? [{ probe: image.healthcheck, workload: undefined }] : []),
@@ -155,7 +159,7 @@ function modelOf(service: DeployedService, files: readonly string[], input: Syst
     shutdowns: shutdownsOn(stopSignal),
     ...(usesFlyDefaultSignal(workloads) && { sigtermShutdowns: shutdownsOn('SIGTERM') }),
   };
-  return onPlatform({ ...model, kind: kindOf(model) }, service, input);
+  return withDistinctNames(onPlatform({ ...model, kind: kindOf(model) }, service, input), handlers);
 }
 
 function isInBrowser({ path, start }: Location, { sitesOf }: SystemInput): boolean {

@@ -1,4 +1,4 @@
 /** What later concepts may use of this one. */
-export { consumersIn, indirectConsumersIn } from './consumers.ts';
+export { consumerAt, consumersIn, indirectConsumersIn } from './consumers.ts';
 export { workflowTasksIn } from './workflow-tasks.ts';
 export { returnsFailedItems } from './failed-items.ts';

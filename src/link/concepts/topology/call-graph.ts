@@ -34,6 +34,10 @@ export function callsReached(
 ): ReadonlySet<CallEvent> {
   const calls = new Set<CallEvent>();
   const nodes = new Map(roots.map((fn) => [edgesOf(program, fn), fn]));
+  // An inherited method among the roots keeps the subclass that it is bound to.
+  const bound = roots.filter(({ frame, receiver }) => receiver !== undefined && frame?.receiver === receiver);
+  const isBound = (fn: FunctionValue): boolean =>
+    bound.some((root) => root.unit === fn.unit && root.function === fn.function && root.receiver === fn.receiver);
   for (const [edges, fn] of nodes) {
     for (const call of extra.size === 0 ? [] : callsRunNow(fn.unit, fn.function)) {
       if (extra.has(call) && follows({ call, targets: [], waited: waitsFor(fn, call), guarded: false })) calls.add(call);
@@ -41,7 +45,7 @@ export function callsReached(
     for (const edge of edges) {
       if (!follows(edge)) continue;
       calls.add(edge.call);
-      for (const target of edge.targets) nodes.set(edgesOf(program, target), target);
+      for (const target of edge.targets) if (!isBound(target)) nodes.set(edgesOf(program, target), target);
     }
   }
   return calls;

@@ -49,6 +49,8 @@ export function reachOfEntry(
   const latency = latencyOfEntry(program, unit, entry);
   return {
     name: displayName(unit, entry),
+    handlerName: handlerName(entry),
+    method: call && routeMethod(program, { unit, call }),
     by,
     ...(poller && { poller }),
     location: locate(unit, entry.span),
@@ -75,6 +77,19 @@ function displayName(unit: FileUnit, entry: Entry): string {
   if (ROUTE_REGISTRATION.test(name)) return name.replace(ROUTE_REGISTRATION, (_, method: string) => method.toUpperCase());
   // A decorator without a path, such as `@Mutation()`, is known by its method.
   return entry.paths[0] === '/' ? nameOfEntry(unit, { ...entry, paths: [] }) : name;
+}
+
+function handlerName({ handlers }: Entry): string | undefined {
+  const handler = handlers.at(-1);
+  const { name, class: id } = handler?.unit.facts.functions[handler.function] ?? {};
+  const owner = handler?.unit.facts.classes[id ?? -1]?.name;
+  return name !== undefined && owner !== undefined ? `${owner}.${name}` : name;
+}
+
+function routeMethod(program: Program, ref: CallRef): string | undefined {
+  const route = calledName(ref.unit, ref.call) === 'route' ? argument(program, ref, 0) : undefined;
+  const method = route && program.property(route, 'method');
+  return method?.is === 'constant' ? String(method.value).toUpperCase() : undefined;
 }
 
 /** `/status` is one, and `/orders/:id/status` is not. */

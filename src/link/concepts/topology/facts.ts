@@ -9,6 +9,8 @@ import type { DeclaredBinding } from '../../values/declared-bindings.ts';
 
 /** Questions about the whole program. */
 export interface Topology {
+  /** The subclasses in a file whose base class subscribes for them. */
+  listenersIn(path: string): readonly EntryReach[];
   /** These files and those that they import. Of a barrel file, only the exports that are imported count. */
   filesUsedBy(paths: readonly string[]): ReadonlySet<string>;
   contextOf(location: Location): CodeContext;
@@ -104,6 +106,12 @@ export interface EntryDelivery extends DeliverySemantics {
 /** An entry point with the remote calls behind it. */
 export interface EntryReach {
   readonly name: string;
+  /** `createOrder`, `OrderListener.onMessage`. */
+  readonly handlerName?: string | undefined;
+  /** The `method` of a route object that is passed to the registering call. */
+  readonly method?: string | undefined;
+  /** For a listener subclass: the subscription in its base class. */
+  readonly registeredAt?: Location;
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;
   readonly location: Location;

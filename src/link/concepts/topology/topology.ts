@@ -23,6 +23,7 @@ import { contextAt, NO_CONTEXT } from './code-context.ts';
 import { reachOfEntry } from './entry-reach.ts';
 import type { DeclaredBinding, EntryReach, PeerCall, Topology } from './facts.ts';
 import { lifecycleIn } from './lifecycle.ts';
+import { listenerEntriesIn } from './listener-entries.ts';
 import { mayRunTest } from './may-run.ts';
 import { NO_OUTLINE, outlineOf } from './module-outline.ts';
 import { servesDirectly } from './nest-transports.ts';
@@ -107,6 +108,7 @@ export function topologyOf(
     entriesIn: remembering((path) =>
       inFile(path, (unit) => [...entriesIn(program, unit), ...pollerEntriesIn(program, unit)].map((entry) => reachOf(unit, entry))),
     ),
+    listenersIn: remembering((path) => inFile(path, (unit) => listenerEntriesIn(program, unit, reachOf))),
     workerEntriesIn: (path) =>
       inFile(path, (unit) => workerEntriesIn(program, unit).map((entry) => ({ ...reachOf(unit, entry), name: entry.what }))),
     exportedEntry: (path, name, by) =>

@@ -77,7 +77,7 @@ function passesFunction(program: Program, { unit, call, frame }: CallRef): boole
 }
 
 /** The registrations in the base classes of an instance and, where its construction is known, in its own class. */
-function throughInstance(program: Program, receiver: InstanceValue): readonly CallRef[] {
+export function throughInstance(program: Program, receiver: InstanceValue): readonly CallRef[] {
   return [...lineage(program, receiver)].slice(receiver.creation === undefined ? 1 : 0).flatMap(([{ unit, creation }, facts]) => {
     return registrationsIn(program, unit)
       .filter(({ span }) => contains(facts.span, span))
