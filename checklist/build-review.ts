@@ -13,7 +13,7 @@ import { rankRisks } from './risks/rank-risks.ts';
 import { isReviewerRisk } from './risks/risk-order.ts';
 import { countFallacies, principalRisks } from './risks/risks.ts';
 import { systemRisks } from './risks/system-risks.ts';
-import { reviewTriage, withOwner } from './risks/triage.ts';
+import { reviewTriage, withTriage } from './risks/triage.ts';
 import { blindSpots } from './scope/blind-spots.ts';
 import { selectReviewed, type ReviewMeta, type ReviewRun } from './scope/reviewed.ts';
 import { listActions } from './sections/actions.ts';
@@ -46,7 +46,7 @@ export function buildReview(
   const judged = guidelines.map((guideline) => judgeGuideline(guideline, items));
   const hotspotAnswers = reviewHotspotAnswers(ofHotspots, reviewed);
   const triage = reviewTriage(decisions, items, reviewed);
-  const found = systemRisks(items, reviewed).map((risk) => withOwner(risk, decisions));
+  const found = systemRisks(items, reviewed).map((risk) => withTriage(risk, decisions));
   const ranked = rankRisks(found, recorded);
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
   const background = backgroundWork(reviewed);

@@ -26,6 +26,16 @@ export function withDismissal(site: Evidence, dismissals: readonly TriageEntry[]
   return dismissal ? { ...site, verdict: 'accepted', dismissedBy: dismissal.id } : site;
 }
 
+/** The draft that would dismiss a failing site once it is confirmed. */
+export function proposedDismissalOf(
+  site: Place & Pick<Evidence, 'risk' | 'fingerprint'>,
+  triage: readonly TriageEntry[],
+): TriageEntry | undefined {
+  const { risk, fingerprint = '' } = site;
+  const drafts = triage.filter(({ proposed, dismissed }) => proposed === true && dismissed !== undefined);
+  return drafts.find((entry) => dismissesRisk(entry, risk, site) || namesFingerprint(entry.id, fingerprint));
+}
+
 function dismissesRisk(entry: TriageEntry, risk: string | undefined, place: Place): boolean {
   return entry.id === risk && coversPlace(entry, place);
 }

@@ -45,7 +45,7 @@ export interface MergedRisk
   extends
     Attributed,
     Pick<SystemRisk, 'id' | 'severity' | 'what' | 'count'>,
-    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score'>> {
+    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score' | 'proposedDismissal'>> {
   /** Undefined for a risk of the analysis. */
   readonly reviewer: ReviewerRisk | undefined;
 }

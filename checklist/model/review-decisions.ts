@@ -53,6 +53,8 @@ export interface TriageTarget {
   readonly at: Place;
   /** Number of places that the entry covers, `at` included. */
   readonly count: number;
+  /** Of a risk: those places. */
+  readonly places?: readonly Place[];
   /** Of a finding. */
   readonly fingerprint?: string;
 }

@@ -152,6 +152,8 @@ export interface SystemRisk {
   readonly owner?: string;
   /** YYYY-MM-DD. */
   readonly due?: string;
+  /** The reason of a draft that would dismiss `at`. The risk counts until that is confirmed. */
+  readonly proposedDismissal?: string;
 }
 
 /** What a risk is ranked by, after its stakes. The weights may change between releases. */

@@ -1,7 +1,7 @@
 /** Matches the entries of `triage` to the risks and findings of the analysis. */
 import { assignmentOf } from '../answers/assignment.ts';
 import { missingPlace, whyStale } from '../answers/cited-code.ts';
-import { coversPlace } from '../answers/dismissals.ts';
+import { coversPlace, proposedDismissalOf } from '../answers/dismissals.ts';
 import { placeOf } from '../model/place.ts';
 import type { Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
@@ -48,12 +48,14 @@ function firstSentence(message: string): string {
 function riskTarget(sites: readonly Evidence[], describe: (site: Evidence) => string): TriageTarget | undefined {
   const [worst] = sites.toSorted((a, b) => severities.indexOf(a.severity ?? 'low') - severities.indexOf(b.severity ?? 'low'));
   if (worst === undefined) return undefined;
+  const places = [...new Map(sites.map((site) => [placeKey(site), placeOf(site)])).values()];
   return {
     kind: 'risk',
     what: describe(worst),
     severity: worst.severity ?? 'low',
     at: placeOf(worst),
-    count: new Set(sites.map(placeKey)).size,
+    count: places.length,
+    places,
   };
 }
 
@@ -69,8 +71,9 @@ function subjectOf({ id, dismissed }: TriageEntry): string {
   return dismissed === undefined ? `The entry for ${printedId(id)}` : `The dismissal of ${printedId(id)}`;
 }
 
-/** An owner outlasts a change of the code, since the risk is still there. */
-export function withOwner(risk: SystemRisk, triage: readonly TriageEntry[]): SystemRisk {
+/** Adds the owner and a proposed dismissal. An owner outlasts a change of the code, since the risk is still there. */
+export function withTriage(risk: SystemRisk, triage: readonly TriageEntry[]): SystemRisk {
   const entry = triage.find(({ id, proposed }) => id === risk.id && proposed !== true);
-  return entry ? { ...risk, ...assignmentOf(entry) } : risk;
+  const proposedDismissal = proposedDismissalOf({ ...risk, ...risk.at, risk: risk.id }, triage)?.dismissed;
+  return { ...risk, ...(entry && assignmentOf(entry)), ...(proposedDismissal !== undefined && { proposedDismissal }) };
 }

@@ -13,16 +13,16 @@ const SYMBOLS: Readonly<Record<ItemVerdict, string>> = {
 };
 
 /** Writes the parts of a review as GitHub-flavoured Markdown. */
-export function markdownMarkup({ repository, findings }: Pick<Review, 'repository' | 'findings'>): Markup {
-  const ruleUrls = new Map(findings.map(({ rule, url }) => [rule, url]));
+export function markdownMarkup({ repository }: Pick<Review, 'repository'>): Markup {
   const link = (label: string, url: string | undefined): string => (url === undefined ? label : `[${label}](${url})`);
   return {
+    concise: true,
     limits: { evidence: 10, rows: 60 },
     text,
     code,
     strong: (words) => `**${text(words.trim())}**`,
     place: (place) => link(code(placeLabel(place)), forgeUrl(repository, place)),
-    rule: (id) => link(text(id), ruleUrls.get(id)),
+    rule: code,
     verdict: (verdict) => `${SYMBOLS[verdict]} ${verdict}`,
     bar: () => '',
     excerpt: () => '',

@@ -1,23 +1,26 @@
-import type { RankedRisk, Review } from '../../checklist/index.ts';
+import type { Review } from '../../checklist/index.ts';
 import { escapeHtml } from './html/element.ts';
 import { markdownMarkup } from './markdown-markup.ts';
 import { code, section, table, text } from './markdown-text.ts';
 import { toMermaid } from './mermaid.ts';
 import { actionBlocks } from './review/actions.ts';
 import { changeCounts } from './review/changes.ts';
-import { detailSections, questionList } from './review/details.ts';
+import { detailSections, questionList, riskItem } from './review/details.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
-import type { ListItem, Markup, Section } from './review/markup.ts';
-import { andMore, openingPage } from './review/opening-page.ts';
+import type { Markup, Section } from './review/markup.ts';
+import { andMore, DRAFT_NOTE, openingPage } from './review/opening-page.ts';
 import { VERDICT_LEGEND } from './review/phrases.ts';
-import { headlineOf, peopleOf, reasonOf, REVIEWER_RISKS, reviewerRiskList } from './review/risks.ts';
+import { REVIEWER_RISKS, reviewerRiskList } from './review/risks.ts';
 import { serviceMap } from './review/service-map.ts';
+
+const FURTHER_READING = '`fallacies explain RULE` describes a rule. `--format html` adds the code, and where to look for each open item.';
 
 /** The design review as GitHub-flavoured Markdown: the opening page, actions, reviewers' risks, questions, and collapsed details. */
 export function toMarkdown(review: Review): string {
   const markup = markdownMarkup(review);
   const page = openingPage(review);
+  const drafts = markup.list(page.drafts.map((risk) => riskItem(risk, markup)));
   const questions = questionList(review, markup);
   const reviewerRisks = reviewerRiskList(review, markup);
   const blindSpots = page.blindSpots.map(({ kind, path, count }) => ({ content: `${text(kind)}: ${code(path)}${andMore(count)}` }));
@@ -32,15 +35,16 @@ export function toMarkdown(review: Review): string {
         page.risks.map((risk) => riskItem(risk, markup)),
         true,
       ) || page.noRisks,
-      page.moreRisks,
     ),
+    drafts === '' ? '' : section(`## ${page.draftHeading}`, DRAFT_NOTE, drafts),
+    page.moreRisks,
     section('## Evidence', evidenceBlock(review, markup), text(page.verdictNotes.join(' '))),
     section('## Blind spots', markup.list(blindSpots), text(page.coverage)),
     '---',
     review.actions === undefined ? '' : section('## Actions', ...actionBlocks(review, markup)),
     reviewerRisks === '' ? '' : section(`## ${REVIEWER_RISKS}`, reviewerRisks),
     questions === '' ? '' : section('## Questions', questions),
-    section('## Details', VERDICT_LEGEND, ...detailSections(review, markup).map((part) => collapsed(part, markup))),
+    section('## Details', VERDICT_LEGEND, FURTHER_READING, ...detailSections(review, markup).map((part) => collapsed(part, markup))),
   );
   return `${report}\n`;
 }
@@ -53,17 +57,6 @@ function mapBlocks(review: Review, markup: Markup): readonly string[] {
     return { cells: [text(edges[0].peer.label), users.join(', ')] };
   });
   return [map.edges.length > 0 ? chart : '', markup.table(['Dependency', 'Used by (bold: missing timeout)'], rows)];
-}
-
-function riskItem(risk: RankedRisk, { strong, place }: Markup): ListItem {
-  const { id, fix, at, count } = risk;
-  const lines = [
-    `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`,
-    `${place(at)}${andMore(count)}, id ${code(id)}`,
-    fix && `Fix: ${text(fix)}`,
-    text(peopleOf(risk)),
-  ];
-  return { content: lines.filter(Boolean).join('<br>') };
 }
 
 function evidenceBlock(review: Review, { verdict }: Markup): string {

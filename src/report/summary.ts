@@ -3,9 +3,9 @@ import { createPalette, type Palette } from './palette.ts';
 import { changeCounts, changeNotes, entryHeadline } from './review/changes.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
-import { andMore, openingPage, topRisks, type OpeningPage } from './review/opening-page.ts';
+import { andMore, DRAFT_NOTE, openingPage, topDrafts, topRisks, type OpeningPage } from './review/opening-page.ts';
 import { firstSentence, oneLine, placeLabel } from './review/phrases.ts';
-import { citedLine, headlineOf, isFromReviewer, peopleOf, placesOf, reasonOf, type RiskPlace } from './review/risks.ts';
+import { citedLine, headlineOf, isFromReviewer, peopleOf, placePrefix, placesOf, reasonOf, type RiskPlace } from './review/risks.ts';
 import { peersOfEdge, serviceMap } from './review/service-map.ts';
 import { visible } from './visible.ts';
 import { wrap } from './wrap.ts';
@@ -100,28 +100,29 @@ function mapLines(review: Review, palette: Palette): readonly Line[] {
   );
 }
 
-/** The top risks, then every other reviewer's risk: a paragraph for each. */
+/** The top risks, the worst drafts, then every other reviewer's risk: a paragraph for each. */
 function riskParagraphs(review: Review, page: OpeningPage, palette: Palette): readonly (readonly Line[])[] {
   const heading = (text: string): Line => indented(palette.bold(text), 0);
   const top = topRisks(review);
   // No details follow in a terminal, so a reviewer's texts are not abridged.
   const shown = top.map((risk, index) => (isFromReviewer(risk) ? risk : (page.risks[index] ?? risk)));
   const [first = [indented(page.noRisks, 2)], ...rest] = shown.map((risk, index) => riskLines(risk, `${index + 1}.`, palette));
-  const [firstOther, ...others] = (review.reviewerRisks ?? [])
-    .filter((risk) => !top.includes(risk))
-    .map((risk) => riskLines(risk, ' -', palette));
+  const drafts = topDrafts(review);
+  const others = (review.reviewerRisks ?? []).filter((risk) => !top.includes(risk) && !drafts.includes(risk));
+  const block = (title: readonly Line[], risks: readonly RankedRisk[]): readonly (readonly Line[])[] =>
+    risks.map((risk, index) => [...(index === 0 ? title : []), ...riskLines(risk, ' -', palette)]);
   return [
     [heading(page.riskHeading), ...first],
     ...rest,
-    firstOther ? [heading('More risks from reviewers'), ...firstOther] : [],
-    ...others,
+    ...block([heading(page.draftHeading), indented(palette.dim(DRAFT_NOTE), 2)], drafts),
+    ...block([heading('More risks from reviewers')], others),
   ];
 }
 
 function riskLines(risk: RankedRisk, marker: string, palette: Palette): readonly Line[] {
   const { fix, at, count } = risk;
   const id = palette.dim(`id ${visible(risk.id)}`);
-  const place = (where: RiskPlace): string => palette.cyan(visible(placeLabel(where)));
+  const place = (where: RiskPlace): string => placePrefix(risk) + palette.cyan(visible(placeLabel(where)));
   const places = isFromReviewer(risk)
     ? [...placesOf(risk).map((cited) => `${place(cited)}  ${visible(citedLine(cited) ?? '')}`.trimEnd()), id]
     : [`${place(at)}${andMore(count)}, ${id}`];

@@ -170,6 +170,16 @@ describe('the HTML report', () => {
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
   });
 
+  it.each([
+    [375, ['risks', 'proposed', 'services', 'verdicts']],
+    [1280, ['services', 'verdicts', 'proposed']],
+  ])('orders the opening page for a width of %i', async (width, ids) => {
+    const page = await open(answeredHtml(), { viewport: { width, height: 700 } });
+    const tops = await Promise.all(ids.map(async (id) => (await page.locator(`#${id}`).boundingBox())?.y ?? expect.unreachable(id)));
+    expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+    expect(tops[0]).toBeLessThan(350);
+  });
+
   it('keeps hostile names as text, even without its content security policy', async () => {
     const source = (): string => 'a <img src=x onerror=alert(1)> b\n'.repeat(40);
     const page = await open(await toHtml(withHostileText(review), { source, rulePage: () => undefined }), { bypassCSP: true });

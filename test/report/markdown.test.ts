@@ -41,14 +41,16 @@ describe('the review as Markdown', () => {
       'Details',
     ]);
     expect(plain).toContain('| G1 Assume communication will fail | 0 | 1 | 0 | 5 | ❌ fail |');
-    expect(plain).toMatch(/^1\. \*\*require-timeout breaks here\.\*\* .+<br>`src\/a\.ts:12`, id `no-timeout`<br>Fix: /m);
+    expect(plain).toMatch(
+      /^1\. \*\*require-timeout breaks here\.\*\* .+<br>`src\/a\.ts:12`, id `no-timeout` \(high; item 1\.1\)<br>Fix: /m,
+    );
     expect(plain).toContain(
       [
         '<details>',
         '<summary>G1 Assume communication will fail: ❌ fail</summary>',
         '',
         '- ❌ fail **1.1 Every remote call has a deadline.** 1 of 1 fails.',
-        '  - **Fails (high)** `src/a.ts:12`: require-timeout breaks here. [require-timeout](https://example.org/rules/require-timeout)',
+        '  - **Fails (high)** `src/a.ts:12` (id ',
       ].join('\n'),
     );
   });
@@ -62,18 +64,15 @@ describe('the review as Markdown', () => {
     const tables = tokensOf(toMarkdown(buildReview(fullAnalysis, fullMeta))).filter(isTable);
     expect(tables.map(({ header }) => header[0]?.text)).toEqual([
       'Guideline',
-      'Risk',
       'Dependency',
       'Entry point',
       'Lock',
       'Fallacy',
       'Blind spot',
       'Context',
-      'Rule',
-      'Unknown because',
     ]);
     for (const { header, rows } of tables) for (const row of rows) expect(row).toHaveLength(header.length);
-    expect(tables[2]?.rows).toHaveLength(4);
+    expect(tables[1]?.rows).toHaveLength(4);
   });
 
   it('lets no word of the repository become markup', () => {
@@ -83,7 +82,7 @@ describe('the review as Markdown', () => {
     expect(tokens.filter(({ type, raw }) => type === 'html' && !OWN_HTML.test(raw.trim()))).toEqual([]);
     expect(tokens.filter(({ type }) => type === 'image' || type === 'em' || type === 'del')).toEqual([]);
     const addresses = tokens.flatMap((token) => (token.type === 'link' ? [(token as Tokens.Link).href] : []));
-    expect(addresses.filter((href) => !/^https:\/\/(example\.org\/rules\/|github\.com\/owner\/name\/blob\/)/.test(href))).toEqual([]);
+    expect(addresses.filter((href) => !/^https:\/\/github\.com\/owner\/name\/blob\//.test(href))).toEqual([]);
     expect(
       addresses.some((href) => href.startsWith('https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/%3C')),
     ).toBe(true);
@@ -95,7 +94,7 @@ describe('the review as Markdown', () => {
   it('links places to the forge where it is known', () => {
     const markdown = toMarkdown(buildReview(fullAnalysis, fullMeta));
     expect(markdown).toContain('[`src/b.ts:4`](https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L4)');
-    expect(plain).not.toContain('](http://');
+    expect(plain).not.toContain('](');
   });
 
   it('is the same for the same input', () => {

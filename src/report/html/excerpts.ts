@@ -1,6 +1,6 @@
 import type { CodeExcerpt, Place } from '../../../checklist/index.ts';
 import type { HtmlSources } from '../html.ts';
-import { shorten } from '../review/phrases.ts';
+import { truncate } from '../review/phrases.ts';
 import { element, escapeHtml } from './element.ts';
 import { redactedLines } from './redact.ts';
 
@@ -32,7 +32,7 @@ export function codeBlock({ firstLine, lines }: CodeExcerpt, markedLine: number)
   const shown = lines.map((text) => text.replaceAll('\t', '  '));
   const margin = Math.min(...shown.map((text) => text.search(/\S/)).filter((column) => column >= 0));
   const rows = shown.map((text, index) => {
-    const content = escapeHtml(shorten(text.slice(margin), MAX_COLUMNS));
+    const content = escapeHtml(truncate(text.slice(margin), MAX_COLUMNS));
     return element(firstLine + index === markedLine ? 'mark' : 'span', { 'data-line': firstLine + index }, content);
   });
   return element('pre', {}, ...rows);

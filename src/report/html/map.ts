@@ -2,7 +2,7 @@
 import type { Review, Service, ServiceDependency } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
 import { groupBy } from '../review/group-by.ts';
-import { firstOf, PLATFORMS, shorten } from '../review/phrases.ts';
+import { firstOf, PLATFORMS, truncate } from '../review/phrases.ts';
 import { serviceMap, type MapEdge, type MapNode, type ServiceMap } from '../review/service-map.ts';
 import { visible } from '../visible.ts';
 import { dropDown, element, escapeHtml, type Attributes } from './element.ts';
@@ -150,7 +150,7 @@ type Caption = readonly [name: string, detail: string];
 /** `MongoDB (orders-db)` is split over the two lines. */
 function captionOf(node: MapNode, review: Review): Caption {
   const [, name = node.label, detail = describeNode(node, review)] = /^([^(]+) \(([^()]+)\)$/.exec(node.label) ?? [];
-  return [shorten(visible(name), MAX_CHARACTERS), shorten(visible(detail), MAX_CHARACTERS)];
+  return [truncate(visible(name), MAX_CHARACTERS), truncate(visible(detail), MAX_CHARACTERS)];
 }
 
 function describeNode({ names, kind }: MapNode, { services = [], serviceDependencies = [] }: Review): string {

@@ -34,6 +34,7 @@ export function htmlMarkup(
   }
 
   return {
+    concise: false,
     limits: { evidence: 200, rows: 500 },
     text: escapeHtml,
     code,

@@ -2,20 +2,22 @@
 import type { Review } from '../../../checklist/index.ts';
 import { changeCounts } from '../review/changes.ts';
 import type { Markup } from '../review/markup.ts';
-import { andMore, type OpeningPage } from '../review/opening-page.ts';
+import { andMore, DRAFT_NOTE, type OpeningPage } from '../review/opening-page.ts';
 import { EVIDENCE_LEGEND } from '../review/phrases.ts';
 import { element } from './element.ts';
 import { evidenceCard } from './evidence.ts';
 import { mapFigure } from './map.ts';
 import { riskCard } from './risks.ts';
 
-/** Services and their map, then the risks beside the evidence and blind spots. */
+/** Services and their map, then the risks beside the evidence and blind spots, then the drafts. */
 export function overview(review: Review, page: OpeningPage, markup: Markup): string {
   const { text, code, strong, paragraph, list } = markup;
   const risks =
     page.risks.length === 0
       ? paragraph(page.noRisks)
       : element('ol', { class: 'risks card' }, ...page.risks.map((risk) => riskCard(risk, markup)));
+  const cards = element('ul', { class: 'drafts card' }, ...page.drafts.map((risk) => riskCard(risk, markup)));
+  const drafts = page.drafts.length === 0 ? '' : titled('proposed', page.draftHeading, element('p', { class: 'muted' }, DRAFT_NOTE), cards);
   const moreRisks = page.moreRisks === '' ? '' : paragraph(element('a', { href: '#reviewer-risks' }, page.moreRisks));
   const [services = '', ...scope] = page.services;
   const notes = element('p', { class: 'muted' }, text([EVIDENCE_LEGEND, ...page.verdictNotes].join(' ')));
@@ -34,6 +36,7 @@ export function overview(review: Review, page: OpeningPage, markup: Markup): str
       element('div', {}, titled('risks', page.riskHeading, risks, moreRisks), hasFewRisks ? unseen : ''),
       element('div', {}, titled('verdicts', 'Evidence', evidenceCard(review), notes), hasFewRisks ? '' : unseen),
     ),
+    drafts,
     element('p', { class: 'muted' }, text(review.statement)),
   );
 }

@@ -2,8 +2,19 @@
 import type { RankedRisk, Review, ReviewerRisk } from '../../../checklist/index.ts';
 import type { Markup } from '../review/markup.ts';
 import { andMore } from '../review/opening-page.ts';
-import { asSentence, IMPACTS, oneLine } from '../review/phrases.ts';
-import { assignmentOf, authorOf, isFromReviewer, marksOf, peopleOf, placesOf, reasonOf, type RiskPlace } from '../review/risks.ts';
+import { asSentence, oneLine } from '../review/phrases.ts';
+import {
+  assignmentOf,
+  authorOf,
+  harmOf,
+  isFromReviewer,
+  peopleOf,
+  placePrefix,
+  placesOf,
+  reasonOf,
+  riskMarks,
+  type RiskPlace,
+} from '../review/risks.ts';
 import { element, escapeHtml } from './element.ts';
 import { codeBlock, collapsedCode } from './excerpts.ts';
 
@@ -12,14 +23,14 @@ export function riskCard(risk: RankedRisk, markup: Markup): string {
   const { text, code, place, rule } = markup;
   const { id, at, count, items } = risk;
   const where = [
-    element('span', {}, place(at), andMore(count)),
+    element('span', {}, placePrefix(risk), place(at), andMore(count)),
     // A reviewer's id can be as long as the title, and the full card has it.
     isFromReviewer(risk) ? '' : element('span', {}, `id ${code(id)}`),
     ...items.slice(0, 1).map((item) => element('a', { href: `#item-${item}` }, `item ${text(item)}`)),
     isFromReviewer(risk) || risk.rule === undefined ? '' : rule(risk.rule),
     firstExcerpt(risk, markup),
   ];
-  const people = isFromReviewer(risk) ? `By ${asSentence(authorOf(risk))} ${assignmentOf(risk)}` : assignmentOf(risk);
+  const people = isFromReviewer(risk) ? `By ${asSentence(authorOf(risk))} ${assignmentOf(risk)}` : peopleOf(risk);
   return element('li', {}, describeRisk(risk, people, markup), element('div', { class: 'where muted' }, ...where));
 }
 
@@ -33,7 +44,7 @@ function fullCard(risk: ReviewerRisk, markup: Markup): string {
   const { text, code, place } = markup;
   const showCode = (cited: RiskPlace): string =>
     cited.excerpt ? codeBlock(cited.excerpt, cited.line) : hotspotExcerpt(risk, cited, markup);
-  const places = placesOf(risk).map((cited) => element('div', {}, place(cited), showCode(cited)));
+  const places = placesOf(risk).map((cited) => element('div', {}, placePrefix(risk), place(cited), showCode(cited)));
   const footer = element('p', { class: 'muted' }, `${text(risk.problem ?? '')} Id: ${code(risk.id)}`);
   return element('li', {}, element('div', {}, describeRisk(risk, peopleOf(risk), markup), footer), element('div', {}, ...places));
 }
@@ -41,9 +52,7 @@ function fullCard(risk: ReviewerRisk, markup: Markup): string {
 function describeRisk(risk: RankedRisk, people: string, { text, paragraph }: Markup): string {
   const { what, severity, fix } = risk;
   const tone = severity === 'critical' || severity === 'high' ? 'fail' : 'partial';
-  const badges = isFromReviewer(risk)
-    ? [badge(`Reviewer, ${severity}`, tone), ...marksOf(risk).map((mark) => badge(mark, 'review'))]
-    : [badge(`${IMPACTS[risk.impact]}, ${severity}`, tone)];
+  const badges = [badge(harmOf(risk), tone), ...riskMarks(risk).map((mark) => badge(mark, 'review'))];
   return [
     element('h3', {}, text(asSentence(what))),
     paragraph([...badges, text(reasonOf(risk))].join(' ')),

@@ -101,7 +101,10 @@ summary, [data-outage] { cursor: pointer; }
 .columns { display: grid; grid-template-columns: minmax(0, 9fr) minmax(0, 8fr); gap: 0 1.5rem; }
 .risks > li { position: relative; padding: .7rem 1rem .7rem 2.8rem; counter-increment: risk; }
 .risks > li::before { content: counter(risk); position: absolute; top: .5rem; left: 1.1rem; color: var(--muted); font-size: 1.25rem; }
-.risks p { margin: .2rem 0; }
+.risks p, .drafts p { margin: .2rem 0; }
+.drafts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr)); border: 1px dashed var(--edge); }
+.drafts > li { padding: .7rem 1rem; }
+.drafts > li + li { border-top: 0; }
 .reviewer-risks > li { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 1.5rem; padding: .7rem 1rem; }
 .where { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 1rem; }
 .where > span { max-width: 100%; }
@@ -165,7 +168,11 @@ td code { font-size: .75rem; }
 td:has(code) { min-width: 12rem; }
 
 @media screen and (max-width: 60rem) {
-  .map, .columns, .reviewer-risks > li { display: block; }
+  .map, .reviewer-risks > li { display: block; }
+  /* The map would fill the first screen, so the changes and risks go before it. */
+  #overview { display: grid; grid-template-columns: minmax(0, 1fr); }
+  .columns, .columns > div { display: contents; }
+  #overview > p:first-child, #risks, #proposed { order: -1; }
   .checklist li { grid-template-columns: 5rem minmax(0, 1fr); }
   .grounds { grid-column: 2; }
   .canvas svg { min-width: 36rem; }
@@ -183,7 +190,7 @@ td:has(code) { min-width: 12rem; }
   #overview { min-height: calc(100vh - 7rem); }
   #questions ol { columns: 2; column-gap: 3rem; font-size: .9rem; }
   #questions li { margin-top: 0; }
-  .risks p, .reviewer-risks p { margin: .1rem 0; font-size: .9rem; }
+  .risks p, .drafts p, .reviewer-risks p { margin: .1rem 0; font-size: .9rem; }
   .card p.muted { font-size: .8rem; }
   #details { break-before: page; }
   .checklist :is(h3, li) { padding-block: .15rem; }
@@ -191,7 +198,7 @@ td:has(code) { min-width: 12rem; }
   #details .card, .section { padding: 0; border: 0; }
   .map { display: block; }
   .canvas svg { max-height: 56mm; }
-  .risks > li, .reviewer-risks > li { padding-block: .25rem; }
+  .risks > li, .drafts > li, .reviewer-risks > li { padding-block: .25rem; }
   .card h3 { font-size: .95rem; }
   #overview h2 { margin-top: .8rem; }
   .reviewer-risks > li { grid-template-columns: minmax(0, 2fr) minmax(0, 1fr); }

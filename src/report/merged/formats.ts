@@ -20,7 +20,7 @@ tr:last-child td { border-bottom: 0; }
 
 /** The merged page as GitHub-flavoured Markdown. */
 export function toMergedMarkdown(merged: MergedReview): string {
-  const sections = mergedSections(merged, (repository) => markdownMarkup({ repository, findings: [] }));
+  const sections = mergedSections(merged, (repository) => markdownMarkup({ repository }));
   const parts = sections.map(({ title, blocks }) => section(`## ${text(title)}`, ...blocks));
   return `${section(`# ${MERGED_TITLE}`, text(mergedByline(merged)), ...parts)}\n`;
 }

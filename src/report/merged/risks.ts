@@ -4,7 +4,7 @@ import { actionRow } from '../review/actions.ts';
 import type { Markup, Section } from '../review/markup.ts';
 import { andMore, NO_RISKS } from '../review/opening-page.ts';
 import { IMPACTS, oneLine } from '../review/phrases.ts';
-import { citedLine, headlineOf, peopleOf, placesOf, reasonOf } from '../review/risks.ts';
+import { citedLine, DISMISSAL_MARK, dismissalReason, headlineOf, peopleOf, placePrefix, placesOf, reasonOf } from '../review/risks.ts';
 import { subjectsCell, type MarkupFor } from './subjects.ts';
 
 const MAX_RISKS = 15;
@@ -18,7 +18,7 @@ export function riskSection({ risks }: MergedReview, markup: Markup, markupFor: 
       impactCell(risk),
       subjectsCell(risk, markup),
       risk.reviewer === undefined ? analysisCell(risk, markup) : reviewerCell(risk.reviewer, markup),
-      markupFor(risk.repository).place(risk.at) + andMore(risk.count),
+      (risk.reviewer ? placePrefix(risk.reviewer) : '') + markupFor(risk.repository).place(risk.at) + andMore(risk.count),
     ],
   }));
   const blocks = [table(['Impact', 'Service', 'Risk', 'Where'], rows) || paragraph(NO_RISKS)];
@@ -32,8 +32,12 @@ function impactCell({ impact, stakes, severity }: MergedRisk): string {
   return known === undefined ? severity : `${IMPACTS[known]},<br>${severity}`;
 }
 
-function analysisCell({ what, consequence = '', fix }: MergedRisk, { text, strong }: Markup): string {
-  return fix === undefined ? text(what) : `${strong(what)} ${text(consequence)}<br>Fix: ${text(fix)}`;
+function analysisCell(risk: MergedRisk, { text, strong }: Markup): string {
+  const { what, consequence = '', fix } = risk;
+  if (fix === undefined) return text(what);
+  const dismissal = dismissalReason(risk);
+  const headline = dismissal === '' ? what : `[${DISMISSAL_MARK}] ${what}`;
+  return [`${strong(headline)} ${text(consequence)}`, `Fix: ${text(fix)}`, text(dismissal)].filter(Boolean).join('<br>');
 }
 
 function reviewerCell(risk: ReviewerRisk, { text, strong }: Markup): string {

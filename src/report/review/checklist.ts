@@ -1,8 +1,9 @@
 /** The ten guidelines, each item with its evidence. */
 import type { Evidence, ItemReview, Review } from '../../../checklist/index.ts';
+import { conciseItems } from './concise-items.ts';
 import { groupBy } from './group-by.ts';
 import { listHotspots } from './hotspots.ts';
-import { idOf } from './item-evidence.ts';
+import { failureLabel, idOf } from './item-evidence.ts';
 import type { ListItem, Markup, Section } from './markup.ts';
 import { firstOf } from './phrases.ts';
 
@@ -10,16 +11,19 @@ const EXCERPTS_PER_ITEM = 25;
 const PASSING_EXAMPLES = 3;
 
 /** One section for each guideline. */
-export function guidelineSections({ guidelines }: Review, markup: Markup): readonly Section[] {
-  return guidelines.map(({ number, title, verdict, items }) => ({
+export function guidelineSections(review: Review, markup: Markup): readonly Section[] {
+  const describe = markup.concise
+    ? conciseItems(review, markup)
+    : (items: readonly ItemReview[]): readonly ListItem[] => items.map((item) => describeItem(item, review, markup));
+  return review.guidelines.map(({ number, title, verdict, items }) => ({
     id: `g${number}`,
     title: `G${number} ${title}`,
     verdict,
-    blocks: [markup.list(items.map((item) => describeItem(item, markup)))],
+    blocks: [markup.list(describe(items))],
   }));
 }
 
-function describeItem(item: ItemReview, markup: Markup): ListItem {
+function describeItem(item: ItemReview, review: Review, markup: Markup): ListItem {
   const { id, title, verdict, because, evidence, lean, open } = item;
   const { text, strong } = markup;
   const remarks = [...(lean?.because ?? []), ...(open ? [`${open.question} Look at: ${open.lookAt}`] : [])];
@@ -28,7 +32,11 @@ function describeItem(item: ItemReview, markup: Markup): ListItem {
     verdict,
     services: servicesOf([...evidence, ...(item.hotspots ?? [])]),
     content: `${markup.verdict(verdict)} ${strong(`${id} ${title}.`)} ${text(because)}`,
-    children: [...listEvidence(evidence, markup), ...listHotspots(item, markup), ...remarks.map((remark) => ({ content: text(remark) }))],
+    children: [
+      ...listEvidence(evidence, review, markup),
+      ...listHotspots(item, markup),
+      ...remarks.map((remark) => ({ content: text(remark) })),
+    ],
   };
 }
 
@@ -38,12 +46,7 @@ function servicesOf(evidence: readonly Pick<Evidence, 'services'>[]): readonly s
   return [...new Set(evidence.flatMap(({ services = [] }) => services))];
 }
 
-function labelOf({ verdict, severity, dismissedBy }: Evidence): string {
-  if (verdict === 'accepted') return dismissedBy === undefined ? 'Accepted' : 'Dismissed';
-  return severity === undefined ? 'Fails' : `Fails (${severity})`;
-}
-
-function listEvidence(evidence: readonly Evidence[], markup: Markup): readonly ListItem[] {
+function listEvidence(evidence: readonly Evidence[], review: Review, markup: Markup): readonly ListItem[] {
   const { text, strong, place, rule, excerpt, limits } = markup;
   const withVerdict = (wanted: Evidence['verdict']): readonly Evidence[] => evidence.filter(({ verdict }) => verdict === wanted);
   const examples = (sites: readonly Evidence[]): string => firstOf([...new Set(sites.map(place))], PASSING_EXAMPLES);
@@ -54,7 +57,10 @@ function listEvidence(evidence: readonly Evidence[], markup: Markup): readonly L
     const code = index < EXCERPTS_PER_ITEM && site.reviewerRisk === undefined ? excerpt(site) : '';
     const id = idOf(site);
     const named = id === undefined ? '' : ` (id ${markup.code(id)})`;
-    return { services: site.services, content: `${strong(labelOf(site))} ${place(site)}: ${text(site.note)}${source}${named}${code}` };
+    return {
+      services: site.services,
+      content: `${strong(failureLabel(site, review))} ${place(site)}: ${text(site.note)}${source}${named}${code}`,
+    };
   });
   const unknown = [...groupBy(withVerdict('unknown'), ({ note }) => note)].map(([note, sites]) => ({
     services: servicesOf(sites),

@@ -19,7 +19,7 @@ export function coverageSection({ looked }: Review, markup: Markup): Section {
   const { text, code, place, paragraph, list, table } = markup;
   const { contexts, files, remoteCalls, sites, apart, unknown, imports, warnings, notes } = looked;
   const counted = (name: string, ...values: readonly number[]): Row => ({ cells: [text(name), ...values.map(String)] });
-  const fileRows = files.map((row) => counted(row.context, row.files, row.lines, row.judged, row.uncertain));
+  const fileRows = files.filter((row) => row.files > 0).map((row) => counted(row.context, row.files, row.lines, row.judged, row.uncertain));
   const ruleRows = sites
     .filter((row) => row.holds + row.breaks + row.unknown > 0)
     .map((row) => counted(row.rule, row.holds, row.breaks, row.unknown));
@@ -30,6 +30,10 @@ export function coverageSection({ looked }: Review, markup: Markup): Section {
     ...imports.examples.map(({ path, specifier }) => `${code(path)}: cannot resolve ${code(specifier)}`),
     ...warnings.map((warning) => `${fileOrLine(warning, markup)}: ${text(warning.message)}`),
     ...alike(notes).map(text),
+  ];
+  const byRule = [
+    table(['Rule', 'Pass', 'Fail', 'Unknown'], ruleRows),
+    ...limitedTable(markup, ['Unknown because', 'Places', 'Rules', 'For example'], unknownRows),
   ];
   const blocks = [
     paragraph(
@@ -44,8 +48,8 @@ export function coverageSection({ looked }: Review, markup: Markup): Section {
           `${row.medium} medium, ${row.low} low, ${row.unknown} unknown.`,
       ),
     ),
-    table(['Rule', 'Pass', 'Fail', 'Unknown'], ruleRows),
-    ...limitedTable(markup, ['Unknown because', 'Places', 'Rules', 'For example'], unknownRows),
+    // The items give the same results, by item instead of by rule.
+    ...(markup.concise ? [] : byRule),
     paragraph(`${imports.unresolvedInternal} of ${count(imports.total, 'import')} of the project's own modules could not be resolved.`),
     list(problems.map((content) => ({ content }))),
   ];

@@ -6,10 +6,10 @@ import { changeSections } from './changes.ts';
 import { guidelineSections } from './checklist.ts';
 import { blindSpotSection, coverageSection } from './coverage.ts';
 import { lockSection } from './locks.ts';
-import type { Markup, Row, Section } from './markup.ts';
-import { andMore } from './opening-page.ts';
-import { firstOf, IMPACTS, oneLine, printedId } from './phrases.ts';
-import { headlineOf, isFromReviewer, peopleOf, reasonOf, risksByRank } from './risks.ts';
+import type { ListItem, Markup, Row, Section } from './markup.ts';
+import { andMore, topRisks } from './opening-page.ts';
+import { firstOf, oneLine, printedId } from './phrases.ts';
+import { harmOf, headlineOf, isDraft, isFromReviewer, peopleOf, placePrefix, reasonOf, risksByRank } from './risks.ts';
 import { dependencySection, entrySection, flowSection, serviceSection } from './tables.ts';
 import { triageSection } from './triage.ts';
 
@@ -26,7 +26,7 @@ export function questionList({ questions = [] }: Review, { text, code, place, li
 export function detailSections(review: Review, markup: Markup): readonly Section[] {
   const builders = [
     changeSections,
-    riskSection,
+    markup.concise ? otherRiskSection : riskSection,
     triageSection,
     guidelineSections,
     serviceSection,
@@ -43,6 +43,30 @@ export function detailSections(review: Review, markup: Markup): readonly Section
   return builders.flatMap((build) => build(review, markup)).filter(({ blocks }) => blocks.some((block) => block !== ''));
 }
 
+/** A risk as an entry of a list. */
+export function riskItem(risk: RankedRisk, { text, code, strong, place }: Markup): ListItem {
+  const { id, fix, at, count, items } = risk;
+  const rating = isFromReviewer(risk) ? '' : ` (${risk.severity}; item ${items.join(', ')})`;
+  const lines = [
+    `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`.trimEnd(),
+    `${placePrefix(risk)}${place(at)}${andMore(count)}, id ${code(id)}${text(rating)}`,
+    fix && `Fix: ${text(fix)}`,
+    text(peopleOf(risk)),
+  ];
+  return { content: lines.filter(Boolean).join('<br>') };
+}
+
+/** The risks of the analysis that the opening page has no room for. Reviewers' risks have their own section. */
+function otherRiskSection(review: Review, markup: Markup): Section {
+  const top = topRisks(review);
+  const others = risksByRank(review).filter((risk) => !isFromReviewer(risk) && !top.includes(risk));
+  return {
+    id: 'other-risks',
+    title: `Other risks (${others.length})`,
+    blocks: [markup.list(others.map((risk) => riskItem(risk, markup)))],
+  };
+}
+
 function riskSection(review: Review, markup: Markup): Section {
   const rows = risksByRank(review).map((risk) => riskRow(risk, markup));
   const blocks = [markup.table(['Risk', 'Impact', 'Fix', 'Services', 'Items'], rows)];
@@ -50,18 +74,16 @@ function riskSection(review: Review, markup: Markup): Section {
 }
 
 function riskRow(risk: RankedRisk, { text, code, strong, place }: Markup): Row {
-  const { id, severity, fix = '–', at, count, services, items } = risk;
-  const impact = isFromReviewer(risk)
-    ? [`Reviewer, ${severity}`]
-    : [`${IMPACTS[risk.impact]}, ${severity}`, ...(risk.score?.reasons ?? [])];
+  const { id, fix = '–', at, count, services, items } = risk;
+  const impact = [harmOf(risk), ...(isFromReviewer(risk) ? [] : (risk.score?.reasons ?? []))];
   const description = [
     `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`,
-    `${place(at)}${andMore(count)}, id ${code(id)}`,
+    `${placePrefix(risk)}${place(at)}${andMore(count)}, id ${code(id)}`,
     text(peopleOf(risk)),
   ];
   return {
     services,
-    verdict: isFromReviewer(risk) && risk.proposed ? 'review' : 'fail',
+    verdict: isDraft(risk) ? 'review' : 'fail',
     cells: [
       description.filter(Boolean).join('<br>'),
       impact.map(text).join('<br>'),

@@ -1,8 +1,8 @@
 /** The one piece of evidence that the short checklist shows for an item. */
-import type { Evidence, ItemReview, ItemVerdict, Place, Review } from '../../../checklist/index.ts';
+import type { Evidence, ItemReview, ItemVerdict, Place, Review, ReviewerRisk } from '../../../checklist/index.ts';
 import type { Markup } from './markup.ts';
 import { asSentence, firstSentence, printedId, shorten } from './phrases.ts';
-import { marksOf, risksByRank } from './risks.ts';
+import { authorOf, DISMISSAL_MARK, marksOf, risksByRank } from './risks.ts';
 
 const MAX_NOTE = 170;
 
@@ -27,6 +27,7 @@ export function itemEvidence(item: ItemReview, review: Review, { text, code, str
     text(shorten(asSentence(note), MAX_NOTE)),
     ...(at === undefined || at.path === '.' ? [] : [place(at)]),
     ...(id === undefined ? [] : [`(id ${code(id)})`]),
+    ...(item.evidence.some((site) => hasProposedDismissal(site, review)) ? [strong(`[${DISMISSAL_MARK}]`)] : []),
     ...pendingEntries(item, review).map((entry) => strong(`[${entry}]`)),
   ].join(' ');
 }
@@ -34,6 +35,36 @@ export function itemEvidence(item: ItemReview, review: Review, { text, code, str
 /** The id by which `fallacies answer` knows a failing site. */
 export function idOf({ reviewerRisk, fingerprint, risk }: Evidence): string | undefined {
   return reviewerRisk ?? (fingerprint === undefined ? risk : printedId(fingerprint));
+}
+
+/** `Fails (high)`, `Accepted` or `Dismissed`. */
+export function failureLabel(site: Evidence, review: Review): string {
+  const { verdict, severity, dismissedBy } = site;
+  if (verdict === 'accepted') return dismissedBy === undefined ? 'Accepted' : 'Dismissed';
+  return (severity === undefined ? 'Fails' : `Fails (${severity})`) + (hasProposedDismissal(site, review) ? ` [${DISMISSAL_MARK}]` : '');
+}
+
+function hasProposedDismissal(site: Evidence, { triage = [] }: Review): boolean {
+  return triage.some(({ id, status, dismissed, target }) => {
+    if (site.verdict !== 'breaks' || status !== 'proposed' || dismissed === undefined || target === undefined) return false;
+    if (target.kind === 'finding') return target.fingerprint === site.fingerprint;
+    return id === site.risk && (target.places ?? [target.at]).some(({ path, line }) => path === site.path && line === site.line);
+  });
+}
+
+/** The reviewer's risk that a failing site is a place of. A hotspot that was answered no does not name its risk. */
+export function reviewerRiskAt(
+  site: Evidence,
+  { hotspots = [] }: ItemReview,
+  { reviewerRisks = [], hotspotAnswers = [] }: Review,
+): ReviewerRisk | undefined {
+  const confirmed = hotspots.find(
+    ({ status, question, location }) =>
+      status === 'confirmed' && location.path === site.path && location.start.line === site.line && site.note.startsWith(question),
+  );
+  const answer = confirmed && hotspotAnswers.find(({ fingerprint, also = [] }) => [fingerprint, ...also].includes(confirmed.fingerprint));
+  const wanted = answer ? printedId(answer.fingerprint) : site.reviewerRisk;
+  return reviewerRisks.find(({ id }) => id === wanted);
 }
 
 /** The item's drafts and stale entries: `proposed answer`, `recheck risk`. */
@@ -58,12 +89,15 @@ function appliedAnswer({ id, verdict }: ItemReview, { answers = [] }: Review): G
   return { note: why === undefined ? `${who}.` : `${who}: ${why}`, at };
 }
 
-function decidingSite({ verdict, evidence }: ItemReview, review: Review): Grounds | undefined {
+function decidingSite(item: ItemReview, review: Review): Grounds | undefined {
+  const { verdict, evidence } = item;
   const sites = evidence.filter((one) => one.verdict === DECIDING_SITE[verdict]);
   const site = siteOfWorstRisk(sites, review) ?? sites[0];
   if (site === undefined) return undefined;
   const dismissal = review.triage?.find(({ id }) => id === site.dismissedBy);
   if (dismissal?.dismissed !== undefined) return { note: `Dismissed: ${dismissal.dismissed}`, at: site, id: dismissal.id };
+  const answered = site.reviewerRisk === undefined ? reviewerRiskAt(site, item, review) : undefined;
+  if (answered) return { note: `Answered no by ${authorOf(answered)}: ${answered.what}`, at: site, id: answered.id };
   if (site.verdict === 'breaks')
     return { note: site.reviewerRisk === undefined ? firstSentence(site.note) : site.note, at: site, id: idOf(site) };
   // A rule gives its reason as a clause: `the owner is checked atomically`.

@@ -28,6 +28,8 @@ export interface Section {
 
 /** Inline functions escape their argument. Block functions take markup, in which `<br>` breaks a line. */
 export interface Markup {
+  /** The format is read from top to bottom, without links or filters, so its details leave out what it has stated. */
+  readonly concise: boolean;
   /** The length at which lists and tables are cut. */
   readonly limits: { readonly evidence: number; readonly rows: number };
   readonly text: (text: string) => string;

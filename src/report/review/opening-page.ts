@@ -1,21 +1,24 @@
 /** Selects what the opening page says. Every list is bounded, so the page does not grow with the repository. */
-import type { RankedRisk, Review, Service } from '../../../checklist/index.ts';
+import type { RankedRisk, Review, ReviewerRisk, Service } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
 import { answerNotes } from './answers.ts';
 import { groupBy } from './group-by.ts';
 import { hotspotNotes } from './hotspots.ts';
 import { firstOf, oneLine, shorten } from './phrases.ts';
-import { isFromReviewer, risksByRank } from './risks.ts';
+import { isDraft, isFromReviewer, risksByRank } from './risks.ts';
 import { dismissalNotes } from './triage.ts';
 
 const MAX_SERVICES = 14;
 const MAX_EXAMPLES = 3;
 const MAX_RISKS = 5;
+const MAX_DRAFTS = 3;
 const MAX_HEADLINE = 200;
 const MAX_REVIEWER_TEXT = 130;
 const MAX_BLIND_SPOTS = 4;
 
 export const NO_RISKS = 'No open risk was found. That is no proof that there is none: see the blind spots.';
+
+export const DRAFT_NOTE = 'Drafts change no verdict until confirmed: see fallacies answer --drafts.';
 
 /** All strings are plain text, still to be escaped. */
 export interface OpeningPage {
@@ -25,7 +28,9 @@ export interface OpeningPage {
   readonly services: readonly string[];
   readonly riskHeading: string;
   readonly risks: readonly RankedRisk[];
-  /** Says how many reviewers' risks are not among `risks`; empty if all are. */
+  readonly draftHeading: string;
+  readonly drafts: readonly ReviewerRisk[];
+  /** Says how many reviewers' risks are not among `risks` and `drafts`; empty if all are. */
   readonly moreRisks: string;
   /** Shown instead of an empty list of risks. */
   readonly noRisks: string;
@@ -46,35 +51,61 @@ export function openingPage(review: Review): OpeningPage {
     count: spots.length,
   }));
   const risks = topRisks(review);
-  const total = systemRisks.length + reviewerRisks.length;
-  const unlisted = reviewerRisks.filter((risk) => !risks.includes(risk)).length;
+  const drafts = topDrafts(review);
+  const proposed = reviewerRisks.filter(isDraft).length;
+  const total = systemRisks.length + reviewerRisks.length - proposed;
+  const noneFound = proposed > 0 ? 'No risk is confirmed yet.' : NO_RISKS;
+  const unlisted = reviewerRisks.filter((risk) => !risks.includes(risk) && !drafts.includes(risk)).length;
   return {
     subject: service === undefined ? repository.name : `${repository.name}, service ${service}`,
     byline: `${date}${commit}, by ${tool.name} ${tool.version}.`,
     services: describeServices(services.filter(({ kind }) => kind !== 'unassigned')),
     riskHeading: total > risks.length ? `Top risks (${risks.length} of ${total})` : 'Top risks',
     risks: risks.map(abridged),
+    draftHeading: proposed > drafts.length ? `Proposed (${drafts.length} of ${proposed})` : 'Proposed',
+    drafts: drafts.map(abridgedEntry),
     moreRisks: unlisted > 0 ? `${count(unlisted, 'more risk')} from reviewers below.` : '',
-    noRisks: total === 0 ? NO_RISKS : 'No risk ranks high enough for this page. The details list all that were found.',
+    noRisks: total === 0 ? noneFound : 'No risk ranks high enough for this page. The details list all that were found.',
     verdictNotes: [...hotspotNotes(review), ...answerNotes(review), ...dismissalNotes(review)],
     blindSpots: kinds.slice(0, MAX_BLIND_SPOTS),
     coverage: describeCoverage(review, kinds.length),
   };
 }
 
-/** The risks of the opening page, with their whole texts. */
+/** The confirmed risks of the opening page, with their whole texts. */
 export function topRisks(review: Review): readonly RankedRisk[] {
   return risksByRank(review)
-    .filter(({ firstPage }) => firstPage !== false)
+    .filter((risk) => risk.firstPage !== false && !isDraft(risk))
     .slice(0, MAX_RISKS);
 }
 
+/** The worst drafts, and any others for which the confirmed risks leave room. */
+export function topDrafts(review: Review): readonly ReviewerRisk[] {
+  return risksByRank(review)
+    .filter(isDraft)
+    .filter(({ firstPage }, index) => firstPage || index < MAX_DRAFTS);
+}
+
 /** A reviewer's texts can be of any length. */
+function cut(text: string): string {
+  return shorten(oneLine(text), MAX_REVIEWER_TEXT);
+}
+
 function abridged(risk: RankedRisk): RankedRisk {
-  if (!isFromReviewer(risk)) return { ...risk, what: shorten(risk.what, MAX_HEADLINE) };
-  const cut = (text: string): string => shorten(oneLine(text), MAX_REVIEWER_TEXT);
-  const { what, reason, fix } = risk;
-  return { ...risk, what: cut(what), ...(reason !== undefined && { reason: cut(reason) }), ...(fix !== undefined && { fix: cut(fix) }) };
+  if (isFromReviewer(risk)) return abridgedEntry(risk);
+  const { what, proposedDismissal } = risk;
+  return {
+    ...risk,
+    what: shorten(what, MAX_HEADLINE),
+    ...(proposedDismissal !== undefined && { proposedDismissal: cut(proposedDismissal) }),
+  };
+}
+
+function abridgedEntry(risk: ReviewerRisk): ReviewerRisk {
+  const { origin, reason, fix } = risk;
+  // An answer has one text, which takes the room of both title and reason.
+  const what = origin === 'risk' ? cut(risk.what) : shorten(oneLine(risk.what), 2 * MAX_REVIEWER_TEXT);
+  return { ...risk, what, ...(reason !== undefined && { reason: cut(reason) }), ...(fix !== undefined && { fix: cut(fix) }) };
 }
 
 /** Follows the first of `total` places. */

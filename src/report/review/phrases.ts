@@ -43,8 +43,18 @@ export function firstOf(names: readonly string[], limit: number, separator = ', 
   return [...names.slice(0, limit), ...rest].join(separator);
 }
 
-/** Cuts a text to `length` code points, the ellipsis included. */
+/** Cuts prose at a word, to at most `length` code points. A word that would take half of them with it is cut instead. */
 export function shorten(text: string, length: number): string {
+  const characters = Array.from(text);
+  if (characters.length <= length) return text;
+  const end = characters.lastIndexOf(' ', length - 1);
+  if (end < length / 2) return truncate(text, length);
+  const words = characters.slice(0, end).join('');
+  return `${words.replace(/[,;:.]$/, '')}…`;
+}
+
+/** Cuts a name or a line of code to `length` code points, the ellipsis included. */
+export function truncate(text: string, length: number): string {
   const characters = Array.from(text);
   return characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : text;
 }

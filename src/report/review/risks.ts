@@ -1,11 +1,12 @@
 /** The risks of the analysis and of reviewers, as every format words them. */
-import type { Assignment, RankedRisk, ResolvedCitation, Review, ReviewerRisk } from '../../../checklist/index.ts';
+import type { Assignment, RankedRisk, ResolvedCitation, Review, ReviewerRisk, SystemRisk } from '../../../checklist/index.ts';
 import type { ListItem, Markup } from './markup.ts';
-import { asSentence, oneLine, shorten } from './phrases.ts';
+import { asSentence, IMPACTS, oneLine, truncate } from './phrases.ts';
 
 const MAX_CODE_COLUMNS = 100;
 
 export const REVIEWER_RISKS = 'Risks from reviewers';
+export const DISMISSAL_MARK = 'dismissal proposed';
 
 /** Both kinds of risk in one order. A stored review without ranks keeps its own. */
 export function risksByRank({ systemRisks = [], reviewerRisks = [] }: Review): readonly RankedRisk[] {
@@ -16,9 +17,19 @@ export function isFromReviewer(risk: RankedRisk): risk is ReviewerRisk {
   return 'origin' in risk;
 }
 
-/** Why the risk matters; empty if a reviewer gave no reason. */
+export function isDraft(risk: RankedRisk): risk is ReviewerRisk & { readonly proposed: true } {
+  return isFromReviewer(risk) && risk.proposed === true;
+}
+
+/** `Lost money, critical` */
+export function harmOf(risk: RankedRisk): string {
+  return `${isFromReviewer(risk) ? 'Reviewer' : IMPACTS[risk.impact]}, ${risk.severity}`;
+}
+
+/** Why the risk matters, if the headline does not say. That of an answer is the reviewer's reason, and its `reason` only the question. */
 export function reasonOf(risk: RankedRisk): string {
-  return isFromReviewer(risk) ? oneLine(risk.reason ?? '') : risk.consequence;
+  if (!isFromReviewer(risk)) return risk.consequence;
+  return risk.origin === 'risk' ? oneLine(risk.reason ?? '') : '';
 }
 
 /** The warnings on a draft, and on an entry whose code has changed. */
@@ -28,12 +39,27 @@ export function marksOf({ proposed, stale }: Pick<ReviewerRisk, 'proposed' | 'st
 
 /** `[proposed] The cursor skips rows.` */
 export function headlineOf(risk: RankedRisk): string {
-  return isFromReviewer(risk) ? [...marksOf(risk).map((mark) => `[${mark}]`), asSentence(risk.what)].join(' ') : risk.what;
+  return [...riskMarks(risk).map((mark) => `[${mark}]`), isFromReviewer(risk) ? asSentence(risk.what) : risk.what].join(' ');
 }
 
-/** Who reported a risk and who acts on it; empty for an unassigned risk of the analysis. */
+export function riskMarks(risk: RankedRisk): readonly string[] {
+  if (isFromReviewer(risk)) return marksOf(risk);
+  return risk.proposedDismissal === undefined ? [] : [DISMISSAL_MARK];
+}
+
+/** Empty unless a draft would dismiss the risk. */
+export function dismissalReason({ proposedDismissal }: Pick<SystemRisk, 'proposedDismissal'>): string {
+  return proposedDismissal === undefined ? '' : `Reason to dismiss: ${asSentence(proposedDismissal)}`;
+}
+
+/** Precedes the place of a risk that cites no code, so that its entry is not taken for the fault. */
+export function placePrefix(risk: RankedRisk): string {
+  return isFromReviewer(risk) && risk.citations.length === 0 && risk.at.path === risk.entry.path ? 'Recorded in ' : '';
+}
+
+/** Who reported a risk and what people decided about it; may be empty. */
 export function peopleOf(risk: RankedRisk): string {
-  if (!isFromReviewer(risk)) return assignmentOf(risk);
+  if (!isFromReviewer(risk)) return oneLine(`${assignmentOf(risk)} ${dismissalReason(risk)}`);
   const { on, severity, items } = risk;
   const date = on === undefined ? '' : ` on ${on}`;
   const item = items.length === 0 ? '' : `, item ${items.join(', ')}`;
@@ -60,7 +86,7 @@ export function placesOf({ citations, at, also }: ReviewerRisk): readonly RiskPl
 /** The first line of code at a place, past blank lines and redacted comments. */
 export function citedLine({ line, excerpt }: RiskPlace): string | undefined {
   const found = excerpt?.lines.slice(Math.max(0, line - excerpt.firstLine)).find((text) => /\w/.test(text));
-  return found === undefined ? undefined : shorten(oneLine(found), MAX_CODE_COLUMNS);
+  return found === undefined ? undefined : truncate(oneLine(found), MAX_CODE_COLUMNS);
 }
 
 /** Every reviewer's risk in full, with a line of code for each place; empty if there are none. */
@@ -77,7 +103,7 @@ function reviewerRiskItem(risk: ReviewerRisk, { text, code, strong, place }: Mar
   ];
   const children = placesOf(risk).map((cited) => {
     const line = citedLine(cited);
-    return { content: line === undefined ? place(cited) : `${place(cited)}: ${code(line)}` };
+    return { content: line === undefined ? placePrefix(risk) + place(cited) : `${place(cited)}: ${code(line)}` };
   });
   return { content: lines.filter(Boolean).join('<br>'), children };
 }

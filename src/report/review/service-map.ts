@@ -1,7 +1,7 @@
 /** The graph of services and peers. In a large system, nodes are grouped until the graph fits on a page. */
 import type { PeerKind, Review, Service, ServiceDependency } from '../../../checklist/index.ts';
 import { groupBy } from './group-by.ts';
-import { shorten } from './phrases.ts';
+import { truncate } from './phrases.ts';
 
 const MAX_SERVICES = 12;
 const MAX_STORES = 10;
@@ -84,7 +84,7 @@ export function serviceMap({ services: declared = [], serviceDependencies = [] }
 export function peersOfEdge({ peer, dependencies }: MapEdge): string {
   const names = [...new Set(dependencies.map((dependency) => dependency.peer))];
   if (names.length === peer.names.length) return peer.label;
-  return names.length === 1 ? shorten(names.join(), MAX_LABEL) : `${names.length} of ${peer.label}`;
+  return names.length === 1 ? truncate(names.join(), MAX_LABEL) : `${names.length} of ${peer.label}`;
 }
 
 /** The number of entry points that fail with a dependency. */
@@ -124,7 +124,7 @@ function nodesOf(members: readonly Member[], limit: number, prefix: string): rea
   return groups.map((group, index) => {
     const [{ name, kind }] = group;
     const more = single.some((member) => member.kind === kind) ? 'more ' : '';
-    const label = group.length === 1 ? shorten(name, MAX_LABEL) : `${group.length} ${more}${GROUP_LABELS[kind]}`;
+    const label = group.length === 1 ? truncate(name, MAX_LABEL) : `${group.length} ${more}${GROUP_LABELS[kind]}`;
     return { id: `${prefix}${index}`, label, kind, names: group.map((member) => member.name) };
   });
 }

@@ -7,6 +7,7 @@ import { firstOf } from './phrases.ts';
 import { blastRadius } from './service-map.ts';
 
 const PER_CELL = 3;
+const WORST_ROUTES = 5;
 
 /** Every service, analysed or not. */
 export function serviceSection({ services = [] }: Review, markup: Markup): Section {
@@ -126,17 +127,27 @@ export function entrySection({ entries, services = [] }: Review, markup: Markup)
   const keyOf = ({ path, line }: Place): string => `${path}:${line}`;
   const owned = services.flatMap(({ name, entryPoints }) => entryPoints.map((entry) => ({ ...entry, service: name })));
   const owners = groupBy(owned, ({ at }) => keyOf(at));
-  const rows = entries.map(({ name, by, poller, at, latency, bound, requests, calls }) => ({
-    services: owners.get(keyOf(at))?.map(({ service }) => service),
-    cells: [
-      `${code(name)}<br>${place(at)}`,
-      text(triggerOf(poller ? 'poller' : by, owners.get(keyOf(at))?.[0]?.delivery)),
-      text(latency.text),
-      bound === undefined ? '–' : `${text(bound.text)}, ${code(bound.by)} ${place(bound.at)}`,
-      requests.more ? `${requests.seen} or more` : String(requests.seen),
-      firstOf([...new Set(calls.map((call) => code(call.name)))], PER_CELL, '<br>'),
-    ],
-  }));
+  // Jobs, consumers and webhooks are few and differ from each other, so only plain routes are left out.
+  const routes = entries.filter(({ by, at }) => by === 'request' && owners.get(keyOf(at))?.[0]?.delivery?.redelivery !== 'automatic');
+  const omitted = new Set(markup.concise ? routes.slice(WORST_ROUTES) : []);
+  const rows = entries
+    .filter((entry) => !omitted.has(entry))
+    .map(({ name, by, poller, at, latency, bound, requests, calls }) => ({
+      services: owners.get(keyOf(at))?.map(({ service }) => service),
+      cells: [
+        `${code(name)}<br>${place(at)}`,
+        text(triggerOf(poller ? 'poller' : by, owners.get(keyOf(at))?.[0]?.delivery)),
+        text(latency.text),
+        bound === undefined ? '–' : `${text(bound.text)}, ${code(bound.by)} ${place(bound.at)}`,
+        requests.more ? `${requests.seen} or more` : String(requests.seen),
+        firstOf([...new Set(calls.map((call) => code(call.name)))], PER_CELL, '<br>'),
+      ],
+    }));
   const head = ['Entry point', 'Trigger', 'Worst case', 'Limit in code', 'Remote requests', 'Waits for'];
-  return { id: 'entries', title: `Entry points with remote calls (${rows.length})`, blocks: limitedTable(markup, head, rows) };
+  const rest = omitted.size > 0 ? [markup.paragraph(`${count(omitted.size, 'more route')} in the HTML and JSON reviews.`)] : [];
+  return {
+    id: 'entries',
+    title: `Entry points with remote calls (${entries.length})`,
+    blocks: [...limitedTable(markup, head, rows), ...rest],
+  };
 }

@@ -23,7 +23,8 @@ export function triageSection({ triage = [] }: Review, markup: Markup): Section 
 function triageRow(entry: ReviewedTriage, { text, code, strong, place }: Markup): Row {
   const { id, target, dismissed, by = '–', on = '–', status, problem, at } = entry;
   const subject = target === undefined ? [] : [text(target.what), `${place(target.at)} (${count(target.count, 'place')})`];
-  const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : 'Dismissal not applied:')} ${text(oneLine(dismissed))}`;
+  const unapplied = status === 'proposed' ? 'Dismissal proposed:' : 'Dismissal not applied:';
+  const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : unapplied)} ${text(oneLine(dismissed))}`;
   return {
     cells: [
       [...subject, `id ${code(id)}`].join('<br>'),
