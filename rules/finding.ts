@@ -129,6 +129,8 @@ export interface Hotspot {
   readonly items: readonly string[];
   /** What is at stake if the answer is no. */
   readonly stakes?: Stakes;
+  /** Shared by the hotspots that are shown as one question, such as the fan-outs over one list. Comparable only within one run. */
+  readonly cause?: string;
   /** Survives moved lines, like that of a finding. */
   readonly fingerprint: string;
   readonly suppression?: Suppression;

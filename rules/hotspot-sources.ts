@@ -13,10 +13,20 @@ export interface SourceDefinition {
 }
 
 const LOCK_RULES = ['no-homegrown-leader-election', 'no-wall-clock-lease'];
+const PAY_ONCE = { 'require-idempotency-key': 'Does the money move only once if the request or job is repeated?' };
+const FENCED = { 'require-fencing': 'Is every write rejected or harmless once the lock has expired?' };
 const REPEAT = { 'require-idempotency-key': 'Is it safe to run twice?' };
 
 /** These replace the wording of their source. */
 export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, SourceDefinition>> = {
+  'http-payment': {
+    observation: (call) => `${call} seems to move money, judging by its URL, and no stable idempotency key was found.`,
+    questions: PAY_ONCE,
+  },
+  'lock-helper': {
+    observation: (call) => `${call} takes a lock that expires, for callers that were not found.`,
+    questions: FENCED,
+  },
   'time-cursor': {
     observation: (column) => `This query resumes from a time (${column}), and no margin was found.`,
     questions: { 'no-wall-clock-ordering': 'Is a row still read if it commits late or has the same time as the cursor?' },
@@ -31,11 +41,11 @@ export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, Sour
 export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, SourceDefinition>> = {
   'keyless-payment': {
     observation: (call) => `${call} moves money, and no stable idempotency key was found.`,
-    questions: { 'require-idempotency-key': 'Does the money move only once if the request or job is repeated?' },
+    questions: PAY_ONCE,
   },
   'expiring-lock': {
     observation: (call) => `${call} takes a lock that expires, and the work under it could not be shown to be fenced.`,
-    questions: { 'require-fencing': 'Is every write rejected or harmless once the lock has expired?' },
+    questions: FENCED,
   },
   'leader-deadline': {
     observation: (callAndDoubt) => `A leader is elected through ${callAndDoubt}.`,

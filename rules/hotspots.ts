@@ -1,9 +1,10 @@
 /** Turns suspicious code into questions, wherever the rules have no verdict. */
-import type { FileSites, HotspotSite, Location, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
+import type { FileSites, HotspotSite, Location, LockAcquisition, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
 import { questionsAboutClaim } from './claims.ts';
 import type { Hotspot, Judgement } from './finding.ts';
-import { fencesEveryVisibleWrite } from './require-fencing/index.ts';
+import { dependsOnlyOnCallers, fencesEveryVisibleWrite } from './require-fencing/index.ts';
 import { doubtAboutLeader } from './require-lease-renewal/index.ts';
+import { guardsCacheFill, isInDevelopmentScript } from './hotspot-noise.ts';
 import { SOURCES, VARIANTS } from './hotspot-sources.ts';
 import { isMigration } from './low-severity.ts';
 import { oneForEachCause } from './one-cause.ts';
@@ -20,7 +21,7 @@ export interface HotspotInput {
   readonly pruned?: readonly Judgement[];
 }
 
-type Raised = Omit<Hotspot, 'fingerprint' | 'suppression'>;
+type Raised = Omit<Hotspot, 'fingerprint' | 'suppression'> & Pick<HotspotSite, 'negligible'>;
 type Candidate = Omit<HotspotSite, 'kind'> & { readonly kind: keyof typeof SOURCES };
 
 /** The hotspots of one file. `broken` also holds the findings of other files, whose evidence may lie in this one. */
@@ -29,7 +30,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
   if (isMigration(sites.path)) return [];
   const candidates = firstOfEach(
     [
-      ...found.filter((site) => !acquiresFencedLock(file, site)),
+      ...found.filter((site) => site.variant !== 'http-payment' && !acquiresFencedLock(file, site)),
       ...unrecoveredClaims(file),
       ...retriedWrites(file),
       ...webhookWrites(file),
@@ -43,14 +44,22 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
     ({ kind, extent }) => `${kind} ${extent.start.offset}`,
   );
   const asked = candidates.flatMap((candidate) => ask(candidate, file, [...broken, ...pruned]) ?? []);
+  const claims = contestedClaims(file, [...broken, ...pruned]);
   const raised = [
     ...asked,
     ...oneForEachCause(pruned).map(inUnusedCode),
-    ...expiringLocks(file, asked),
+    ...expiringLocks(file, asked, claims),
     ...storedRetries(file, [...broken, ...pruned]),
-    ...contestedClaims(file, [...broken, ...pruned]),
+    ...claims,
   ];
-  return firstOfEach([...raised, ...unsweptLocks(file), ...poppedJobs(file)], ({ rule, location }) => `${rule} ${location.start.offset}`);
+  // These come last, so that a retry or a webhook at the same call keeps its more specific question.
+  const httpPayments = found
+    .filter(({ variant }) => variant === 'http-payment')
+    .flatMap((site) => ask(site, file, [...broken, ...pruned]) ?? []);
+  const all = [...raised, ...unsweptLocks(file), ...poppedJobs(file), ...httpPayments];
+  return firstOfEach(all, ({ rule, location, negligible = false }) => `${rule} ${location.start.offset} ${String(negligible)}`).map(
+    (one) => (isInDevelopmentScript(one) ? { ...one, negligible: true } : one),
+  );
 }
 
 /** A lock write, possibly in a helper, all of whose users in this file fence their writes. */
@@ -72,7 +81,7 @@ export function rulesAnswering({ source, rule }: Raised): readonly string[] {
 }
 
 function ask(
-  { kind, variant, subject, location, extent }: Candidate,
+  { kind, variant, subject, location, extent, cause, negligible = false }: Candidate,
   file: HotspotInput,
   broken: readonly Judgement[],
 ): Raised | undefined {
@@ -87,7 +96,15 @@ function ask(
   const rule = open.find((id) => !atLimit.some((judgement) => judgement.rule === id)) ?? open[0];
   if (rule === undefined) return undefined;
   const question = [observation(subject), ...open.map((id) => questions[id])].join(' ');
-  return { rule, source: kind, location, question, items: items ?? open.flatMap(firstItemOf) };
+  return {
+    rule,
+    source: kind,
+    location,
+    question,
+    items: items ?? open.flatMap(firstItemOf),
+    negligible,
+    ...(cause !== undefined && { cause }),
+  };
 }
 
 /** A passing verdict does not answer these: it is about the whole transaction, an SDK's own retries, or a presumed display order. */
@@ -98,18 +115,38 @@ function clears({ verdict }: Judgement, kind: Candidate['kind']): boolean {
 }
 
 /** One for each expiring lock whose fencing is unknown, unless the same call is already asked about. */
-function expiringLocks(file: HotspotInput, asked: readonly Raised[]): readonly Raised[] {
+function expiringLocks(file: HotspotInput, asked: readonly Raised[], claims: readonly Raised[]): readonly Raised[] {
   if (!file.ran.has('require-fencing')) return [];
   const undecided = file.judgements.filter(({ rule, verdict }) => rule === 'require-fencing' && verdict === 'unknown');
   const expiring = file.sites.locks.filter(
     ({ scope, sessionExpires }) => sessionExpires ?? (scope !== 'session' && scope !== 'transaction'),
   );
-  return [...expiring.filter((lock) => !fencesEveryVisibleWrite(lock)), ...file.sites.twoStepLocks].flatMap(({ location, what }) => {
+  return [...expiring.filter((lock) => !fencesEveryVisibleWrite(lock)), ...file.sites.twoStepLocks].flatMap((lock) => {
+    const { location, what } = lock;
     const isHere = (other: { readonly location: Location }): boolean => other.location.start.offset === location.start.offset;
-    if (!undecided.some(isHere) || asked.some((one) => one.source === 'lock-write' && overlaps(one.location, location))) return [];
+    if (
+      !undecided.some(isHere) ||
+      asked.some((one) => one.source === 'lock-write' && one.negligible !== true && overlaps(one.location, location))
+    )
+      return [];
+    const isHelper = 'section' in lock && dependsOnlyOnCallers(lock);
+    if (isHelper && claims.some((one) => one.rule === 'require-fencing' && isHere(one))) return [];
+    const helper = isHelper && { variant: 'lock-helper' as const, cause: location.path };
+    const negligible = 'section' in lock && (guardsCacheFill(lock) || isAskedAtCallers(lock));
     // The verdict of a nested lock says nothing about this one.
-    return ask({ kind: 'expiring-lock', subject: what, location, extent: location }, { ...file, judgements: undecided }, []) ?? [];
+    return (
+      ask(
+        { kind: 'expiring-lock', subject: what, location, extent: location, negligible, ...helper },
+        { ...file, judgements: undecided },
+        [],
+      ) ?? []
+    );
   });
+}
+
+/** A run on one file cannot see the callers of an exported helper, which are asked about in their own files. */
+function isAskedAtCallers({ section }: LockAcquisition): boolean {
+  return section.continuesInCallers === true && section.callersUnseen === true;
 }
 
 function retriedWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
@@ -147,7 +184,14 @@ function contestedClaims({ sites, ran }: HotspotInput, broken: readonly Judgemen
     const reported = broken.filter((finding) => [finding, ...finding.related].some((one) => overlaps(one.location, location)));
     return Object.entries(questionsAboutClaim(claim))
       .filter(([rule]) => ran.has(rule) && !reported.some((finding) => finding.rule === rule))
-      .map(([rule, question]): Raised => ({ rule, source: 'status-claim', location, question, items: firstItemOf(rule) }));
+      .map(([rule, question]): Raised => ({
+        rule,
+        source: 'status-claim',
+        location,
+        question,
+        cause: `${sites.path} ${question}`,
+        items: firstItemOf(rule),
+      }));
   });
 }
 
@@ -166,14 +210,18 @@ function isUnkeyedWrite({ effect, key, harmlessDuplicate }: RepeatedEffect): boo
   return effect === 'write' && key !== 'stable' && key !== 'automatic' && harmlessDuplicate !== true;
 }
 
+const NAMED_LIST = /^each element of (?!Object\.|Array\.|…$)/;
+
 /** Queries are left out: the connection pool limits them. */
 function fanouts({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('no-unbounded-fanout')) return [];
   return sites.fanouts
     .filter(({ pooled }) => pooled !== true)
-    .map(({ location, call, collection }) => ({
+    .map(({ location, call, collection, likelyShort = false }) => ({
       kind: 'unknown-fanout',
       subject: `${call.callee} for ${collection}`,
+      negligible: likelyShort,
+      ...(NAMED_LIST.test(collection) && { cause: `${sites.path} ${collection}` }),
       location,
       extent: location,
     }));
@@ -202,7 +250,13 @@ function openTimeouts({ sites, ran }: HotspotInput): readonly Candidate[] {
   // One answer covers every call on the injected client.
   const leftToModule = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'module').slice(0, 1);
   return [
-    ...leftToUrl.map(({ callee, location }): Candidate => ({ kind: 'url-timeout', subject: callee, location, extent: location })),
+    ...leftToUrl.map(({ callee, location }): Candidate => ({
+      kind: 'url-timeout',
+      subject: callee,
+      location,
+      extent: location,
+      cause: sites.path,
+    })),
     ...[...unseenClients, ...leftToModule].map(({ callee, location }): Candidate => ({
       kind: 'unseen-client',
       subject: callee,

@@ -9,18 +9,22 @@ export interface HotspotGroup<T extends Hotspot = ReviewedHotspot> {
   /** What all of them ask, without what was seen at each: `Is it safe to run twice?` */
   readonly question: string;
   readonly stakes: Stakes;
-  /** By place. The first stands for the group. */
+  /** By stakes, then by place. The first stands for the group. */
   readonly hotspots: readonly [T, ...T[]];
 }
 
 /**
- * The most harmful group first. Like hotspots have the same source, question and stakes. Their callees can differ,
- * so whatever offers one answer for a group must show every member.
+ * The most harmful group first. Like hotspots have the same source, question and stakes. Those with one cause stay
+ * together, at their highest stakes. Callees can differ, so whatever offers one answer for a group must show every member.
  */
 export function groupHotspots<T extends Hotspot>(hotspots: readonly T[]): readonly HotspotGroup<T>[] {
   const groups = new Map<string, [T, ...T[]]>();
-  for (const hotspot of hotspots.toSorted((a, b) => comparePlaces(placeOf(a.location), placeOf(b.location)))) {
-    const key = [hotspot.source, hotspot.stakes, bareQuestion(hotspot)].join('\n');
+  const order = (a: T, b: T): number => compareStakes(a, b) || comparePlaces(placeOf(a.location), placeOf(b.location));
+  const stakesOfCause = new Map<string, Hotspot['stakes']>();
+  for (const hotspot of hotspots.toSorted(order)) {
+    const { cause = hotspot.fingerprint } = hotspot;
+    if (!stakesOfCause.has(cause)) stakesOfCause.set(cause, hotspot.stakes);
+    const key = [hotspot.source, stakesOfCause.get(cause), bareQuestion(hotspot)].join('\n');
     const group = groups.get(key);
     if (group) group.push(hotspot);
     else groups.set(key, [hotspot]);
@@ -43,6 +47,7 @@ export function openHotspotsOf({ guidelines }: Pick<Review, 'guidelines'>): read
 }
 
 function bareQuestion({ source, question }: Hotspot): string {
-  const asked = source === 'unused-code' ? [] : Object.values(SOURCES[source].questions).filter((one) => question.includes(one));
+  if (source === 'unused-code') return 'Is this code really unused?';
+  const asked = Object.values(SOURCES[source].questions).filter((one) => question.includes(one));
   return asked.length > 0 ? asked.join(' ') : question;
 }

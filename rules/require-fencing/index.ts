@@ -92,6 +92,8 @@ function judgeFenced(lock: LockAcquisition): SiteVerdict<MessageId> {
     return unknown(location, { reason: 'cannot tell whether a late write would be rejected' });
   }
   if (section.seen === 'elsewhere') return judgeCallerSection(lock);
+  if (section.continuesInCallers === true)
+    return unknown(location, { reason: 'the critical section comes from callers that were not analysed' });
   if (!section.complete) return unknown(location, { reason: 'the critical section calls code that could not be resolved' });
   return holds(
     location,
@@ -137,8 +139,15 @@ function isProvedSafe({ late, fence }: SectionEffect): boolean {
   return late === 'harmless' || (fence !== 'none' && fence !== 'unknown' && fence !== 'signal-checked');
 }
 
+/** A helper whose own code is safe, so that only its unknown callers keep it from passing. */
+export function dependsOnlyOnCallers({ section: { continuesInCallers, complete, open, effects } }: LockAcquisition): boolean {
+  return continuesInCallers === true && complete && open !== true && effects.every(isProvedSafe);
+}
+
 /** Such a lock is no hotspot, even if unresolved calls keep its verdict unknown. */
-export function fencesEveryVisibleWrite({ section: { effects } }: LockAcquisition): boolean {
+export function fencesEveryVisibleWrite(lock: LockAcquisition): boolean {
+  if (dependsOnlyOnCallers(lock)) return false;
+  const { effects } = lock.section;
   return effects.some(({ fence }) => ['token', 'version', 'same-transaction'].includes(fence)) && effects.every(isProvedSafe);
 }
 

@@ -1,6 +1,8 @@
+import { createHash } from 'node:crypto';
 import type { Hotspot } from '../../rules/finding.ts';
 import { raiseHotspots, type HotspotInput } from '../../rules/hotspots.ts';
-import { fingerprints } from './fingerprint.ts';
+import type { SourceFile } from './facts-cache.ts';
+import { declarationAt, fingerprints } from './fingerprint.ts';
 import { brokenIn, type JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
 import { stakesOfHotspot } from './rank.ts';
@@ -32,8 +34,27 @@ export function hotspotsIn(file: HotspotInput, world: World, broken = brokenIn(f
     raised.map((one) => ({ rule: `${one.rule} ${one.source}`, location: one.location })),
     source,
   );
-  return raised.map((hotspot, index) => {
+  return raised.flatMap(({ negligible, cause: given, ...hotspot }, index) => {
+    if (negligible === true) return [];
+    const cause = given ?? causeInFunction(hotspot, source);
     const suppression = suppressions.of(hotspot);
-    return { ...hotspot, fingerprint: hashes[index] ?? '', ...(suppression && { suppression }) };
+    return {
+      ...hotspot,
+      ...(cause !== undefined && { cause: causeId(hotspot.source, cause) }),
+      fingerprint: hashes[index] ?? '',
+      ...(suppression && { suppression }),
+    };
   });
+}
+
+/** A function is unused as a whole, and its write-backs through one call have the same writers. */
+function causeInFunction({ source, location, question }: Omit<Hotspot, 'fingerprint'>, { facts }: SourceFile): string | undefined {
+  if (source !== 'unused-code' && source !== 'write-back') return undefined;
+  const declaration = declarationAt(facts, location.start.offset);
+  if (source === 'unused-code') return `${location.path} ${declaration}`;
+  return declaration === '' ? undefined : `${location.path} ${declaration} ${question}`;
+}
+
+function causeId(source: Hotspot['source'], cause: string): string {
+  return createHash('sha256').update(`${source} ${cause}`).digest('hex').slice(0, 16);
 }

@@ -4,6 +4,7 @@ import type { CheckReport, UnknownSite } from './check-report.ts';
 import { findingsOf, fixFirst } from './fix-first.ts';
 import { count } from './markdown-text.ts';
 import { colourOf, createPalette, type Palette } from './palette.ts';
+import { groupBy } from './review/group-by.ts';
 import { summaryLine } from './summary-line.ts';
 import { terminalEntries, type EntryOptions } from './terminal-entries.ts';
 import { listItem, placeOf, placeText } from './terminal-text.ts';
@@ -35,7 +36,9 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   else if (blocks.length === 0 && openHotspots.length > 0)
     blocks.push(
       wrap('These are questions for a reviewer, and do not fail the run:', width),
-      ...openHotspots.slice(0, FIRST_HOTSPOTS).map((one) => hotspotBlock(one, palette, width)),
+      ...groupByCause(openHotspots)
+        .slice(0, FIRST_HOTSPOTS)
+        .map((one) => hotspotBlock(one, palette, width)),
     );
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report)
@@ -57,15 +60,22 @@ function line(finding: Finding, palette: Palette): string {
 
 function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): readonly string[] {
   if (hotspots.length === 0) return ['No open hotspots.'];
-  const blocks = hotspots.map((hotspot) => hotspotBlock(hotspot, palette, width));
+  const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
   const advice = 'To settle one, add a fallacies-ignore comment, or answer its fingerprint under `hotspots` in design-review.yml.';
   return [...blocks, wrap(`${count(hotspots.length, 'hotspot')}. ${advice}`, width)];
 }
 
-function hotspotBlock(hotspot: ReviewedHotspot, palette: Palette, width: number | undefined): string {
-  return hotspotLines(hotspot, palette)
-    .map((text, index) => wrap(index === 0 ? text : `  ${text}`, width, '  '))
-    .join('\n');
+function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly (readonly ReviewedHotspot[])[] {
+  return [...groupBy(hotspots, ({ cause, fingerprint }) => cause ?? fingerprint).values()];
+}
+
+function hotspotBlock([first, ...others]: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): string {
+  if (first === undefined) return '';
+  const alsoAt = others.map((one) => {
+    const rule = one.rule === first.rule ? '' : one.rule;
+    return [`also ${placeText(placeOf(one))}`, rule, palette.dim(one.fingerprint), visible(one.note ?? '')].filter(Boolean).join('  ');
+  });
+  return [...hotspotLines(first, palette), ...alsoAt].map((text, index) => wrap(index === 0 ? text : `  ${text}`, width, '  ')).join('\n');
 }
 
 function hotspotLines(hotspot: ReviewedHotspot, palette: Palette): readonly string[] {

@@ -37,6 +37,18 @@ describe('hotspots', () => {
     expect(stdout).toContain(QUESTION);
   });
 
+  it('with one cause share a question, and keep their fingerprints', async () => {
+    const fanOut = (name: string): string =>
+      `export const ${name} = (urls) => Promise.all(urls.map((url) => fetch(url, { signal: AbortSignal.timeout(900) })));\n`;
+    const root = project(fanOut('warm') + fanOut('probe'));
+    const report = await checkJson(root, '--show', 'hotspots');
+    expect(violations('findings', report)).toEqual([]);
+    const { stdout } = await fallacies(root, 'check', '--show', 'hotspots');
+    expect(stdout.match(/short\?/g)).toHaveLength(1);
+    expect(stdout).toContain('also src/main.js:2');
+    expect(report.hotspots?.map(({ fingerprint }) => stdout.includes(fingerprint))).toEqual([true, true]);
+  });
+
   it('are counted in the summary, for the given paths', async () => {
     const root = scratch({ 'package.json': '{}', 'src/a.js': CODE, 'src/b.js': CODE });
     expect((await fallacies(root, 'check')).stdout).toContain('no findings in 2 files; 2 open hotspots: --show hotspots');

@@ -30,7 +30,7 @@ const CASES = [
   ['lock-write', 'export async function take(store, id) { await store.put(`lease/${id}`, id); }', 'lease', 'release'],
   ['lock-delete', 'export async function free(store, id) { await store.delete(`lock/${id}`); }', 'lock', 'block'],
   ['clock-key', 'export async function keep(box, user) { await box.upload(`${user}/${Date.now()}`, user); }', 'Date.now()', 'user'],
-  ['clock-order', 'export const sorted = (rows) => rows.sort((a, b) => a.updatedAt - b.updatedAt);', /updatedAt/g, 'price'],
+  ['clock-order', 'export const sorted = (rows) => rows.sort((a, b) => a.updatedAt - b.updatedAt)[0];', /updatedAt/g, 'price'],
   ['uncatalogued-client', "import { TaxClient } from 'tax-sdk'; export const tax = new TaxClient({ zone: 9 });", 'zone', 'timeout'],
   [
     'transaction-await',
@@ -102,7 +102,7 @@ describe('hotspots', () => {
   ])('for compared timestamps that advance by %s are %j', async (advance, sources) => {
     const code = `export class Stamp {
       tick() { this.timestamp ${advance}; }
-      static sorted(stamps) { return stamps.sort((a, b) => a.timestamp - b.timestamp); }
+      static sorted(events) { return events.sort((a, b) => a.timestamp - b.timestamp); }
     }`;
     expect(await sourcesIn(code)).toEqual(sources);
   });

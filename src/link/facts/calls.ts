@@ -17,6 +17,8 @@ export interface FanOut {
   readonly underWay?: number;
   /** The call is a query to the program's own database. */
   readonly pooled?: true;
+  /** The source of the list seems to limit it, to a number that the code does not show. */
+  readonly likelyShort?: true;
   /** Further remote calls of one element's work. */
   readonly others: number;
   /** 'bounded' by the collection or by a limiter on the way; 'unseen': nothing bounds it, and nothing shows that it is long. */

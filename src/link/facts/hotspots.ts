@@ -17,10 +17,14 @@ export type HotspotKind =
 export interface HotspotSite {
   readonly kind: HotspotKind;
   /** A form of that kind with a question of its own. */
-  readonly variant?: 'time-cursor' | 'sender-time';
+  readonly variant?: 'time-cursor' | 'sender-time' | 'http-payment' | 'lock-helper';
   readonly location: Location;
   /** The call or name to ask about, as written. */
   readonly subject: string;
   /** A verdict that overlaps this range is about the same code. */
   readonly extent: Location;
+  /** It is not asked about. It still counts in the fingerprints of identical code in its function. */
+  readonly negligible?: boolean;
+  /** Sites of one kind with the same cause are shown as one question. */
+  readonly cause?: string;
 }

@@ -75,6 +75,8 @@ export interface CriticalSection {
   readonly given?: 'token' | 'signal' | 'transaction' | 'nothing';
   /** An upper bound on the duration. Absent if the section's code was not analysed. */
   readonly lasts?: SectionTime;
+  /** A helper returns with the lock held, and no caller of it was found. */
+  readonly continuesInCallers?: true;
   /** Files that were not analysed may supply the section and its fence. */
   readonly callersUnseen?: boolean;
   /** No release was found, so the key may be a throttle, which has no section. */

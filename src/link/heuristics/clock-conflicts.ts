@@ -71,3 +71,18 @@ export function isWriteTime(name: string): boolean {
   if (NOT_WRITE_TIME.test(words) || EXPIRY.test(name) || SCHEDULE.test(name)) return false;
   return TIMESTAMP.test(name) || isChangeTime(name) || WRITE_TIME.test(words);
 }
+/** A log whose order decides an outcome, even if it is not replayed. */
+export const DECIDING_LOG = heuristic(/ (ledger|outbox|stream|bids?|eventlogs?) /, [' ledger entries '], [' status history ']);
+/** A log that is kept for people to read. */
+export const AUDIT_LOG = heuristic(/ (audit|analytics|activity|login|security|usage) /, [' audit events '], [' order events ']);
+export const ORDER_DEPENDENT_FUNCTION = heuristic(
+  / (replay|rehydrate|rebuild|apply|sync|dedupe|deduplicate|combine|interleave) /,
+  [' combine logs '],
+  [' list orders '],
+);
+/** Its result depends on which element comes first. */
+export const ORDER_DEPENDENT_CALL = heuristic(
+  /^(reduce(Right)?|find(Last)?|at|pop|shift|uniqBy|keyBy|first|last|head)$/,
+  ['uniqBy'],
+  ['map'],
+);

@@ -119,3 +119,9 @@ export const PERSONAL_KEY = heuristic(/user|member|person|session|author|owner/i
 export const BATCH_LIST = heuristic(/(chunk|batch|partition)(e?s|ed\w*)?$|^pages$/i, ['orderChunks'], ['orders']);
 /** Holds one entry per group. */
 export const GROUPED_LIST = heuristic(/(^b|[a-z]B)y[A-Z][a-z]+$/, ['amountsByCurrency'], ['nearby']);
+/** A list as written, if it is one batch, one AWS delivery, the uploads of one request, or a setting. */
+export const SOURCE_BOUNDED_LIST = heuristic(
+  /(^|\.)(batch|chunk|Records|Messages|req(uest)?\.files)$|[a-z](Batch|Chunk)$|(^|\.)(config|settings|env)\./,
+  ['event.Records', 'batch', 'this.config.regions'],
+  ['batches', 'user.messages', 'configs'],
+);

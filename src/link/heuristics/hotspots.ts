@@ -38,3 +38,24 @@ export const WRITE_STAMP = heuristic(/updated|modified|changed|timestamp|^ts$|mt
 export const RANDOM_WORDS = heuristic(/random|uuid|nanoid| v4 /, [' random uuid '], [' user id ']);
 export const PAUSE_WORDS = heuristic(/ (sleep|delay|wait|pause|backoff|timeout) /, [' sleep ms '], [' request ']);
 export const TELEMETRY_PACKAGE = heuristic(/telemetry|metric|tracing|statsd|logg/, ['@acme/telemetry'], ['ledger-sdk']);
+/** A column of a lock or claim. */
+export const LOCK_COLUMN = heuristic(/ (lock(ed)?|leased?|claim(ed)?|leader|mutex) /, [' claim expires at '], [' blocked at ']);
+/** People, rentals and reserved funds. */
+export const BUSINESS_LOCK_PHRASE = heuristic(
+  / ((team|group|project|squad|crew|guild|clan|party|club|tour|shift|department) leader|leader (board|email|phone)|lease (agreement|contract|rent|amount|(start|end) date)|(un)?lock (funds|amount|achievement|badge)) /,
+  [' team leader id ', ' lease agreement '],
+  [' leader id ', ' team lock ', ' balance lock '],
+);
+/** A property whose value is text for people, or says what happened. */
+export const DESCRIPTIVE_KEY = heuristic(
+  /^(action|description|message|reason|notes?|remarks?|title|subject|html|content|prompt|details|error|icon)$/i,
+  ['description'],
+  ['key', 'status'],
+);
+/** A call that computes in the process, wraps a result, or loads an association. */
+export const LOCAL_WORK = heuristic(
+  /^(ok|err|okAsync|errAsync|left|right|hash|genSalt|(hash|compare)Password|\$(get|count|has))$/,
+  ['err', 'hashPassword'],
+  ['verify', 'get'],
+);
+export const PLACEHOLDER_WORDS = heuristic(/ (mock|fake|dummy|stub|simulated) /, [' mock '], [' order ']);

@@ -15,14 +15,25 @@ import { variableNamesOf, callOf, wordOf, namesInChain } from '../../values/word
 import { asCrowd, asRead } from './crowd.ts';
 import { isForEach, pushesTo, runForItsResult, writtenAt } from './list-building.ts';
 import { askedFor } from './list-conditions.ts';
-import { belongsToRecord, isAudience, isChunkName, isDeliveryName, isModelRequest, isOfFew, whyFew } from './list-names.ts';
+import { belongsToRecord, isAudience, isChunkName, isDeliveryName, isModelRequest, isOfFew, isPickedByHand, whyFew } from './list-names.ts';
 import { isFilterGiven } from './narrowing.ts';
 import { allPages, countsPages, everyPage, grownIn } from './pagination.ts';
 import { narrowedBy, queriedSize } from './query-size.ts';
 import { inPayload, outOfBody, readsPayload, requestedSize } from './request-payloads.ts';
 import { keepsAdministrators, keepsOfOne, keepsStep } from './selective-filters.ts';
 import { pathThrough, shapeOfCall } from './shape-of-call.ts';
-import { bounded, either, isSeenLong, notFollowed, perhapsLong, unbounded, unfilled, unknownSize, type Size } from './sizes.ts';
+import {
+  bounded,
+  either,
+  isSeenLong,
+  likelyShort,
+  notFollowed,
+  perhapsLong,
+  unbounded,
+  unfilled,
+  unknownSize,
+  type Size,
+} from './sizes.ts';
 
 /** The call that a function was entered by, so that its parameters are what was given. */
 export interface Entered {
@@ -181,7 +192,7 @@ export class Sizes {
     const word = wordOf(place.unit, id);
     if (isChunkName(typeof value.property === 'string' ? word : namesInChain(place.unit, value.object).at(-1)))
       return bounded('a slice of a list');
-    if (isModelRequest(word ?? '')) return unknownSize("it holds a model's tool calls");
+    if (isModelRequest(word ?? '')) return likelyShort("it holds a model's tool calls");
     const object = place.unit.facts.values[value.object];
     if (object?.kind === 'this' || object?.kind === 'import' || object?.kind === 'module' || object?.kind === 'global')
       return this.evaluated(place, id, path);
@@ -192,7 +203,8 @@ export class Sizes {
     const { unit, entered } = place;
     const parameter = unit.facts.functions[value.function]?.parameters[value.index];
     if (isChunkName(parameter?.name)) return bounded('a slice of a list');
-    if (isDeliveryName(parameter?.name)) return unknownSize('the broker sets the batch size');
+    if (isDeliveryName(parameter?.name))
+      return (unit.index.passedTo.has(value.function) ? likelyShort : unknownSize)('the broker sets the batch size');
     if (entered?.unit === unit && entered.function === value.function) {
       const given = entered.call.arguments[value.index];
       return given === undefined || given.spread
@@ -202,7 +214,7 @@ export class Sizes {
     const sent = inPayload(unit, value, path);
     if (sent !== undefined)
       return belongsToRecord(unit.facts.functions[value.function]?.name, sent)
-        ? unknownSize('it holds the references of one record')
+        ? likelyShort('it holds the references of one record')
         : requestedSize(this.program, unit, sent);
     const passed = unit.index.passedTo.get(value.function);
     return passed === undefined ? this.ofCallers(place, value, path) : this.ofCallback(place, passed.call, passed.position);
@@ -213,7 +225,7 @@ export class Sizes {
     const parameter = unit.facts.functions[value.function]?.parameters[value.index]?.name;
     const names = parameter === undefined ? path : [parameter, ...path];
     const few = whyFew(unit.facts.functions[value.function]?.name, names, path);
-    if (few !== undefined) return unknownSize(few);
+    if (few !== undefined) return isPickedByHand(names) ? unknownSize(few) : likelyShort(few);
     // An element has no name of its own: `[first]` of `posts`.
     const name = names.filter((one) => !/^\d+$/.test(one)).at(-1);
     const long = name === undefined ? 'callers can pass a list of any length' : `callers control the length of ${name}`;
@@ -260,7 +272,7 @@ export class Sizes {
       [...variableNamesOf(place.unit, call.result), wordOf(place.unit, call.callee)?.replace(/^[a-z]+/, '') ?? ''].some(isOfFew) ||
       keepsAdministrators(place.unit, call)
     )
-      return unknownSize('it is a list of administrators');
+      return likelyShort('it is a list of administrators');
     if (call.construct && call.arguments.length === 0) return this.ofFilled(place, call.result, []);
     if (readsPayload(place.unit, call)) return requestedSize(this.program, place.unit, path);
     // `statement.all()` is a query, although `all` is also a method of lists.

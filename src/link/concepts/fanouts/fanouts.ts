@@ -1,5 +1,6 @@
 /** Promises that are started together, with a remote call in each. */
 import type { Category } from '../../../catalog/schema.ts';
+import { SOURCE_BOUNDED_LIST } from '../../heuristics/fanout-lists.ts';
 import { isInCatch } from '../../ir/enclosing.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { FanOut } from '../../program-facts.ts';
@@ -18,7 +19,7 @@ import { isNamedAsGroups } from './grouped.ts';
 import { isLengthChecked } from './length-checks.ts';
 import { limiterOf } from './limiters.ts';
 import { isChunkName, isModelRequest, isOfFew } from './list-names.ts';
-import { bounded, isPage, isSeenLong, unknownSize, type Size } from './sizes.ts';
+import { bounded, isLikelyShort, isPage, isSeenLong, likelyShort, unknownSize, type Size } from './sizes.ts';
 import { mapped, startedIn, type Started } from './started.ts';
 
 export function fanoutsOf(program: Program, unit: FileUnit): readonly FanOut[] {
@@ -70,7 +71,21 @@ function siteOf(program: Program, unit: FileUnit, gathering: Gathering, started:
   const shown = size.kind === 'unbounded' ? firstFeasible(program, waited, 'peers', isFree) : (free ?? first);
   const queried =
     shown === undefined || (shown.hops.length > far && isSeenLong(size)) ? ofQueries(program, unit, gathering, started) : undefined;
-  return queried ?? (shown && { ...described(program, unit, gathering, started, shown), others: waited.length - 1, size });
+  return (
+    queried ??
+    (shown && {
+      ...described(program, unit, gathering, started, shown),
+      others: waited.length - 1,
+      size,
+      ...(isBoundedBySource(unit, started, size) && { likelyShort: true }),
+    })
+  );
+}
+
+function isBoundedBySource(unit: FileUnit, { over }: Started, size: Size): boolean {
+  if (size.kind === 'bounded' || isSeenLong(size)) return false;
+  const list = 'loop' in over ? over.loop.over : over.collection;
+  return isLikelyShort(size) || (list !== undefined && SOURCE_BOUNDED_LIST.test(valueName(unit, list)));
 }
 
 /** A pool bears a few dozen queries: they count only where the list is seen to be long. */
@@ -119,8 +134,8 @@ function sizeOf(program: Program, unit: FileUnit, { ref, list }: Gathering, { ov
   const lists = 'loop' in over ? [list, ...(over.loop.over === undefined ? [] : [over.loop.over])] : [list, over.collection];
   if (isLengthChecked(program, ref, lists)) return bounded('a length check');
   const names = lists.map((one) => valueName(unit, one));
-  if (names.some(isModelRequest)) return unknownSize("it holds a model's tool calls");
-  if (names.some(isOfFew)) return unknownSize('it is a list of administrators');
+  if (names.some(isModelRequest)) return likelyShort("it holds a model's tool calls");
+  if (names.some(isOfFew)) return likelyShort('it is a list of administrators');
   if (names.some(isNamedAsGroups)) return unknownSize('it depends on the number of groups');
   const sizes = new Sizes(program);
   return 'loop' in over ? sizes.ofLoop({ unit }, over.loop) : sizes.of({ unit }, over.collection);

@@ -55,7 +55,7 @@ function isMessage(name: string): boolean {
 }
 
 /** What people write down or choose from a list, one by one: names, tags, the channels of a notification, what is set in a form. */
-function isPickedByHand(path: readonly string[]): boolean {
+export function isPickedByHand(path: readonly string[]): boolean {
   return USER_SELECTION.test(path.at(-1) ?? '') || path.slice(0, -1).some((name) => SETTINGS_OBJECT.test(name));
 }
 

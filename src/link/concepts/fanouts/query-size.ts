@@ -42,7 +42,7 @@ import { isNarrowed } from './narrowing.ts';
 import { linksBefore, tableOf } from './query-parts.ts';
 import { scheduledLimit } from './scheduled-limits.ts';
 import { asksForStep } from './selective-filters.ts';
-import { bounded, ofOneAnswer, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
+import { bounded, likelyShort, ofOneAnswer, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
 
 /** A page of more than this is no bound for calls that start at once. */
 const large = 500;
@@ -64,7 +64,7 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
     if (callee.library.category !== 'database') return wholeKeySize(program, unit, call, callee.name);
     const effect = effectOf(program, { unit, call }, callee);
     if (effect === 'write' || effect === 'idempotent') return unknownSize('it is the result of a write');
-    if (isOfPerson(unit, call, given)) return unknownSize('it holds the records of one user');
+    if (isOfPerson(unit, call, given)) return likelyShort('it holds the records of one user');
     if (callee.library.kinds[callee.on?.kind ?? '']?.prepared !== undefined) return preparedSize(program, unit, call);
     return MULTI_ROW_METHOD.test(callee.name) || (call.tagged && effect === 'read') || readsCollection(unit, call)
       ? withoutLimit(program, unit, call, given, callee.name)
@@ -93,7 +93,7 @@ function byItsLinks(program: Program, unit: FileUnit, call: CallEvent, given: re
   if (!isBuilt(program, unit, call) && !isRawRead(unit, call) && !asksForAll(program, unit, call) && !isWrittenAsQuery(program, unit, call))
     return undefined;
   return isOfPerson(unit, call, given)
-    ? unknownSize('it holds the records of one user')
+    ? likelyShort('it holds the records of one user')
     : withoutLimit(program, unit, call, given, 'the query');
 }
 
@@ -290,7 +290,7 @@ function limitAmong(program: Program, { unit, id }: Ref, depth: number): Size | 
 function sizeOfLimit(program: Program, unit: FileUnit, id: ValueId): Size {
   const value = program.evaluate({ unit, id });
   const limit = value.is === 'constant' ? value.value : scheduledLimit(program, unit, id);
-  if (typeof limit !== 'number') return unknownSize("the query's limit is set elsewhere");
+  if (typeof limit !== 'number') return likelyShort("the query's limit is set elsewhere");
   return limit > large
     ? { ...unbounded(`the query returns up to ${String(limit)} rows`), from: 'query' }
     : bounded(`the limit of ${String(limit)}`);

@@ -16,12 +16,15 @@ export type Size =
       readonly from?: 'query' | 'request' | 'body';
       readonly named?: true;
     }
-  | Unknown;
+  | (Unknown & { readonly likelyShort?: boolean });
 
 export const bounded = (by: string): Size => ({ kind: 'bounded', by });
 export const unbounded = (why: string): Extract<Size, { kind: 'unbounded' }> => ({ kind: 'unbounded', why });
 export const perhapsLong = (why: string): Extract<Size, { kind: 'unbounded' }> => ({ kind: 'unbounded', why, unseen: true });
 export const unknownSize = (reason: string): Size => ({ kind: 'unknown', reason });
+/** Its source limits it, to a number that the code does not show. */
+export const likelyShort = (reason: string): Size => ({ kind: 'unknown', reason, likelyShort: true });
+export const isLikelyShort = (size: Size): boolean => size.kind === 'unknown' && size.likelyShort === true;
 
 /** Of these nothing at all is known; any other reason has seen something. */
 export const unfilled = unknownSize('the code that fills it could not be resolved');
@@ -44,7 +47,9 @@ export function either(sizes: readonly Size[]): Size {
 }
 
 function mostTelling(unknown: readonly Size[]): Size | undefined {
-  return unknown.find((size) => size !== unfilled && size !== notFollowed) ?? unknown.find((size) => size !== unfilled) ?? unknown[0];
+  const filled = unknown.filter((size) => size !== unfilled);
+  const size = filled.find((one) => one !== notFollowed) ?? filled[0] ?? unknown[0];
+  return size?.kind === 'unknown' && isLikelyShort(size) && !filled.every(isLikelyShort) ? unknownSize(size.reason) : size;
 }
 
 export function isSeenLong(size: Size): boolean {

@@ -1,7 +1,7 @@
 /** Wall-clock time in a key or an ordering. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
-import { DIAGNOSTIC_NAME, KEY_NAME, RANDOM_WORDS, STORE_WRITE_METHOD, WRITE_STAMP } from '../../heuristics/hotspots.ts';
+import { DIAGNOSTIC_NAME, KEY_NAME, PLACEHOLDER_WORDS, RANDOM_WORDS, STORE_WRITE_METHOD, WRITE_STAMP } from '../../heuristics/hotspots.ts';
 import { CREATION_TIME } from '../../heuristics/time-names.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { ALIAS, OPERATOR } from '../../ir/operands.ts';
@@ -16,9 +16,11 @@ import {
   comparisonsIn,
   isLogicalCounter,
   lastWriteWinsInCode,
+  mayDecideOutcome,
   originOf,
   scriptedWritesIn,
   senderOrderedAppends,
+  sortCallsIn,
   sortsIn,
   timeCursorsIn,
   toleratesCollision,
@@ -41,7 +43,13 @@ export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSit
   return [...named, ...passed].flatMap(({ key, value }) => {
     const span = unit.facts.values[value]?.span;
     if (span === undefined || !containsReading(program, unit, value) || anyMatches(RANDOM_WORDS, namesIn(unit, [value]))) return [];
-    return [siteAt(unit, 'clock-key', key, span)];
+    return [
+      {
+        ...siteAt(unit, 'clock-key', key, span),
+        negligible: anyMatches(PLACEHOLDER_WORDS, namesIn(unit, [value])),
+        cause: `${unit.path} ${key}`,
+      },
+    ];
   });
 }
 
@@ -71,7 +79,11 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
       ({ location: { start, end } }) => !pairs.some(({ extent }) => extent.start.offset <= start.offset && end.offset <= extent.end.offset),
     )
     .map(({ subject, location }): HotspotSite => ({ kind: 'clock-order', subject, location, extent: location }));
-  const appends = clockOrderedAppends(program, unit).map(({ call, column }) => siteAt(unit, 'clock-order', column, call.span));
+  const appends = clockOrderedAppends(program, unit).map(({ call, column, columnId, isListing = false }): HotspotSite => ({
+    ...siteAt(unit, 'clock-order', column, call.span),
+    negligible: isListing,
+    ...(columnId !== undefined && { cause: columnId }),
+  }));
   const scripts = scriptedWritesIn(program, unit).map(({ span }) => siteAt(unit, 'clock-order', 'passed to the script', span));
   const received = senderOrderedAppends(program, unit).map(({ call, column }): HotspotSite => ({
     ...siteAt(unit, 'clock-order', column, call.span),
@@ -81,7 +93,13 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
     ...siteAt(unit, 'clock-order', column, span),
     variant: 'time-cursor',
   }));
-  return [...pairs, ...undecided, ...appends, ...scripts, ...received, ...cursors];
+  const inCode = [...pairs, ...undecided].map((site) => ({ ...site, negligible: isInDisplaySort(program, unit, site) }));
+  return [...inCode, ...appends, ...scripts, ...received, ...cursors];
+}
+
+function isInDisplaySort(program: Program, unit: FileUnit, { extent }: HotspotSite): boolean {
+  const sort = sortCallsIn(unit).find(({ span }) => span[0] === extent.start.offset && span[1] === extent.end.offset);
+  return sort !== undefined && !mayDecideOutcome(program, unit, sort);
 }
 
 /** Two write timestamps that are compared, or subtracted in a sort. */

@@ -12,6 +12,7 @@ import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
 import { mayAcquireLock } from '../locks/index.ts';
+import { clearsClaim, mentionsLockIncidentally } from './lock-mentions.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
 /** Store writes with lock or lease vocabulary and no condition on a version. */
@@ -26,7 +27,8 @@ export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSi
     if (anyMatches(OTHER_LOCK_WORDS, context) || anyMatches(VERSION_CONDITION, names)) return [];
     if (maintainsRegistration(program, { unit, call }) || storesExpiringData(program, { unit, call }, context)) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';
-    return [siteAt(unit, kind, callee, call.span, declarationSpan(unit, call))];
+    const negligible = mentionsLockIncidentally({ unit, call }) || (kind === 'lock-write' && clearsClaim({ unit, call }));
+    return [{ ...siteAt(unit, kind, callee, call.span, declarationSpan(unit, call)), negligible }];
   });
 }
 

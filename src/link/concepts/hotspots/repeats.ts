@@ -5,9 +5,10 @@ import type { HotspotSite } from '../../program-facts.ts';
 import { outgoingOfFunction } from '../../summaries/outgoing.ts';
 import { duplicateCheckOf } from '../../summaries/side-effects/duplicate-check.ts';
 import { hasFreshTarget } from '../../summaries/side-effects/idempotency/fresh-target.ts';
-import { handlerAsAttempt, type Attempt } from '../../summaries/side-effects/requests/fresh-values.ts';
+import { enclosingFunctionAsAttempt, handlerAsAttempt, type Attempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import { functionsEntered, sideEffectsOfFunction } from '../../summaries/side-effects/reached.ts';
 import { effectOfRepeating, isReadModifyWrite, sideEffectOf, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { isPayment } from '../../summaries/side-effects/value-movement.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
@@ -24,7 +25,9 @@ export function consumerWrites(program: Program, unit: FileUnit): readonly Hotsp
   return consumers.flatMap(({ site: { location, redelivery }, handler }): HotspotSite[] => {
     if (handler === undefined || redelivery.kind === 'none') return [];
     const write = firstDuplicate(program, handler, workflows.get(handler))?.ref;
-    return write ? [{ kind: 'consumer-write', subject: calleeName(write.unit, write.call), location, extent: location }] : [];
+    if (write === undefined) return [];
+    const cause = `${handler.unit.path} ${handler.function}`;
+    return [{ kind: 'consumer-write', subject: calleeName(write.unit, write.call), location, extent: location, cause }];
   });
 }
 
@@ -55,13 +58,21 @@ function mayDuplicate(effect: SideEffect): boolean {
 
 /** Payments that would be made again if their caller ran twice. */
 export function keylessPayments(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  return operationsIn(program, unit, 'remote-call').flatMap(({ call, callee }) => {
-    const payment = paymentOf(program, { unit, call }, callee);
-    return payment && payment.key !== 'stable' ? [siteAt(unit, 'keyless-payment', calleeName(unit, call), call.span)] : [];
+  return operationsIn(program, unit, 'remote-call').flatMap(({ call, callee }): HotspotSite[] => {
+    const ref = { unit, call };
+    const isOverHttp = callee.library.category === 'http' && isPayment(program, sideEffectOf(program, ref, callee));
+    const key = isOverHttp
+      ? classifyIdempotencyKey(program, ref, callee, enclosingFunctionAsAttempt(ref))
+      : paymentOf(program, ref, callee)?.key;
+    if (key === undefined || key === 'stable') return [];
+    return [{ ...siteAt(unit, 'keyless-payment', calleeName(unit, call), call.span), ...(isOverHttp && { variant: 'http-payment' }) }];
   });
 }
 
 /** Activities that are left to a default retry policy with no limit. */
 export function endlessDefaults(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  return defaultRedeliveries(program, unit).map((call) => siteAt(unit, 'endless-default', calleeName(unit, call), call.calleeSpan));
+  return defaultRedeliveries(program, unit).map((call) => ({
+    ...siteAt(unit, 'endless-default', calleeName(unit, call), call.calleeSpan),
+    cause: 'default policy',
+  }));
 }

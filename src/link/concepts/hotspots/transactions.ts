@@ -1,6 +1,6 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../dataflow/index.ts';
-import { DATABASE_WORDS } from '../../heuristics/hotspots.ts';
+import { DATABASE_WORDS, LOCAL_WORK } from '../../heuristics/hotspots.ts';
 import { SERVICE_CLIENT_NAME } from '../../heuristics/unresolved-clients.ts';
 import { CONTENTS, EXPRESSION } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -9,7 +9,7 @@ import { isOwnStore, outgoingOfCall } from '../../summaries/outgoing.ts';
 import { awaitsUnresolved } from '../../summaries/unresolved-waits.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { receiverOf, wordOf } from '../../values/words.ts';
+import { callName, receiverOf, wordOf } from '../../values/words.ts';
 import { bodiesIn, type Body } from '../transactions/index.ts';
 import { anyMatches, argumentNames, siteAt } from './site.ts';
 
@@ -23,7 +23,8 @@ export function transactionAwaits(program: Program, unit: FileUnit): readonly Ho
       if (!awaitsUnresolved(program, ref)) return [];
       const reached = outgoingOfCall(program, ref, 'any');
       if (reached.length > 0 && reached.every(({ callee }) => isOwnStore(callee.library.category))) return [];
-      return [siteAt(unit, 'transaction-await', name, call.span)];
+      const negligible = reached.length === 0 && LOCAL_WORK.test(callName(unit, call));
+      return [{ ...siteAt(unit, 'transaction-await', name, call.span), negligible, cause: `${unit.path} ${name}` }];
     }),
   );
 }

@@ -80,7 +80,10 @@ function isKilledBeforeExpiry(program: Program, unit: FileUnit, ttl: Ttl): boole
 }
 
 function describeSection(program: Program, { ref, acquisition, wrapper }: LockCandidate): CriticalSection {
-  if (wrapper?.section === undefined) return criticalSection(program, ref, acquisition);
-  const section = sectionOfUnknownCallers(program, ref, acquisition, wrapper.section);
+  if (wrapper === undefined) return criticalSection(program, ref, acquisition);
+  const section: CriticalSection =
+    wrapper.section === undefined
+      ? { ...criticalSection(program, ref, acquisition), ...(wrapper.kind === 'acquires' && { continuesInCallers: true }) }
+      : sectionOfUnknownCallers(program, ref, acquisition, wrapper.section);
   return mayHaveUnanalysedCallers(program, wrapper) ? { ...section, callersUnseen: true } : section;
 }

@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { allUnits } from '../../../callgraph/callers.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { APPEND, EVENT_LOG, REPLAYED_LOG, SENDER_TIME } from '../../../heuristics/clock-conflicts.ts';
+import { APPEND, AUDIT_LOG, DECIDING_LOG, EVENT_LOG, REPLAYED_LOG, SENDER_TIME } from '../../../heuristics/clock-conflicts.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
 import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import { literalProperties, literalProperty } from '../../../ir/literals.ts';
@@ -26,6 +26,10 @@ import { fieldReadAt, isUnshiftedWallClock, originOf } from '../times/origin.ts'
 interface LogAppend {
   readonly call: CallEvent;
   readonly column: string;
+  /** The table and column, if known. */
+  readonly columnId?: string | undefined;
+  /** The log is of a kind that people read, such as an audit trail or a chat. */
+  readonly isListing?: boolean;
 }
 
 interface TimestampedInsert extends LogAppend {
@@ -38,7 +42,18 @@ export function clockOrderedAppends(program: Program, unit: FileUnit): readonly 
   const inserts = [...sqlInserts(program, unit), ...ormInserts(program, unit)].filter(
     ({ tables, column }) => !toleratesSkew(column) && logColumnIds(tables, column).some(isSortColumn),
   );
-  return [...inserts, ...sortedSetAppends(program, unit)];
+  const appends = inserts.map(({ call, column, tables }) => ({
+    call,
+    column,
+    columnId: logColumnIds(tables, column).find(isSortColumn),
+    isListing: !isOrderedLog(tables),
+  }));
+  return [...appends, ...sortedSetAppends(program, unit)];
+}
+
+/** Whether one of the names denotes a log that programs process in order. */
+export function isOrderedLog(names: readonly string[]): boolean {
+  return names.some((name) => (hasWords(REPLAYED_LOG, name) || hasWords(DECIDING_LOG, name)) && !hasWords(AUDIT_LOG, name));
 }
 
 /** Matches `events.insert({ at: request.body.timestamp })`, if some query reads that log oldest first by `at`. */

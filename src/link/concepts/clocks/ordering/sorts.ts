@@ -1,7 +1,14 @@
 /** Finds sorts by a timestamp, and decides whether the resulting order affects state or is only displayed. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
-import { forwardSlice } from '../../../dataflow/index.ts';
-import { APPLIES_CHANGE, PRESENTATION, REPLAY } from '../../../heuristics/clock-conflicts.ts';
+import { flowsFrom, forwardSlice, sourcesOf } from '../../../dataflow/index.ts';
+import {
+  APPLIES_CHANGE,
+  EVENT_LOG,
+  ORDER_DEPENDENT_CALL,
+  ORDER_DEPENDENT_FUNCTION,
+  PRESENTATION,
+  REPLAY,
+} from '../../../heuristics/clock-conflicts.ts';
 import { CREATION_TIME, LAST_USE_TIME } from '../../../heuristics/time-names.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
@@ -13,7 +20,7 @@ import type { Program } from '../../../values/program.ts';
 import { callName, callOf, receiverOf, wordOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { someFile } from '../code/scopes.ts';
-import { accessedProperty, hasMemberAccess, hasWords, NO_VALUE, stringAt } from '../code/values.ts';
+import { accessedProperty, hasMemberAccess, hasWords, NO_VALUE, stringAt, valueNames } from '../code/values.ts';
 import { comparatorOperands, type OperandPair } from '../comparisons/in-code.ts';
 import { listConsumers, withAliasesInCallers } from '../effects/payloads.ts';
 import { isConflictResolver } from '../last-write-wins/conflict.ts';
@@ -22,12 +29,16 @@ import { comparedTimestamps, sameFieldOnBothSides } from '../storage/compared-fi
 import { looksLikeMutation } from '../storage/remote-calls.ts';
 import { isSetByDatabase, toleratesSkew } from '../storage/timestamp-fields.ts';
 import { decisionAt } from '../times/decision.ts';
-import { clockColumnsIn, sortedLogReads } from './event-logs.ts';
+import { clockColumnsIn, isOrderedLog, sortedLogReads } from './event-logs.ts';
 import { rebuildsState } from './replays.ts';
 import { endElementsOf, findOrderDependence } from './sorted-lists.ts';
 
+export function sortCallsIn(unit: FileUnit): readonly CallEvent[] {
+  return callsNamed(unit, ['sort', 'toSorted', 'sortBy', 'orderBy', 'maxBy']);
+}
+
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return callsNamed(unit, ['sort', 'toSorted', 'sortBy', 'orderBy', 'maxBy']).flatMap((sort) => {
+  return sortCallsIn(unit).flatMap((sort) => {
     const field = callName(unit, sort).endsWith('By') ? fieldOfSortKey(program, unit, sort) : fieldOfComparator(program, unit, sort);
     return field === undefined ? [] : [decisionAt(unit, sort.span, { ...classifySort(program, unit, sort, field), subject: field })];
   });
@@ -66,17 +77,54 @@ function isAppliedInOrder(program: Program, unit: FileUnit, lists: readonly Valu
 
 /** Matches a sort of `[...local, ...remote]`, `local.concat(remote)` or `logs.flat()`. */
 function sortsMergedLists(unit: FileUnit, sort: CallEvent): boolean {
-  const input = callName(unit, sort).endsWith('By') ? argumentId(sort, 0) : (receiverOf(unit, sort) ?? NO_VALUE);
+  const input = inputOf(unit, sort);
   const value = unit.facts.values[input];
   if (value?.kind === 'array') return value.elements.filter(({ spread }) => spread).length > 1;
   return ['concat', 'flat', 'flatMap'].includes(callName(unit, callOf(unit, input)));
 }
 
+function inputOf(unit: FileUnit, sort: CallEvent): ValueId {
+  return callName(unit, sort).endsWith('By') ? argumentId(sort, 0) : (receiverOf(unit, sort) ?? NO_VALUE);
+}
+
+/** The statement `list.sort(…);` sorts in place. */
+function outputOf(unit: FileUnit, sort: CallEvent): ValueId {
+  return sort.used === 'dropped' ? (receiverOf(unit, sort) ?? sort.result) : sort.result;
+}
+
+/** Whether anything suggests more than a listing: the sort merges logs, orders events, picks one element or feeds a write. */
+export function mayDecideOutcome(program: Program, unit: FileUnit, sort: CallEvent): boolean {
+  const functionName = unit.facts.functions[sort.function]?.name ?? '';
+  if (callName(unit, sort) === 'maxBy' || isConflictResolver(unit, sort.function) || hasWords(ORDER_DEPENDENT_FUNCTION, functionName))
+    return true;
+  const list = outputOf(unit, sort);
+  const inputs = sourcesOf(unit, inputOf(unit, sort), { edges: ['array', 'awaited', 'member', 'callee'] }).ids;
+  const names = [functionName, ...[list, ...inputs].flatMap((id) => valueNames(unit, id))];
+  const isAscending = !isNewestFirst(unit, sort);
+  if (sortsMergedLists(unit, sort) && (isAscending || hasWords(EVENT_LOG, ...names))) return true;
+  if ((isAscending && isOrderedLog(names)) || endElementsOf({ unit, id: list }).length > 0) return true;
+  const dependsOnOrder = (call: CallEvent): boolean =>
+    ORDER_DEPENDENT_CALL.test(callName(unit, call)) ||
+    looksLikeMutation(unit, call) ||
+    (isAscending && call.used === 'awaited' && !PRESENTATION.test(callName(unit, call)));
+  const consumers = listConsumers(program, unit, list).filter(({ span }) => span[1] > sort.span[1]);
+  return consumers.some(dependsOnOrder) || isAppliedInOrder(program, unit, [list]);
+}
+
+/** Matches `(a, b) => b.at - a.at`. */
+function isNewestFirst(unit: FileUnit, sort: CallEvent): boolean {
+  const result = unit.facts.values[callbackReturnValue(unit, argumentId(sort, 0))];
+  if (result?.kind !== 'binary' || result.operator !== '-') return false;
+  return flowsFrom(unit, result.left, {
+    edges: ['member', 'callee', 'argument', 'choice', 'unary'],
+    matches: (value) => value.kind === 'parameter' && value.index === 1 && value.function !== sort.function,
+  }).found;
+}
+
 type SortPurpose = Pick<ClockDecision, 'decides' | 'harmless' | 'undecided'>;
 
 function classifySort(program: Program, unit: FileUnit, sort: CallEvent, field: string): SortPurpose {
-  // The statement `list.sort(…);` sorts in place.
-  const list = sort.used === 'dropped' ? (receiverOf(unit, sort) ?? sort.result) : sort.result;
+  const list = outputOf(unit, sort);
   // People create rows further apart than clocks differ, and picking the least recently used item only spreads load.
   if (!CREATION_TIME.test(field) && !LAST_USE_TIME.test(field)) {
     const { found, truncated } = findOrderDependence(program, { unit, id: list }, field);
