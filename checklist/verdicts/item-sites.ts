@@ -48,7 +48,7 @@ function unseenClients({ sites }: Reviewed): readonly Evidence[] {
   return unplacedCalls(sites)
     .filter(({ library }) => !judged.has(library.id))
     .flatMap(({ library, calls }) =>
-      calls.slice(0, 1).map(({ location }): Evidence => ({
+      [...new Map(calls.toReversed().map((call) => [call.clientName, call])).values()].map(({ location }): Evidence => ({
         ...placeOf(location),
         verdict: 'unknown',
         rule: 'require-timeout',

@@ -25,6 +25,8 @@ export interface RemoteLatency {
   readonly clients?: readonly Location[];
   /** It is made on a client, and which one is not seen. */
   readonly unplaced?: LibraryRef;
+  /** Tells the unplaced clients of one library apart. */
+  readonly clientName?: string;
   /** Of the call of an own function that forwards its deadline: the remote call behind it. */
   readonly leadsTo?: Location;
 }

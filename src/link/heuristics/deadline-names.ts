@@ -37,3 +37,9 @@ export const COMPLETION_CALLBACK = heuristic(
   ['done', 'onSent'],
   ['traits'],
 );
+/** A connection that is named for what it leads to. */
+export const NAMED_CONNECTION = heuristic(
+  /^(?!(?:db|pg|sql|tx|trx|redis|mongo|prisma|pool|transaction)[A-Z]).+(?:Db|DB|Database|Pool|Redis|Client|Connection)$/,
+  ['ordersDb', 'replicaPool'],
+  ['db', 'txClient', 'userRepository'],
+);

@@ -14,3 +14,4 @@ export { timeOfBound, type BoundOperand } from './timers/library-bounds.ts';
 export { signalOutcome } from './timers/signals.ts';
 export { executorOf, isTimerFunction } from './timers/timer-promises.ts';
 export { wrappedAt } from './wrappers/wrapped-calls.ts';
+export { clientNameAt } from './sites/client-name.ts';

@@ -9,7 +9,7 @@ import { callees } from '../../values/callee.ts';
 import { invocation } from '../../values/catalog-index.ts';
 import { effectOf, libraryRef } from '../../values/effect.ts';
 import type { Program } from '../../values/program.ts';
-import { boundAround, clientOf, isRemote, opensConnection, wrappedAt, type RemoteCallee } from '../deadlines/index.ts';
+import { boundAround, clientNameAt, clientOf, isRemote, opensConnection, wrappedAt, type RemoteCallee } from '../deadlines/index.ts';
 import { layerChainsByCall, libraryLayer, requestsOfLayer, type CodeLayer } from '../retries/index.ts';
 import { clientSitesOf, deadlinesIn, siteOfCall } from './answering.ts';
 import { layerTime } from './call.ts';
@@ -42,7 +42,9 @@ function ofCall(program: Program, ref: CallRef): readonly RemoteLatency[] {
       needsDeadline(callee.library) &&
       clientOf(program, callee.on) === undefined &&
       siteOfCall(program, ref) === undefined;
-    const placed = isUnplaced ? { unplaced: libraryRef(program, callee.library, ref.unit.path) } : clients.length > 0 && { clients };
+    const placed = isUnplaced
+      ? { unplaced: libraryRef(program, callee.library, ref.unit.path), clientName: clientNameAt(ref, callee.library.category) }
+      : clients.length > 0 && { clients };
     return { ...latencyOf(program, ref, ref, callee, chains), ...placed, ...(opensConnection(callee) && { opens: true }) };
   });
 }

@@ -22,6 +22,7 @@ import { calledName, callOf, receiverOf, wordOf } from '../../../values/words.ts
 import { isRemote } from '../model/callees.ts';
 import { isInjectedWithoutModule } from '../nest/modules.ts';
 import { boundAround } from '../timers/bounds.ts';
+import { clientNameAt } from './client-name.ts';
 
 /** One site for each client, at its first call in the program. */
 export function unseenClientsOf(program: Program, unit: FileUnit): readonly UnseenClient[] {
@@ -48,7 +49,7 @@ const firstCallsIn = defineQuery((program: Program, unit: FileUnit): ReadonlyMap
     const client = withLimitsAttributedTo(unit, call.span, () => unboundedClientAt(program, { unit, call }));
     if (client === undefined) continue;
     const { family, module, isImported } = client;
-    const key = JSON.stringify([program.binder.packageOf(unit.path), family, isImported && module]);
+    const key = JSON.stringify([program.binder.packageOf(unit.path), family, isImported && module, clientNameAt({ unit, call }, family)]);
     if (!sites.has(key)) sites.set(key, { location: locate(unit, call.span), callee: calleeName(unit, call), module });
   }
   return sites;
