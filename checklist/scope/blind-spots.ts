@@ -4,12 +4,15 @@ import type { ServiceModel, SystemModel, UnreachedFile } from '../../src/system/
 import { guidelines } from '../guidelines/index.ts';
 import type { CheckName, Item } from '../guidelines/item.ts';
 import type { BlindSpot, ItemReview } from '../model/review.ts';
+import { unknownPackages } from './package-gaps.ts';
 
 /** A blind spot with the kinds of evidence that it can hide. */
 export interface Gap extends Omit<BlindSpot, 'blocks'> {
   readonly hides: readonly (NonNullable<Item['needs']>[number] | 'source' | 'locks' | 'everything')[];
   /** Checks whose pass or n/a it blocks, besides those that need what it hides. */
   readonly checks?: readonly CheckName[];
+  /** The ids of further items that it blocks. */
+  readonly items?: readonly string[];
   /** The package, when it is one. */
   readonly name?: string;
 }
@@ -100,27 +103,6 @@ export function missingImport({ files }: ServiceModel, { unknownImports }: Syste
   return unknownImports.find(({ kind, location }) => kind === 'missing' && files.has(location.path));
 }
 
-const BEHIND_PACKAGE = {
-  queue: { what: 'publishers, consumers and retries', hides: ['queues'], checks: ['distantDualWrites', 'gracefulShutdown', 'blastRadius'] },
-  lock: { what: 'locks', hides: ['locks'], checks: ['quorums'] },
-} as const;
-
-/** One for each package, at its first import. */
-function unknownPackages({ unknownImports }: SystemModel, only: ServiceModel | undefined): readonly Gap[] {
-  const gaps = new Map<string, Gap>();
-  for (const {
-    kind,
-    name,
-    location: { path, start },
-  } of unknownImports) {
-    if ((kind !== 'queue' && kind !== 'lock') || gaps.has(name) || only?.files.has(path) === false) continue;
-    const { what, hides, checks } = BEHIND_PACKAGE[kind];
-    const reason = `${name} looks like a ${kind} package and is not in the catalog, so its ${what} may be missed.`;
-    gaps.set(name, { path, line: start.line, kind: `unknown ${kind} package`, name, reason, hides, checks });
-  }
-  return [...gaps.values()];
-}
-
 /** Rules judge unreached code like any other. These checks need to know which service runs it. */
 const NEEDS_SERVICE: Readonly<Record<UnreachedFile['holds'][number], readonly CheckName[]>> = {
   server: ['healthEndpoints', 'probes', 'gracefulShutdown', 'deregistration', 'capacity'],
@@ -166,7 +148,7 @@ export function liesIn(path: string, service: ServiceModel, services: readonly S
 function untracedClients({ dependencies, unknownImports }: SystemModel): readonly Gap[] {
   const besideRequests = dependencies.flatMap((one) => (one.untracedClient ? [{ ...one, at: one.untracedClient, calls: [] }] : []));
   const gaps = [...dependencies, ...besideRequests]
-    // An unknown queue package has a blind spot of its own.
+    // An unknown package has a blind spot of its own.
     .filter(({ calls: [client] }) => !unknownImports.some(({ name }) => name === client?.library.id))
     .filter(
       ({ service, kind, calls, publishes, consumers }) =>
@@ -202,7 +184,7 @@ function untracedLocks(sites: Analysis['sites']): readonly Gap[] {
 }
 
 /** The blind spots that could hide evidence against an item. */
-export function gapsAffecting({ needs = [], check, subject }: Item, gaps: readonly Gap[]): readonly Gap[] {
+export function gapsAffecting({ id, needs = [], check, subject }: Item, gaps: readonly Gap[]): readonly Gap[] {
   const readsSource = check !== 'decisionRecords' && check !== 'capacity';
   const needed = [
     'everything',
@@ -210,7 +192,12 @@ export function gapsAffecting({ needs = [], check, subject }: Item, gaps: readon
     ...(readsSource ? ['source'] : []),
     ...(subject === 'lock' || check === 'callsUnderLocks' ? ['locks'] : []),
   ];
-  return gaps.filter(({ hides, checks = [] }) => hides.some((topic) => needed.includes(topic)) || checks.some((name) => name === check));
+  const affecting = gaps.filter(
+    ({ hides, checks = [], items = [] }) =>
+      items.includes(id) || hides.some((topic) => needed.includes(topic)) || checks.some((name) => name === check),
+  );
+  // A package of several kinds counts once.
+  return affecting.filter((gap) => gap.name === undefined || affecting.find(({ name }) => name === gap.name) === gap);
 }
 
 /** The blind spots of the report. */

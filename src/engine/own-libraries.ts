@@ -56,7 +56,10 @@ function kindsAt(
   const operation = within.find((one) => one.path.length === path.length)?.operation;
   const members = [...new Set(within.flatMap((one) => one.path[path.length] ?? []))];
   const name = path.join('.');
+  // `createLocker().withLock`. A function with remote calls as members may be a request itself, and no factory.
+  const isFactory = within.every((one) => one.locks !== undefined || one.retries !== undefined);
   const kind: Kind = {
+    ...(isFactory && { call: { is: 'value', returns: name } }),
     ...(operation ? { call: operation, construct: operation } : { construct: { is: 'value', returns: name } }),
     ...(members.length > 0 && { members: Object.fromEntries(members.map((member) => [member, { kind: `${name}.${member}` }])) }),
   };

@@ -23,3 +23,5 @@ export type * from './concepts/infrastructure/facts.ts';
 export { findSource } from './bind/sources.ts';
 export { hotspotSitesOf } from './concepts/hotspots/index.ts';
 export { countCallers, exposureOf } from './summaries/side-effects/exposure.ts';
+export { RESULT } from './concepts/topology/package-origin.ts';
+export { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME } from './heuristics/package-uses.ts';

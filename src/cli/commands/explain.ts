@@ -6,6 +6,7 @@ const HELP = `
 Examples:
   fallacies explain require-timeout
   fallacies explain ioredis
+  fallacies explain @acme/messaging
   fallacies explain --finding src/orders.ts:42
   fallacies explain --finding 3f9a1c packages/api
   fallacies explain src/orders.ts`;

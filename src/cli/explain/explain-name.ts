@@ -7,16 +7,21 @@ import { explain } from './explain.ts';
 const POSITION = /:\d+(?::\d+)?$/;
 /** `./a`, `a.ts` or `src/a.js`. A bare `a.js` may be a misspelt package. */
 const PATH = /^[./]|\.[cm]?tsx?$|^[^/@]+\/.*\.[cm]?jsx?$/;
+/** A misspelt rule is reported without analysing the repository. */
+const RULE_LIKE = /^(?:fallacies\/|no-|require-)/;
 
-/** `explain NAME`: a rule or a library if there is one of that name, else a file or `file:line`. */
+/** `explain NAME`: a rule or a library if there is one of that name, else a file, `file:line` or a package that the code uses. */
 export async function explainName(name: string, session: Session): Promise<void> {
   let page: string;
   try {
     page = explain(name);
   } catch (error) {
     const file = name.replace(POSITION, '');
-    if (!(error instanceof InputError) || !(PATH.test(file) || existsSync(path.resolve(session.io.cwd, file)))) throw error;
-    return explainPlace(file, name.slice(file.length), session);
+    if (!(error instanceof InputError)) throw error;
+    if (PATH.test(file) || existsSync(path.resolve(session.io.cwd, file))) return explainPlace(file, name.slice(file.length), session);
+    const ofPackage = RULE_LIKE.test(name) ? undefined : await (await import('./explain-package.ts')).explainPackage(name, session);
+    if (ofPackage === undefined) throw error;
+    page = ofPackage;
   }
   return session.io.stdout.write(page);
 }

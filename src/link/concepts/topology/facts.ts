@@ -1,10 +1,12 @@
 /** What the code says about its peers, entry points and shutdown. */
 import type { ServerlessPlatform } from '../../../catalog/index.ts';
 import type { Product } from '../../../catalog/index.ts';
-import type { Category, DeliverySemantics } from '../../../catalog/schema.ts';
+import type { Category, DeliverySemantics, Operation } from '../../../catalog/schema.ts';
 import type { Span } from '../../../extract/file-facts.ts';
 import type { EntryLatency, LibraryRef, Location, PlainEffect, PollerKind, RepeatedEffect } from '../../program-facts.ts';
 import type { CodeSubscription, ServiceLinks } from '../../facts/service-links.ts';
+import type { PackageKind, UseWords } from '../../heuristics/package-uses.ts';
+import type { PackageOrigin } from './package-origin.ts';
 import type { DeclaredBinding } from '../../values/declared-bindings.ts';
 
 /** Questions about the whole program. */
@@ -28,6 +30,7 @@ export interface Topology {
   lifecycleOf(path: string): Lifecycle;
   unknownImportsIn(path: string): readonly UnknownImport[];
   signsIn(path: string): readonly Sign[];
+  packageUsesIn(path: string): readonly PackageUse[];
   linksIn(path: string): ServiceLinks;
   /** Whether a chain of callers within these files leads to the code. Undefined if it has no known caller at all. */
   isCalledWithin(location: Location, files: ReadonlySet<string>): boolean | undefined;
@@ -145,10 +148,25 @@ export interface LostUpdate {
   readonly callee: string;
 }
 
-/** A queue or lock package that the catalog does not describe, or a module of the project that was not found. */
+/** An uncatalogued package with what it looks like, or a module of the project that was not found. */
 export interface UnknownImport {
-  readonly kind: 'queue' | 'lock' | 'store' | 'retry' | 'http' | 'missing';
+  readonly kind: PackageKind | 'missing';
   readonly name: string;
+  readonly location: Location;
+  /** The file has a use of this kind that the `clients` setting does not describe. */
+  readonly hasUnjudgedCalls?: true;
+}
+
+/** A call, decorator or base class that comes from an uncatalogued package. */
+export interface PackageUse extends PackageOrigin, Pick<UseWords, 'form' | 'isWaited'> {
+  readonly kinds: readonly PackageKind[];
+  /** The keys of the object literals among its arguments. */
+  readonly options: readonly { readonly argument: number; readonly option: string }[];
+  /** The positions of the first function and the first number among its arguments. */
+  readonly callbackAt: number | undefined;
+  readonly numberAt: number | undefined;
+  /** What the `clients` setting makes of the call. */
+  readonly declaredAs: Operation['is'] | undefined;
   readonly location: Location;
 }
 

@@ -30,6 +30,7 @@ import { servesDirectly } from './nest-transports.ts';
 import { guardedCalls, peerCallsIn } from './peer-calls.ts';
 import { workerEntriesIn } from './platform-entries.ts';
 import { signsIn } from './signs.ts';
+import { packageUsesIn } from './package-uses.ts';
 import { unknownImportsIn } from './unknown-imports.ts';
 import { filesUsedBy } from '../../callgraph/used-files.ts';
 
@@ -101,6 +102,7 @@ export function topologyOf(
     dotenvValue: (path, name) => dotenvValue(program, path, name),
     filesUsedBy: (roots) => filesUsedBy(program, roots),
     unknownImportsIn: (path) => inFile(path, (unit) => unknownImportsIn(program, unit)),
+    packageUsesIn: (path) => inFile(path, (unit) => packageUsesIn(program, unit)),
     contextOf: ({ path, start, end }) =>
       inFile(path, (unit) => [contextAt(program, unit, [start.offset, end.offset], byAnchor)])[0] ?? NO_CONTEXT,
     callsIn: (path) => byPath.get(path) ?? [],

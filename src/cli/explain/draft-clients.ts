@@ -1,0 +1,74 @@
+/** Drafts `clients` entries from the uses of a package. What the uses do not show is assumed to be unsafe, so it gives no pass. */
+import { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME, RESULT, spacedWords, type PackageUse } from '../../link/index.ts';
+import type { ClientSetting } from '../../settings/index.ts';
+
+interface Draft {
+  readonly name: string;
+  readonly is: ClientSetting['is'];
+  readonly use: PackageUse;
+}
+
+/** Lines of YAML, one entry for each export that the settings do not describe yet. */
+export function draftClients(uses: readonly PackageUse[]): readonly string[] {
+  const recognised = uses.filter(({ kinds }) => kinds.length > 0);
+  const candidates = recognised.length > 0 ? recognised : uses.filter(({ isWaited }) => isWaited);
+  const drafts = new Map<string, Draft>();
+  for (const draft of candidates.flatMap((use) => draftOf(use) ?? [])) {
+    const key = `${draft.use.module} ${draft.name}`;
+    const known = drafts.get(key);
+    // `await connect()` looks like a call until a method of its result is used.
+    if (known === undefined || (known.is === 'remote-call' && draft.is === 'client')) drafts.set(key, draft);
+  }
+  return [...drafts.values()].flatMap((draft) => {
+    const { name, is, use } = draft;
+    const calls = uses.filter(({ module, path }) => module === use.module && exportName(path) === name);
+    const fields = [`export: ${JSON.stringify(name)}`, `is: ${is}`, ...fieldsOf(draft, calls)];
+    return [`  - module: ${JSON.stringify(use.module)}`, ...fields.map((field) => `    ${field}`)];
+  });
+}
+
+function draftOf(use: PackageUse): Draft | undefined {
+  const { path, form, kinds, callbackAt, declaredAs } = use;
+  if (declaredAs !== undefined || form === 'decorator') return undefined;
+  const [kind] = kinds;
+  if (kind === 'lock' || kind === 'retry') {
+    const isHelper = kind === 'retry' ? callbackAt !== undefined : !RELEASING_NAME.test(spacedWords(path.at(-1) ?? ''));
+    return form === 'call' && isHelper ? { name: exportName(path), is: kind, use } : undefined;
+  }
+  if (path.includes(RESULT)) return { name: exportName(path.slice(0, path.indexOf(RESULT))), is: 'client', use };
+  return { name: exportName(path), is: form === 'call' ? 'remote-call' : 'client', use };
+}
+
+function exportName(path: readonly string[]): string {
+  const names = path.length === 0 || path[0] === RESULT ? ['default', ...path] : path;
+  return names.filter((step) => step !== RESULT).join('.');
+}
+
+function fieldsOf({ is, use: { callbackAt, numberAt } }: Draft, calls: readonly PackageUse[]): readonly string[] {
+  const runs = callbackAt === undefined ? [] : [`runs: ${callbackAt}`];
+  const place = (pattern: RegExp, guess: string, position?: number, more = ''): string => {
+    const seen = calls.flatMap(({ options }) => options).find(({ option }) => pattern.test(spacedWords(option)));
+    if (seen === undefined) return `{ ${position === undefined ? `option: ${guess}` : `argument: ${position}`}${more} } # assumed`;
+    const words = spacedWords(seen.option);
+    const measure = / (?:seconds|secs?) /.test(words)
+      ? ', unit: s'
+      : / retr(?:y|ies) /.test(words) && is === 'retry'
+        ? ', counts: retries'
+        : '';
+    return `{ argument: ${seen.argument}, option: ${JSON.stringify(seen.option)}${measure}${more} }${more && ' # default assumed'}`;
+  };
+  switch (is) {
+    case 'client':
+    case 'remote-call':
+      return [`timeout: ${place(/^(?!.* (?:connect|connection|idle|visibility) ).* (?:timeout|deadline) /, 'timeout')}`];
+    case 'retry':
+      return [
+        ...runs,
+        `attempts: ${place(ATTEMPTS_KEY, 'attempts', numberAt, ', default: endless')}`,
+        'delay: constant # assumed',
+        'jitter: false # assumed',
+      ];
+    case 'lock':
+      return [...runs, `ttl: ${place(EXPIRY_KEY, 'ttl', numberAt)}`, 'ownerChecked: false # assumed', 'fencingToken: false # assumed'];
+  }
+}

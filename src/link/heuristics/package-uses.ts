@@ -1,0 +1,191 @@
+// What the use of an uncatalogued package suggests that it does. The patterns take `spacedWords`.
+import { heuristic } from './define.ts';
+import { spacedWords } from './tokenise.ts';
+
+export type PackageKind = 'queue' | 'lock' | 'store' | 'retry' | 'http';
+
+/** One call, construction, decorator or base class. */
+export interface UseWords {
+  /** The function, method or class. */
+  readonly name: string;
+  /** The package, and the names between it and `name`. */
+  readonly owners: readonly string[];
+  readonly form: 'call' | 'creation' | 'decorator' | 'base';
+  /** Its result is awaited or returned. */
+  readonly isWaited: boolean;
+  /** It is returned by a function that is not async, so it need not be a promise. */
+  readonly mayBeSync: boolean;
+  readonly argumentCount: number;
+  /** The parameter names of its callback, if it has one. */
+  readonly callback: readonly string[] | undefined;
+  /** The keys of its options, or the members of the subclass. */
+  readonly keys: readonly string[];
+  /** What the first argument is, if it is a string. */
+  readonly text: 'sql' | 'url' | 'path' | 'other' | undefined;
+}
+
+export const LOCAL_OWNER = heuristic(
+  / (?:log|logger|logging|metrics?|prom|prometheus|statsd|tracer|tracing|(?:open)?telemetry|sentry|validator|emitter|emittery|eventemitter\d?|mitt|subject|observable|memory|lru|local|priority|mock|react|redux|reduxjs|zustand|mobx|xstate|lodash|ramda|swagger|websockets?|socket) /,
+  [' create logger ', ' in memory cache '],
+  [' catalog client '],
+);
+export const LOCAL_NAME = heuristic(
+  /^ (?:is|to|parse|format|validate|encode|decode|serialize|deserialize) | (?:error|exception|dto|logger|emitter) $/,
+  [' is retryable ', ' queue error '],
+  [' token store '],
+);
+
+export const MESSAGING_NOUN = heuristic(
+  / (?:consumer|producer|publisher|subscriber|broker|bus|queue|topic|outbox|messaging|kafka|rabbit|amqp|sqs|sns|nats|pub ?sub|message (?:\w+ )?(?:sender|receiver|listener|handler)) /,
+  [' create consumer ', ' message batch sender '],
+  [' business ', ' message format '],
+);
+export const MESSAGING_METHOD = heuristic(
+  /^ (?:n?ack|dead letter|(?:publish|consume|receive|complete|abandon|ack|dead letter) (?:messages?|events?)|(?:enqueue|add|schedule) jobs?) $/,
+  [' complete message ', ' ack '],
+  [' format message '],
+);
+export const DELIVERY_VERB = heuristic(
+  /^ (?:publish|subscribe|enqueue|dequeue|send (?:batch )?(?:messages?|events?)) /,
+  [' publish '],
+  [' send '],
+);
+export const RECEIVING_VERB = heuristic(
+  / (?:subscribe|consume|listen|listener|receiver?|worker|process|processor) /,
+  [' consume '],
+  [' map '],
+);
+export const MESSAGE_PARAMETER = heuristic(/ (?:messages?|msg|job|envelope|delivery) /, [' raw message '], [' value ']);
+export const MESSAGING_KEY = heuristic(
+  / (?:queue(?: group)?(?: name| url)?|topics?(?: name| arn)?|brokers|routing key|consumer group|(?:handle|each) (?:message|batch)) $/,
+  [' queue url ', ' each message '],
+  [' queue size '],
+);
+
+export const STORE_NOUN = heuristic(
+  / (?:db|database|datastore|data source|repository|dao|orm|kv|redis|mongo(?:db)?|postgres|pg|mysql|dynamo(?:db)?|cosmos|s3|persistence) /,
+  [' base repository '],
+  [' report '],
+);
+export const CONTAINER_NOUN = heuristic(/ (?:store|storage|cache|table|collection|bucket|repo|pool) /, [' session store '], [' restore ']);
+export const STORE_VERB = heuristic(
+  /^ (?:get|set|put|del|delete|remove|find|save|load|read|write|insert|update|create|query|select|execute|list|scan|incr|increment|upload) /,
+  [' get item '],
+  [' run '],
+);
+export const STORE_METHOD = heuristic(
+  /^ (?:(?:find|insert|update|delete) (?:one|many|all|unique|first|by \w+)|upsert|insert|(?:with |in |run in |begin )?transaction(?:al)?|put item|hgetall|hset|setex) $/,
+  [' find by id ', ' with transaction '],
+  [' find ', ' sign transaction '],
+);
+
+export const LOCK_NOUN = heuristic(/ (?:locks?|locker|locked|locking|redlock|leases?|leader|leadership) /, [' with lock '], [' block ']);
+export const LOCK_VERB = heuristic(/ (?:acquire|exclusive|exclusively|mutex|semaphore) /, [' run exclusive '], [' require ']);
+export const OTHER_LOCK = heuristic(
+  / (?:un)?lock (?:account|user|card|file) | (?:file|async) lock /,
+  [' lock account '],
+  [' account lock '],
+);
+export const EXPIRY_KEY = heuristic(/ (?:ttl|lease|expiry|expires?|duration) /, [' ttl ms '], [' timeout ']);
+export const RELEASING_NAME = heuristic(
+  /^ (?:release|unlock|free|extend|renew|close|disconnect|connect) /,
+  [' release lock '],
+  [' lease '],
+);
+
+export const RETRY_NOUN = heuristic(/ (?:retry|retries|retryable|retrying|retrier|back ?off) /, [' with retry '], [' retrieve ']);
+export const ATTEMPTS_KEY = heuristic(
+  /^ (?:max )?(?:retry|retries|attempts|tries|retry (?:count|limit|attempts)) $/,
+  [' max attempts '],
+  [' login attempts '],
+);
+
+export const CLIENT_NOUN = heuristic(/ (?:client|api|sdk|gateway|http|rest|rpc|grpc) /, [' ledger client '], [' restore ']);
+export const HTTP_CLIENT_NOUN = heuristic(/ (?:http|rest|api|rpc|grpc|service) client $/, [' create http client '], [' http server ']);
+export const REQUEST_VERB = heuristic(
+  /^ (?:http )?(?:get|post|put|patch|delete|request|fetch|call|send) (?:json )?$/,
+  [' get json '],
+  [' get port '],
+);
+export const ADDRESS_KEY = heuristic(/^ (?:base |prefix )?(?:url|uri|endpoint) $/, [' base url '], [' callback url ']);
+export const SERVING_WORD = heuristic(
+  / (?:server|serverless|listen|router|middleware|handler|response|adapter) /,
+  [' create server '],
+  [' service '],
+);
+export const FACTORY_VERB = heuristic(/^ (?:create|make|new|init|open|connect|build|get|use|setup) /, [' create consumer '], [' publish ']);
+
+/** Whether a method says enough to be worth a search for the origin of a parameter. */
+export function isDistinctiveMethod(name: string): boolean {
+  const words = spacedWords(name);
+  return [MESSAGING_METHOD, DELIVERY_VERB, STORE_METHOD, LOCK_NOUN].some((pattern) => pattern.test(words));
+}
+
+/** A use with its names split into words. */
+interface Use extends UseWords {
+  readonly owner: string;
+  /** It names a class, a factory or a decorator. */
+  readonly isNoun: boolean;
+  /** It is asynchronous or takes a callback, as remote work must. */
+  readonly isAsync: boolean;
+  readonly hasKey: (pattern: RegExp) => boolean;
+}
+
+/** What one use looks like. Most look like nothing. */
+export function kindsOfUse(words: UseWords): readonly PackageKind[] {
+  const name = spacedWords(words.name);
+  const owner = spacedWords(words.owners.join(' '));
+  const isNoun = words.form !== 'call';
+  if (LOCAL_NAME.test(name) || LOCAL_OWNER.test(isNoun ? owner + name : owner)) return [];
+  const hasKey = (pattern: RegExp): boolean => words.keys.some((key) => pattern.test(spacedWords(key)));
+  const use = { ...words, name, owner, isNoun, isAsync: words.isWaited || words.callback !== undefined, hasKey };
+  const main = isLock(use) ? 'lock' : isMessaging(use) ? 'queue' : isStore(use) ? 'store' : isRequest(use) ? 'http' : undefined;
+  // A lock's attempts are part of taking it.
+  return [...(main === undefined ? [] : ([main] as const)), ...(main !== 'lock' && isRetry(use) ? (['retry'] as const) : [])];
+}
+
+function isMessaging({ name, owner, form, isNoun, isWaited, isAsync, argumentCount, callback, text, hasKey }: Use): boolean {
+  if (MESSAGING_METHOD.test(name)) return true;
+  // A bare `new Queue()` is a data structure.
+  if (isNoun && MESSAGING_NOUN.test(name) && (name !== ' queue ' || text !== undefined)) return true;
+  if (DELIVERY_VERB.test(name) && (isWaited || argumentCount > 1 || (MESSAGING_NOUN.test(owner) && !owner.endsWith(' queue '))))
+    return isWaited || text !== undefined || callback === undefined || MESSAGING_NOUN.test(owner);
+  if (isAsync && MESSAGING_NOUN.test(owner + name)) return true;
+  if ((isNoun || callback !== undefined) && hasKey(MESSAGING_KEY)) return true;
+  if (!RECEIVING_VERB.test(name)) return false;
+  return form === 'base' || form === 'decorator' || callback?.some((one) => MESSAGE_PARAMETER.test(spacedWords(one))) === true;
+}
+
+function isStore({ name, owner, form, isNoun, isWaited, mayBeSync, isAsync, text }: Use): boolean {
+  if (isNoun) return STORE_NOUN.test(name) || (form === 'decorator' && STORE_METHOD.test(name));
+  if (isAsync && text === 'sql') return true;
+  if (!isWaited) return false;
+  if (STORE_METHOD.test(name)) return true;
+  if (STORE_NOUN.test(owner)) return !mayBeSync || STORE_VERB.test(name);
+  return !mayBeSync && CONTAINER_NOUN.test(owner) && STORE_VERB.test(name);
+}
+
+function isLock({ name, owner, form, isNoun, isAsync, argumentCount, callback, text, hasKey }: Use): boolean {
+  if (OTHER_LOCK.test(owner + name) || (!isNoun && !isAsync)) return false;
+  // A lock between processes needs a key or a connection, and `mutex.lock()` has neither.
+  const hasSubject = argumentCount > (callback === undefined ? 0 : 1);
+  if (LOCK_NOUN.test(name)) return hasSubject || form === 'decorator' || name.trim().includes(' ');
+  if (LOCK_NOUN.test(owner)) return hasSubject;
+  return LOCK_VERB.test(name) && (text !== undefined || hasKey(EXPIRY_KEY));
+}
+
+function isRetry({ name, owner, form, isNoun, isAsync, callback, hasKey }: Use): boolean {
+  if (RETRY_NOUN.test(name) && (isNoun || isAsync)) return true;
+  if (callback !== undefined && RETRY_NOUN.test(owner)) return true;
+  // On a model, `attempts` is a column.
+  const isConfigured = isNoun && form !== 'base';
+  return (isConfigured || callback !== undefined || REQUEST_VERB.test(name)) && hasKey(ATTEMPTS_KEY);
+}
+
+function isRequest({ name, owner, isNoun, isWaited, mayBeSync, callback, text, hasKey }: Use): boolean {
+  if (SERVING_WORD.test(owner + name)) return false;
+  if (isNoun) return HTTP_CLIENT_NOUN.test(name) || (CLIENT_NOUN.test(name) && hasKey(ADDRESS_KEY));
+  if (!isWaited || callback !== undefined) return false;
+  if ((CLIENT_NOUN.test(owner) || text === 'url') && (!mayBeSync || REQUEST_VERB.test(name) || owner.endsWith(' client '))) return true;
+  return REQUEST_VERB.test(name) && (text === 'path' || hasKey(ADDRESS_KEY));
+}
