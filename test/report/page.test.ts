@@ -122,6 +122,23 @@ describe('a small service', () => {
     expect(text).toMatch(isAsked ? /10\.5 .+ See question \d\./ : /10\.5 .+ See item 1\.1\./);
   });
 
+  it.each([
+    ['list', 0],
+    ['another list', 1],
+  ])('asks one question for each cause: %s', async (cause, times) => {
+    const first = { ...firstHotspot(), cause: 'list' };
+    const hotspots = [first, { ...first, cause, question: 'Is this one short?', fingerprint: 'f'.repeat(32) }];
+    const guidelines = review.guidelines.map((one) => ({
+      ...one,
+      items: one.items.map((item) => (item.id === '2.2' ? { ...item, hotspots } : item)),
+    }));
+    for (const render of [PAGES.md, PAGES.html]) {
+      const text = await render({ ...review, guidelines, questions: [] });
+      expect(occurrences(text, 'Is this one short?')).toBe(times);
+      expect(text).toContain('ffffffff');
+    }
+  });
+
   it('leaves all but the worst routes to HTML', async () => {
     expect(toMarkdown(review)).toContain('3 more routes in the HTML and JSON reviews.');
     expect(occurrences(await PAGES.html(review), '<td>request</td>')).toBe(8);

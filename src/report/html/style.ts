@@ -183,7 +183,7 @@ td:has(code) { min-width: 12rem; }
 @media print {
   :root { --page: #fff; font-size: 10px; line-height: 1.3; print-color-adjust: exact; }
   body { padding: 0; }
-  nav, .panel, .where > a, .excerpt:not([open]), #filters:has(#filter-status:empty) { display: none; }
+  nav, .panel, #proposed > p, .where > a, .excerpt:not([open]), #filters:has(#filter-status:empty) { display: none; }
   #rules:not(:has([open])), #rules .section:not([open]) { display: none; }
   body:not(:has(#print-details:checked)) :is(#details, #rules, .reviewer-risks pre > span) { display: none; }
   /* Fills the first sheet. A forced break would waste the second when long risks run over. */

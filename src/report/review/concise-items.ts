@@ -2,6 +2,7 @@
 import type { Evidence, ItemReview, Place, Review, ReviewedHotspot } from '../../../checklist/index.ts';
 import { sentencesOf } from '../sentences.ts';
 import { groupBy } from './group-by.ts';
+import { byCause } from './hotspots.ts';
 import { failureLabel, idOf, reviewerRiskAt } from './item-evidence.ts';
 import type { ListItem, Markup } from './markup.ts';
 import { firstOf, placeLabel, printedId } from './phrases.ts';
@@ -40,7 +41,11 @@ export function conciseItems(review: Review, markup: Markup): (items: readonly I
     const lists = [
       failures(item, review, markup),
       unknowns(item),
-      ...['open', 'settled'].map((wanted) => hotspots.filter(({ status }) => status === wanted).map((one) => ofHotspot(one, review))),
+      ...['open', 'settled'].map((wanted) =>
+        byCause(hotspots.filter(({ status }) => status === wanted)).flatMap((same) =>
+          same.map((one) => ofHotspot({ ...one, question: same[0].question }, review)),
+        ),
+      ),
     ];
     const references = new Set(lists.flat().flatMap((statement) => referenceTo(statement) ?? []));
     const lines = lists.flatMap((statements) => {

@@ -59,20 +59,25 @@ export function listHotspots({ hotspots = [] }: ItemReview, markup: Markup): rea
   return settled.length === 0 ? open : [...open, listGroup('Settled hotspots', settled, markup)];
 }
 
+/** Hotspots with one cause share the question of the first, unless their answers differ. */
+export function byCause(hotspots: readonly ReviewedHotspot[]): readonly (readonly [ReviewedHotspot, ...ReviewedHotspot[]])[] {
+  return [...groupBy(hotspots, ({ cause, fingerprint, note }) => [cause ?? fingerprint, note].join('\n')).values()];
+}
+
 function listGroup(title: string, group: readonly ReviewedHotspot[], markup: Markup): ListItem {
   const { text, code, strong, place, rule, limits } = markup;
-  const listed = group.slice(0, limits.evidence).map((hotspot) => {
-    const {
-      location: { path, start },
-      question,
-      note,
-      fingerprint,
-      services,
-    } = hotspot;
-    const said = text(note === undefined ? question : `${question} ${note}`);
-    return { services, content: `${place({ path, line: start.line })}: ${said} ${rule(hotspot.rule)} ${code(fingerprint)}` };
+  const shown = group.slice(0, limits.evidence);
+  const placeOf = ({ location }: ReviewedHotspot): string => place({ path: location.path, line: location.start.line });
+  const listed = byCause(shown).map((same) => {
+    const [first, ...others] = same;
+    const said = text([first.question, first.note].filter(Boolean).join(' '));
+    return {
+      services: same.flatMap(({ services = [] }) => services),
+      content: `${placeOf(first)}: ${said} ${rule(first.rule)} ${code(first.fingerprint)}`,
+      children: others.map((other) => ({ content: `Also at ${placeOf(other)} ${code(other.fingerprint)}` })),
+    };
   });
-  const omitted = group.length - listed.length;
+  const omitted = group.length - shown.length;
   return {
     content: strong(`${title} (${group.length})`),
     children: omitted > 0 ? [...listed, { content: `${omitted} more in the JSON review.` }] : listed,
