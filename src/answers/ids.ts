@@ -19,6 +19,12 @@ export function riskIdOf(title: string): string {
 
 const ID_WORDS = 5;
 const ARTICLES = new Set(['a', 'an', 'the']);
+/** Words on which a shortened id would stop in mid-phrase. */
+const CONNECTIVES = new Set(
+  'after and are as at be because before but by can for from if in into is its may of on or so than that their to when which while with without'.split(
+    ' ',
+  ),
+);
 
 interface TitledRisk {
   readonly id: string;
@@ -30,11 +36,22 @@ export function idForTitle(title: string, risks: readonly TitledRisk[]): string 
   const slug = riskIdOf(title);
   const existing = risks.find((risk) => riskIdOf(risk.title ?? '') === slug);
   if (existing) return existing.id;
-  const words = slug.split('-');
-  const kept = words.length > ID_WORDS ? words.filter((word) => !ARTICLES.has(word)) : words;
-  const stem = kept.slice(0, ID_WORDS).join('-') || slug;
+  const stem = slug.split('-').length > ID_WORDS ? firstWords(title) : slug;
   const taken = new Set(risks.map(({ id }) => id));
   let id = stem;
   for (let suffix = 2; taken.has(id); suffix++) id = `${stem}-${suffix}`;
   return id;
+}
+
+/** `doesn't` and `check-then-act` are one word each. */
+function firstWords(title: string): string {
+  const words = title
+    .replace(/['’]/g, '')
+    .split(/[\s,;—，、。]/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word))
+    .map(riskIdOf)
+    .filter((word) => !ARTICLES.has(word));
+  const kept = words.slice(0, ID_WORDS);
+  const end = words.length > ID_WORDS ? kept.findLastIndex((word) => !CONNECTIVES.has(word)) + 1 : kept.length;
+  return kept.slice(0, end || ID_WORDS).join('-') || riskIdOf(title);
 }

@@ -9,6 +9,7 @@ export { toJobSummary } from './job-summary.ts';
 export { toJson } from './json.ts';
 export { toMarkdown } from './markdown.ts';
 export { toMarkdownChecklist } from './markdown-checklist.ts';
+export { maskedSlice } from './mask-secrets.ts';
 export { toMergedHtml, toMergedMarkdown } from './merged/formats.ts';
 export { toSarif } from './sarif.ts';
 export { toSummary } from './summary.ts';

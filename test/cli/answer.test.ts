@@ -57,7 +57,9 @@ describe('answer', () => {
     [['4.6', '--remove', ...YES], '--remove cannot be used'],
     [['4.6', '--list'], 'use only one'],
     [['--stdin'], 'is not JSON'],
-    [['--risk', 'Vague'], 'add --item, --severity, --place'],
+    [['--risk', 'Vague'], 'add --item, --severity, --reason'],
+    [['--drafts', '--confirm'], 'use only one'],
+    [['--confirm-drafts', 'all', '--proposed'], 'cannot be used with --proposed'],
     [[...riskFlags(), '--item', '4.99'], "no item '4.99'"],
     [riskFlags('Gone', 'src/gone.js:1'), 'does not exist'],
     [riskFlags('Late', 'src/sync.js:4'), 'ends at line 3'],
@@ -82,7 +84,7 @@ describe('answer', () => {
     expect(readAnswers(root)?.items.map(({ by }) => by)).toEqual(['Ada', 'team', 'Bo']);
   });
 
-  it('counts hotspots as the review does, whose warnings use the ids of the list', async () => {
+  it('counts hotspots as the review does, whose problems use the ids of the list', async () => {
     const root = answerProject();
     expect(await answer(root, '--list')).toContain('Hotspots (3 in 1 group)');
     const [hotspot = ''] = (await first(root, 'hotspot')).ids;
@@ -95,8 +97,8 @@ describe('answer', () => {
       ],
       '--proposed',
     );
-    const { stderr } = await fallacies(root, 'review');
-    for (const id of [hotspot, finding]) expect(stderr).toContain(` ${id} is proposed`);
+    const { stdout } = await fallacies(root, 'review', '--format', 'json');
+    for (const id of [hotspot, finding]) expect(stdout).toContain(` ${id} is proposed`);
   });
 
   it('says when an answer is contradicted', async () => {
@@ -118,6 +120,22 @@ describe('answer', () => {
       version: 1,
       entries: [{ action: 'recorded', ids: ['4.6'], proposed: true, places: ['src/sync.js:1-2'] }],
     });
+  });
+
+  it('takes the names of the flags in JSON, but not both names of one key', async () => {
+    const [byKey, byFlag] = [answerProject(), answerProject()];
+    const risk = { item: '4.6', severity: 'high', reason: 'Ties.' };
+    await fromJson(byKey, [
+      { ...risk, title: 'Skips', places: ['src/sync.js:2'] },
+      { id: 'no-timeout', dismissed: 'A proxy.' },
+    ]);
+    await fromJson(byFlag, [
+      { ...risk, risk: 'Skips', place: 'src/sync.js:2' },
+      { id: 'no-timeout', dismiss: 'A proxy.' },
+    ]);
+    expect(answersText(byFlag)).toContain('dismissed: A proxy.');
+    expect(answersText(byFlag)).toBe(answersText(byKey));
+    expect((await fromJson(byFlag, { ...risk, risk: 'A', title: 'B' })).stderr).toContain("'risk' and 'title' mean the same");
   });
 
   it('signs a draft with whoever confirms it, and lets no draft change it afterwards', async () => {
@@ -159,6 +177,26 @@ describe("a reviewer's risk", () => {
     await answer(root, ...riskFlags(`${title} after a restart`));
     expect((await fallacies(root, 'answer', ...riskFlags(title))).stderr).toContain('exists');
     expect(readAnswers(root)?.risks?.map(({ id }) => id)).toEqual(['sync-cursor-skips-last-rows', 'sync-cursor-skips-last-rows-2']);
+  });
+
+  it.each([
+    ["A crashed worker's claim doesn't expire at all", 'crashed-workers-claim-doesnt-expire'],
+    ['Refunds rely on unguarded check-then-act logic', 'refunds-rely-on-unguarded-check-then-act'],
+    ['Orders are lost when in a restart', 'orders-are-lost'],
+    ['The flag stays on', 'the-flag-stays-on'],
+    ['The old debug flag stays on', 'old-debug-flag-stays-on'],
+  ])('cuts the id of "%s" at a word', async (title, id) => {
+    expect(await answer(answerProject(), ...riskFlags(title))).toContain(`Recorded ${id},`);
+  });
+
+  it('keeps the id that 0.2.0 gave it, and is not recorded twice', async () => {
+    const [id, title] = ['crashed-worker-s-claim-doesn', "A crashed worker's claim doesn't expire at all"];
+    const root = answerProject({
+      'design-review.yml': `${SIGNED}risks:\n  - { id: ${id}, title: ${title}, item: "7.2", severity: high }\n`,
+    });
+    expect((await fallacies(root, 'answer', ...riskFlags(title))).stderr).toContain(`the risk ${id} exists`);
+    await answer(root, id, '--owner', 'Bo');
+    expect(readAnswers(root)?.risks).toMatchObject([{ id, owner: 'Bo' }]);
   });
 
   it('stays stale when it gets an owner, until it is confirmed', async () => {

@@ -61,6 +61,70 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     ]);
   });
 
+  describe('with long paths and texts', () => {
+    const folder = `src/${'settlement-reconciliation/'.repeat(5)}`;
+    const files = Array.from({ length: 12 }, (_, index) => `${folder}${index}.js`);
+    const reason = `${'Unreconciled payments accumulate. '.repeat(40)}${'漢'.repeat(90)} Finally.`;
+
+    function crowded(): string {
+      const code = RELEASE.replace('{\n', `{ const password = 'hunter2'; // ${'漢'.repeat(90)}\n`);
+      const root = answerProject(Object.fromEntries(files.map((file) => [file, code])));
+      const risk = { item: '4.6', severity: 'high' };
+      const drafts = [
+        { ...risk, risk: 'Long', reason, place: `${folder}0.js:2` },
+        { ...risk, risk: 'Short', reason: 'Brief.' },
+      ];
+      expect(runInstalled(root, ['answer', '--stdin', '--proposed'], JSON.stringify(drafts)).code).toBe(0);
+      return root;
+    }
+
+    /** Checks the rows from the last heading to the end of the menu. The cursor takes one more. */
+    function fitted(printed: string): string {
+      const rows = printed.slice(printed.lastIndexOf('◇')).split(/\r?\n/);
+      expect(rows.length, printed).toBeLessThan(24);
+      expect(rows.filter((row) => row.replaceAll('漢', '..').length > 80)).toEqual([]);
+      expect(printed).not.toContain('hunter2');
+      return printed;
+    }
+
+    it('fit 80 by 24, and show the rest of a cut draft before it is confirmed', async () => {
+      const root = crowded();
+      const session = start(root);
+      for (const part of ['Hotspots', 'Risks', 'Checklist']) {
+        await session.choose(part);
+        expect(fitted(await session.choose('Back'))).toContain('(1 of ');
+      }
+      await session.choose('Drafts');
+      expect(fitted(await session.choose('Confirm'))).toMatch(/(?:Unreconciled|payments|accumulate\.)…[^]*\/0\.js:2[^]*'\*{7}'/);
+      fitted(await session.choose('Continue'));
+      expect(fitted(await session.choose('Continue'))).toContain('Finally.');
+      await session.choose('Yes');
+      await session.until('Confirmed long');
+    });
+
+    it('confirm all drafts after showing them, unless one has changed meanwhile', async () => {
+      const root = crowded();
+      const session = start(root);
+      const read = async (): Promise<string> => {
+        await session.choose('Read the 2 drafts');
+        let pages = '';
+        while (!pages.includes('(2 of 2)')) pages += fitted(await session.choose('Continue'));
+        return pages;
+      };
+      expect(await read()).toMatch(/Finally\.[^]*Brief\./);
+      runInstalled(root, ['answer', 'short', '--reason', 'Reworded.', '--proposed']);
+      await session.choose('Yes');
+      expect(await session.choose('Continue')).toContain('short has changed since it was shown');
+      expect(answersText(root).match(/proposed/g)).toHaveLength(2);
+
+      expect(await read()).toContain('Reworded.');
+      runInstalled(root, ['answer', ...riskFlags('Unseen'), '--proposed']);
+      await session.choose('Yes');
+      await session.choose('Quit');
+      expect(readAnswers(root)?.risks?.filter(({ proposed }) => proposed)).toMatchObject([{ id: 'unseen' }]);
+    });
+  });
+
   it('confirm a draft, dismiss, assign, answer an item and add a risk, beside another run', async () => {
     const root = answerProject({ 'design-review.yml': 'version: 1\nanswers:\n  "2.5": { answer: yes, why: Cached., proposed: true }\n' });
     const session = start(root);

@@ -11,7 +11,7 @@ const DOWN = '\u001b[B';
 const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 export function inTerminal(cwd: string, argv: readonly string[]) {
-  const command = `stty cols 120 rows 50; exec ${argv.map(quoted).join(' ')}`;
+  const command = `stty cols 80 rows 24; exec ${argv.map(quoted).join(' ')}`;
   const child = spawn('script', ['-qefc', command, '/dev/null'], { cwd, env: { ...GIT_ENV, TERM: 'xterm' } });
   onTestFinished(() => void child.kill());
   const exited = once(child, 'close').then(([code]) => code as number);
@@ -33,14 +33,15 @@ export function inTerminal(cwd: string, argv: readonly string[]) {
 
   const press = (keys: string): void => void child.stdin.write(keys);
 
-  /** Picks an option of the next menu. */
-  async function choose(label: string): Promise<void> {
-    await until('● ');
+  /** Picks an option of the next menu, and returns what was printed up to its end. */
+  async function choose(label: string): Promise<string> {
+    const above = await until('● ');
     const menu = await until('└');
     const index = menu.split('○ ').findIndex((option) => option.startsWith(label));
     if (index === -1) throw new Error(`no option '${label}' in:\n${menu}`);
     press(`${DOWN.repeat(index)}\r`);
     await until('◇');
+    return above + menu;
   }
 
   async function type(prompt: string, text: string): Promise<void> {

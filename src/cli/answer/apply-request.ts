@@ -1,4 +1,5 @@
 /** What one request does to the entries of the file. Nothing is written here. */
+import { isDeepStrictEqual } from 'node:util';
 import { namesFingerprint, type Citation } from '../../../checklist/index.ts';
 import { formatPlace, isFingerprint } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
@@ -54,6 +55,8 @@ function includesId({ ids }: Subject, recorded: string, { review }: Context): bo
 
 function checkOverwrite(request: Request, existing: readonly Entry[]): void {
   for (const { id, values } of existing) {
+    if (request.shown && !isDeepStrictEqual(values, request.shown.values))
+      throw new InputError(`${printedId(id)} has changed since it was shown; open it again`);
     if (request.proposed && !values.proposed) throw new InputError(`${printedId(id)} has a confirmed entry, which a draft cannot change`);
     if (request.ids.length === 0) throw new InputError(`the risk ${id} exists; name that id to change it, or choose another title`);
   }

@@ -2,7 +2,7 @@
 import { ENTRY_KEYS, type EntryValues, type Section } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
-import type { Request } from './request.ts';
+import { FLAG_NAMES, type Request } from './request.ts';
 import type { Entry } from './entries.ts';
 import { ITEMS, printedId, type Subject } from './subjects.ts';
 
@@ -13,16 +13,13 @@ const USAGE: Readonly<Record<Section, string>> = {
   triage: 'is a risk or finding of the analysis, which takes --dismiss, --owner or --due',
 };
 
-const FLAG_NAMES: Readonly<Record<string, string>> = { title: 'risk', dismissed: 'dismiss', places: 'place' };
-
-/** `--why`, or `--place ("places")` where the JSON key differs. */
 function flagsOf(keys: readonly string[]): string {
-  return keys.map((key) => (FLAG_NAMES[key] === undefined ? `--${key}` : `--${FLAG_NAMES[key]} ("${key}")`)).join(', ');
+  return keys.map((key) => `--${FLAG_NAMES[key] ?? key}`).join(', ');
 }
 
 /** The keys of an entry that a request sets, apart from its author and its draft mark. */
 export function changedKeys(request: Request): readonly string[] {
-  return Object.keys(request).filter((key) => !['ids', 'confirm', 'remove', 'by', 'proposed'].includes(key));
+  return Object.keys(request).filter((key) => !['ids', 'shown', 'confirm', 'remove', 'by', 'proposed'].includes(key));
 }
 
 export function checkRequest(request: Request, { section, ids: [id] }: Subject): void {
@@ -52,7 +49,7 @@ export function checkComplete({ section, id, values }: Entry, isNew: boolean, da
 
 function requiredKeys(section: Section, { answer, dismissed, owner, due }: EntryValues, isNew: boolean): readonly (keyof EntryValues)[] {
   // A risk that was typed into the file may say less, and can still be given an owner.
-  if (section === 'risks') return isNew ? ['item', 'severity', 'places', 'reason'] : [];
+  if (section === 'risks') return isNew ? ['item', 'severity', 'reason'] : [];
   if (section === 'triage') return dismissed === undefined && (owner ?? due) !== undefined ? [] : ['dismissed', 'by'];
   if (answer === undefined || answer === 'no') return ['answer'];
   return answer === 'accepted' ? ['why', 'by', 'expires'] : ['why', 'by'];

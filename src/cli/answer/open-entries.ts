@@ -9,6 +9,7 @@ import {
 } from '../../../checklist/index.ts';
 import { formatPlace, type EntryValues, type Section } from '../../answers/index.ts';
 import { distinctPlaces } from './cited-places.ts';
+import { currentId, type Entry } from './entries.ts';
 import { findHotspot, ITEMS, ownPlaces, printedId } from './subjects.ts';
 
 export interface OpenEntry {
@@ -21,6 +22,8 @@ export interface OpenEntry {
   readonly places: readonly Citation[];
   /** The hotspots of a group, or the findings of a risk. Each can be decided alone. */
   readonly members?: readonly Member[];
+  /** The entry of the file, if there is one. */
+  readonly stored?: Entry | undefined;
 }
 
 interface Member {
@@ -30,8 +33,8 @@ interface Member {
 }
 
 /** Entries of the file first, then hotspots, risks and items, each with the most harmful first. */
-export function openEntries(review: Review): readonly OpenEntry[] {
-  const recorded = recordedEntries(review);
+export function openEntries(review: Review, stored: readonly Entry[]): readonly OpenEntry[] {
+  const recorded = recordedEntries(review, stored);
   const listed = new Set(recorded.flatMap(({ ids }) => ids));
   return [
     ...['draft', 'stale', 'invalid'].flatMap((kind) => recorded.filter((entry) => entry.kind === kind)),
@@ -52,14 +55,18 @@ interface Recorded extends Omit<EntryValues, 'also' | 'citations'> {
   readonly citations?: readonly ResolvedCitation[];
 }
 
-function recordedEntries(review: Review): readonly OpenEntry[] {
+function recordedEntries(review: Review, entries: readonly Entry[]): readonly OpenEntry[] {
   const { reviewerRisks = [], triage = [], hotspotAnswers = [], answers = [] } = review;
+  const byId = new Map(entries.map((entry) => [`${entry.section} ${currentId(entry.id, review)}`, entry]));
   const pending = (section: Section, ids: readonly string[], title: string | undefined, entry: Recorded): readonly OpenEntry[] => {
     const kind = kindOf(entry);
     if (kind === undefined) return [];
     const cited = (entry.citations ?? []).toSorted((a, b) => Number(b.status === 'stale') - Number(a.status === 'stale'));
     const places = cited.length > 0 ? cited : ids.flatMap((id) => ownPlaces(section, id, review));
-    return [{ kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details: detailsOf(entry), places }];
+    const stored = byId.get(`${section} ${ids[0] ?? ''}`);
+    return [
+      { kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details: detailsOf(entry), places, stored },
+    ];
   };
   return [
     ...reviewerRisks
@@ -80,10 +87,11 @@ function kindOf({ proposed, stale, problem }: Recorded): OpenEntry['kind'] | und
   return problem === undefined ? undefined : 'invalid';
 }
 
-const SHOWN_KEYS = ['answer', 'why', 'dismissed', 'item', 'severity', 'reason', 'fix', 'owner', 'due', 'expires', 'by'] as const;
+const SHOWN_KEYS = ['answer', 'why', 'dismissed', 'item', 'severity', 'stakes', 'reason', 'fix', 'owner', 'due', 'expires', 'by'] as const;
 
 function detailsOf(entry: Recorded): readonly string[] {
   const fields = SHOWN_KEYS.flatMap((key) => (entry[key] === undefined ? [] : [`${key}: ${entry[key]}`]));
+  fields.push(...(entry.evidence ?? []).map((link) => `evidence: ${link}`));
   const isPlainDraft = entry.proposed === true && !entry.stale;
   return entry.problem === undefined || isPlainDraft ? fields : [...fields, entry.problem];
 }

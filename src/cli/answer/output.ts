@@ -1,11 +1,13 @@
 /** The text and JSON that `answer` prints. */
 import { formatPlace } from '../../answers/index.ts';
 import { visible, wrap } from '../../report/index.ts';
+import { codeExcerpt } from './code-excerpt.ts';
+import type { Drafts } from './drafts.ts';
 import { describeMember, type OpenEntry } from './open-entries.ts';
 import type { Outcome } from './recorder.ts';
 
 const HEADINGS: Readonly<Record<OpenEntry['kind'], readonly [title: string, flags: string]>> = {
-  draft: ['Drafts', 'ID --confirm, or --remove'],
+  draft: ['Drafts', '--drafts, ID --confirm, or ID --remove'],
   stale: ['Entries whose code has changed', 'ID --confirm, or --remove'],
   invalid: ['Entries with a problem', 'ID with new values, or --remove'],
   hotspot: ['Hotspots', 'ID... --answer yes|no|n/a|accepted --why TEXT'],
@@ -14,6 +16,7 @@ const HEADINGS: Readonly<Record<OpenEntry['kind'], readonly [title: string, flag
 };
 
 const SHOWN_PLACES = 3;
+const DRAFT_CODE_ROWS = 5;
 
 export function listAsText(entries: readonly OpenEntry[], width: number | undefined): string {
   const lines = Object.entries(HEADINGS).flatMap(([kind, [title, flags]]) => {
@@ -39,12 +42,45 @@ function entryLines(entry: OpenEntry): readonly string[] {
 }
 
 export function listAsJson(entries: readonly OpenEntry[]): string {
-  const open = entries.map((entry) => ({
+  return asJson({ open: entries.map(jsonEntry) });
+}
+
+function jsonEntry(entry: OpenEntry): object {
+  return {
     ...entry,
+    stored: undefined,
     places: entry.places.map(formatPlace),
     members: entry.members?.map(({ id, title, place }) => ({ id, title, place: formatPlace(place) })),
-  }));
-  return asJson({ open });
+  };
+}
+
+/** All of the text and places of each draft, then the command that confirms them. */
+export function draftsAsText(drafts: Drafts, root: string, width: number | undefined): string {
+  const { ready, digest } = drafts;
+  const fit = (line: string): string => wrap(visible(line), width, '    ');
+  const blocks = ready.map(({ ids, title, details, places }) => [
+    fit(`${ids.join(' ')}  ${title}`),
+    ...details.map((detail) => fit(`  ${detail}`)),
+    ...places.flatMap((place) => [formatPlace(place), ...codeExcerpt(place, DRAFT_CODE_ROWS, root)]).map((line) => `  ${visible(line)}`),
+  ]);
+  const next =
+    ready.length === 0
+      ? ['No draft is ready to confirm.']
+      : [fit(`To confirm ${countDrafts(ready)}, run with the same options:`), `  fallacies answer --confirm-drafts ${digest}`];
+  const paragraphs = [...blocks, describeExcluded(drafts).map(fit), next].filter((lines) => lines.length > 0);
+  return paragraphs.map((lines) => `${lines.join('\n')}\n`).join('\n');
+}
+
+export function draftsAsJson({ ready, excluded, digest }: Drafts): string {
+  return asJson({ open: ready.map(jsonEntry), excluded, digest });
+}
+
+export function countDrafts({ length }: readonly OpenEntry[]): string {
+  return length === 1 ? '1 draft' : `${length} drafts`;
+}
+
+export function describeExcluded({ excluded }: Drafts): readonly string[] {
+  return excluded.map(({ ids, problem }) => `${ids.join(' ')} stays a draft, to be decided alone: ${problem}.`);
 }
 
 export function asJson(content: object): string {

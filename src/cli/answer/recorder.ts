@@ -1,4 +1,5 @@
 /** Records requests in the answers file of one repository. It analyses the code at most once, and only if that is needed. */
+import { isDeepStrictEqual } from 'node:util';
 import type { AnswersFile, Review } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
 import { formatPlace, storedEntries } from '../../answers/index.ts';
@@ -14,8 +15,9 @@ import type { Io } from '../io.ts';
 import { reviewDate } from '../review/review-date.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
-import { applyRequest, type Change } from './apply-request.ts';
+import { applyRequest, type Change, type Context } from './apply-request.ts';
 import type { CodeBase } from './cited-places.ts';
+import { openEntries, type OpenEntry } from './open-entries.ts';
 import { mapEntries, type Request } from './request.ts';
 import { editsBetween, recordedIds, type Entry } from './entries.ts';
 import { needsAnalysis, printedId } from './subjects.ts';
@@ -38,7 +40,7 @@ export class Recorder {
   readonly #contexts: readonly FileContext[];
   #analysis: Analysis | undefined;
   #review: Review | undefined;
-  #isReviewOutdated = false;
+  #reviewedEntries: readonly Entry[] = [];
   #author: string | undefined;
 
   constructor(selection: Selection, contexts: readonly FileContext[], session: Session) {
@@ -64,7 +66,7 @@ export class Recorder {
 
   /** The review of the whole repository, with everything recorded so far. */
   async review(): Promise<Review> {
-    if (this.#review && !this.#isReviewOutdated) return this.#review;
+    if (this.#review && isDeepStrictEqual(storedEntries(this.file()), this.#reviewedEntries)) return this.#review;
     const { root, examples } = this.#selection;
     this.#analysis ??= await analyseSelection(
       { root, ...(examples && { examples }) },
@@ -72,18 +74,27 @@ export class Recorder {
       this.#session,
     );
     const { buildReview } = await import('../../api/build-review.ts');
+    this.#reviewedEntries = storedEntries(this.file());
     const review = buildReview(this.#analysis, { date: this.date, contexts: this.#contexts });
     if (this.#review === undefined) await this.#session.io.stderr.write(toWarnings(review.looked.warnings, []));
-    this.#isReviewOutdated = false;
     this.#review = review;
     return review;
+  }
+
+  async open(): Promise<readonly OpenEntry[]> {
+    const review = await this.review();
+    return openEntries(review, this.#reviewedEntries);
+  }
+
+  context(): Context {
+    return { ...this.code, review: this.#review, author: this.author(), date: this.date };
   }
 
   /** Writes all of the requests, or throws and writes none. */
   async record(requests: readonly Request[]): Promise<readonly Outcome[]> {
     const known = storedEntries(this.file());
-    const review = this.#review ?? (requests.some((request) => needsAnalysis(request, known)) ? await this.review() : undefined);
-    const context = { ...this.code, review, author: this.author(), date: this.date };
+    if (this.#review === undefined && requests.some((request) => needsAnalysis(request, known))) await this.review();
+    const context = this.context();
     let changes: readonly Change[] = [];
     // The edits are planned under the lock, since another run may have changed the file during the analysis.
     await writeAnswers(this.code.root, (current) => {
@@ -96,7 +107,6 @@ export class Recorder {
       }).flat();
       return editsBetween(before, entries);
     });
-    this.#isReviewOutdated = true;
     const reviewed = changes.some(canBeContradicted) ? await this.review() : undefined;
     return changes.map((change) => outcomeOf(change, reviewed));
   }

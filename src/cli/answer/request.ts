@@ -3,6 +3,7 @@ import { severities } from '../../../checklist/index.ts';
 import type { EntryValues } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { violations, type Schema } from '../../settings/index.ts';
+import type { Entry as StoredEntry } from './entries.ts';
 
 export interface Request extends Omit<EntryValues, 'places' | 'also'> {
   /** Empty for a new risk that takes its id from its title. */
@@ -11,7 +12,12 @@ export interface Request extends Omit<EntryValues, 'places' | 'also'> {
   readonly places?: readonly string[];
   readonly confirm?: boolean;
   readonly remove?: boolean;
+  /** The entry that the user was shown. The request is refused if the file no longer has it in that form. */
+  readonly shown?: StoredEntry | undefined;
 }
+
+/** The flags whose name differs from their key in the file, by that key. */
+export const FLAG_NAMES: Readonly<Record<string, string>> = { title: 'risk', dismissed: 'dismiss', places: 'place' };
 
 export const STAKES = ['money', 'work', 'request', 'telemetry'] as const;
 
@@ -35,10 +41,15 @@ const ENTRY: Schema = {
   },
 };
 
-/** Checks an object that has the keys of the file, plus `id`, `confirm` and `remove`. */
+/** Checks an object that has the keys of the file or the names of the flags, plus `id`, `confirm` and `remove`. */
 export function toRequest(entry: object): Request {
-  const given = Object.entries(entry).filter(([, value]) => value !== undefined && value !== null);
-  const fields: object = Object.fromEntries(given.map(([key, value]) => [key, normalised(key, value)]));
+  const given = new Map<string, unknown>(Object.entries(entry).filter(([, value]) => value !== undefined && value !== null));
+  for (const [key, flag] of Object.entries(FLAG_NAMES)) {
+    if (!given.has(flag)) continue;
+    if (given.has(key)) throw new InputError(`'${flag}' and '${key}' mean the same; keep one`);
+    given.set(key, given.get(flag)).delete(flag);
+  }
+  const fields: object = Object.fromEntries([...given].map(([key, value]) => [key, normalised(key, value)]));
   const problems = violations(ENTRY, fields).map(({ message }) => message);
   if (problems.length > 0) throw new InputError(problems.join('; '));
   const { id, also = [], ...values } = fields as Omit<Request, 'ids'> & { id?: string; also?: string[] };

@@ -5,13 +5,15 @@ import type { Io } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
-import { openEntries } from './open-entries.ts';
-import { asJson, describeOutcome, listAsJson, listAsText } from './output.ts';
+import { confirmationOf, readDrafts } from './drafts.ts';
+import { asJson, describeExcluded, describeOutcome, draftsAsJson, draftsAsText, listAsJson, listAsText } from './output.ts';
 import { Recorder, type Outcome } from './recorder.ts';
 import { requestsFromJson, toRequest } from './request.ts';
 
-/** The flags that have the name of their key in an entry. */
 const ENTRY_FLAGS = [
+  'risk',
+  'dismiss',
+  'place',
   'answer',
   'why',
   'expires',
@@ -27,11 +29,13 @@ const ENTRY_FLAGS = [
   'remove',
 ] as const;
 
-export interface AnswerOptions extends Readonly<Partial<Record<(typeof ENTRY_FLAGS)[number] | 'risk' | 'dismiss' | 'place', unknown>>> {
+export interface AnswerOptions extends Readonly<Partial<Record<(typeof ENTRY_FLAGS)[number], unknown>>> {
   readonly root: string;
   readonly context: readonly FileContext[];
   readonly format: 'text' | 'json';
   readonly list?: boolean;
+  readonly drafts?: boolean;
+  readonly confirmDrafts?: string;
   readonly stdin?: boolean;
   readonly by?: string;
   readonly proposed?: boolean;
@@ -45,32 +49,49 @@ const NO_TERMINAL = `the prompts need a terminal. Without one:
 /** `fallacies answer`: lists what is open, records what the flags or standard input say, or asks. */
 export async function runAnswer(ids: readonly string[], options: AnswerOptions, session: Session): Promise<void> {
   const { io } = session;
-  const { list, stdin, format, by, proposed } = options;
-  const fields = entryFields(options);
+  const { list, drafts, confirmDrafts, stdin, format, by, proposed } = options;
+  const fields = Object.fromEntries(ENTRY_FLAGS.map((flag) => [flag, options[flag]]));
   const hasEntry = ids.length > 0 || Object.values(fields).some((value) => value !== undefined);
-  if ([list, stdin, hasEntry].filter(Boolean).length > 1)
-    throw new InputError('use only one of --list, --stdin, and the ids and flags of an entry');
+  if ([list, drafts, confirmDrafts !== undefined, stdin, hasEntry].filter(Boolean).length > 1)
+    throw new InputError('use only one of --list, --drafts, --confirm-drafts, --stdin, and the ids and flags of an entry');
   const recorder = new Recorder(selectPaths([options.root], io.cwd, { ownRoot: true }), options.context, session);
   // A mistake in the file fails before the analysis.
   recorder.file();
   if (list) {
-    const entries = openEntries(await recorder.review());
+    const entries = await recorder.open();
     return io.stdout.write(format === 'json' ? listAsJson(entries) : listAsText(entries, terminalWidth(io)));
   }
+  if (drafts || confirmDrafts !== undefined) return runDrafts(recorder, options, io);
   if (stdin || hasEntry) {
     const requests = stdin ? requestsFromJson(await io.readStdin(), { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
     return printOutcomes(await recorder.record(requests), format, io);
   }
   const terminal = io.terminal?.();
   if (terminal === undefined) throw new InputError(NO_TERMINAL);
-  if (format === 'json') throw new InputError('--format json needs --list, --stdin or an entry');
+  if (format === 'json') throw new InputError('--format json needs --list, --drafts, --stdin or an entry');
   const { runPrompts } = await import('./interactive/run-prompts.ts');
   return runPrompts(recorder, toRequest({ by, proposed }), terminal, terminalWidth(io));
 }
 
-function entryFields(options: AnswerOptions): Readonly<Record<string, unknown>> {
-  const sameName = Object.fromEntries(ENTRY_FLAGS.map((flag) => [flag, options[flag]]));
-  return { ...sameName, title: options.risk, dismissed: options.dismiss, places: options.place };
+/** Only `--drafts` prints the digest, so `--confirm-drafts` cannot confirm what was not shown. */
+async function runDrafts(recorder: Recorder, { confirmDrafts, format, by, proposed }: AnswerOptions, io: Io): Promise<void> {
+  if (proposed && confirmDrafts !== undefined) throw new InputError('--confirm-drafts cannot be used with --proposed');
+  const signer = toRequest({ by }).by;
+  if (signer !== undefined) recorder.signAs(signer);
+  const drafts = await readDrafts(recorder);
+  if (confirmDrafts === undefined)
+    return io.stdout.write(format === 'json' ? draftsAsJson(drafts) : draftsAsText(drafts, recorder.code.root, terminalWidth(io)));
+  if (drafts.ready.length === 0) throw new InputError('no draft is ready to confirm; see `fallacies answer --drafts`');
+  if (confirmDrafts !== drafts.digest)
+    throw new InputError(
+      `'${confirmDrafts}' is not the digest of the current drafts and their code; read them with \`fallacies answer --drafts\``,
+    );
+  await printOutcomes(await recorder.record(drafts.ready.map(confirmationOf)), format, io);
+  await io.stderr.write(
+    describeExcluded(drafts)
+      .map((line) => `warning: ${visible(line)}\n`)
+      .join(''),
+  );
 }
 
 async function printOutcomes(outcomes: readonly Outcome[], format: AnswerOptions['format'], io: Io): Promise<void> {

@@ -38,7 +38,9 @@ export function needsAnalysis({ ids, title, dismissed }: Request, entries: reado
 
 /** A new answer to several hotspots has one subject, their group. */
 export function subjectsOf(request: Request, entries: readonly Entry[], review: Review | undefined): readonly Subject[] {
-  const { ids, title, answer } = request;
+  const { ids, title, answer, shown } = request;
+  // An id can have entries in two sections.
+  if (shown) return [{ section: shown.section, ids: [currentId(shown.id, review)] }];
   if (title !== undefined) {
     if (ids.length > 1) throw new InputError('a risk takes at most one id; put quotes around its title');
     const risks = entries.filter(({ section }) => section === 'risks').map(({ id, values }) => ({ id, title: values.title }));

@@ -44,6 +44,8 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--by <name>', "the author; by default the file's `by`, then git's user.name")
     .option('--proposed', 'record a draft, which counts only once it is confirmed')
     .option('--confirm', 'confirm a draft or a stale entry against the current code')
+    .option('--drafts', 'print every draft with its code, and a digest of them all')
+    .option('--confirm-drafts <digest>', 'confirm the drafts that --drafts printed')
     .option('--remove', 'remove the entry')
     .option('--stdin', 'read one entry or an array of entries as JSON from standard input')
     .option('--root <path>', 'the repository', '.')

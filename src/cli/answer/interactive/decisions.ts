@@ -15,9 +15,8 @@ const LABELS = {
   remove: 'Remove the entry',
   assign: 'Assign an owner',
   dismiss: 'Dismiss',
-  code: 'Show more code',
+  more: 'Show all text and more code',
   menu: 'Back to the menu',
-  quit: 'Quit',
 } as const;
 
 export type Decision = keyof typeof LABELS;
@@ -28,8 +27,7 @@ export const ANSWER_CHOICES = ANSWERS.map((value) => ({ value, label: LABELS[val
 
 /** Skip comes first, so that a stray Enter records nothing. */
 export function choicesFor(entry: OpenEntry): readonly Choice<Decision>[] {
-  const code: readonly Decision[] = entry.places.length > 0 ? ['code'] : [];
-  const decisions: readonly Decision[] = ['skip', ...decisionsFor(entry), ...code, 'menu', 'quit'];
+  const decisions: readonly Decision[] = ['skip', ...decisionsFor(entry), 'more', 'menu'];
   return decisions.map((value) => ({ value, label: LABELS[value] }));
 }
 

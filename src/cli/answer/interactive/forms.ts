@@ -39,7 +39,7 @@ export class Forms {
   /** What a risk needs in order to be saved. */
   async risk(): Promise<Fields & { readonly title: string }> {
     const title = await this.#dialog.text('Title of the risk', { check: (text) => this.#titleProblem(text) });
-    const places = await this.places({ optional: false });
+    const places = await this.places({ optional: true });
     const item = await this.#dialog.search(
       'Checklist item',
       ITEMS.map((one) => ({ value: one.id, label: `${one.id} ${one.title}` })),

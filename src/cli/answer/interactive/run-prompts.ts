@@ -3,13 +3,15 @@ import type { Answer } from '../../../../checklist/index.ts';
 import { idForTitle } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import type { Terminal } from '../../io.ts';
-import { openEntries, type OpenEntry } from '../open-entries.ts';
-import { countOf, describeOutcome } from '../output.ts';
+import { confirmationOf, readDrafts } from '../drafts.ts';
+import type { OpenEntry } from '../open-entries.ts';
+import { countDrafts, countOf, describeExcluded, describeOutcome } from '../output.ts';
 import type { Recorder } from '../recorder.ts';
+import type { Request } from '../request.ts';
 import { ANSWER_CHOICES, choicesFor, promptFor, type Decision } from './decisions.ts';
 import { Dialog, Quit } from './dialog.ts';
 import { Forms, type Fields } from './forms.ts';
-import { showEntry, showMoreCode } from './show-entry.ts';
+import { CODE_ROWS, fullRowsOf, summaryOf, type View } from './show-entry.ts';
 
 interface Part {
   readonly title: string;
@@ -30,7 +32,7 @@ export async function runPrompts(recorder: Recorder, flags: Fields, terminal: Te
   // The analysis prints its progress and warnings before the first prompt is drawn.
   await recorder.review();
   const dialog = new Dialog(terminal, columns);
-  dialog.open('Each answer is saved at once. Ctrl-C quits.');
+  dialog.open('Each answer is saved at once. Arrows and Enter choose; Ctrl-C quits.');
   try {
     const by = flags.by ?? recorder.author() ?? (await dialog.text('Your name or team'));
     recorder.signAs(by);
@@ -57,16 +59,19 @@ class Walkthrough {
 
   async menu(): Promise<void> {
     for (;;) {
-      const open = openEntries(await this.#recorder.review());
+      const open = await this.#recorder.open();
+      const drafts = this.#proposed ? [] : open.filter(({ kind }) => kind === 'draft');
       const parts = PARTS.filter((part) => entriesOf(part, open).length > 0);
       const choice = await this.#dialog.choose(open.length > 0 ? 'What next?' : 'Nothing is open.', [
         ...(parts.length > 1 ? [{ value: 'all', label: `Everything that is open (${open.length})` }] : []),
         ...parts.map((part) => ({ value: part.title, label: `${part.title} (${countOf(entriesOf(part, open))})` })),
+        ...(drafts.length > 1 ? [{ value: 'drafts', label: `Read the ${drafts.length} drafts, then confirm them all` }] : []),
         { value: 'add', label: 'Add a risk that you found' },
         { value: 'quit', label: 'Quit' },
       ]);
       if (choice === 'quit') return;
       if (choice === 'add') await this.#addRisk();
+      else if (choice === 'drafts') await this.#confirmDrafts();
       else await this.#walkParts(PARTS.filter(({ title }) => choice === 'all' || choice === title));
     }
   }
@@ -74,39 +79,72 @@ class Walkthrough {
   /** Each part is listed when it starts, since answers to hotspots can settle items. */
   async #walkParts(parts: readonly Part[]): Promise<void> {
     for (const part of parts) {
-      const entries = entriesOf(part, openEntries(await this.#recorder.review()));
+      const entries = entriesOf(part, await this.#recorder.open());
       if ((await this.#walk(entries)) === 'menu') return;
     }
   }
 
+  async #confirmDrafts(): Promise<void> {
+    const drafts = await readDrafts(this.#recorder);
+    for (const view of this.#viewsOf(drafts.ready)) {
+      if (!(await this.#dialog.page(fullRowsOf(view, CODE_ROWS.usual)))) return;
+    }
+    await this.#dialog.alert(describeExcluded(drafts));
+    if (drafts.ready.length === 0) return;
+    if (await this.#agrees(`Confirm the ${countDrafts(drafts.ready)} that you read?`)) await this.#record(drafts.ready.map(confirmationOf));
+  }
+
+  /** No comes first, so that one Enter too many after the last page confirms nothing. */
+  async #agrees(question: string): Promise<boolean> {
+    const choices = [
+      { value: 'no', label: 'No' },
+      { value: 'yes', label: 'Yes' },
+    ];
+    return (await this.#dialog.choose(question, choices)) === 'yes';
+  }
+
+  #viewsOf(entries: readonly OpenEntry[]): readonly View[] {
+    const { root } = this.#recorder.code;
+    return entries.map((entry, index) => ({ entry, progress: `${index + 1} of ${entries.length}`, root, width: this.#dialog.width }));
+  }
+
   async #walk(entries: readonly OpenEntry[]): Promise<Next> {
-    for (const [index, entry] of entries.entries()) {
-      showEntry(entry, `${index + 1} of ${entries.length}`, this.#dialog, this.#recorder.code);
-      if ((await this.#ask(entry)) === 'menu') return 'menu';
+    for (const view of this.#viewsOf(entries)) {
+      if ((await this.#ask(view)) === 'menu') return 'menu';
     }
     return 'continue';
   }
 
-  /** Asks again after a decision that was refused. */
-  async #ask(entry: OpenEntry): Promise<Next> {
+  /** Asks again after a decision that was refused. An entry that was cut is shown whole before it is confirmed. */
+  async #ask(view: View): Promise<Next> {
+    const { entry } = view;
+    const choices = choicesFor(entry);
+    let wasRead = false;
     for (;;) {
-      const decision = await this.#dialog.choose(promptFor(entry), choicesFor(entry));
-      if (decision === 'quit') throw new Quit();
+      const { rows, isComplete } = summaryOf(view, this.#dialog.rowsAbove(choices));
+      this.#dialog.show(rows);
+      const decision = await this.#dialog.choose(promptFor(entry), choices);
       if (decision === 'menu') return 'menu';
+      if (decision === 'skip') return 'continue';
       if (decision === 'split') return this.#walk(oneByOne(entry));
-      if (decision === 'code') showMoreCode(entry, this.#dialog, this.#recorder.code);
-      else if (decision === 'skip' || (await this.#decide(entry, decision))) return 'continue';
+      if (decision === 'more') {
+        if (await this.#dialog.page(fullRowsOf(view, CODE_ROWS.most))) wasRead = true;
+        continue;
+      }
+      const mustRead = (decision === 'confirm' || decision === 'relocate') && !isComplete && !wasRead;
+      if (mustRead && !((await this.#dialog.page(fullRowsOf(view, CODE_ROWS.least))) && (await this.#agrees('Confirm it?')))) continue;
+      if (await this.#decide(entry, decision)) return 'continue';
     }
   }
 
-  async #decide(entry: OpenEntry, decision: Exclude<Decision, 'quit' | 'menu' | 'split' | 'code' | 'skip'>): Promise<boolean> {
+  async #decide(entry: OpenEntry, decision: Exclude<Decision, 'menu' | 'split' | 'more' | 'skip'>): Promise<boolean> {
     switch (decision) {
       case 'confirm':
-        return this.#save(entry.ids, { confirm: true });
+        return this.#record([confirmationOf(entry)]);
       case 'relocate':
-        return this.#save(entry.ids, { confirm: true, ...(await this.#forms.places({ optional: false })) });
+        return this.#record([{ ...confirmationOf(entry), ...(await this.#forms.places({ optional: false })) }]);
       case 'remove':
-        return this.#save(entry.ids, { remove: true });
+        return this.#save(entry.ids, { remove: true, shown: entry.stored });
       case 'assign':
         return this.#save(entry.ids, await this.#forms.assignment({ optional: false }));
       case 'dismiss':
@@ -138,20 +176,20 @@ class Walkthrough {
     await this.#save(ids, await this.#forms.assignment({ optional: true }));
   }
 
-  /** False if it was refused, after saying why. */
   async #save(ids: readonly string[], fields: Fields): Promise<boolean> {
-    if (Object.keys(fields).length === 0) return true;
+    return Object.keys(fields).length === 0 || (await this.#record([{ ...fields, ids }]));
+  }
+
+  /** False if they were refused, after saying why. */
+  async #record(requests: readonly Request[]): Promise<boolean> {
     try {
-      const outcomes = await this.#recorder.record([{ ...fields, ids, proposed: this.#proposed }]);
+      const outcomes = await this.#recorder.record(requests.map((request) => ({ ...request, proposed: this.#proposed })));
       this.#dialog.say('success', outcomes.map(describeOutcome));
-      this.#dialog.say(
-        'warn',
-        outcomes.flatMap(({ problem }) => problem ?? []),
-      );
+      await this.#dialog.alert(outcomes.flatMap(({ problem }) => problem ?? []));
       return true;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      this.#dialog.say('error', `Not saved: ${error.message}`.split('\n'));
+      await this.#dialog.alert(`Not saved: ${error.message}`.split('\n'));
       return false;
     }
   }

@@ -1,11 +1,8 @@
-/** Shows an open entry with its code. */
-import type { Citation } from '../../../../checklist/index.ts';
+/** Lays out an open entry with its code, as rows of a terminal. */
 import { formatPlace } from '../../../answers/index.ts';
-import { redactedLines } from '../../../report/index.ts';
-import { sourceReader } from '../../check/source-reader.ts';
-import { isLost, type CodeBase } from '../cited-places.ts';
+import { codeExcerpt } from '../code-excerpt.ts';
 import { describeMember, type OpenEntry } from '../open-entries.ts';
-import type { Dialog } from './dialog.ts';
+import { codeRow, firstRows, pathRow, toRows } from './fit-text.ts';
 
 const LABELS: Readonly<Record<OpenEntry['kind'], string>> = {
   draft: 'Draft',
@@ -16,48 +13,71 @@ const LABELS: Readonly<Record<OpenEntry['kind'], string>> = {
   risk: 'Risk',
 };
 
-/** Lines on each side of a place. The first view has to fit on a screen with its menu. */
-const CONTEXT = { first: 3, more: 15 };
-const LISTED_PLACES = 5;
+export const CODE_ROWS = { least: 3, usual: 7, most: 31 } as const;
 
-export function showEntry(entry: OpenEntry, progress: string, dialog: Dialog, code: CodeBase): void {
-  const { kind, ids, title, details, places, members = [] } = entry;
+export interface View {
+  readonly entry: OpenEntry;
+  /** `2 of 7`. */
+  readonly progress: string;
+  readonly root: string;
+  readonly width: number;
+}
+
+/** What fits in `height` rows. `isComplete`: no text was cut, and every place is named. */
+export function summaryOf(view: View, height: number): { rows: readonly string[]; isComplete: boolean } {
+  const { entry, root, width } = view;
+  const [first, ...others] = entry.places;
+  const placeRows = Math.min(entry.places.length, 2);
+  const reserved = placeRows + (first ? codeExcerpt(first, CODE_ROWS.least, root).length : 0);
+  const paragraphs = paragraphsOf(view);
+  const text = fitParagraphs(paragraphs, width, Math.max(2, height - reserved));
+  const hasAllText = text.length === paragraphs.flatMap((one) => toRows(one, width)).length;
+  if (first === undefined) return { rows: text, isComplete: hasAllText };
+
+  const room = height - text.length - 1;
+  const codeRows = Math.min(CODE_ROWS.usual, Math.max(CODE_ROWS.least, room - others.length));
+  const code = codeExcerpt(first, codeRows, root).map((line) => codeRow(line, width));
+  const observed = observationsOf(entry).flatMap((one) => toRows(one, width));
+  const named = others.map((place) => `also ${pathRow(formatPlace(place), width - 'also '.length)}`);
+  const left = Math.max(1, room - code.length);
+  const list = observed.length > 0 && observed.length <= left ? observed : named;
+  const listed = list.length <= left ? list : [...list.slice(0, left - 1), `and ${list.length - left + 1} more places`];
+  return { rows: [...text, pathRow(formatPlace(first), width), ...code, ...listed], isComplete: hasAllText && listed === list };
+}
+
+/** All of the text, and every place with `codeRows` lines of code. */
+export function fullRowsOf(view: View, codeRows: number): readonly string[] {
+  const { entry, root, width } = view;
+  return [
+    ...[...paragraphsOf(view), ...observationsOf(entry)].flatMap((one) => toRows(one, width)),
+    ...entry.places.flatMap((place) => [
+      ...toRows(formatPlace(place), width),
+      ...codeExcerpt(place, codeRows, root).map((line) => codeRow(line, width)),
+    ]),
+  ];
+}
+
+function paragraphsOf({ entry: { kind, ids, title, details }, progress }: View): readonly string[] {
   const name = ids.length > 1 ? `group of ${ids.length}` : ids.join('');
-  dialog.say('step', [`${LABELS[kind]} ${name} (${progress})`, title, ...details]);
-  const [first, ...others] = places;
-  if (first) showCode(first, CONTEXT.first, dialog, code);
-  const isGroup = kind === 'hotspot' && members.length > 1;
-  dialog.say('message', isGroup ? members.map((member) => describeMember(entry, member)) : otherPlaces(others));
+  // Short details, such as `severity: high`, share a row.
+  const isShort = (detail: string): boolean => detail.length < 24;
+  const short = details.filter(isShort).join('; ');
+  return [`${LABELS[kind]} ${name} (${progress})`, title, short, ...details.filter((one) => !isShort(one))].filter(Boolean);
 }
 
-function otherPlaces(others: readonly Citation[]): readonly string[] {
-  const unlisted = others.length - LISTED_PLACES;
-  const listed = others.slice(0, LISTED_PLACES).map((place) => `also ${formatPlace(place)}`);
-  return unlisted > 0 ? [...listed, `and ${unlisted} more`] : listed;
+function observationsOf(entry: OpenEntry): readonly string[] {
+  const { kind, members = [] } = entry;
+  return kind === 'hotspot' && members.length > 1 ? members.map((member) => describeMember(entry, member)) : [];
 }
 
-export function showMoreCode({ places }: OpenEntry, dialog: Dialog, code: CodeBase): void {
-  for (const place of places) showCode(place, CONTEXT.more, dialog, code);
-}
-
-function showCode(place: Citation, context: number, dialog: Dialog, { root }: CodeBase): void {
-  const { line, endLine = line } = place;
-  const first = Math.max(1, line - context);
-  const last = Math.min(endLine, line + 2 * context) + context;
-  const lines = linesOf(place, root)
-    .slice(first - 1, last)
-    .map((one) => one.replaceAll('\t', '  '));
-  const indent = Math.min(...lines.map((one) => one.search(/\S/)).filter((column) => column !== -1));
-  const rows = lines.map((one, index) => {
-    const number = first + index;
-    return `${number >= line && number <= endLine ? '>' : ' '} ${String(number).padStart(String(last).length)}  ${one.slice(indent)}`;
-  });
-  dialog.code(formatPlace(place), rows);
-}
-
-/** As in `check`, code keeps its strings and comments. A kind of file that reports never quote, such as .env, is not shown. */
-function linesOf(place: Citation, root: string): readonly string[] {
-  const text = isLost(place) ? undefined : sourceReader(root)(place.path);
-  if (text === undefined || redactedLines(place.path, text) === undefined) return [];
-  return text.trimEnd().split(/\r\n|[\n\r\u2028\u2029]/);
+/** The heading and the title come first, since the title is the question. Each detail keeps a row while there is room. */
+function fitParagraphs(paragraphs: readonly string[], width: number, height: number): readonly string[] {
+  const rows: string[] = [];
+  for (const [index, paragraph] of paragraphs.entries()) {
+    const room = height - rows.length;
+    if (room === 0) break;
+    const later = paragraphs.length - index - 1;
+    rows.push(...firstRows(paragraph, width, Math.max(1, room - later)));
+  }
+  return rows;
 }
