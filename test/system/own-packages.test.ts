@@ -64,6 +64,14 @@ describe('an uncatalogued package', () => {
     expect(kindsIn(await reviewOf(using('thing', code, name)))).toBe('');
   });
 
+  it.each([
+    ['@acme/query', 1],
+    ['@tanstack/react-query', 0],
+  ])('with the QueryClient of %s has %i hotspots', async (name, count) => {
+    const root = scratch(using('{ QueryClient }', 'new QueryClient();', name));
+    expect((await analyse({ root, hotspots: true })).hotspots).toHaveLength(count);
+  });
+
   it('is followed through other files', async () => {
     const files = {
       ...using('{}', "import { out } from './all'; await out().publish({});"),

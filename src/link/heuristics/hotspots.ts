@@ -37,6 +37,8 @@ export const DIAGNOSTIC_NAME = heuristic(/ (request|req|trace|span|correlation|l
 export const WRITE_STAMP = heuristic(/updated|modified|changed|timestamp|^ts$|mtime/i, ['updatedAt'], ['expiresAt']);
 export const RANDOM_WORDS = heuristic(/random|uuid|nanoid| v4 /, [' random uuid '], [' user id ']);
 export const PAUSE_WORDS = heuristic(/ (sleep|delay|wait|pause|backoff|timeout) /, [' sleep ms '], [' request ']);
+/** Its client caches the results of functions that it is given, and sends nothing itself. */
+export const QUERY_CACHE_PACKAGE = heuristic(/^(?:@tanstack\/.*query|react-query)/, ['@tanstack/react-query'], ['@acme/query']);
 export const TELEMETRY_PACKAGE = heuristic(/telemetry|metric|tracing|statsd|logg/, ['@acme/telemetry'], ['ledger-sdk']);
 /** A column of a lock or claim. */
 export const LOCK_COLUMN = heuristic(/ (lock(ed)?|leased?|claim(ed)?|leader|mutex) /, [' claim expires at '], [' blocked at ']);

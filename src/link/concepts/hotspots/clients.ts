@@ -1,4 +1,4 @@
-import { CLIENT_FACTORY, CLIENT_TYPE, TELEMETRY_PACKAGE, TIME_LIMIT_WORDS } from '../../heuristics/hotspots.ts';
+import { CLIENT_FACTORY, CLIENT_TYPE, QUERY_CACHE_PACKAGE, TELEMETRY_PACKAGE, TIME_LIMIT_WORDS } from '../../heuristics/hotspots.ts';
 import { CONNECTION_OPTION } from '../../heuristics/unresolved-clients.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { HotspotSite } from '../../program-facts.ts';
@@ -14,6 +14,7 @@ export function uncataloguedClients(program: Program, unit: FileUnit): readonly 
   return unit.facts.calls.flatMap((call) => {
     const callee = calleeOf(program, { unit, call });
     if (callee.is !== 'external' || !isUnresolvedCallee(callee) || TELEMETRY_PACKAGE.test(callee.package)) return [];
+    if (QUERY_CACHE_PACKAGE.test(callee.package)) return [];
     const name = calleeName(unit, call);
     if (!call.construct && !CLIENT_FACTORY.test(name.split('.').at(-1) ?? '')) return [];
     const given = call.arguments.flatMap(({ value }) => [wordOf(unit, value) ?? '', ...keysOf(unit.facts.values[value])]);
