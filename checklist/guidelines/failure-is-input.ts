@@ -28,7 +28,11 @@ export const failureIsInput: Guideline = {
       question: 'Does every service finish its work on SIGTERM, within the grace period?',
       check: 'gracefulShutdown',
       needs: ['services', 'workloads'],
-      scope: { appliesWith: ['service that a signal stops'], looksFor: 'signal handlers' },
+      scope: {
+        appliesWith: ['service that a signal stops'],
+        cannotPassWith: ['table poller', 'periodic work beside a store', 'write that outlives its request'],
+        looksFor: 'signal handlers that close a server or consumer',
+      },
     },
     {
       id: '9.4',

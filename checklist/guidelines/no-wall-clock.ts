@@ -13,7 +13,7 @@ export const noWallClock: Guideline = {
         { rule: 'no-wall-clock-ordering', decides: ['order', 'watermark', 'none'], passesOn: 'event-order' },
         { rule: 'no-wall-clock-ordering', decides: ['last-write-wins'], againstOnly: true },
       ],
-      scope: { appliesWith: ['clock-based decision', 'stored event'] },
+      scope: { appliesWith: ['clock-based decision', 'incoming event'] },
     },
     {
       id: '4.2',
@@ -21,7 +21,7 @@ export const noWallClock: Guideline = {
       question: 'Are conflicting writes resolved without comparing timestamps?',
       subject: 'clock',
       rules: [{ rule: 'no-wall-clock-ordering', decides: ['last-write-wins'] }],
-      scope: { appliesWith: ['stored event', 'comparison of update times'] },
+      scope: { appliesWith: ['incoming event', 'comparison of update times'] },
     },
     {
       id: '4.3',

@@ -4,7 +4,7 @@ import type { Feature, Item, Scope, Subject } from './item.ts';
 const BY_SUBJECT: Readonly<Record<Subject, Scope>> = {
   dependency: { appliesWith: ['remote call'], looksFor: 'calls of catalogued clients' },
   retry: {
-    appliesWith: ['poller', 'scheduled write', 'consumer', 'broker', 'retry', 'name of a retry'],
+    appliesWith: ['poller', 'periodic work', 'event handler', 'consumer', 'broker', 'retry', 'name of a retry'],
     cannotPassWith: ['repeated work'],
     looksFor: 'retries in code, job tables and queue settings',
   },

@@ -40,7 +40,7 @@ export const retriesAreDesigned: Guideline = {
       check: 'repeatedWrites',
       needs: ['mesh', 'queues'],
       scope: {
-        appliesWith: ['poller', 'scheduled write', 'consumer', 'broker', 'webhook', 'retry', 'name of a retry'],
+        appliesWith: ['poller', 'periodic work', 'event handler', 'consumer', 'broker', 'webhook', 'retry', 'name of a retry'],
         cannotPassWith: ['repeated work', 'unverified webhook'],
       },
     },
@@ -79,7 +79,7 @@ export const retriesAreDesigned: Guideline = {
       check: 'consumers',
       needs: ['queues', 'functions'],
       scope: {
-        appliesWith: ['consumer', 'broker', 'poller', 'webhook'],
+        appliesWith: ['consumer', 'broker', 'poller', 'webhook', 'event handler', 'write that outlives its request'],
         cannotPassWith: ['webhook', 'table poller'],
         looksFor: 'consumers of catalogued brokers',
       },

@@ -2,7 +2,7 @@ import type { Guideline, Scope } from './item.ts';
 
 /** A row that a worker has taken is a lock. */
 const CLAIMS: Partial<Scope> = {
-  appliesWith: ['lock', 'claim', 'name of a lock', 'table poller', 'working status'],
+  appliesWith: ['lock', 'claim', 'name of a lock', 'table poller', 'periodic work beside a store', 'working status'],
   cannotPassWith: ['poller without a claim', 'working status without a claim'],
 };
 

@@ -1,6 +1,6 @@
 /** Finds the features that make an item apply. Each rests on dependencies, entry points or names, and errs towards being present. */
 import type { FileSites, Location } from '../../src/link/program-facts.ts';
-import type { DependencyModel, EntryModel, Line, Sign } from '../../src/system/index.ts';
+import type { DependencyModel, EntryModel, Line, Sign, SystemModel } from '../../src/system/index.ts';
 import { homeOf, judgedServices, longRunning } from '../checks/evidence.ts';
 import { retryPlaces } from '../checks/retries.ts';
 import { onlyConsumes, signalled } from '../checks/shutdown.ts';
@@ -40,9 +40,21 @@ function entries(accepts: (entry: EntryModel) => boolean): Finder {
   return ({ system }) => system.services.flatMap((service) => service.entries.filter(accepts)).map(({ location }) => location);
 }
 
-function signs(kind: Sign['kind'], accepts: (sign: Sign, reviewed: Reviewed) => boolean = () => true): Finder {
-  return (reviewed) =>
-    sites(({ path }) => reviewed.system.signs?.get(path)?.filter((sign) => sign.kind === kind && accepts(sign, reviewed)) ?? [])(reviewed);
+function signs(wanted: Sign['kind']): Finder {
+  return (reviewed) => sites(({ path }) => reviewed.system.signs?.get(path)?.filter(({ kind }) => kind === wanted) ?? [])(reviewed);
+}
+
+function unknownPackages(...kinds: readonly SystemModel['unknownImports'][number]['kind'][]): Finder {
+  return ({ system, includesPath }) =>
+    system.unknownImports
+      .filter(({ kind, location }) => kinds.includes(kind) && includesPath(location.path))
+      .map(({ location }) => location);
+}
+
+/** A question about one item shows that its neighbours may apply too. */
+function hotspotsOf(item: string): Finder {
+  return ({ hotspots }) =>
+    hotspots.filter(({ items, notApplicable }) => items.includes(item) && !notApplicable).map(({ location }) => location);
 }
 
 function either(...finders: readonly Finder[]): Finder {
@@ -65,30 +77,29 @@ const remoteCall = either(
   sites((file) => [...file.deadlines, ...file.latencies, ...file.transactions, ...file.locks]),
   dependencies(() => true),
 );
-const remoteWrite = dependencies(mayWrite);
-const storeWrite: Finder = ({ system }) => system.dependencies.filter((one) => isStore(one) && mayWrite(one)).map(firstWrite);
+/** Beside any client there may be one that is unresolved, so a name counts without a known write. */
+const anyClient = either(remoteCall, unknownPackages('store', 'queue', 'http'));
+const storeWrite = either(
+  ({ system }) => system.dependencies.filter((one) => isStore(one) && mayWrite(one)).map(firstWrite),
+  unknownPackages('store'),
+);
+const eventHandler = given(anyClient, signs('event handler'));
 const lock = sites((file) => [...file.locks, ...file.releases, ...file.twoStepLocks, ...file.leaderLeases]);
 const claim = background((site) => site.claim !== undefined);
 const consumer = either(
   entries(({ by }) => by === 'message' || by === 'job'),
   ({ system }) => system.services.flatMap(({ consumers }) => consumers).map(({ at }) => at),
 );
-const webhook = given(remoteWrite, signs('webhook'));
-const retryName = given(remoteCall, signs('retry'));
+const webhook = signs('webhook');
+const retryName = given(anyClient, signs('retry'));
 
-/** Schedules and timers that may write, other than pollers. */
-const scheduledWrite: Finder = (reviewed) => {
+/** Schedules, timers and endless loops that are not recognised as pollers. */
+const periodicWork: Finder = (reviewed) => {
   const drivers = reviewed.sites.flatMap((file) => file.background ?? []).flatMap(({ driver }) => driver?.at ?? []);
-  const timers = signs(
-    'timer',
-    ({ callback }, { system }) => callback === undefined || system.contextOf?.(callback).calls.some(isWrite) === true,
-  );
-  const schedules = entries(
-    ({ by, poller, reaches }) => by === 'cron' && poller === undefined && (reaches.size === 0 || [...reaches].some(isWrite)),
-  );
+  const schedules = entries(({ by, poller }) => by === 'cron' && poller === undefined);
   return given(
-    remoteWrite,
-    either(schedules, timers),
+    anyClient,
+    either(schedules, signs('timer')),
   )(reviewed)
     .map(placeOf)
     .filter(({ path, line }) => !drivers.some((driver) => driver.path === path && driver.start.line === line));
@@ -108,7 +119,7 @@ const repeatedWork: Finder = (reviewed) => {
     consumer,
     retryName,
   );
-  return [...polls(reviewed), ...scheduledWrite(reviewed), ...others(reviewed).filter((at) => !isJudged(at))];
+  return [...polls(reviewed), ...periodicWork(reviewed), ...others(reviewed).filter((at) => !isJudged(at))];
 };
 
 /** A write to a second system in a service that writes to a first. */
@@ -131,7 +142,7 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
   'remote call': remoteCall,
   'synchronous call': dependencies(({ kind }) => kind === 'sync'),
   'call to another service': dependencies((one) => one.kind === 'sync' && !isStore(one) && one.peer.kind !== 'broker'),
-  'loop that awaits': given(remoteCall, signs('waiting loop')),
+  'loop that awaits': given(anyClient, signs('waiting loop')),
   'write to a store': storeWrite,
   'write to a second system': secondSystem,
   'handler that writes to two systems': twoSystemHandler,
@@ -144,18 +155,27 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
       (at) => !reviewed.sites.some(({ path, webhookRepeats = [] }) => path === at.path && webhookRepeats.length > 0),
     ),
   'comparison of update times': given(storeWrite, signs('compared update times')),
-  'stored event': given(storeWrite, either(consumer, webhook)),
+  'incoming event': either(given(storeWrite, either(consumer, webhook)), eventHandler),
   poller: background(() => true),
   'table poller': background(({ source }) => source === 'table'),
   'poller without a claim': background((site) => site.source === 'table' && site.claim === undefined && site.lockedAt === undefined),
-  'scheduled write': scheduledWrite,
+  'periodic work': periodicWork,
+  'periodic work beside a store': given(storeWrite, periodicWork),
+  'event handler': eventHandler,
+  'write that outlives its request': ({ system }) =>
+    system.services
+      .flatMap((service) => service.entries.filter(({ by }) => by === 'request'))
+      .flatMap(({ reaches, waitsFor }) =>
+        [...reaches].filter((call) => isWrite(call) && call.category === 'database' && !waitsFor.has(call)),
+      )
+      .map(({ origin }) => origin),
   retry: retryPlaces,
-  'name of a retry': retryName,
+  'name of a retry': either(retryName, hotspotsOf('3.2')),
   'repeated work': repeatedWork,
   lock,
   claim,
-  'name of a lock': given(remoteWrite, signs('lock')),
-  'working status': given(storeWrite, signs('working status')),
+  'name of a lock': either(given(anyClient, signs('lock')), hotspotsOf('7.2')),
+  'working status': given(anyClient, signs('working status')),
   'working status without a claim': (reviewed) => (claim(reviewed).length > 0 ? [] : FINDERS['working status'](reviewed)),
   'stored lease': either(
     background((site) => site.claim !== undefined && site.claim.recovery !== 'none'),
@@ -167,7 +187,7 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
     signs('lock'),
   ),
   'clock-based decision': sites(({ clocks }) => clocks),
-  'clock reading in a name': given(remoteWrite, signs('clock in a name')),
+  'clock reading in a name': given(anyClient, signs('clock in a name')),
   'literal address of a peer': sites(({ addresses }) =>
     addresses.filter(({ verdict }) => verdict !== 'listen' && verdict !== 'documentation'),
   ),

@@ -36,7 +36,7 @@ function answer(item: Item, sites: SiteCount, hotspots: readonly ReviewedHotspot
   const found = sites.total === 0 ? withoutEvidence(item, hotspots, reviewed) : withoutFailure(item, sites, reviewed);
   const gaps = gapsAffecting(item, reviewed.gaps);
   const packages = gaps.flatMap(({ name }) => name ?? []);
-  const named = packages.length === 0 ? '' : ` Not in the catalog: ${packages.join(', ')}.`;
+  const named = packages.length === 0 || isLeftOpen(found) ? '' : ` Not in the catalog: ${packages.join(', ')}.`;
   const [gap, ...more] = isLeftOpen(found) || found.verdict === 'partial' ? [] : gaps;
   if (gap === undefined) return { ...found, because: found.because + named };
   const where = `${gap.path === '.' ? gap.kind : gap.path}${more.length > 0 ? ` and ${more.length} more` : ''}`;
@@ -93,7 +93,7 @@ function unrecognised(item: Item, list: 'appliesWith' | 'cannotPassWith', review
   const found = findFeature(scope?.[list] ?? [], reviewed);
   if (scope === undefined || found === undefined) return undefined;
   const place = `${found.feature} at ${found.at.path}:${found.at.line}`;
-  const because = `Looked for ${scope.looksFor}, which leaves the ${place} undecided.`;
+  const because = `Looked for ${scope.looksFor}. Not decided: the ${place}.`;
   return { ...notChecked(item, because, `The ${place}, and others like it.`), lookedFor: scope.looksFor, appliesBecause: found };
 }
 

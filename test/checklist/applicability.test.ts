@@ -23,7 +23,9 @@ describe('an item without a recognised site', () => {
     const review = await reviewOf(server('api', route('/rates', get('https://rates.acme.dev'))));
     const ids = ['3.1', '3.8', '3.9', '6.1', '6.2', '6.5', '7.1', '7.2', '7.3', '7.7', '8.1'];
     expect(ids.filter((id) => itemOf(review, id).verdict !== 'n/a')).toEqual([]);
-    expect(itemOf(review, '3.8').because).toBe('No consumer, broker, poller or webhook was seen.');
+    expect(itemOf(review, '3.8').because).toBe(
+      'No consumer, broker, poller, webhook, event handler or write that outlives its request was seen.',
+    );
   });
 
   it.each([
@@ -35,9 +37,16 @@ describe('an item without a recognised site', () => {
     ['3.8', 'webhook', post('/webhook/done')],
     ['3.8', 'webhook', post('/payments/callback')],
     ['3.8', 'table poller', POLLER],
+    ['3.8', 'event handler', "export default (bot) => bot.on('order.paid', async (event) => { await event.reply(); });"],
+    ['3.8', 'write that outlives its request', post('/a', WRITE.replace('await', 'void'))],
+    [
+      '7.1',
+      'periodic work beside a store',
+      `${post('/a')}async function run() { await app.locals.sweep(); setTimeout(run, 1000); }\nrun();`,
+    ],
     ['3.9', 'handler that writes to two systems', post('/a', CREATE + WRITE)],
     ['3.9', 'write to a second system', post('/a', CREATE) + post('/b')],
-    ['4.2', 'stored event', post('/webhook/done')],
+    ['4.2', 'incoming event', post('/webhook/done')],
     ['4.3', 'clock reading in a name', post('/a', `${WRITE} req.keep(\`file-\${Date.now()}\`);`)],
     ['4.5', 'stored lease', post('/a', `${WRITE} res.json(req.job.leaseExpiresAt);`)],
     ['6.5', 'write to a store', post('/a')],
@@ -55,12 +64,13 @@ describe('an item without a recognised site', () => {
 
   it.each([
     ['2.3', post('/a', `${WRITE} for (const one of req.body) console.log(one);`)],
-    ['3.1', "setInterval(() => db.query('SELECT 1'), 1000);"],
+    ['3.1', 'setInterval(() => console.log(process.uptime()), 1000);'],
     ['3.1', post('/a', `${WRITE} res.json(req.limit.retryAfter);`)],
     ['3.8', post('/auth/callback') + post('/webhooks/:id')],
     ['3.9', post('/a', `await ${get('https://rates.acme.dev')}; ${WRITE}`)],
     ['4.3', post('/a', `${WRITE} console.log(\`saved at \${Date.now()}\`);`)],
     ['6.5', route('/a', "db.query('SELECT 1')")],
+    ['3.8', "process.on('SIGTERM', async () => { await db.end(); });"],
     ['7.1', post('/a')],
     ['7.3', POLLER],
   ])('%s stays n/a: %s', async (id, code) => {
@@ -82,6 +92,7 @@ describe('an item whose sites all pass', () => {
     ['3.2', S3, WORKER],
     ['3.3', S3, `import cron from 'node-cron';\ncron.schedule('* * * * *', async () => { ${WRITE} });`],
     ['7.1', REDLOCK, POLLER],
+    ['9.3', "process.on('SIGTERM', () => server.close(() => process.exit(0)));\n", POLLER],
   ])('%s does not pass beside work that it concerns and does not judge', async (id, passing, work) => {
     expect(itemOf(await reviewOf(api(passing)), id).verdict).toBe('pass');
     expect(itemOf(await reviewOf(api(passing + work)), id).verdict).toBe('review');

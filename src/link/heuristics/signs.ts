@@ -29,3 +29,10 @@ export const CALLBACK_ROUTE = heuristic(
 );
 /** The displayed name of a route that receives no event. */
 export const NON_POST_NAME = heuristic(/^(GET|HEAD|PATCH|DELETE|OPTIONS)\b/i, ['GET /webhooks'], ['POST /webhooks']);
+export const LISTENING_METHOD = heuristic(/^(on|onAny|onMessage|onEvent|subscribe|consume)$/, ['on'], ['once']);
+/** Events of a process, connection or stream. */
+export const LIFECYCLE_EVENT = heuristic(
+  /^(SIG|uncaught|unhandled|beforeExit|exit|error|close|end|finish|open|ready|listening|data$|(dis|re)?connect)/,
+  ['SIGTERM', 'connected'],
+  ['order.paid'],
+);

@@ -19,13 +19,13 @@ export const LOCK_PACKAGE = heuristic(
 );
 /** Data structures and limiters within one process. */
 export const IN_PROCESS_PACKAGE = heuristic(
-  /^(?:p|async|await|promise|yocto|tiny|double-ended)-?(?:queue|lock|mutex|semaphore)|^(?:queue|semaphore|lock|mutexify)$|deque|priority/,
-  ['await-semaphore', 'yocto-queue', 'queue'],
-  ['mongodb-queue', 'pg-lock'],
+  /^(?:p|async|await|promise|yocto|tiny|double-ended)-?(?:queue|lock|mutex|semaphore)|^(?:queue|semaphore|lock|mutexify)$|deque|^(?:@datastructures-js\/|[a-z-]*)priority/,
+  ['await-semaphore', 'yocto-queue', 'queue', 'js-priority-queue'],
+  ['mongodb-queue', 'pg-lock', '@acme/priority-queue'],
 );
 /** Dashboards, telemetry, test doubles, and other meanings of the words. */
 export const AUXILIARY_PACKAGE = heuristic(
-  /\b(?:types|board|arena|ui|otel|instrumentation|stats|mock|cdk|pulumi|microtask|tick|scroll|focus|package|yarn|auth0|schema-registry)\b/,
+  /\b(?:types|board|arena|ui|otel|instrumentation|stats|mock|cdk|pulumi|microtask|tick|scroll|focus|package|yarn|auth0|rate-limit|schema-registry)\b/,
   ['@bull-board/api', 'queue-microtask', 'body-scroll-lock'],
   ['rabbitmq-client'],
 );

@@ -43,7 +43,7 @@ export function hotspotNotes({ guidelines }: Review): readonly string[] {
   return open.size === 0
     ? []
     : [
-        `${count(open.size, 'open hotspot')} (${firstOf(
+        `${count(open.size, 'open hotspot')} (${items.length === 1 ? 'item' : 'items'} ${firstOf(
           items.map(({ id }) => id),
           MAX_ITEMS,
         )}).`,

@@ -1,1 +1,2 @@
 export { pollerEntriesIn } from './pollers.ts';
+export { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';

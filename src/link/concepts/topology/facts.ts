@@ -182,10 +182,9 @@ export interface Sign {
     | 'compared update times'
     | 'clock in a name'
     | 'timer'
+    | 'event handler'
     | 'webhook';
   readonly location: Location;
-  /** The function that a timer runs, if it is resolved. */
-  readonly callback?: Location;
 }
 
 export type LineAndColumn = Pick<Location['start'], 'line' | 'column'>;

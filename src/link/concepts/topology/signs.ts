@@ -2,15 +2,25 @@
 import type { CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { WRITE_STAMP } from '../../heuristics/hotspots.ts';
 import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
-import { CALLBACK_ROUTE, LEASE_SIGN, LOCK_SIGN, NON_POST_NAME, RETRY_SIGN, TRANSACTION_CALL } from '../../heuristics/signs.ts';
+import {
+  CALLBACK_ROUTE,
+  LEASE_SIGN,
+  LIFECYCLE_EVENT,
+  LISTENING_METHOD,
+  LOCK_SIGN,
+  NON_POST_NAME,
+  RETRY_SIGN,
+  TRANSACTION_CALL,
+} from '../../heuristics/signs.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { webhooksIn } from '../../summaries/entries/webhooks.ts';
-import { argumentsFrom } from '../../values/arguments.ts';
+import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, callOf, receiverOf, stringsIn, textOf, wordOf, wordsWithin } from '../../values/words.ts';
+import { callsOfRun, repeatersIn, type Repeater } from '../background/index.ts';
 import type { EntryReach, Sign } from './facts.ts';
 
 interface Spanned {
@@ -48,24 +58,36 @@ export function signsIn(program: Program, unit: FileUnit, entries: readonly Entr
       calls.find((call) => TRANSACTION_CALL.test(calledName(unit, call) ?? '')) ??
         strings.find(({ text }) => /^(?:BEGIN|START TRANSACTION)\b/.test(text)),
     ],
+    ['event handler', calls.find((call) => handlesEvent(unit, call))],
     ['waiting loop', calls.find((call) => waitsForEach(unit, call))],
     ['compared update times', values.find((value) => comparesUpdateTimes(unit, value))],
     ['clock in a name', values.find((value) => namePartsOf(unit, value).some((part) => readsClock(unit, part)))],
   ];
-  const timers = calls.filter((call) => calledName(unit, call) === 'setInterval');
+  const timers = repeatersIn(program, unit).filter((one) => mayCallOut(program, one));
   return [
     ...first.flatMap(([kind, found]) => (found === undefined ? [] : [{ kind, location: locate(unit, found.span) }])),
-    ...timers.map((call) => timerSign(program, unit, call)),
+    ...timers.map(({ span }): Sign => ({ kind: 'timer', location: locate(unit, span) })),
     ...[...webhooksIn(program, unit).map(({ span }) => ({ location: locate(unit, span) })), ...entries.filter(mayBeWebhook)].map(
       ({ location }): Sign => ({ kind: 'webhook', location }),
     ),
   ];
 }
 
-function timerSign(program: Program, unit: FileUnit, call: CallEvent): Sign {
-  const callback = argumentsFrom(program, { unit, call }, 0).find((one) => one.is === 'function');
-  const span = callback?.unit.facts.functions[callback.function]?.span;
-  return { kind: 'timer', location: locate(unit, call.span), ...(callback && span && { callback: locate(callback.unit, span) }) };
+/** Any `await` counts, since the client behind it may be unresolved. */
+function mayCallOut(program: Program, repeater: Repeater): boolean {
+  if (repeater.handlers.length === 0) return true;
+  return [...callsOfRun(program, repeater).values()].some(
+    (ref) =>
+      ref.call.used === 'awaited' || callees(program, ref).some((one) => one.is === 'operation' && one.operation.is === 'remote-call'),
+  );
+}
+
+/** `app.on('order.paid', async (event) => …)`, whatever emits the event. */
+function handlesEvent(unit: FileUnit, call: CallEvent): boolean {
+  const { values, functions } = unit.facts;
+  const [event, handler] = [call.arguments[0], call.arguments.at(-1)].map((one) => values[one?.value ?? -1]);
+  if (!LISTENING_METHOD.test(calledName(unit, call) ?? '') || LIFECYCLE_EVENT.test(textOf(event) ?? '')) return false;
+  return handler?.kind === 'function' && functions[handler.function]?.async === true;
 }
 
 function namesIn(unit: FileUnit): readonly Name[] {
@@ -73,7 +95,9 @@ function namesIn(unit: FileUnit): readonly Name[] {
   return [
     ...calls.map((call) => ({ text: calledName(unit, call) ?? '', span: call.span })),
     ...functions.map(({ name = '', nameSpan }) => ({ text: name, span: nameSpan })),
-    ...bindings.flatMap(({ name, writes }) => writes.slice(0, 1).map(({ span }) => ({ text: name, span }))),
+    ...bindings
+      .filter(({ kind }) => kind !== 'import')
+      .flatMap(({ name, writes }) => writes.slice(0, 1).map(({ span }) => ({ text: name, span }))),
     ...values.flatMap((value) =>
       value.kind === 'member' && typeof value.property === 'string' ? [{ text: value.property, span: value.span }] : [],
     ),
