@@ -4,6 +4,7 @@ export { settleHotspots } from './answers/hotspots.ts';
 export { placesToDismiss } from './answers/triage-places.ts';
 export { buildReview } from './build-review.ts';
 export { compareReviews, scopeOf } from './changes/compare-reviews.ts';
+export { howDecided } from './guidelines/how-decided.ts';
 export { guidelines } from './guidelines/index.ts';
 export type { Guideline, Item } from './guidelines/item.ts';
 export { mergeReviews } from './merge/merge-reviews.ts';

@@ -1,13 +1,20 @@
 // Writes the generated pages under docs/. `--check` writes nothing and fails when one is out of date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { guidelines } from '../checklist/index.ts';
 import { cures } from '../rules/cures.ts';
 import { rules } from '../rules/registry.ts';
 import { catalog } from '../src/catalog/index.ts';
 import { catalogPage } from './catalog-page/page.ts';
+import { checklistPage } from './checklist-page.ts';
 import { curesPage } from './cures-page.ts';
 import { ruleIndex } from './rule-index.ts';
 
-const pages = { 'docs/catalog.md': catalogPage(catalog), 'docs/cures.md': curesPage(cures), 'docs/rules.md': ruleIndex(rules) };
+const pages = {
+  'docs/catalog.md': catalogPage(catalog),
+  'docs/checklist.md': checklistPage(guidelines),
+  'docs/cures.md': curesPage(cures),
+  'docs/rules.md': ruleIndex(rules),
+};
 
 for (const [name, text] of Object.entries(pages)) {
   const file = new URL(`../${name}`, import.meta.url);
