@@ -10,8 +10,12 @@ const INLINING_BUDGET = 150;
  * the check takes; later versions have an intermediate tier and no such flag. Only the command line calls this, as it owns its process.
  */
 export function tuneV8(): void {
-  setFlagsFromString('--no-flush-bytecode');
-  if (process.versions.v8.startsWith('11.')) {
-    setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET} --max-inlined-bytecode-size-cumulative=${INLINING_BUDGET}`);
+  try {
+    setFlagsFromString('--no-flush-bytecode');
+    if (process.versions.v8.startsWith('11.')) {
+      setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET} --max-inlined-bytecode-size-cumulative=${INLINING_BUDGET}`);
+    }
+  } catch {
+    // The flags only affect speed. Bun 1.3 has no V8, and throws ERR_NOT_IMPLEMENTED.
   }
 }

@@ -91,3 +91,14 @@ it('check loads the bare compiler and the engine, and neither on a cache hit', (
   expect(warm.packages).not.toContain('@ts-morph');
   expect(definedIn(warm, STAGES)).toEqual(['runCheck']);
 });
+
+it('starts on a runtime that cannot set V8 flags, such as Bun 1.3', () => {
+  const preload = `
+    import { syncBuiltinESMExports } from 'node:module';
+    import v8 from 'node:v8';
+    v8.setFlagsFromString = () => { throw Object.assign(new Error('not implemented'), { code: 'ERR_NOT_IMPLEMENTED' }); };
+    syncBuiltinESMExports();`;
+  const { code, stdout } = runDist(['--help'], { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(preload)}` } });
+  expect(code).toBe(0);
+  expect(stdout).toContain('Usage: fallacies');
+});
