@@ -45,8 +45,8 @@ export default defineConfig({
           hookTimeout: 120_000,
         },
       },
-      // Needs actionlint, so `npm test` runs it only with `--lint`.
-      { test: { name: 'lint', include: ['test/lint/**/*.test.ts'], exclude: never, testTimeout: 60_000 } },
+      // Tests of the borders and of actionlint's verdict, which `npm test` runs only with `--lint`.
+      { test: { name: 'lint', include: ['test/lint/**/*.test.ts'], exclude: never, testTimeout: 60_000, hookTimeout: 60_000 } },
     ],
   },
 });

@@ -1,4 +1,5 @@
-// What `npm test` runs: build, types, borders, package and all tests; with `--lint`, as in CI, the linters too. Every step runs, whatever failed before it.
+// What `npm test` runs: the build and the tests. `--lint` adds types, borders, the package lint and the linters.
+// `--all` runs the exhaustive repeats instead of a sample. Every step runs, whatever failed before it.
 // The last line counts steps and tests together: `N passed, N failed`. Skipped tests are named above it; `--no-skip` fails them.
 import { spawn } from 'node:child_process';
 import path from 'node:path';
@@ -13,7 +14,8 @@ const skipped = [];
 
 const withLint = process.argv.includes('--lint');
 const maySkip = !process.argv.includes('--no-skip');
-const filters = process.argv.slice(2).filter((word) => word !== '--lint' && word !== '--no-skip');
+const filters = process.argv.slice(2).filter((word) => !['--lint', '--all', '--no-skip'].includes(word));
+process.env.FALLACIES_TEST_SAMPLE = process.argv.includes('--all') ? '0' : '1';
 
 /** The command for a script in node_modules. NODE_OPTIONS does not accept these flags. */
 function tool(script, ...args) {
@@ -71,10 +73,10 @@ async function runTests() {
 }
 
 async function checkSources() {
+  if (!withLint) return;
   await run('types', tool('typescript/bin/tsc', '--noEmit'));
   const folders = ['src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab'];
   await run('borders', tool('dependency-cruiser/bin/dependency-cruise.mjs', '--config', '.dependency-cruiser.js', ...folders));
-  if (!withLint) return;
   await run('unused code', tool('knip/bin/knip.js'));
   await run('format', tool('prettier/bin/prettier.cjs', '--check', '.'));
 }
@@ -84,7 +86,7 @@ async function checkBuild() {
   // Linting with types takes one core for as long as the tests take two.
   const linted = withLint ? run('lint', tool('eslint/bin/eslint.js', '.')) : undefined;
   // Without --ignore-scripts, packing would run `prepare` and build again.
-  await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
+  if (withLint) await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
   await runTests();
   await linted;
 }

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { ESLint } from 'eslint';
 import { afterEach, describe, expect, it } from 'vitest';
 import { layOut } from '../support/lay-out.ts';
+import { sampleOf } from '../support/sample.ts';
 
 const project = path.resolve(import.meta.dirname, '../..');
 const numbers = Array.from({ length: 40 }, (_, index) => String(index).padStart(2, '0'));
@@ -33,7 +34,7 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-describe.each(['eslint8', 'eslint9', 'eslint'])('the command of %s', (linter) => {
+describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (linter) => {
   function lint(files: Readonly<Record<string, string>>, args: readonly string[], { input = '' } = {}) {
     root = layOut({ ...service, 'eslint.config.js': configWith(), ...files });
     const { stdout, stderr, status } = spawnSync(

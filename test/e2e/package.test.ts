@@ -4,9 +4,11 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commitAll } from '../support/git-repository.ts';
+import { pack } from '../support/installed-cli.ts';
 import { layOut } from '../support/lay-out.ts';
 import { deadLinks, tokensOf } from '../support/markdown.ts';
 import { scratch } from '../support/scratch.ts';
+import { isSampled, sampleOf } from '../support/sample.ts';
 
 type Manifest = Record<'dependencies' | 'devDependencies', Record<string, string>>;
 
@@ -61,11 +63,11 @@ function packInstalled(): string {
   return path.join(copy, npm(copy, 'pack', '--silent'));
 }
 
-describe('the package, installed alone from a git URL', () => {
+describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git URL'}`, () => {
   beforeAll(() => {
     directory = layOut({ 'user/package.json': '{ "private": true }\n', 'user/src/load.ts': CALL });
     user = path.join(directory, 'user');
-    npm(user, 'install', commitCleanCopy(path.join(directory, 'clone')));
+    npm(user, 'install', (isSampled ? pack : commitCleanCopy)(path.join(directory, 'clone')));
   }, 600_000);
 
   afterAll(() => {
@@ -111,7 +113,7 @@ describe('the package, installed alone from a git URL', () => {
     expect(pages.flatMap((page) => deadLinks(path.join(installed, page)).map((link) => `${page}: ${link}`))).toEqual([]);
   });
 
-  it.each(['README.md', 'docs/getting-started.md'])('runs the commands of %s as written', (page) => {
+  it.each(sampleOf(['README.md', 'docs/getting-started.md']))('runs the commands of %s as written', (page) => {
     const cwd = scratch({
       'package.json': '{}',
       'src/a.ts': '\n'.repeat(11) + CALL,
@@ -163,11 +165,11 @@ describe('the package, installed alone from a git URL', () => {
     expect(services.map(({ language }) => language)).toContain('python');
   });
 
-  it('installs from its tarball beside ESLint 7, and stays when that becomes 8', () => {
+  it.each(isSampled ? [] : ['7.32.0'])('installs from its tarball beside ESLint %s, and stays when that becomes 8', (version) => {
     // npm resolves peers by name and version alone.
     const cwd = scratch({
       'package.json': '{ "devDependencies": { "eslint": "file:seven" } }',
-      'seven/package.json': '{ "name": "eslint", "version": "7.32.0" }',
+      'seven/package.json': JSON.stringify({ name: 'eslint', version }),
       'eight/package.json': '{ "name": "eslint", "version": "8.57.1" }',
       'load.ts': CALL,
     });

@@ -5,8 +5,9 @@ import { expect, it } from 'vitest';
 import { analyse, InputError, openWorkspace, type Analysis } from '../../src/index.ts';
 import { layOut } from '../support/lay-out.ts';
 import { apply, changes, START } from '../support/repository-changes.ts';
+import { isSampled, sampleOf } from '../support/sample.ts';
 
-const numRuns = Number(process.env.PROPERTY_RUNS ?? 25);
+const numRuns = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 5 : 25));
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 const REPOSITORIES = path.resolve(import.meta.dirname, '../../fixtures/repositories');
 
@@ -62,15 +63,18 @@ it('a workspace equals a fresh run after any edits, additions, renames and delet
   expect(counts.size).toBeGreaterThan(2);
 });
 
-it.each(readdirSync(REPOSITORIES))('each file of %s, judged alone after a change, has the results of a full run', async (name) => {
-  const options = { root: path.join(REPOSITORIES, name), preset: 'all', hotspots: true } as const;
-  const full = await analyse(options);
-  const workspace = openWorkspace(options);
-  for (const { path: file } of full.files.filter(({ judged }) => judged)) {
-    workspace.update(file, '');
-    workspace.judge([file]);
-    workspace.update(file, undefined);
-    expect(resultsIn(workspace.judge([file]), file), file).toEqual(resultsIn(full, file));
-  }
-  expect(full.findings).not.toEqual([]);
-});
+it.each(sampleOf(readdirSync(REPOSITORIES)))(
+  'each file of %s, judged alone after a change, has the results of a full run',
+  async (name) => {
+    const options = { root: path.join(REPOSITORIES, name), preset: 'all', hotspots: true } as const;
+    const full = await analyse(options);
+    const workspace = openWorkspace(options);
+    for (const { path: file } of full.files.filter(({ judged }) => judged)) {
+      workspace.update(file, '');
+      workspace.judge([file]);
+      workspace.update(file, undefined);
+      expect(resultsIn(workspace.judge([file]), file), file).toEqual(resultsIn(full, file));
+    }
+    expect(full.findings).not.toEqual([]);
+  },
+);

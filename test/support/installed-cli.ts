@@ -19,10 +19,9 @@ function npm(cwd: string, ...args: readonly string[]): string {
 }
 
 /** Packs a copy without scripts, since npm 10 runs `prepare` even under --ignore-scripts. */
-function pack(): string {
-  const copy = path.join(directory, 'source');
+export function pack(copy: string): string {
   const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { files: string[] };
-  for (const name of manifest.files.map((pattern) => pattern.replace(/\/\*.*/, ''))) {
+  for (const name of ['README.md', ...manifest.files].map((pattern) => pattern.replace(/\/\*.*/, ''))) {
     cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
   }
   writeFileSync(path.join(copy, 'package.json'), JSON.stringify({ ...manifest, scripts: {} }));
@@ -36,7 +35,7 @@ export async function installCli(): Promise<void> {
   try {
     if (existsSync(installedCli)) return;
     writeFileSync(path.join(directory, 'package.json'), '{ "private": true }\n');
-    npm(directory, 'install', pack());
+    npm(directory, 'install', pack(path.join(directory, 'source')));
   } finally {
     await release();
   }

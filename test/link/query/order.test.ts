@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { sitesOf } from '../../../src/link/index.ts';
 import { programOf } from '../../support/program.ts';
+import { sampleOf } from '../../support/sample.ts';
 
 const fixtures = fileURLToPath(new URL('../../../fixtures', import.meta.url));
 const services = ['order-service', ...readdirSync(path.join(fixtures, 'repositories')).map((name) => `repositories/${name}`)];
@@ -35,7 +36,7 @@ const shuffled = (paths: readonly string[]) =>
   paths.toSorted((a, b) => path.basename(a).slice(1).localeCompare(path.basename(b).slice(1)) || a.length - b.length);
 
 describe('what is found in a file', () => {
-  it.each(services)('of %s does not depend on which files were asked about before', (service) => {
+  it.each(sampleOf(services))('of %s does not depend on which files were asked about before', (service) => {
     const texts = textsOf(service);
     const forward = answers(texts, (paths) => paths);
     expect([...forward.values()].some((text) => text.includes('"location"'))).toBe(true);

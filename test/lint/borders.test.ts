@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import config from '../.dependency-cruiser.js';
+import config from '../../.dependency-cruiser.js';
 
-const root = path.resolve(import.meta.dirname, '..');
+const root = path.resolve(import.meta.dirname, '../..');
 
 /** A file that crosses each border, and one beside it that may import what it does. */
 const crossings: Record<string, { readonly from: string; readonly code: string; readonly may?: readonly [from: string, code: string] }> = {
