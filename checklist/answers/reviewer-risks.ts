@@ -87,9 +87,10 @@ function fromHotspotAnswer(given: HotspotAnswer, reviewed: Reviewed): UnrankedRi
   const [worst] = hotspots;
   if (worst === undefined) {
     // An edit of the call changes its fingerprint, whether or not it cures the fault.
-    const needsRecheck = isStale(given) && isInScope(given, reviewed);
+    // A hotspot can also vanish while the cited code is unchanged, as after an upgrade. Only a reviewer closes either.
+    const remains = isInScope(given, reviewed) && (isStale(given) || citesReviewedCode(given, reviewed));
     const what = given.why ?? `Hotspot ${identity.id} was answered no.`;
-    return needsRecheck ? riskOf(given, reviewed, { ...identity, what, ...DEFAULT_HARM, items: [] }) : undefined;
+    return remains ? riskOf(given, reviewed, { ...identity, what, ...DEFAULT_HARM, items: [] }) : undefined;
   }
   const { question, stakes = DEFAULT_HARM.stakes } = worst;
   const items = [...new Set(hotspots.flatMap((hotspot) => hotspot.items))];
@@ -100,6 +101,12 @@ function fromHotspotAnswer(given: HotspotAnswer, reviewed: Reviewed): UnrankedRi
     { ...identity, ...wordingOf(given, question), severity: SEVERITY_OF_HOTSPOT[stakes], stakes, items },
     places,
   );
+}
+
+/** With a digest. In a file that services share, the cited line may belong to another service. */
+function citesReviewedCode(given: HotspotAnswer, { isPartial, servicesOf }: Reviewed): boolean {
+  const hasDigest = (given.places ?? []).some(({ digest }) => digest !== undefined);
+  return hasDigest && (!isPartial || citationsOf(given).some((cited) => servicesOf(placeOf(cited)).length > 0));
 }
 
 /** The reviewer's own words lead. */

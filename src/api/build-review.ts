@@ -1,5 +1,4 @@
 import { buildReview as answerChecklist, scopeOf, type Review, type ReviewMeta } from '../../checklist/index.ts';
-import { resolveAnswers } from '../citations/index.ts';
 import type { RenderedManifests } from '../deployment/index.ts';
 import type { Analysis } from '../engine/result.ts';
 import { analyseSync } from '../engine/analyse.ts';
@@ -8,8 +7,8 @@ import { homepage, name, version } from '../base/tool.ts';
 import { misplacedAnswers, readAnswers } from './answers-file.ts';
 import { findArtefacts } from './artefacts.ts';
 import { changesSince } from './changes-since.ts';
-import { openCitations } from './citations.ts';
 import { undeployedServices } from './deployment-options.ts';
+import { matchAnswers } from './match-answers.ts';
 import { readRepository } from './repository.ts';
 import { systemOf } from './system-of.ts';
 
@@ -41,8 +40,7 @@ export function buildReview(given: Analysis, { since, manifests = [], ...meta }:
   const model = (): ReturnType<typeof systemOf> => systemOf(analysis, complete, manifests);
   // One service cannot be selected without the model.
   const system = meta.service === undefined ? contain('building the system model', model) : model();
-  const hotspots = analysis.hotspots ?? provenanceOf(analysis)?.hotspots();
-  const answers = written && resolveAnswers(written, openCitations(analysis.root), { hotspots, findings: analysis.findings });
+  const { answers, hotspots } = matchAnswers(written, analysis);
   const judged = withLateFaults(analysis, (current) => answerChecklist(current, complete, system, answers, hotspots, { paths, contain }));
   const notes = [...judged.looked.notes, ...misplacedAnswers(analysis.root, judged, paths), ...undeployedServices(system, manifests)];
   const review: Review = {

@@ -59,7 +59,7 @@ function concludeFile(
   for (const judgement of judgements) if (judgement.verdict === 'breaks') suppressions.of(judgement);
   // An ignore may be there for a hotspot, even in a run that shows none.
   if (suppressions.problems(ran).some(({ kind }) => kind === 'covers-nothing')) {
-    for (const hotspot of hotspotsIn(judged, world)) suppressions.of(hotspot);
+    for (const hotspot of hotspotsIn(judged, world, undefined, 'all')) suppressions.of(hotspot);
   }
   // After a fault, it may be there for what was not found.
   const problems = suppressions.problems(ran).filter(({ kind }) => kind !== 'covers-nothing' || !world.faults.has(path));

@@ -17,8 +17,21 @@ export function findHotspots(judged: readonly JudgedFile[], world: World, others
     .map((hotspot) => ({ ...hotspot, stakes: stakesOfHotspot(hotspot, world) }));
 }
 
+/** The hotspots that are not worth asking about. Earlier releases asked, so users have answers and ignore comments for them. */
+export function findNegligibleHotspots(judged: readonly JudgedFile[], world: World): readonly Hotspot[] {
+  const broken = judged.flatMap(brokenIn);
+  return judged
+    .flatMap((file) => hotspotsIn(file, world, broken, 'negligible'))
+    .map((hotspot) => ({ ...hotspot, stakes: stakesOfHotspot(hotspot, world) }));
+}
+
 /** The hotspots of one file, outside the parts that only a browser runs. */
-export function hotspotsIn(file: HotspotInput, world: World, broken = brokenIn(file)): readonly Hotspot[] {
+export function hotspotsIn(
+  file: HotspotInput,
+  world: World,
+  broken = brokenIn(file),
+  selection: 'asked' | 'negligible' | 'all' = 'asked',
+): readonly Hotspot[] {
   const { path, browser = [] } = file.sites;
   const source = world.sources.file(path);
   if (source === undefined) return [];
@@ -35,7 +48,7 @@ export function hotspotsIn(file: HotspotInput, world: World, broken = brokenIn(f
     source,
   );
   return raised.flatMap(({ negligible, cause: given, ...hotspot }, index) => {
-    if (negligible === true) return [];
+    if (selection !== 'all' && selection !== (negligible === true ? 'negligible' : 'asked')) return [];
     const cause = given ?? causeInFunction(hotspot, source);
     const suppression = suppressions.of(hotspot);
     return {

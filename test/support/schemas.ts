@@ -19,6 +19,7 @@ const findings = own
   .getSchema('https://github.com/fallacies/fallacies/schema/findings.schema.json');
 const review = own.compile(readJson(path.join(root, 'schema/review.schema.json')));
 const answers = own.compile(readJson(path.join(root, 'schema/design-review.schema.json')));
+const baseline = own.compile(readJson(path.join(root, 'schema/baseline.schema.json')));
 
 // One of its patterns is no regular expression in Unicode mode.
 const draft4 = new Draft4.default({ allErrors: true, strict: false, unicodeRegExp: false });
@@ -26,8 +27,8 @@ addFormats.default(draft4);
 const sarif = draft4.compile(readJson(require.resolve('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json')));
 
 /** What a document has against its schema; empty when it is valid. */
-export function violations(schema: 'findings' | 'review' | 'answers' | 'sarif', document: unknown): readonly string[] {
-  const validate = { findings, review, answers, sarif }[schema];
+export function violations(schema: 'findings' | 'review' | 'answers' | 'baseline' | 'sarif', document: unknown): readonly string[] {
+  const validate = { findings, review, answers, baseline, sarif }[schema];
   if (!validate) throw new Error(`no schema ${schema}`);
   return validate(document) === true ? [] : (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message ?? ''}`);
 }
