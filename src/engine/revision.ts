@@ -1,4 +1,5 @@
 import type { Hotspot, Judgement } from '../../rules/finding.ts';
+import { rulesAnswering } from '../../rules/hotspots.ts';
 import { rulesSharingCauses } from '../../rules/one-cause.ts';
 import { renumbered } from '../../rules/ranking.ts';
 import type { DiskHost } from '../discover/index.ts';
@@ -9,9 +10,10 @@ import { chooseRules, type ChosenRule, type RuleChoice } from './choose-rules.ts
 import type { Conclusion } from './conclude.ts';
 import type { FactsCache } from './facts-cache.ts';
 import { findFiles, type FoundFiles } from './find-files.ts';
-import { findHotspots } from './hotspots.ts';
+import { findHotspots, hotspotsIn } from './hotspots.ts';
 import { byPathAndLine } from './input-warnings.ts';
 import { brokenIn, judgeFiles, type FileToJudge, type JudgedFile } from './judge-files.ts';
+import { nearestFiles } from './nearest-files.ts';
 import { countNotJudged } from './not-judged.ts';
 import { compare } from './order.ts';
 import { withProvenance } from './provenance.ts';
@@ -49,6 +51,8 @@ export interface Broken {
   readonly byPath: ReadonlyMap<string, readonly Judgement[]>;
   /** What could not be read or judged in full. */
   readonly warnings: readonly InputWarning[];
+  /** Those of all files, if a full run was asked for them. */
+  readonly hotspots?: readonly Hotspot[];
 }
 
 interface Results extends Conclusion {
@@ -147,9 +151,23 @@ export class Revision {
     return this.#broken([path], this.#judgeQuietly([path, ...this.#reportingIn([path], choice)].sort(compare), choice));
   }
 
+  /** The hotspots of some rules in one file. To keep a save cheap, only the nearest files are searched for findings that answer them. */
+  hotspotsIn(path: string, choice: RuleChoice, rules: readonly string[]): readonly Hotspot[] {
+    const [file] = this.#judgeQuietly([path], choice);
+    if (file === undefined) return [];
+    const isWanted = ({ rule }: Hotspot): boolean => rules.includes(rule);
+    const alone = hotspotsIn(file, this.#world).filter(isWanted);
+    const answering = alone.flatMap(rulesAnswering);
+    if (answering.length === 0) return alone;
+    const others = this.#judgeQuietly(nearestFiles(path, this.paths, this.#modules, this.#parts.binder), onlyRules(choice, answering));
+    return hotspotsIn(file, this.#world, [file, ...others].flatMap(brokenIn)).filter(isWanted);
+  }
+
   /** Judges all files, through the cache. */
-  brokenInAll(choice: RuleChoice): Broken {
-    const broken = this.#broken(this.paths, this.#judge(this.#stages(this.#cache), [...this.paths], choice).judged);
+  brokenInAll(choice: RuleChoice, { hotspots = false } = {}): Broken {
+    const stages = this.#stages(this.#cache);
+    const { judged } = this.#judge(stages, [...this.paths], choice);
+    const broken = { ...(hotspots && { hotspots: stages.hotspots(judged) }), ...this.#broken(this.paths, judged) };
     this.#finishFullRun();
     return broken;
   }

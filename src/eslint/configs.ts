@@ -1,6 +1,7 @@
 import type { Rule } from '../../rules/define-rule.ts';
+import { HEADLINE_RULES } from '../../rules/headline.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
-import { FAIL_ON_SETTING, PROJECT_SETTING } from './lint-settings.ts';
+import { FAIL_ON_SETTING, HOTSPOTS, PROJECT_SETTING } from './lint-settings.ts';
 
 type RuleEntry = 'error' | 'warn' | ['error' | 'warn', object];
 
@@ -15,9 +16,10 @@ export interface Config<Plugin> {
 /**
  * `recommended`: rules of high precision, safe to switch on everywhere. `strict`: all rules, with the stricter of their options.
  * `all`: all rules, with the options of `recommended`. `project`: the rules of `recommended`, on the whole program.
+ * `editor`: `project`, and warnings for the hotspots of the four headline hazards.
  * `check`: what `fallacies check` reports, with an error for exactly the findings that fail it.
  */
-export type Configs<Plugin> = Record<'recommended' | 'strict' | 'all' | 'project' | 'check', Config<Plugin>>;
+export type Configs<Plugin> = Record<'recommended' | 'strict' | 'all' | 'project' | 'editor' | 'check', Config<Plugin>>;
 
 export function createConfigs<Plugin>(plugin: Plugin, rules: readonly Rule[]): Configs<Plugin> {
   const config = (name: string, chosen: readonly Rule[], entry: (rule: Rule) => RuleEntry): Config<Plugin> => ({
@@ -27,9 +29,15 @@ export function createConfigs<Plugin>(plugin: Plugin, rules: readonly Rule[]): C
   });
   const recommended = rules.filter(({ preset }) => preset === 'recommended');
   const errors = config('check', rules, () => 'error');
+  const project = { ...config('project', recommended, severityOf), settings: { [PROJECT_SETTING]: true } };
   return {
     recommended: config('recommended', recommended, severityOf),
-    project: { ...config('project', recommended, severityOf), settings: { [PROJECT_SETTING]: true } },
+    project,
+    editor: {
+      ...project,
+      name: 'fallacies/editor',
+      rules: { ...project.rules, [`fallacies/${HOTSPOTS}`]: ['warn', { project: true, rules: HEADLINE_RULES }] },
+    },
     strict: config('strict', rules, (rule) =>
       rule.options.strict === undefined ? severityOf(rule) : [severityOf(rule), rule.options.strict],
     ),

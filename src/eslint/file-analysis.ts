@@ -12,6 +12,11 @@ export class FileAnalysis {
     this.#context = context;
   }
 
+  /** The rules that are on, with their options. */
+  get given(): Readonly<Record<string, object>> {
+    return this.#given;
+  }
+
   /** False: this is the analysis of an earlier run. */
   switchOn(rule: string, options: object): boolean {
     if (this.#reports !== undefined || rule in this.#given) return false;

@@ -1,40 +1,80 @@
 /** Hotspots have a rule of their own, so that they can warn where the rule that they ask about is an error. */
+import type { Hotspot } from '../../rules/finding.ts';
+import { rules as registry } from '../../rules/registry.ts';
+import { escapeLogCommands } from '../base/log-commands.ts';
 import { chooseRules } from '../engine/index.ts';
 import type { RuleModule } from './create-rule.ts';
-import { reportsOf } from './file-analysis.ts';
+import { analysisWith, reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
-import { setupOf } from './lint-settings.ts';
-import { lintedFile } from './linted-file.ts';
+import { HOTSPOTS, setupOf, type Setup } from './lint-settings.ts';
+import { lintedFile, type LintContext } from './linted-file.ts';
 import { LocalAnalysis } from './local-analysis.ts';
 import { pageUrl } from './page-url.ts';
+import { hotspotsInProject } from './project/hotspots.ts';
 import { refreshIfDue } from './workspaces.ts';
 
-/** `fallacies/hotspots`, which no config enables. It sees the file and its imports. */
+interface Options {
+  readonly rules?: readonly string[];
+  readonly project?: boolean;
+}
+
+const RULE_IDS = registry.map(({ id }) => id);
+
+/** `fallacies/hotspots`. Without options it sees the file and its imports, and reads no answers. */
 export const hotspotsRule: RuleModule = {
   meta: {
     type: 'suggestion',
     docs: { description: 'Ask about suspicious code that the rules cannot decide.', url: pageUrl('docs/hotspots.md') },
     messages: { hotspot: '{{question}} ({{rule}})' },
-    schema: [],
+    schema: [
+      {
+        type: 'object',
+        properties: {
+          rules: { description: 'Show only the hotspots of these rules.', type: 'array', items: { type: 'string', enum: RULE_IDS } },
+          project: { description: 'Use the whole program and design-review.yml, as `fallacies check` does.', type: 'boolean' },
+        },
+        additionalProperties: false,
+      },
+    ],
+    defaultOptions: [{}],
   },
-  create: (context) => ({
-    Program() {
-      const file = lintedFile(context);
-      const setup = setupOf({}, context.settings);
-      refreshIfDue({ file, setup }, 'hotspots');
-      const local = new LocalAnalysis({ file, setup });
-      if (local.settings.isIgnored(file.path) || !local.isServerCode()) return;
-      for (const {
-        rule,
-        question,
-        suppression,
-        location: { start, end },
-      } of local.hotspots(chooseRules({}, local.settings))) {
-        const reports = [...reportsOf(rule, context), ...reportsOf(BELOW_THRESHOLD, context).filter(({ data }) => data.rule === rule)];
-        if (suppression || reports.some(({ location }) => location.start.line === start.line)) continue;
-        const loc = { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } };
-        context.report({ messageId: 'hotspot', data: { question, rule }, loc });
-      }
-    },
-  }),
+  create(context) {
+    const options: Options = context.options[0] ?? {};
+    const shared = options.project === true ? analysisWith(HOTSPOTS, {}, context) : undefined;
+    return {
+      Program() {
+        for (const { rule, question, location } of hotspotsFor(context, options, shared?.given ?? {})) {
+          const { start, end } = location;
+          const loc = { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } };
+          context.report({ messageId: 'hotspot', data: { question, rule }, loc });
+        }
+      },
+    };
+  },
 };
+
+function hotspotsFor(context: LintContext, { rules = RULE_IDS, project = false }: Options, given: Setup['given']): readonly Hotspot[] {
+  const file = lintedFile(context);
+  const setup = setupOf(given, context.settings);
+  // Asking for the shared analysis compares the workspace with the disk, once for all rules.
+  if (project) reportsOf(HOTSPOTS, context);
+  else refreshIfDue({ file, setup }, 'hotspots');
+  const local = new LocalAnalysis({ file, setup });
+  if (local.settings.isIgnored(file.path)) return [];
+  const chosen = chooseRules({}, local.settings);
+  if (!project) {
+    const hotspots = local.isServerCode() ? local.hotspots(chosen) : [];
+    return hotspots.filter((one) => rules.includes(one.rule) && !one.suppression && !hasFindingOnLine(one, context));
+  }
+  // The rules of `check` decide what is left to ask, even those that ESLint's config does not show.
+  const all = { ...Object.fromEntries(chosen.map(({ rule }) => [rule.id, {}])), ...setup.given };
+  const wanted = rules.filter((id) => id in all);
+  return hotspotsInProject({ file, setup: { ...setup, given: all, project } }, wanted).map(({ note, ...hotspot }) =>
+    note === undefined ? hotspot : { ...hotspot, question: `${hotspot.question} ${escapeLogCommands(note.replaceAll(/\p{Cc}/gu, ' '))}` },
+  );
+}
+
+function hasFindingOnLine({ rule, location: { start } }: Hotspot, context: LintContext): boolean {
+  const reports = [...reportsOf(rule, context), ...reportsOf(BELOW_THRESHOLD, context).filter(({ data }) => data.rule === rule)];
+  return reports.some(({ location }) => location.start.line === start.line);
+}

@@ -4,6 +4,7 @@ import { createConfigs } from './configs.ts';
 import { belowThresholdRule, createRule } from './create-rule.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { hotspotsRule } from './hotspots-rule.ts';
+import { HOTSPOTS } from './lint-settings.ts';
 
 /** A rule as ESLint and oxlint take it. */
 export interface PluginRule {
@@ -17,7 +18,7 @@ const plugin = {
 };
 
 // Not enumerable: a config that is generated from all the rules must not turn these into errors.
-Object.defineProperty(plugin.rules, 'hotspots', { value: hotspotsRule });
+Object.defineProperty(plugin.rules, HOTSPOTS, { value: hotspotsRule });
 Object.defineProperty(plugin.rules, BELOW_THRESHOLD, { value: belowThresholdRule });
 
 /** The plugin's members, so that `require('fallacies/eslint')` is a plugin too. */

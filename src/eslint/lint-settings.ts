@@ -10,6 +10,9 @@ const CONFIG_SETTING = 'fallacies/config';
 /** The key that makes the plugin follow `fallacies check --fail-on <value>`. */
 export const FAIL_ON_SETTING = 'fallacies/fail-on';
 
+/** The name of the rule that shows hotspots. */
+export const HOTSPOTS = 'hotspots';
+
 /** In ascending order. */
 export const THRESHOLDS = ['low', 'medium', 'high', 'critical', 'never'] as const;
 export type Threshold = (typeof THRESHOLDS)[number];
@@ -24,19 +27,21 @@ export interface Setup {
   readonly config?: string | undefined;
   /** Analyse the whole program, and not only the file and its imports. */
   readonly project: boolean;
+  /** The hotspots of the whole program will be asked for too. */
+  readonly hotspots?: boolean;
   /** Set by `configs.check`. The settings then choose among the given rules, as they do for the command line. */
   readonly failOn?: Threshold;
 }
 
 /** Reads our keys of ESLint's `settings`. */
-export function setupOf(given: Setup['given'], settings: Readonly<Record<string, unknown>>): Setup {
+export function setupOf({ [HOTSPOTS]: hotspots, ...given }: Setup['given'], settings: Readonly<Record<string, unknown>>): Setup {
   const project = settings[PROJECT_SETTING] ?? false;
   if (typeof project !== 'boolean') throw new Error(`settings['${PROJECT_SETTING}'] must be true or false`);
   const config = settings[CONFIG_SETTING];
   if (config !== undefined && (typeof config !== 'string' || config === '')) {
     throw new Error(`settings['${CONFIG_SETTING}'] must be a path`);
   }
-  const setup = { given, over: settings.fallacies, config, project };
+  const setup = { given, over: settings.fallacies, config, project, hotspots: hotspots !== undefined };
   if (settings[FAIL_ON_SETTING] === undefined) return setup;
   const failOn = THRESHOLDS.find((threshold) => threshold === settings[FAIL_ON_SETTING]);
   if (failOn === undefined) throw new Error(`settings['${FAIL_ON_SETTING}'] must be one of ${THRESHOLDS.join(', ')}`);

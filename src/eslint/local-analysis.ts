@@ -68,7 +68,7 @@ export class LocalAnalysis {
   }
 
   /** The hotspots of these rules, suppressed ones included. */
-  hotspots(chosen: readonly ChosenRule[]): readonly Hotspot[] {
+  hotspots(chosen: readonly ChosenRule[] = this.#chosen): readonly Hotspot[] {
     const sites = onServer(this.#open().sites(this.#question.file.path));
     const hotspots = hotspotsIn(judgeFile(this.#open(), sites, chosen), this.#open());
     this.#warnAboutFaults();

@@ -13,7 +13,7 @@ import { refreshIfDue } from './workspaces.ts';
 export function reportsFor(context: LintContext, given: Setup['given']): readonly Report[] {
   const question: Question = { file: lintedFile(context), setup: setupOf(given, context.settings) };
   refreshIfDue(question, 'findings');
-  const disabled = disabledRanges(context.sourceCode, Object.keys(given));
+  const disabled = disabledRanges(context.sourceCode, Object.keys(question.setup.given));
   const found = answer(question);
   if (question.setup.failOn !== undefined) return gatedReports(found, disabled, question.setup.failOn);
   const reports = context.settings[PROJECT_SETTING] === undefined ? reconcile(question, found, disabled) : found;

@@ -87,6 +87,17 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect(status).toBe(1);
   });
 
+  it('under configs.editor warns of a hotspot, and passes', () => {
+    const { status, found } = lint(
+      {
+        'eslint.config.js': configWith().replace('configs.recommended', 'configs.editor'),
+        'src/ledger.js': "import { LedgerClient } from 'ledger-sdk';\nexport const ledger = new LedgerClient({ apiKey: 'k' });\n",
+      },
+      ['src/ledger.js'],
+    );
+    expect({ status, found }).toEqual({ status: 0, found: ['ledger.js:2 fallacies/hotspots'] });
+  });
+
   it('says what is wrong with the settings', () => {
     const { status, stderr } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
     expect(status).toBe(2);

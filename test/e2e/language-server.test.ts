@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { startLanguageServer, type Range } from '../../bench/editor/language-server.ts';
 import { CHECKOUT, checkoutService, PAYMENTS } from '../support/checkout-service.ts';
+import { runDist } from '../support/dist-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 interface TextEdit {
@@ -58,10 +59,31 @@ function applyEdit(text: string, { range, newText }: TextEdit): string {
 }
 
 describe.each(['eslint9', 'eslint'])('the ESLint language server with %s', (linter) => {
-  it('reports on open, follows an edit, applies a quick fix and sees a save', async () => {
-    const root = scratch({ ...checkoutService, 'eslint.config.mjs': CONFIG });
+  function install(files: Readonly<Record<string, string>>): string {
+    const root = scratch(files);
     mkdirSync(path.join(root, 'node_modules'));
     symlinkSync(path.join(project, 'node_modules', linter), path.join(root, 'node_modules/eslint'), 'junction');
+    return root;
+  }
+
+  it('under configs.editor marks a hotspot in a loose file until it is answered', async () => {
+    const text = "import { LedgerClient } from 'ledger-sdk';\nexport const ledger = new LedgerClient({ apiKey: 'k' });\n";
+    const root = install({ 'ledger.ts': text, 'eslint.config.mjs': CONFIG.replace('configs.project', 'configs.editor') });
+    const editor = await openInEditor(root, 'ledger.ts', text);
+    expect(await editor.problems()).toEqual(['2 fallacies/hotspots']);
+
+    const [fingerprint = ''] = /[\da-f]{32}/.exec(runDist(['check'], { cwd: root }).stdout) ?? [];
+    const unfinished = `version: 1\nhotspots:\n  "${fingerprint}": { answer: yes, why: Checked., by: ops, expires: 2999-01-01`;
+    writeFileSync(path.join(root, 'design-review.yml'), unfinished);
+    await editor.change(`\n${text}`);
+    expect(await editor.problems()).toEqual(['3 fallacies/hotspots']);
+
+    writeFileSync(path.join(root, 'design-review.yml'), `${unfinished} }\n`);
+    expect(await editor.problems()).toEqual([]);
+  });
+
+  it('reports on open, follows an edit, applies a quick fix and sees a save', async () => {
+    const root = install({ ...checkoutService, 'eslint.config.mjs': CONFIG });
     const editor = await openInEditor(root, 'src/checkout.ts', CHECKOUT);
     expect(await editor.problems()).toEqual(['11 fallacies/no-remote-call-in-transaction']);
 

@@ -1,15 +1,10 @@
 import { InvalidArgumentError } from 'commander';
-import { InputError } from '../../base/input-error.ts';
+import { sourceDate } from '../../base/source-date.ts';
 import type { Io } from '../io.ts';
 
-/** `--date`, else SOURCE_DATE_EPOCH (https://reproducible-builds.org/specs/source-date-epoch/), else today. */
+/** `--date`, else SOURCE_DATE_EPOCH, else today. */
 export function reviewDate(given: string | undefined, { env, today }: Pick<Io, 'env' | 'today'>): string {
-  if (given !== undefined) return given;
-  const epoch = env.SOURCE_DATE_EPOCH;
-  if (epoch === undefined || epoch === '') return today();
-  const day = new Date(Number(epoch) * 1000);
-  if (!/^\d+$/.test(epoch) || Number.isNaN(day.getTime())) throw new InputError(`SOURCE_DATE_EPOCH is not a number of seconds: ${epoch}`);
-  return day.toISOString().slice(0, 10);
+  return given ?? sourceDate(env) ?? today();
 }
 
 /** Checks the argument of `--date`. */

@@ -6,7 +6,7 @@ import type { Setup } from '../lint-settings.ts';
 import type { LocalAnalysis } from '../local-analysis.ts';
 import type { Question } from '../question.ts';
 import { workspaceFor } from '../workspaces.ts';
-import { createRelocator } from './relocate.ts';
+import { createRelocator, without } from './relocate.ts';
 import { verdictsFor } from './verdicts.ts';
 
 /** What the whole program says about the saved text of a file. */
@@ -123,10 +123,4 @@ function applyToEdited({ shown: saved, text: savedText }: Saved, local: LocalAna
   const added = without(relocated(without(saved, savedLocally)), current);
   const ruledOut = relocated(without(savedLocally, saved));
   return { shown: [...without(current, ruledOut), ...added].sort(byPlace), hasCarriedOver: added.length > 0 };
-}
-
-function without(judgements: readonly Judgement[], others: readonly Judgement[]): readonly Judgement[] {
-  const keyOf = ({ rule, location }: Judgement): string => `${rule} ${String(location.start.offset)}`;
-  const keys = new Set(others.map(keyOf));
-  return judgements.filter((judgement) => !keys.has(keyOf(judgement)));
 }

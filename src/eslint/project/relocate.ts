@@ -41,6 +41,15 @@ export function createRelocator(saved: string, edited: SourceFile): (location: L
   };
 }
 
+type Placed = Readonly<{ rule: string; location: Location }>;
+
+/** The results that `others` do not have for the same rule at the same place. */
+export function without<Result extends Placed>(results: readonly Result[], others: readonly Placed[]): readonly Result[] {
+  const keyOf = ({ rule, location }: Placed): string => `${rule} ${String(location.start.offset)}`;
+  const keys = new Set(others.map(keyOf));
+  return results.filter((result) => !keys.has(keyOf(result)));
+}
+
 function tokenize(text: string): readonly Token[] {
   return [...text.matchAll(TOKEN)].map(({ 0: value, index }) => ({
     value: value === '"' ? "'" : value,

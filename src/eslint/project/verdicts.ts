@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { isDeepStrictEqual } from 'node:util';
+import type { Hotspot } from '../../../rules/finding.ts';
 import { brokenByPath, chooseRules, type Broken, type Revision, type RuleChoice } from '../../engine/index.ts';
 import type { InputWarning } from '../../engine/result.ts';
 import { withRuleOptions, type Setup } from '../lint-settings.ts';
@@ -15,7 +16,7 @@ export function verdictsFor(revision: Revision, setup: Setup): Verdicts {
   const all = known.get(revision) ?? [];
   const found = all.find((one) => includes(one.setup, setup));
   if (found !== undefined) return found.verdicts;
-  const verdicts = new Verdicts(revision, choiceOf(setup));
+  const verdicts = new Verdicts(revision, choiceOf(setup), setup.hotspots === true);
   known.set(revision, [...all, { setup, verdicts }]);
   return verdicts;
 }
@@ -25,14 +26,17 @@ export class Verdicts {
   readonly #revision: Revision;
   readonly #choice: RuleChoice;
   readonly #single = new Map<string, Broken>();
+  readonly #wantsHotspots: boolean;
+  readonly #hotspots = new Map<string, readonly Hotspot[]>();
   #all: Broken | undefined;
   #unusable: readonly InputWarning[] | undefined;
   #inPass = 0;
   #judgedAt = 0;
 
-  constructor(revision: Revision, choice: RuleChoice) {
+  constructor(revision: Revision, choice: RuleChoice, wantsHotspots: boolean) {
     this.#revision = revision;
     this.#choice = choice;
+    this.#wantsHotspots = wantsHotspots;
   }
 
   /** Results that include this file, if `check` judges it. */
@@ -51,8 +55,18 @@ export class Verdicts {
     return broken;
   }
 
+  /** The hotspots of these rules in a file, settled ones included. */
+  hotspotsIn(path: string, rules: readonly string[]): readonly Hotspot[] {
+    const { hotspots: ofAllFiles } = this.including(path);
+    if (ofAllFiles !== undefined) return ofAllFiles.filter(({ rule, location }) => location.path === path && rules.includes(rule));
+    const key = JSON.stringify([path, rules]);
+    const hotspots = this.#hotspots.get(key) ?? this.#revision.hotspotsIn(path, this.#choice, rules);
+    this.#hotspots.set(key, hotspots);
+    return hotspots;
+  }
+
   all(): Broken {
-    this.#all ??= this.#revision.brokenInAll(this.#choice);
+    this.#all ??= this.#revision.brokenInAll(this.#choice, { hotspots: this.#wantsHotspots });
     this.#revision.store();
     return this.#all;
   }

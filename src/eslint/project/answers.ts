@@ -1,0 +1,74 @@
+/** Applies `design-review.yml` to hotspots. The file and the code that it cites are parsed again only after a change. */
+import path from 'node:path';
+import { settleHotspots, type HotspotAnswer, type ReviewedHotspot } from '../../../checklist/index.ts';
+import type { Hotspot } from '../../../rules/finding.ts';
+import { ANSWERS_FILES, readAnswers } from '../../api/answers-file.ts';
+import { openCitations } from '../../api/citations.ts';
+import { InputError } from '../../base/input-error.ts';
+import { sourceDate } from '../../base/source-date.ts';
+import { resolveAnswers, type Citations } from '../../citations/index.ts';
+import { DISK } from '../../discover/index.ts';
+import type { Revision } from '../../engine/index.ts';
+import type { Question } from '../question.ts';
+import { workspaceFor } from '../workspaces.ts';
+
+interface Answers {
+  readonly stamp: string;
+  readonly entries: readonly HotspotAnswer[];
+  /** The first mistake in the file, which then has no entries. */
+  readonly problem?: string;
+}
+
+const answersByRoot = new Map<string, Answers>();
+const citationsByRevision = new WeakMap<Revision, { readonly stamp: string; readonly citations: Citations }>();
+
+/** Those of a file's hotspots that `check` would list. Citations are compared with the disk, and so with the `saved` hotspots. */
+export function unsettled(question: Question, hotspots: readonly Hotspot[], saved: readonly Hotspot[]): readonly ReviewedHotspot[] {
+  if (hotspots.length === 0) return [];
+  const { entries, problem } = answersAt(question.file.root);
+  const relevant = entries.filter((entry) => mayAnswer(entry, hotspots, question));
+  const date = sourceDate(process.env) ?? new Date().toISOString().slice(0, 10);
+  return settleHotspots(hotspots, withCitations(relevant, saved, question), date)
+    .filter(({ status }) => status === 'open' || status === 'confirmed')
+    .map((hotspot) => (problem === undefined ? hotspot : { ...hotspot, note: `Answers are not applied: ${problem}` }));
+}
+
+function answersAt(root: string): Answers {
+  const stamp = ANSWERS_FILES.map((name) => DISK.stat(path.join(root, name))?.stamp).join();
+  const known = answersByRoot.get(root);
+  const answers = known?.stamp === stamp ? known : { stamp, ...load(root) };
+  answersByRoot.set(root, answers);
+  return answers;
+}
+
+function load(root: string): Omit<Answers, 'stamp'> {
+  try {
+    return { entries: readAnswers(root)?.hotspots ?? [] };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const [first = ''] = error.message.split('\n');
+    return { entries: [], problem: first };
+  }
+}
+
+/** An entry under another fingerprint still applies if the file that it cites was reformatted or renamed. */
+function mayAnswer({ fingerprint, also = [], places = [] }: HotspotAnswer, hotspots: readonly Hotspot[], question: Question): boolean {
+  const { host } = workspaceFor(question).local.repository;
+  return (
+    hotspots.some((one) => one.fingerprint === fingerprint || also.includes(one.fingerprint)) ||
+    places.some((place) => place.path === question.file.path || !host.isFile(place.path))
+  );
+}
+
+function withCitations(entries: readonly HotspotAnswer[], hotspots: readonly Hotspot[], question: Question): readonly HotspotAnswer[] {
+  const cited = entries.flatMap(({ places = [] }) => places).filter(({ digest }) => digest !== undefined);
+  if (cited.length === 0) return entries;
+  const { root } = question.file;
+  const { revision, local } = workspaceFor(question);
+  // A cited file need not be one whose change starts a revision.
+  const stamp = cited.map((place) => local.repository.host.isFile(place.path) && DISK.stat(path.join(root, place.path))?.stamp).join();
+  const known = citationsByRevision.get(revision);
+  const citations = known?.stamp === stamp ? known.citations : openCitations(root);
+  citationsByRevision.set(revision, { stamp, citations });
+  return resolveAnswers({ items: [], hotspots: entries }, citations, { hotspots }).hotspots ?? [];
+}
