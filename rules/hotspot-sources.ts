@@ -75,7 +75,7 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'no-lost-update': 'Is the result still right if two requests read before either writes?' },
   },
   'clock-order': {
-    observation: (field) => `The timestamp ${field} decides which record is newer.`,
+    observation: (field) => `A wall-clock time (${field}) decides which record is newer.`,
     questions: { 'no-wall-clock-ordering': 'Does one clock produce both values, or is a wrong order harmless?' },
     coveredBy: ['no-wall-clock-lease'],
     items: ['4.1', '4.2'],

@@ -1,5 +1,5 @@
 /** Decides what a fault puts at stake, from its kind and the remote calls that it affects. */
-import type { ExposedCall } from '../src/link/program-facts.ts';
+import type { ExposedCall, Related } from '../src/link/program-facts.ts';
 import type { Stakes } from './finding.ts';
 import type { Harm } from './harms.ts';
 import { compareStakes } from './ranking.ts';
@@ -25,17 +25,19 @@ export interface Assessment {
 }
 
 /** The call with the most at stake decides. Among equals, a write is named before a read. */
-export function assess(harm: Harm, calls: readonly ExposedCall[]): Assessment {
+export function assess(harm: Harm, calls: readonly ExposedCall[], evidence: readonly Related[] = []): Assessment {
   const writesFirst = calls.toSorted((a, b) => Number(a.change === 'none') - Number(b.change === 'none'));
-  const [worst] = writesFirst.map((call) => assessCall(harm, call)).sort((a, b) => compareStakes(a, b) || b.certainty - a.certainty);
-  return worst ?? assessCall(harm, undefined);
+  const [worst] = writesFirst
+    .map((call) => assessCall(harm, call, evidence))
+    .sort((a, b) => compareStakes(a, b) || b.certainty - a.certainty);
+  return worst ?? assessCall(harm, undefined, evidence);
 }
 
-function assessCall(harm: Harm, call: ExposedCall | undefined): Assessment {
+function assessCall(harm: Harm, call: ExposedCall | undefined, evidence: readonly Related[]): Assessment {
   return {
     stakes: stakesOf(harm, call),
     certainty: harm.certainty * (call === undefined ? CERTAINTY_WITHOUT_CALL : CERTAINTY_BY_TARGET[call.target]),
-    reason: reasonFor(harm, call?.callee),
+    reason: reasonFor(harm, affectedName(harm, call?.callee, evidence)),
   };
 }
 
@@ -53,6 +55,15 @@ function stakesOf({ damages, tolerableFor }: Harm, call: ExposedCall | undefined
   // Repeated writes to a key-value store are mostly counters, or those of a lock itself.
   const losesWork = damages === 'write' ? change !== 'none' : change === 'cumulative' && target !== 'key-value';
   return losesWork ? 'work' : 'request';
+}
+
+/** The ranked call, if the evidence lists it. Otherwise the first that it lists, which may be unresolved. */
+function affectedName({ label }: Harm, ranked: string | undefined, evidence: readonly Related[]): string | undefined {
+  if (label === undefined) return ranked;
+  const listed = evidence.flatMap(({ message }) => (message.endsWith(label) ? [message.slice(0, -label.length)] : []));
+  // A long chain is ranked under its library's name: `Kysely execute`.
+  const isListed = listed.some((name) => name === ranked || (name.includes('()') && ranked?.includes(' ') === true));
+  return isListed ? ranked : (listed[0] ?? ranked);
 }
 
 /** A long name loses its first parts: `this.prisma.wallet.update` becomes `wallet.update`. */

@@ -33,18 +33,18 @@ export default defineRule<object, MessageId>({
   items: ['4.1', '4.2', '4.3', '4.6'],
   messages: {
     order: {
-      what: 'Events are ordered by {subject}, which each process sets from its own clock.',
+      what: 'Events are ordered by a time ({subject}) that each process sets from its own clock.',
       why: 'With clock skew, a later event can get an earlier timestamp.',
       fix: cures.storeVersion.fix,
     },
     lastWriteWins: {
-      what: 'The write with the later {subject} wins, but each writer uses its own clock.',
+      what: 'The write with the later time ({subject}) wins, but each writer uses its own clock.',
       why: 'A writer whose clock runs ahead can overwrite newer data.',
       fix: cures.versionCheck.variants.lastWrite,
     },
     version: {
-      what: 'This version ({subject}) comes from the wall clock.',
-      why: 'Two writes in the same millisecond get the same version, and a clock adjustment can make it go backwards.',
+      what: 'The value of {subject} comes from the wall clock.',
+      why: 'Two writes in the same millisecond get the same number, and a clock adjustment can make it go backwards.',
       fix: cures.storeVersion.variants.increment,
     },
     watermark: {

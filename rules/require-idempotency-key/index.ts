@@ -56,12 +56,12 @@ export default defineRule<Options, MessageId>({
       fix: cures.idempotencyKey.variants.retry,
     },
     webhook: {
-      what: '{callee} runs again whenever this {sender} webhook is redelivered.',
+      what: '{callee} runs again whenever this webhook ({sender}) is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
       fix: cures.deduplication.fix,
     },
     webhookD1: {
-      what: '{callee} runs again whenever this {sender} webhook is redelivered.',
+      what: '{callee} runs again whenever this webhook ({sender}) is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
       fix: cures.deduplication.variants.d1,
     },
@@ -156,12 +156,18 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
   return breaks(
     location,
     messageFor(retry, first),
-    { callee: first.callee, what, library: library?.title ?? first.library.title },
+    { callee: first.callee, what: retryName(what, first.callee), library: library?.title ?? first.library.title },
     {
       severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'high',
       related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
     },
   );
+}
+
+/** Avoids "retried by retry" and "got.post is retried by the retry option of got.post". */
+function retryName(what: string, callee: string): string {
+  if (what === 'retry') return 'retry()';
+  return what.endsWith(` option of ${callee}`) ? what.slice(0, -` of ${callee}`.length).replace(/^the /, 'its ') : what;
 }
 
 /** Judges a call that the library retries by default, with no retry option in the code. */

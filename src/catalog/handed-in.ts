@@ -154,6 +154,8 @@ export const handedIn = {
   names,
   methods,
   tables,
+  /** Modules that a global of the same name stands for, where nothing assigns it. They need no dependency. */
+  globalModules: new Set(['axios', 'got', 'superagent', 'https']) as ReadonlySet<string>,
   /** Has a member for each model, under names that any database may go by: `tx.order.create({ data })`. */
   withModels: { word: /^(db|tx|trx)$/, client: prisma },
   /** Takes an object of further methods, in which `this` is the client: `getRepository(Order).extend(orders)`. */

@@ -7,9 +7,9 @@ const judge = (some: Partial<ClockDecision>) => judgeOne(rule, { clocks: [clock(
 
 describe('no-wall-clock-ordering', () => {
   it.each([
-    ['order', 'order', 'Events are ordered by updatedAt'],
-    ['last-write-wins', 'lastWriteWins', 'The write with the later updatedAt wins'],
-    ['version', 'version', 'This version (updatedAt) comes from the wall clock.'],
+    ['order', 'order', 'Events are ordered by a time (updatedAt)'],
+    ['last-write-wins', 'lastWriteWins', 'The write with the later time (updatedAt) wins'],
+    ['version', 'version', 'The value of updatedAt comes from the wall clock.'],
     ['watermark', 'watermark', 'This watermark (updatedAt) comes from the local clock'],
   ] as const)('reports %s', (decides, messageId, what) => {
     const judgement = judge({ decides });

@@ -55,7 +55,7 @@ export default {
           evidence: [ioredis.deadlines.command.options[1].evidence[0]],
         },
       ],
-      fix: 'a createClient that gives the client of type client a commandTimeout, and leaves the blocking one without',
+      fix: 'a createClient that sets commandTimeout for the type "client", and not for the blocking one',
     },
   },
   retries: {

@@ -4,6 +4,7 @@ import type { Location } from './place.ts';
 export type HotspotKind =
   | 'endless-default'
   | 'failure-pause'
+  | 'retried-post'
   | 'lock-write'
   | 'lock-delete'
   | 'transaction-await'

@@ -75,6 +75,14 @@ export function isWriteTime(name: string): boolean {
 export const DECIDING_LOG = heuristic(/ (ledger|outbox|stream|bids?|eventlogs?) /, [' ledger entries '], [' status history ']);
 /** A log that is kept for people to read. */
 export const AUDIT_LOG = heuristic(/ (audit|analytics|activity|login|security|usage) /, [' audit events '], [' order events ']);
+/** A function whose whole purpose is to put changes in order. */
+export const ORDERING_FUNCTION = heuristic(
+  /^ (?:order|reorder|sort|merge|compare) (?:\w+ )?(?:events|updates|writes|edits|changes|ops|operations) |^ (?:order|merge) (?:\w+ )?(?:messages|logs|transactions) | happen(?:ed|s) (?:before|after|first) /,
+  [' order events ', ' merge replica logs '],
+  [' sort messages ', ' list order events '],
+);
+/** The field in which a record names the machine that stamped it. */
+export const MACHINE_FIELD = heuristic(/^(?:node|server|replica|machine)(?:_?(?:id|name))?$/i, ['nodeId', 'server'], ['userId']);
 export const ORDER_DEPENDENT_FUNCTION = heuristic(
   / (replay|rehydrate|rebuild|apply|sync|dedupe|deduplicate|combine|interleave) /,
   [' combine logs '],

@@ -12,7 +12,18 @@ export const QUALIFIED_VERSION = heuristic(
   ['segmentVersion', 'leaderEpoch'],
   ['createdAtEpoch'],
 );
-export const PLAIN_SEQUENCE = heuristic(/^_?seq(uence)?$/i, ['seq', 'sequence'], ['sequel']);
+/** It may also be a position in a list, so it counts only in an event or where it is stored or sent. */
+export const PLAIN_SEQUENCE = heuristic(
+  /^_?(?:seq(?:uence)?|Seq(?:uence)?|SEQ(?:UENCE)?)$|^(?!display|sort|menu|tab|render)\w*[a-z\d](?:Seq|_seq)(?:uence)?(?:No|Num|Number|_no|_num|_number)?$/,
+  ['seq', 'sequence', 'editSequence', 'op_seq'],
+  ['sequel', 'consequence', 'displaySequence'],
+);
+export const EVENT_FIELD = heuristic(/^(?:type|kind|payload|data|op|event(?:_?(?:type|name|id))?)$/i, ['payload', 'eventType'], ['title']);
+export const EVENT_NOUN = heuristic(
+  / (?:event|evt|envelope|message|msg|edit|change|op|operation|command)s? $/,
+  [' create event '],
+  [' edit menu '],
+);
 export const MESSAGE_SEND = heuristic(/^(send|publish|produce)(Batch|Message|Event|ToQueue)?$/, ['send', 'publishEvent'], ['sendStatus']);
 export const SEQUENCE_NUMBER = heuristic(
   /^_?((update|event|change|sync|message|msg|write|state)_?seq(uence)?(_?(id|no|num|number))?|seq(uence)?_?(id|no|num|number)|fenc(e|ing)_?token)$/i,
@@ -70,5 +81,5 @@ export const END_OF_VALIDITY = heuristic(/expir|until/i, ['refreshExpiresAt'], [
 
 /** A version, term or sequence number. */
 export function isVersion(name: string): boolean {
-  return VERSION.test(name) || QUALIFIED_VERSION.test(name) || SEQUENCE_NUMBER.test(name);
+  return VERSION.test(name) || QUALIFIED_VERSION.test(name) || SEQUENCE_NUMBER.test(name) || PLAIN_SEQUENCE.test(name);
 }

@@ -36,6 +36,19 @@ export const KEY_NAME = heuristic(/ (key|id|version|revision|sequence|seq|nonce|
 export const DIAGNOSTIC_NAME = heuristic(/ (request|req|trace|span|correlation|log|te?mp|test) /, [' request id '], [' order id ']);
 export const WRITE_STAMP = heuristic(/updated|modified|changed|timestamp|^ts$|mtime/i, ['updatedAt'], ['expiresAt']);
 export const RANDOM_WORDS = heuristic(/random|uuid|nanoid| v4 /, [' random uuid '], [' user id ']);
+/** Too common to count outside a function that orders events. */
+export const EVENT_TIME = heuristic(
+  /^(?:at|(?:event|local|client|server|wall)?_?time|wall_?clock(?:_?time)?|(?:created|sent|occurred)_?at)(?:_?ms)?$/i,
+  ['time', 'wallClockMs'],
+  ['logicalTime', 'startTime'],
+);
+export const CREATING_CALL = heuristic(
+  /^post$|^(?:create|place|submit|send|process|make|post)(?:Order|Payment|Invoice|Booking|Transfer|Shipment|Email|Sms)$/,
+  ['post', 'placeOrder'],
+  ['createClient'],
+);
+export const DEDUPLICATION_WORDS = heuristic(/idempoten|dedup| key | request id /, [' idempotency key '], [' order ']);
+export const JITTER_WORDS = heuristic(/ (?:jitter|random)/, [' full jitter ', ' randomize '], [' delay ms ']);
 export const PAUSE_WORDS = heuristic(/ (sleep|delay|wait|pause|backoff|timeout) /, [' sleep ms '], [' request ']);
 /** Its client caches the results of functions that it is given, and sends nothing itself. */
 export const QUERY_CACHE_PACKAGE = heuristic(/^(?:@tanstack\/.*query|react-query)/, ['@tanstack/react-query'], ['@acme/query']);

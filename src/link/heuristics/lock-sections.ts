@@ -61,6 +61,7 @@ export const TOKEN_NAME = heuristic(
   ['fencingToken', 'token'],
   ['accessToken'],
 );
+export const FENCING_TOKEN = heuristic(/(?<!geo_?)fenc(?:e|ing)_?token$/i, ['fencingToken', 'nextFenceToken'], ['token', 'geofenceToken']);
 /** What a lock gives its holder other than a token. */
 export const LOCK_HANDLE = heuristic(
   /lock$|lease$|signal|handle|acquired|^(?:ok|got|locked|held|tx|trx|client|ctx)$/i,

@@ -26,3 +26,20 @@ export const PER_ERROR_OPERATOR = heuristic(
   ['mergeMap', 'delayWhen'],
   ['take'],
 );
+/** Unlike `retryOnConflict`, the name does not restrict what is retried. */
+export const GENERAL_RETRY_HELPER = heuristic(
+  /^(?:p|async|promise|(?:run|call|execute)?with)?(?:retry|retries|backoff)(?:async|operation|request|call|with(?:exponential)?(?:backoff|jitter))?$/i,
+  ['retry', 'withRetries', 'retryWithBackoff'],
+  ['retryOnConflict', 'onRetry', 'retryTransaction'],
+);
+export const ATTEMPT_COUNT_OPTION = heuristic(
+  /^(?:max|num|numOf)?_?(?:retries|retry_?count|attempts|tries|times)$/i,
+  ['retries', 'maxAttempts'],
+  ['retryIf'],
+);
+/** It affects when the next attempt starts, and not whether. */
+export const SCHEDULE_OPTION = heuristic(
+  /(?:delay|timeout|interval|backoff|wait|base|cap|factor|multiplier|jitter|randomi[sz]e)(?:_?ms)?$/i,
+  ['minTimeout', 'delayMs'],
+  ['shouldRetry', 'idempotencyKey'],
+);

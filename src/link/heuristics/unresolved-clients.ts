@@ -41,6 +41,11 @@ export const NON_IDEMPOTENT_CLIENT_METHOD = heuristic(
   ['charge', 'createOrder'],
   ['created'],
 );
+export const PAYMENT_CHAIN = heuristic(
+  /\bstripe(?:Client)?\.(?:charges|paymentIntents|refunds|transfers|payouts)\.create$/,
+  ['this.stripe.charges.create'],
+  ['db.charges.create'],
+);
 export const PAYMENT_METHOD = heuristic(
   /^(charge(Card|Customer|Payment|User|Account|Order)?|create(Charge|Payout|Refund)|refund(Payment|Charge|Order)?|transfer(Funds|Money))$/,
   ['charge', 'chargeCard', 'createRefund'],

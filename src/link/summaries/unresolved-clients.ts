@@ -14,6 +14,7 @@ import {
   DEFERRED_DELIVERY,
   LOCAL_CLIENT_METHOD,
   NESTED_CONFIGURATION,
+  PAYMENT_CHAIN,
   PAYMENT_METHOD,
   SEND_MAIL_METHOD,
   SENDING_FUNCTION,
@@ -248,7 +249,8 @@ export function remoteByName({ unit, call }: CallRef, callee: Callee): Operation
 export function presumedPaymentOperation({ unit, call }: CallRef, callee: Callee): OperationCallee | undefined {
   const name = calledName(unit, call) ?? '';
   const isWaited = !call.construct && call.used !== 'kept' && call.used !== 'dropped';
-  if (!isWaited || call.arguments.length === 0 || !PAYMENT_METHOD.test(name) || !isUnresolvedCallee(callee)) return undefined;
+  const isPayment = name === 'create' ? PAYMENT_CHAIN.test(calleeName(unit, call)) : PAYMENT_METHOD.test(name);
+  if (!isWaited || call.arguments.length === 0 || !isPayment || !isUnresolvedCallee(callee)) return undefined;
   const library = callee.is === 'external' ? undescribed(callee.package) : unseenClient;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write' }, library, name };
 }

@@ -1,12 +1,16 @@
 /** Clients that one file puts on the global object and others use: `globalThis.db = new Pool()`. Only a closed world knows them. */
+import { handedIn } from '../../catalog/index.ts';
 import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
+import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
 import { choose, possibleValuesOf, recursive, type Abstract, type Ref } from './abstract.ts';
 import { filesMentioning, unitsOf } from './mentions.ts';
+import { importedValue } from './modules.ts';
 import type { Program } from './program.ts';
 import { isStandardGlobal } from './standard-globals.ts';
 import { isNullish } from './telling.ts';
+import { textOf } from './words.ts';
 
 /** Replaces a global by the clients that the same package assigns to it. Any other value is returned as it is. */
 export function withAssignedGlobal(program: Program, unit: FileUnit, value: Abstract): Abstract {
@@ -18,6 +22,37 @@ export function withAssignedGlobal(program: Program, unit: FileUnit, value: Abst
   const own = writes.filter((write) => binder.packageOf(write.unit.path) === binder.packageOf(unit.path));
   const assigned = own.flatMap((write) => possibleValuesOf(program.evaluate(write))).filter((one) => one !== recursive && !isNullish(one));
   return assigned.length > 0 && assigned.every(({ is }) => is === 'library' || is === 'instance') ? choose(assigned) : value;
+}
+
+/** An undeclared or `declare`d `axios` is the module. If the package assigns it or types it as an instance, it may be configured. */
+export function moduleOfGlobal(program: Program, unit: FileUnit, name: string): Abstract | undefined {
+  if (!handedIn.globalModules.has(name) || mayConfigure(unit, name) || needsBaseUrl(unit, name)) return undefined;
+  const { binder } = program;
+  const others = filesMentioning(program, name).filter(
+    (path) => binder.packageOf(path) === binder.packageOf(unit.path) && !isTestOrMockPath(path),
+  );
+  return unitsOf(program, others).some((other) => assignsGlobal(other, name)) ? undefined : importedValue(program, unit, name, 'default');
+}
+
+/** `import type { AxiosInstance } from 'axios'; declare const axios: AxiosInstance;` */
+function mayConfigure(unit: FileUnit, name: string): boolean {
+  return assignsGlobal(unit, name) || unit.facts.bindings.some((binding) => binding.name.toLowerCase() === `${name}instance`);
+}
+
+/** On a server, `axios.get('/orders')` works only if other code has configured the client. */
+function needsBaseUrl({ facts }: FileUnit, name: string): boolean {
+  return facts.calls.some(({ callee, arguments: [address] }) => {
+    if (address === undefined || textOf(facts.values[address.value])?.startsWith('/') !== true) return false;
+    const root = facts.values[rootOf(facts, callee)];
+    return root?.kind === 'global' && root.name === name;
+  });
+}
+
+/** `window.axios = …`, on the global object under any of its names. */
+function assignsGlobal({ facts, index }: FileUnit, name: string): boolean {
+  return [...index.memberWrites].some(
+    ([id, writes]) => facts.values[id]?.kind === 'global' && writes.some(({ property }) => property === name),
+  );
 }
 
 const globalWrites = defineQuery((program: Program, files: readonly string[]): ReadonlyMap<string, readonly Ref[]> => {

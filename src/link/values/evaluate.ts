@@ -5,7 +5,7 @@ import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { absent, choose, possibleValuesOf, recursive, settled, unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
-import { withAssignedGlobal } from './assigned-globals.ts';
+import { moduleOfGlobal, withAssignedGlobal } from './assigned-globals.ts';
 import { ofOwnModule } from './assigned-members.ts';
 import { keptByName, keptIn, oneOfWritten } from './collections.ts';
 import { ask, recall } from './evaluation-cache.ts';
@@ -88,7 +88,11 @@ function named(program: Program, ref: Ref, value: Value): Abstract | undefined {
     case 'module':
       return requiredValue(program, ref.unit, value);
     case 'global':
-      return storeInGlobal(program, ref.unit, value.name) ?? withAssignedGlobal(program, ref.unit, globalValue(program, value.name));
+      return (
+        storeInGlobal(program, ref.unit, value.name) ??
+        moduleOfGlobal(program, ref.unit, value.name) ??
+        withAssignedGlobal(program, ref.unit, globalValue(program, value.name))
+      );
     case 'this':
     case 'super':
       return thisValue(program, ref, value);

@@ -10,6 +10,6 @@ export { scriptedWritesIn } from './last-write-wins/conditional-writes.ts';
 export { lastWriteWinsInCode } from './last-write-wins/in-code.ts';
 export { isLogicalCounter } from './last-write-wins/write-times.ts';
 export { clockOrderedAppends, senderOrderedAppends } from './ordering/event-logs.ts';
-export { mayDecideOutcome, sortCallsIn, sortsIn } from './ordering/sorts.ts';
+export { isOrderingFunction, mayDecideOutcome, ordersEvents, sortCallsIn, sortsIn } from './ordering/sorts.ts';
 export { originOf } from './times/origin.ts';
 export { timeCursorsIn } from './watermarks/cursors.ts';

@@ -1,7 +1,15 @@
 /** Wall-clock time in a key or an ordering. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
-import { DIAGNOSTIC_NAME, KEY_NAME, PLACEHOLDER_WORDS, RANDOM_WORDS, STORE_WRITE_METHOD, WRITE_STAMP } from '../../heuristics/hotspots.ts';
+import {
+  DIAGNOSTIC_NAME,
+  EVENT_TIME,
+  KEY_NAME,
+  PLACEHOLDER_WORDS,
+  RANDOM_WORDS,
+  STORE_WRITE_METHOD,
+  WRITE_STAMP,
+} from '../../heuristics/hotspots.ts';
 import { CREATION_TIME } from '../../heuristics/time-names.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { ALIAS, OPERATOR } from '../../ir/operands.ts';
@@ -10,13 +18,15 @@ import type { FileUnit } from '../../ir/unit.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName } from '../../values/words.ts';
+import { calledName, wordOf } from '../../values/words.ts';
 import {
   clockOrderedAppends,
   comparisonsIn,
   isLogicalCounter,
+  isOrderingFunction,
   lastWriteWinsInCode,
   mayDecideOutcome,
+  ordersEvents,
   originOf,
   scriptedWritesIn,
   senderOrderedAppends,
@@ -73,7 +83,11 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
   const isSetHere = (field: string): boolean => valuesWrittenTo(unit, field).some((id) => containsReading(program, unit, id));
   const compared = comparisonsIn(unit).flatMap((comparison) => lastWriteWinsInCode(program, unit, comparison) ?? []);
   const undecided = [...compared, ...sortsIn(program, unit)]
-    .filter(({ harmless, subject }) => harmless === 'other' && (!CREATION_TIME.test(subject) || isSetHere(subject)))
+    .filter(({ harmless }) => harmless === 'other')
+    .filter(
+      ({ subject, location: { start, end } }) =>
+        !CREATION_TIME.test(subject) || isSetHere(subject) || isInEventOrdering(unit, [start.offset, end.offset]),
+    )
     .filter(({ subject }) => !isLogicalCounter(program, unit, subject))
     .filter(
       ({ location: { start, end } }) => !pairs.some(({ extent }) => extent.start.offset <= start.offset && end.offset <= extent.end.offset),
@@ -94,7 +108,27 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
     variant: 'time-cursor',
   }));
   const inCode = [...pairs, ...undecided].map((site) => ({ ...site, negligible: isInDisplaySort(program, unit, site) }));
-  return [...inCode, ...appends, ...scripts, ...received, ...cursors];
+  const byContext = eventTimePairs(program, unit).filter(
+    ({ location: { start, end } }) => !inCode.some(({ extent }) => extent.start.offset <= start.offset && end.offset <= extent.end.offset),
+  );
+  return [...inCode, ...byContext, ...appends, ...scripts, ...received, ...cursors];
+}
+
+/** `a.time - b.time` in `compareEvents()`. The context makes up for a field name or a notation that proves too little. */
+function eventTimePairs(program: Program, unit: FileUnit): readonly HotspotSite[] {
+  const comparisons = unit.index.comparisons.map(({ event }) => event).filter(({ operator }) => ORDERINGS.has(operator));
+  return [...comparisons, ...unit.index.differences].flatMap(({ left, right, span }) => {
+    const name = wordOf(unit, left);
+    if (name === undefined || name !== wordOf(unit, right) || !(EVENT_TIME.test(name) || WRITE_STAMP.test(name))) return [];
+    return isInEventOrdering(unit, span) && !isLogicalCounter(program, unit, name) ? [siteAt(unit, 'clock-order', name, span)] : [];
+  });
+}
+
+function isInEventOrdering(unit: FileUnit, span: Span): boolean {
+  return (
+    sortCallsIn(unit).some((sort) => contains(sort.span, span) && ordersEvents(unit, sort)) ||
+    unit.facts.functions.some((fn) => contains(fn.span, span) && isOrderingFunction(unit, fn.id))
+  );
 }
 
 function isInDisplaySort(program: Program, unit: FileUnit, { extent }: HotspotSite): boolean {

@@ -4,13 +4,16 @@ import type { Program } from '../../values/program.ts';
 import { uncataloguedClients } from './clients.ts';
 import { clockKeys, clockOrders } from './clocks.ts';
 import { lockWrites } from './locks.ts';
-import { failurePauses } from './pauses.ts';
+import { failurePauses, unresolvedDelays } from './pauses.ts';
 import { consumerWrites, endlessDefaults, keylessPayments } from './repeats.ts';
+import { retriedCreations } from './retried-calls.ts';
 import { transactionAwaits } from './transactions.ts';
 
 const RECOGNISERS = [
   endlessDefaults,
   failurePauses,
+  unresolvedDelays,
+  retriedCreations,
   lockWrites,
   transactionAwaits,
   consumerWrites,

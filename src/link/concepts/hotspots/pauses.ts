@@ -1,6 +1,6 @@
 /** A pause on a failure path is the mark of a retry, whatever its control flow. */
 import type { CallEvent, LoopRegion } from '../../../extract/file-facts.ts';
-import { FAILURE_WORDS, PAUSE_WORDS } from '../../heuristics/hotspots.ts';
+import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../heuristics/hotspots.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import { exitsOf } from '../../ir/exits.ts';
@@ -11,7 +11,7 @@ import { argument } from '../../values/arguments.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
-import { hasWait } from '../retries/index.ts';
+import { hasWait, unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';
 
 /** Each is placed at the loop around it, if there is one. */
@@ -26,6 +26,16 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
     if (!isTimer && !hasWait(program, { unit, id: call.result })) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
     return [siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call))];
+  });
+}
+
+/** `retry(load, { retries: 3, delay: 1000 })` on an unresolved helper, with no mention of jitter. */
+export function unresolvedDelays(program: Program, unit: FileUnit): readonly HotspotSite[] {
+  return unresolvedHelperRetries(program, unit).flatMap(({ what, location: { start, end } }) => {
+    const call = unit.facts.calls.find(({ span }) => span[0] === start.offset && span[1] === end.offset);
+    if (call === undefined) return [];
+    const names = [what, ...argumentNames({ unit, call })];
+    return anyMatches(PAUSE_WORDS, names) && !anyMatches(JITTER_WORDS, names) ? [siteAt(unit, 'failure-pause', what, call.span)] : [];
   });
 }
 

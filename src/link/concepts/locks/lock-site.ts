@@ -17,6 +17,7 @@ import { lockPurposeOf, withUnknownPurpose } from './purpose.ts';
 import { sectionOfUnknownCallers } from './section/caller-section.ts';
 import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
+import { ignoresFencingToken } from './section/unused-token.ts';
 import { isOnPool } from './stores/pools.ts';
 import { mayHaveUnanalysedCallers, type EnclosingWrapper } from './wrappers/callers.ts';
 import { writesKubernetesLease } from './stores/kubernetes-writes.ts';
@@ -62,7 +63,9 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     section: describeSection(program, candidate),
     related: primitive.ref.call === reportedAt ? [] : acquiredHere(primitive.ref),
   };
-  return purpose === undefined ? withUnknownPurpose(lock, primitive) : lock;
+  const site = purpose === undefined ? withUnknownPurpose(lock, primitive) : lock;
+  const { open, ...section } = site.section;
+  return open === true && ignoresFencingToken(program, ref, section) ? { ...site, section } : site;
 }
 
 /** Messages must not name a library that is only a stand-in for an unresolved client. */

@@ -21,3 +21,5 @@ export { implicitRetry } from './library-defaults.ts';
 export { jobHandlers } from './effects/job-handlers.ts';
 export { defaultRedeliveries } from './options/default-redeliveries.ts';
 export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effects.ts';
+export { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
+export { retriesOf } from './sites.ts';

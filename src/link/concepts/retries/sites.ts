@@ -10,6 +10,7 @@ import { safeFailureFlag } from './effects/effects.ts';
 import { pathsRetryOnlySafeFailures } from './effects/error-filters.ts';
 import { withCallerRequests, wrapperCalls } from './effects/request-wrappers.ts';
 import { helperCallRetries } from './helpers/callers.ts';
+import { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
 import { describeLoop } from './loops/describe-loop.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { optionRetries } from './options/option-retries.ts';
@@ -60,6 +61,7 @@ function findRetries(program: Program, unit: FileUnit): readonly RetryConstruct[
     ...inheritedRetries(program, unit),
     ...optionRetries(program, unit),
     ...helperCallRetries(program, unit),
+    ...unresolvedHelperRetries(program, unit),
     ...republishRetries(program, unit),
     ...nackRetries(program, unit),
     ...reEnqueueRetries(program, unit),

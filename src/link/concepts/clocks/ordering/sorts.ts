@@ -1,11 +1,14 @@
 /** Finds sorts by a timestamp, and decides whether the resulting order affects state or is only displayed. */
-import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom, forwardSlice, sourcesOf } from '../../../dataflow/index.ts';
 import {
   APPLIES_CHANGE,
+  AUDIT_LOG,
   EVENT_LOG,
+  MACHINE_FIELD,
   ORDER_DEPENDENT_CALL,
   ORDER_DEPENDENT_FUNCTION,
+  ORDERING_FUNCTION,
   PRESENTATION,
   REPLAY,
 } from '../../../heuristics/clock-conflicts.ts';
@@ -13,7 +16,7 @@ import { CREATION_TIME, LAST_USE_TIME } from '../../../heuristics/time-names.ts'
 import { callsNamed } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
-import { arrayElements } from '../../../ir/literals.ts';
+import { arrayElements, literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
@@ -95,6 +98,7 @@ function outputOf(unit: FileUnit, sort: CallEvent): ValueId {
 /** Whether anything suggests more than a listing: the sort merges logs, orders events, picks one element or feeds a write. */
 export function mayDecideOutcome(program: Program, unit: FileUnit, sort: CallEvent): boolean {
   const functionName = unit.facts.functions[sort.function]?.name ?? '';
+  if (ordersEvents(unit, sort)) return true;
   if (callName(unit, sort) === 'maxBy' || isConflictResolver(unit, sort.function) || hasWords(ORDER_DEPENDENT_FUNCTION, functionName))
     return true;
   const list = outputOf(unit, sort);
@@ -109,6 +113,20 @@ export function mayDecideOutcome(program: Program, unit: FileUnit, sort: CallEve
     (isAscending && call.used === 'awaited' && !PRESENTATION.test(callName(unit, call)));
   const consumers = listConsumers(program, unit, list).filter(({ span }) => span[1] > sort.span[1]);
   return consumers.some(dependsOnOrder) || isAppliedInOrder(program, unit, [list]);
+}
+
+/** Whether the sort is in `orderEvents()`, merges lists of events oldest first, or orders records such as `{ node, at }`. */
+export function ordersEvents(unit: FileUnit, sort: CallEvent): boolean {
+  if (isOrderingFunction(unit, sort.function)) return true;
+  const inputs = sourcesOf(unit, inputOf(unit, sort), { edges: ['array', 'awaited'] }).ids;
+  if (inputs.some((id) => literalProperties(unit, id).some(({ key }) => MACHINE_FIELD.test(key)))) return true;
+  return sortsMergedLists(unit, sort) && !isNewestFirst(unit, sort) && isOrderedLog(inputs.flatMap((id) => valueNames(unit, id)));
+}
+
+/** Matches `orderEvents()` and `mergeLogs()`. */
+export function isOrderingFunction(unit: FileUnit, id: FunctionId): boolean {
+  const name = unit.facts.functions[id]?.name ?? '';
+  return hasWords(ORDERING_FUNCTION, name) && !hasWords(AUDIT_LOG, name) && !hasWords(/ display /, name);
 }
 
 /** Matches `(a, b) => b.at - a.at`. */

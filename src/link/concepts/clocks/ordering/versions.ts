@@ -1,6 +1,8 @@
 /** Finds versions, terms and sequence numbers that are taken from the clock. A later write may then get a smaller number. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import {
+  EVENT_FIELD,
+  EVENT_NOUN,
   isVersion,
   MESSAGE_SEND,
   ORDERED_VERSION,
@@ -10,18 +12,19 @@ import {
 } from '../../../heuristics/clock-ordering.ts';
 import { DOCUMENT_UPDATE } from '../../../heuristics/clock-storage.ts';
 import { argumentIds } from '../../../ir/calls.ts';
+import { literalMembers, literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { isCustomCommand } from '../../../summaries/scripts.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf, wordOf, wordsWithin } from '../../../values/words.ts';
+import { callName, callOf, namesInChain, wordOf, wordsWithin } from '../../../values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { argumentId, hasNoProjectCallee, sendsCacheCommand } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, valuesByField, type FieldWrite } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { someFile } from '../code/scopes.ts';
-import { valueNames } from '../code/values.ts';
+import { hasWords, valueNames } from '../code/values.ts';
 import { RELATIONAL_OPERATORS, testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { conditionUses } from '../effects/control-flow.ts';
 import { listConsumers } from '../effects/payloads.ts';
@@ -45,7 +48,7 @@ export function clockVersionsIn(program: Program, unit: FileUnit): readonly Cloc
     const hybrid = call && hybridClock(program, unit, call, field.key);
     if (call !== undefined && hybrid !== undefined) byCall.set(call, hybrid);
     const reading = versionReading(program, unit, field);
-    if (reading !== undefined && isSharedVersion(program, unit, field)) report(reading, field.key);
+    if (reading !== undefined && isSharedVersion(program, unit, field, reading)) report(reading, field.key);
   }
   for (const { reading, name } of [...versionsSentToCache(program, unit), ...assignedVersions(program, unit)]) report(reading, name);
   return [...byCall.values()];
@@ -71,13 +74,32 @@ function versionReading(program: Program, unit: FileUnit, { key, value }: FieldW
 }
 
 /** A sequence number counts unless it is only logged. A version may be a mere label, so it must be stored or sent. */
-function isSharedVersion(program: Program, unit: FileUnit, { key, container }: FieldWrite): boolean {
+function isSharedVersion(program: Program, unit: FileUnit, { key, container }: FieldWrite, reading: ClockReading): boolean {
   const call = receivingCall(program, unit, container);
   if (SEQUENCE_NUMBER.test(key)) return call === undefined || !isLog(program, unit, call);
+  const isEventSequence = PLAIN_SEQUENCE.test(key) && isEvent(unit, container, call, reading);
+  if (isEventSequence && (call === undefined || !isLog(program, unit, call))) return true;
   if (isCacheBuster(program, unit, key)) return false;
   if (leavesProcess(program, unit, container)) return true;
   if (PLAIN_SEQUENCE.test(key) && isSentAsMessage(program, unit, container)) return true;
   return call?.used === 'awaited' && DOCUMENT_UPDATE.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call);
+}
+
+/** Matches `{ type, payload }`, `const event = { … }`, `events.push({ … })` and an object in `createEvent()`. */
+function isEvent(unit: FileUnit, object: ValueId, receiver: CallEvent | undefined, reading: ClockReading): boolean {
+  if (literalProperties(unit, object).some(({ key }) => EVENT_FIELD.test(key))) return true;
+  const names = [
+    ...valueNames(unit, object),
+    ...(receiver === undefined ? [] : namesInChain(unit, receiver.callee)),
+    ...literalMembers(unit, object).flatMap((member) => (member.kind === 'spread' ? valueNames(unit, member.value) : [])),
+    reading.unit.facts.functions[reading.call.function]?.name ?? '',
+  ];
+  return names.some((name) => hasWords(EVENT_NOUN, name));
+}
+
+/** Matches `event.sequence = …`, but not `this.sequence = …`, which seeds a counter. */
+function assignsEventSequence(unit: FileUnit, { key, container }: FieldWrite): boolean {
+  return (PLAIN_SEQUENCE.test(key) || SEQUENCE_NUMBER.test(key)) && valueNames(unit, container).some((name) => hasWords(EVENT_NOUN, name));
 }
 
 /** Matches `producer.send({ value: JSON.stringify(message) })` on an unresolved client. */
@@ -138,7 +160,10 @@ function assignedVersions(program: Program, unit: FileUnit): readonly StoredVers
     .filter(({ key }) => isVersion(key) && !QUALIFIED_VERSION.test(key))
     .flatMap((assignment) => {
       const reading = clockReadingAt(program, unit, assignment.value);
-      return reading?.shifted === false && isAssignmentPersisted(program, unit, assignment) ? [{ name: assignment.key, reading }] : [];
+      if (reading?.shifted !== false) return [];
+      return assignsEventSequence(unit, assignment) || isAssignmentPersisted(program, unit, assignment)
+        ? [{ name: assignment.key, reading }]
+        : [];
     });
 }
 

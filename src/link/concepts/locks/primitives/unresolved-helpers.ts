@@ -38,7 +38,7 @@ import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
 import { hasLiteralText } from '../model/keys.ts';
 import { callsAfter } from '../model/position.ts';
-import { usesOutcome } from '../model/results.ts';
+import { awaitsWorkAfter, usesOutcome } from '../model/results.ts';
 import { firstArgumentId, hasSameReceiver, nameAndAliases } from '../model/syntax.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
 import { findTtlArgument, ttlFromArgument, type TtlArgument } from './ttl-argument.ts';
@@ -62,12 +62,15 @@ export function unresolvedHelperAt(program: Program, ref: CallRef): HelperCall |
   return { key, callback, ttl, unresolvedHelper: { mayRenew: redlockTtl === undefined } };
 }
 
-/** `await locks.acquire(id)` with a release or a section. Only its name suggests a lock, so it becomes a hotspot and no site. */
+/** `await locks.acquire(id)` with a release or with work under it. Only its name suggests a lock, so it is a hotspot and no site. */
 export function mayAcquireLock(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const key = unit.facts.values[firstArgumentId(call)];
-  if (key === undefined || key.kind === 'function' || (call.used !== 'awaited' && call.used !== 'returned')) return false;
+  if (key?.kind === 'function' || (call.used !== 'awaited' && call.used !== 'returned')) return false;
   if (!hasLockName(ref) || !callees(program, ref).every(isUnresolvedCallee) || unresolvedHelperAt(program, ref) !== undefined) return false;
+  // Without a key it is usually an in-process mutex, whose release is synchronous.
+  if (key === undefined) return callsAfter(unit, call).some((later) => later.used === 'awaited' && isReleaseName(callName(unit, later)));
+  if (EXPLICIT_ACQUIRE.test(callName(unit, call)) && awaitsWorkAfter(unit, call)) return true;
   return isFollowedByRelease(ref) || argumentIds(call).some((id) => isSectionArgument(program, { unit, id }));
 }
 

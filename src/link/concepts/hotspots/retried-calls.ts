@@ -1,0 +1,28 @@
+/** Unresolved calls in a retry loop whose names suggest that each attempt creates something. */
+import { CREATING_CALL, DEDUPLICATION_WORDS } from '../../heuristics/hotspots.ts';
+import { enclosing, isInCatch } from '../../ir/enclosing.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import type { HotspotSite } from '../../program-facts.ts';
+import { isUnresolvedCallee } from '../../summaries/unresolved-clients.ts';
+import { callees } from '../../values/callee.ts';
+import { calleeName } from '../../values/name.ts';
+import type { Program } from '../../values/program.ts';
+import { callName } from '../../values/words.ts';
+import { retriesOf } from '../retries/index.ts';
+import { anyMatches, argumentNames, siteAt } from './site.ts';
+
+/** `await placeOrder(order)` or `await client.post(path, order)`, in a loop with no known side effect to ask about. */
+export function retriedCreations(program: Program, unit: FileUnit): readonly HotspotSite[] {
+  return unit.facts.calls.flatMap((call) => {
+    if (call.used !== 'awaited' || !CREATING_CALL.test(callName(unit, call)) || isInCatch(unit, call)) return [];
+    const loop = enclosing(unit, call)
+      .map(({ region }) => region)
+      .findLast((region) => region.kind === 'loop');
+    if (loop === undefined || !callees(program, { unit, call }).every(isUnresolvedCallee)) return [];
+    if (anyMatches(DEDUPLICATION_WORDS, argumentNames({ unit, call }))) return [];
+    const retry = retriesOf(program, unit).find(({ location }) => location.start.offset === loop.headSpan[0]);
+    return retry?.runs.every(({ effect }) => effect !== 'write') === true
+      ? [siteAt(unit, 'retried-post', calleeName(unit, call), loop.headSpan)]
+      : [];
+  });
+}
