@@ -168,12 +168,16 @@ function othersHeading(others: readonly Finding[], shared: Place | undefined): s
   return hasCallers ? `${others.length} more through ${placeText(shared)}:` : `${others.length} more to fix with it:`;
 }
 
+/** What the rule says about its edit. It follows the first sentence of the suggestion's title. */
+function editNote({ suggestion }: Finding): string {
+  const [, ...note] = sentencesOf({ message: suggestion?.title ?? '' });
+  return note.length === 0 ? '' : ` (${visible(note.join(' '))})`;
+}
+
 function nextSteps(findings: readonly Finding[], printer: Printer): readonly string[] {
   const fixable = findings.filter(({ suggestion }) => suggestion !== undefined);
-  const lacksBackoff = findings.some(({ rule }) => rule === 'require-backoff');
-  const limitOf = ({ rule }: Finding): string => (rule === 'require-jitter' && lacksBackoff ? ' (mends only the jitter)' : '');
   return [
-    ...fixable.map((finding) => [`Suggested edit: fallacies fix --rule ${finding.rule} --dry-run${limitOf(finding)}`, finding] as const),
+    ...fixable.map((finding) => [`Suggested edit: fallacies fix --rule ${finding.rule} --dry-run${editNote(finding)}`, finding] as const),
     ...findings.map((finding) => [`Details: fallacies explain ${finding.rule}`, finding] as const),
   ]
     .filter(([step, finding]) => isFirstPrint(step, finding, printer))

@@ -15,15 +15,17 @@ export interface TerminalOptions extends EntryOptions {
   readonly colours: boolean;
   /** One unwrapped line for each finding, without frames and without the closing line. */
   readonly quiet: boolean;
-  /** The open hotspots, worst first. A report without findings shows the first of them. */
+  /** The open hotspots, worst first. The first of them are shown even if the report lists none. */
   readonly openHotspots?: readonly ReviewedHotspot[];
+  /** The only file that was checked, as the user named it. */
+  readonly onlyFile?: string | undefined;
 }
 
 const FIRST_HOTSPOTS = 3;
 
 /** Findings for people: one block for each fix, unknown sites when asked for, the totals, and what to fix first. */
 export function toTerminal(report: CheckReport, options: TerminalOptions): string {
-  const { colours, quiet, width, openHotspots = [] } = options;
+  const { colours, quiet, width, openHotspots = [], onlyFile } = options;
   const palette = createPalette(colours);
   const unknown = unknownLines(report.unknown);
   if (quiet) {
@@ -32,8 +34,9 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
     return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...unknown].map((text) => `${text}\n`).join('');
   }
   const blocks = [...terminalEntries(report, palette, options)];
+  const isClean = blocks.length + openHotspots.length + unknown.length === 0;
   if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
-  else if (blocks.length === 0 && openHotspots.length > 0)
+  else if (openHotspots.length > 0)
     blocks.push(
       wrap('These are questions for a reviewer, and do not fail the run:', width),
       ...groupByCause(openHotspots)
@@ -44,7 +47,13 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   const summary = summaryLine(report)
     .split('\n')
     .map((text) => wrap(text, width));
+  if (isClean && onlyFile !== undefined) summary.push(palette.dim(`To see what was recognised: fallacies explain ${asArgument(onlyFile)}`));
   return `${[...blocks, summary.join('\n'), ...fixFirstBlock(report, palette, width)].join('\n\n')}\n`;
+}
+
+/** Quoted for a POSIX shell if it needs that, as `app/(shop)/[id].ts` does. */
+function asArgument(path: string): string {
+  return /^[\w./:@\\-]+$/.test(path) ? path : `'${visible(path).replaceAll("'", "'\\''")}'`;
 }
 
 function fixFirstBlock(report: CheckReport, palette: Palette, width: number | undefined): readonly string[] {

@@ -106,8 +106,4 @@ describe('hotspots without --show', () => {
     expect(text).toContain('4 open hotspots: --show hotspots');
     expect(await output(root, '--quiet')).toBe('');
   });
-
-  it('are only counted beside a finding', async () => {
-    expect(await output(project({ 'src/free.js': HOTSPOT, 'src/a.js': LOOKUP }))).not.toContain('  hotspot  ');
-  });
 });

@@ -8,6 +8,7 @@ import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
 const CODE = 'export async function free(store, id) { await store.delete(`lock/${id}`); }\n';
+const FINDING = "export const load = () => fetch('https://stock.acme.dev/items');\n";
 const IGNORE = '// fallacies-ignore-next-line require-lock-owner-check';
 const QUESTION = 'Can only the current holder release it?';
 const SIGNED = 'why: Checked., by: platform, expires: 2999-01-01';
@@ -53,6 +54,17 @@ describe('hotspots', () => {
     const root = scratch({ 'package.json': '{}', 'src/a.js': CODE, 'src/b.js': CODE });
     expect((await fallacies(root, 'check')).stdout).toContain('no findings in 2 files; 2 open hotspots: --show hotspots');
     expect((await checkJson(root, 'src/a.js')).summary.hotspots).toBe(1);
+  });
+
+  it('are listed after findings, three at most, unless the run is quiet', async () => {
+    const files = Object.fromEntries(['a', 'b', 'c', 'd'].map((name) => [`${name}.js`, CODE]));
+    const root = scratch({ ...files, 'load.js': FINDING });
+    const { code, stdout } = await fallacies(root, 'check');
+    expect(code).toBe(1);
+    expect(stdout.match(/load\.js:1|do not fail the run| hotspot |4 open hotspots/g)?.join('|')).toBe(
+      'load.js:1|do not fail the run| hotspot | hotspot | hotspot |4 open hotspots',
+    );
+    expect((await fallacies(root, 'check', '--quiet')).stdout).not.toContain('hotspot');
   });
 
   it('are counted with a note when the answers have a mistake', async () => {
@@ -121,5 +133,30 @@ describe('hotspots', () => {
     expect(lint(CODE, {})).toEqual([]);
     expect(lint(CODE, { 'fallacies/hotspots': 'warn' })).toMatchObject([{ ruleId: 'fallacies/hotspots', severity: 1, line: 1 }]);
     expect(lint(`${IGNORE} -- one process\n${CODE}`, { 'fallacies/hotspots': 'warn' })).toEqual([]);
+  });
+});
+
+describe('check with nothing to report', () => {
+  const clean = 'export const one = 1;\n';
+  const files = {
+    'package.json': '{}',
+    'src/one.js': clean,
+    'src/[id].js': clean,
+    'src/lib/two.js': clean,
+    'src/free.js': CODE,
+    'src/load.js': FINDING,
+  };
+
+  it.each([
+    [['one.js'], 'one.js'],
+    [['[id].js'], "'[id].js'"],
+    [['lib'], undefined],
+    [['one.js', 'lib/two.js'], undefined],
+    [['one.js', '--quiet'], undefined],
+    [['free.js'], undefined],
+    [['load.js'], undefined],
+  ])('given %j points to explain for %s', async (args, file) => {
+    const { stdout } = await fallacies(`${scratch(files)}/src`, 'check', ...args);
+    expect(/recognised: fallacies explain (.*)/.exec(stdout)?.[1]).toBe(file);
   });
 });

@@ -101,8 +101,10 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
   };
   const summary = { ...report.summary, ...leftOut, hotspots: hotspots.length, ...(subset && { stagedOnly: true }) };
+  // `explain` reads the work tree, so it cannot speak for staged text.
+  const onlyFile = given.length === 1 && !index && analysis.files.some(({ path }) => path === input.paths[0]) ? given[0] : undefined;
   await deliver(
-    render({ ...report, summary }, options, { ...input, index, analysis, openHotspots: hotspots }, io),
+    render({ ...report, summary }, options, { ...input, index, analysis, openHotspots: hotspots, onlyFile }, io),
     options.output,
     forFormat(io, options.format),
   );
@@ -168,12 +170,13 @@ interface RenderContext extends Input {
   readonly index: Snapshot | undefined;
   readonly analysis: Analysis;
   readonly openHotspots: NonNullable<CheckReport['hotspots']>;
+  readonly onlyFile: string | undefined;
 }
 
 function render(
   report: CheckReport,
   options: CheckOptions,
-  { root, buffers, index, analysis, openHotspots }: RenderContext,
+  { root, buffers, index, analysis, openHotspots, onlyFile }: RenderContext,
   io: Io,
 ): string {
   const { format, quiet = false, output } = options;
@@ -195,6 +198,7 @@ function render(
     width,
     source,
     openHotspots: openHotspots.toSorted(compareStakes),
+    onlyFile,
   });
 }
 
