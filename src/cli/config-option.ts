@@ -1,4 +1,3 @@
-import path from 'node:path';
 import type { Command } from 'commander';
 import type { Engine } from './load-engine.ts';
 import type { Session } from './session.ts';
@@ -8,9 +7,11 @@ const READS_SETTINGS = new Set(['check', 'fix', 'baseline', 'review', 'answer', 
 /** Adds `--config` to the commands that read settings, and stores its value in the session. */
 export function addConfigOption(program: Command, session: Session): void {
   for (const command of program.commands.filter((one) => READS_SETTINGS.has(one.name()))) {
-    command.option('--config <file>', 'use this settings file instead of those in the repository').hook('preAction', () => {
+    command.option('--config <file>', 'use this settings file instead of those in the repository').hook('preAction', async () => {
       const { config } = command.opts<{ config?: string }>();
-      if (config !== undefined) session.config = path.resolve(session.io.cwd, config);
+      if (config === undefined) return;
+      const { resolveArgument } = await import('./path-spelling.ts');
+      session.config = resolveArgument(session.io.cwd, config);
     });
   }
 }

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { directoryOf, findProject, findRoot } from '../discover/index.ts';
 import { isInExampleFolder } from '../base/example-folders.ts';
 import { InputError } from '../base/input-error.ts';
+import { isInside, resolveArgument, spellUnder } from './path-spelling.ts';
 
 export interface Selection {
   /** Absolute. */
@@ -28,12 +29,12 @@ export function selectPaths(given: readonly string[], cwd: string, { mayBeNew = 
   if (gone !== undefined) throw new InputError(`there is no such path: ${gone}`);
   const excluded = given.filter((name) => name.startsWith('!'));
   const included = given.filter((name) => !name.startsWith('!'));
-  const starts = included.map((name) => path.resolve(cwd, withoutGlob(name, cwd)));
+  const starts = included.map((name) => resolveArgument(cwd, withoutGlob(name, cwd)));
   const [start = cwd] = starts;
   const root = findRoot(start) ?? (ownRoot ? directoryOf(start) : rootWithoutMark(starts, cwd));
   const paths = included.map((name) => inside(root, path.resolve(cwd, name), name));
   const exclusions = excluded.map((name) => `!${inside(root, path.resolve(cwd, name.slice(1)), name)}`);
-  const workingDirectory = isInside(root, cwd) ? [inside(root, cwd, cwd)] : [];
+  const workingDirectory = isInside(root, spellUnder(root, cwd)) ? [inside(root, cwd, cwd)] : [];
   const examples = [...paths, ...workingDirectory].filter(isInExampleFolder);
   return { root, paths: [...(paths.includes('') ? [] : paths), ...exclusions], ...(examples.length > 0 && { examples }) };
 }
@@ -57,14 +58,10 @@ export function commonDirectory(one: string, other: string, platform: typeof pat
   return directory;
 }
 
-function inside(root: string, place: string, name: string): string {
+function inside(root: string, given: string, name: string): string {
+  const place = spellUnder(root, given);
   if (!isInside(root, place)) throw new InputError(`${name} is not inside ${root}: check one repository at a time`);
   return path.relative(root, place).split(path.sep).join('/');
-}
-
-function isInside(root: string, place: string, platform: typeof path = path): boolean {
-  const relative = platform.relative(root, place);
-  return relative !== '..' && !relative.startsWith(`..${platform.sep}`) && !platform.isAbsolute(relative);
 }
 
 /** The part of a glob before its first wildcard; a name that exists is no glob, `[id].ts`. */

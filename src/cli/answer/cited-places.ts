@@ -5,6 +5,7 @@ import type { Citation, ResolvedCitation, Review } from '../../../checklist/inde
 import { formatPlace, parsePlace } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import type { Citations } from '../../citations/index.ts';
+import { spellUnder } from '../path-spelling.ts';
 import { findHotspot, isSystemRisk, ownPlaces, printedId, type Subject } from './subjects.ts';
 
 /** How far the estimated line of edited code may be off: what the prompts show around it. */
@@ -23,7 +24,8 @@ export interface ReviewedCode extends CodeBase {
 
 /** A relative path starts at the working directory if it names a file from there, and otherwise at the root. */
 export function citeTyped(text: string, { root, cwd, citations }: CodeBase): Citation {
-  const fromCwd = parsePlace(path.relative(root, path.resolve(cwd, text)));
+  const file = text.replace(/:[\d-]+$/, '');
+  const fromCwd = parsePlace(path.relative(root, spellUnder(root, path.resolve(cwd, file))) + text.slice(file.length));
   const place = typeof fromCwd !== 'string' && existsSync(path.join(root, fromCwd.path)) ? fromCwd : parsePlace(text);
   if (typeof place === 'string') throw new InputError(place);
   return citations.cite(place);

@@ -1,8 +1,9 @@
 /** What `fix` prints. */
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import { structuredPatch } from 'diff';
 import type { Finding } from '../../../rules/finding.ts';
 import { visible } from '../../report/index.ts';
+import { isInside, spellUnder } from '../path-spelling.ts';
 import { editOf } from './batch.ts';
 import { NEEDS_UNSAFE, type FixPlan } from './plan-fixes.ts';
 import type { SourceFiles } from './source-files.ts';
@@ -47,7 +48,8 @@ function withoutDuration({ remaining, after }: FixPlan): readonly Finding[] {
 /** The root that paths are relative to, and how many of the edited files are outside the current directory. */
 export function describeScope(root: string, cwd: string, edited: readonly string[]): string {
   if (edited.length === 0) return '';
-  const outside = edited.filter((path) => !join(root, path).startsWith(join(cwd, sep))).length;
+  const current = spellUnder(root, cwd);
+  const outside = edited.filter((path) => !isInside(current, join(root, path))).length;
   const note = `The edits include ${count(outside, 'file')} outside the current directory. To leave those out, run: fallacies fix .\n`;
   return `Root: ${visible(root)}\n${outside === 0 ? '' : note}`;
 }

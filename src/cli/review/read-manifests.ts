@@ -4,6 +4,7 @@ import type { RenderedManifests } from '../../api/index.ts';
 import { decodeText, LIMITS, readLimited, whyUnread } from '../../discover/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import type { Io } from '../io.ts';
+import { spellUnder } from '../path-spelling.ts';
 
 /** Reads the arguments of `--manifests`, and rejects bad input before the analysis starts. */
 export async function readManifests(given: readonly string[], root: string, io: Io): Promise<readonly RenderedManifests[]> {
@@ -14,7 +15,7 @@ export async function readManifests(given: readonly string[], root: string, io: 
 }
 
 function readFile(given: string, root: string, cwd: string): RenderedManifests {
-  const file = path.resolve(cwd, given);
+  const file = spellUnder(root, path.resolve(cwd, given));
   const relative = path.relative(root, file).replaceAll(path.sep, '/');
   // A report holds no path of this machine, and the name must not pass for a file of the repository.
   const name = relative.startsWith('../') || path.isAbsolute(relative) ? `(${path.basename(file)})` : relative;
