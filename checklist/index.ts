@@ -7,6 +7,7 @@ export { compareReviews, scopeOf } from './changes/compare-reviews.ts';
 export { howDecided } from './guidelines/how-decided.ts';
 export { guidelines } from './guidelines/index.ts';
 export type { Guideline, Item } from './guidelines/item.ts';
+export { riskKinds, type RiskKind } from './guidelines/risk-kinds.ts';
 export { mergeReviews } from './merge/merge-reviews.ts';
 export type { Acceptance, MergedReview, MergedRisk } from './merge/merged-review.ts';
 export type * from './model/review.ts';

@@ -5,7 +5,7 @@ import type { Hotspot, Judgement } from './finding.ts';
 import { dependsOnlyOnCallers, fencesEveryVisibleWrite } from './require-fencing/index.ts';
 import { doubtAboutLeader } from './require-lease-renewal/index.ts';
 import { guardsCacheFill, isInDevelopmentScript } from './hotspot-noise.ts';
-import { SOURCES, VARIANTS } from './hotspot-sources.ts';
+import { SOURCES, UNUSED_CODE_QUESTION, VARIANTS } from './hotspot-sources.ts';
 import { isMigration } from './low-severity.ts';
 import { oneForEachCause } from './one-cause.ts';
 import { rules } from './registry.ts';
@@ -298,7 +298,7 @@ function poppedJobs({ sites, ran }: HotspotInput): readonly Raised[] {
 
 function inUnusedCode({ rule, location, message = '' }: Judgement): Raised {
   const [what = message] = message.split(/(?<=\.) (?=[A-Z])/, 1);
-  const question = `${what} No use of this code was found. Is it really unused?`;
+  const question = `${what} ${UNUSED_CODE_QUESTION}`;
   return { rule, source: 'unused-code', location, question, items: firstItemOf(rule) };
 }
 

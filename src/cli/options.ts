@@ -19,15 +19,7 @@ export const failOnOption = (): Option =>
 /** Accepted for compatibility. The analysis uses one thread: see docs/performance.md. */
 export const workersOption = (): Option => new Option('--workers <n>').argParser(parseWorkers).hideHelp();
 
-export const outputOption = (): Option => new Option('--output <file>', 'write to a file instead of standard output');
-
-/** The format of a page: the one that was asked for, else HTML for an output file that is named so. */
-export function pageFormat<Format extends string>(options: { readonly format?: Format; readonly output?: string }): Format | 'html' | 'md' {
-  return options.format ?? (/\.html?$/i.test(options.output ?? '') ? 'html' : 'md');
-}
-
-export const pageFormatOption = (formats: readonly string[]): Option =>
-  new Option('--format <format>', 'output format; md by default, or html if --output ends in .html').choices(formats);
+export const outputOption = (): Option => new Option('-o, --output <file>', 'write to a file instead of standard output');
 
 export const failOnEmptyOption = (): Option => new Option('--fail-on-empty', 'exit with 2 if no file was judged');
 

@@ -11,10 +11,13 @@ import { addReview } from './commands/review.ts';
 import { addRules } from './commands/rules.ts';
 import { useCompileCache } from './compile-cache.ts';
 import { addConfigOption } from './config-option.ts';
+import { checkFormat } from './formats.ts';
 import { guardOutputs } from './output-guard.ts';
 import type { Session } from './session.ts';
 
 const EPILOGUE = `
+A path without a command is checked: fallacies .
+
 Exit codes: 0 no findings at or above --fail-on, 1 findings, 2 could not run.`;
 
 /** The command line; each command adds itself, and loads what it needs when it runs. */
@@ -37,5 +40,6 @@ export function createProgram(session: Session): Command {
   for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules]) add(program, session);
   addConfigOption(program, session);
   program.hook('preAction', (_, command) => guardOutputs(command, session.io));
+  program.hook('preAction', (_, command) => checkFormat(command, session.io));
   return program;
 }

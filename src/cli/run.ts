@@ -2,6 +2,7 @@ import { CommanderError } from 'commander';
 import { InputError } from '../base/input-error.ts';
 import { withEscapedOutput } from './escaped-output.ts';
 import { withConfig } from './config-option.ts';
+import { withDefaultCommand } from './default-command.ts';
 import type { ExitCode, Io } from './io.ts';
 import { loadEngine, type Engine } from './load-engine.ts';
 import { createProgram } from './program.ts';
@@ -12,8 +13,8 @@ export async function run(argv: readonly string[], given: Io, engine: () => Prom
   const io = withEscapedOutput(given);
   const session: Session = { io, engine: async () => withConfig(await engine(), session.config), exitCode: 0, pending: [] };
   try {
-    // Commander takes a missing command for an error.
-    await createProgram(session).parseAsync(argv.length === 0 ? ['--help'] : argv, { from: 'user' });
+    const program = createProgram(session);
+    await program.parseAsync(withDefaultCommand(argv, program, io.cwd), { from: 'user' });
   } catch (error) {
     session.exitCode = await report(error, io);
   }

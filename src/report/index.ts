@@ -11,6 +11,7 @@ export { toMarkdown } from './markdown.ts';
 export { toMarkdownChecklist } from './markdown-checklist.ts';
 export { maskedSlice } from './mask-secrets.ts';
 export { toMergedHtml, toMergedMarkdown } from './merged/formats.ts';
+export { toRuleTable } from './rule-table.ts';
 export { toSarif } from './sarif.ts';
 export { toSummary } from './summary.ts';
 export { toTerminal, type TerminalOptions } from './terminal.ts';

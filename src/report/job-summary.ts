@@ -8,14 +8,15 @@ import { summaryLine } from './summary-line.ts';
 const MAX_ROWS = 100;
 const MAX_CALLERS = 10;
 
-/** What to fix first, the totals, the causes and the warnings of a check, as Markdown for the page of a CI job. */
-export function toJobSummary(report: CheckReport): string {
+/** What to fix first, the totals, the causes and the warnings of a check, as Markdown. Cut to fit a CI job's page unless `complete`. */
+export function toJobSummary(report: CheckReport, { complete = false }: { readonly complete?: boolean } = {}): string {
+  const [maxRows, maxCallers] = complete ? [Infinity, Infinity] : [MAX_ROWS, MAX_CALLERS];
   const warnings = report.warnings.map(({ path, line, message }) => [code(line === undefined ? path : `${path}:${line}`), text(message)]);
   const blocks = [
     ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
-    ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report)),
-    ...firstRows(['Where', 'Warning'], warnings),
+    ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
+    ...firstRows(['Where', 'Warning'], warnings, maxRows),
   ];
   return `${section('## fallacies', ...blocks)}\n`;
 }
@@ -28,20 +29,25 @@ function fixFirstList(report: CheckReport): readonly string[] {
 }
 
 /** One row for each cause, worst first. */
-function causeRows(report: CheckReport): readonly (readonly string[])[] {
+function causeRows(report: CheckReport, maxCallers: number): readonly (readonly string[])[] {
   return report.causes
     .map((cause) => findingsOf(cause, report).toSorted(byRank))
     .flatMap(([worst, ...others]) => (worst ? [{ worst, others }] : []))
     .sort((a, b) => byRank(a.worst, b.worst))
-    .map(({ worst, others }) => [worst.severity, placeOf(worst), text(worst.rule), text(worst.message) + sameCause(others, worst)]);
+    .map(({ worst, others }) => [
+      worst.severity,
+      placeOf(worst),
+      text(worst.rule),
+      text(worst.message) + sameCause(others, worst, maxCallers),
+    ]);
 }
 
-function sameCause(others: readonly Finding[], worst: Finding): string {
+function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {
   if (others.length === 0) return '';
   const places = others
-    .slice(0, MAX_CALLERS)
+    .slice(0, maxCallers)
     .map((other) => (other.rule === worst.rule ? placeOf(other) : `${placeOf(other)} (${text(other.rule)})`));
-  const more = others.length > MAX_CALLERS ? ` and ${others.length - MAX_CALLERS} more` : '';
+  const more = others.length > maxCallers ? ` and ${others.length - maxCallers} more` : '';
   return ` Fix with it: ${places.join(', ')}${more}.`;
 }
 
@@ -49,7 +55,7 @@ function placeOf({ location }: Finding): string {
   return code(`${location.path}:${location.start.line}`);
 }
 
-function firstRows(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
+function firstRows(head: readonly string[], rows: readonly (readonly string[])[], maxRows: number): readonly string[] {
   if (rows.length === 0) return [];
-  return [table(head, rows.slice(0, MAX_ROWS)), rows.length > MAX_ROWS ? `${rows.length - MAX_ROWS} more are in the log.` : ''];
+  return [table(head, rows.slice(0, maxRows)), rows.length > maxRows ? `${rows.length - maxRows} more are in the log.` : ''];
 }

@@ -41,7 +41,7 @@ import { openIndex, STAGED_ONLY_NOTE, stagedChangesSince, stagedFiles } from './
 import { failsStrictSuppressions } from './strict-suppressions.ts';
 
 export interface CheckOptions extends RuleSelection, CacheFlags {
-  readonly format: 'terminal' | 'compact' | 'json' | 'sarif' | 'github' | 'gitlab';
+  readonly format: 'terminal' | 'compact' | 'json' | 'sarif' | 'github' | 'gitlab' | 'md';
   readonly baseline: boolean;
   readonly changed?: string;
   readonly newSince?: string;
@@ -182,6 +182,7 @@ function render(
   const { format, quiet = false, output } = options;
   if (format === 'json') return toJson(report);
   if (format === 'compact') return toCompact(report);
+  if (format === 'md') return toJobSummary(report, { complete: true });
   if (format === 'github') return toGithub(report, gitPrefix(root));
   if (format === 'gitlab') return toGitlab(report, gitPrefix(root));
   if (format === 'sarif') {

@@ -1,5 +1,6 @@
-import { Option, type Command } from 'commander';
+import type { Command } from 'commander';
 import type { AnswerOptions } from '../answer/run-answer.ts';
+import { formatOption, jsonOption } from '../formats.ts';
 import { contextOption } from '../options.ts';
 import { parseDate } from '../review/review-date.ts';
 import type { Session } from '../session.ts';
@@ -26,7 +27,8 @@ export function addAnswer(program: Command, session: Session): void {
     .description('record answers, your own risks, dismissals and owners in design-review.yml')
     .argument('[id...]', 'items, hotspots, risks or findings, as the review and --list print them')
     .option('--list', 'print what is open, with ids, and write nothing')
-    .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(formatOption(['text', 'json']).default('text'))
+    .addOption(jsonOption())
     .option('--answer <answer>', 'yes, no, n/a or accepted, for an item or hotspot')
     .option('--why <text>', 'the reason for the answer')
     .option('--expires <date>', 'the last day on which the answer counts, YYYY-MM-DD', parseDate)

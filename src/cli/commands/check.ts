@@ -1,6 +1,8 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { InputError } from '../../base/input-error.ts';
 import { presetOption, ruleOption } from '../check/rule-options.ts';
 import type { CheckOptions } from '../check/run-check.ts';
+import { formatOption, jsonOption } from '../formats.ts';
 import { contextOption, failOnEmptyOption, failOnOption, outputOption, strictInputOption, workersOption } from '../options.ts';
 import type { Session } from '../session.ts';
 
@@ -17,7 +19,7 @@ Examples:
   fallacies check --staged-only --new-since HEAD
   fallacies check --format sarif --output fallacies.sarif --fail-on never`;
 
-const FORMATS = ['terminal', 'json', 'sarif', 'github', 'gitlab', 'compact'] as const;
+const FORMATS = ['terminal', 'json', 'sarif', 'github', 'gitlab', 'compact', 'md'] as const;
 const STDIN = ['stdin', 'stdinFilename'];
 const SHOWN = ['unknown', 'hotspots'] as const;
 
@@ -35,7 +37,8 @@ export function addCheck(program: Command, session: Session): void {
     .command('check')
     .description('print findings')
     .argument('[paths...]', 'files, directories or globs to report on')
-    .addOption(new Option('--format <format>', 'output format').choices(FORMATS).default('terminal'))
+    .addOption(formatOption(FORMATS).default('terminal'))
+    .addOption(jsonOption())
     .addOption(new Option('--changed <ref>', 'report only findings that involve a file changed since this git ref').conflicts(STDIN))
     .addOption(new Option('--new-since <ref>', 'report only findings that the merge base with this git ref lacks').conflicts(STDIN))
     .addOption(new Option('--staged', 'check the files in the git index instead of those on disk').conflicts(STDIN))
@@ -70,6 +73,12 @@ export function addCheck(program: Command, session: Session): void {
     .addOption(workersOption())
     .addOption(new Option('--cache-location <directory>', 'where to cache results (default: your user cache directory)'))
     .addOption(new Option('--no-cache', 'read and write no cached results'))
+    .addOption(new Option('--fix').hideHelp())
+    .on('option:fix', () => {
+      throw new InputError(
+        'check changes no files: run `fallacies fix` with the same paths, or `fallacies fix --dry-run` to see the edits',
+      );
+    })
     .addHelpText('after', HELP)
     .action(async (paths: string[], options: CheckOptions & { readonly watch?: boolean }) => {
       const run = options.watch ? (await import('../check/watch.ts')).watchCheck : (await import('../check/run-check.ts')).runCheck;

@@ -1,25 +1,40 @@
 import { Option, type Command } from 'commander';
 import { InputError } from '../../base/input-error.ts';
+import { withOutputFile } from '../deliver.ts';
+import { outputOption } from '../options.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `
 Examples:
   fallacies explain require-timeout
+  fallacies explain fencing          part of a rule's name
+  fallacies explain 4                a guideline of the review
+  fallacies explain 4.6              one of its items
+  fallacies explain double-payment   a kind of risk
+  fallacies explain expiring-lock    a source of hotspots
   fallacies explain ioredis
   fallacies explain @acme/messaging
   fallacies explain --finding src/orders.ts:42
   fallacies explain --finding 3f9a1c packages/api
   fallacies explain src/orders.ts`;
 
-export function addExplain(program: Command, session: Session): void {
+interface ExplainOptions {
+  readonly finding?: string;
+  readonly file?: string;
+  readonly output?: string;
+}
+
+export function addExplain(program: Command, given: Session): void {
   program
     .command('explain')
-    .description('explain a rule, a library, a finding or the results for a file')
-    .argument('[name]', 'a rule id, package name, file or file:line; with --finding, a path to search')
+    .description('explain a rule, a checklist item, a library, a finding or a file')
+    .argument('[name]', 'a rule, guideline, item, risk kind, hotspot source, package, file or file:line; with --finding, a path to search')
     .option('--finding <id>', 'show all evidence for a finding, given its fingerprint or file:line')
     .addOption(new Option('--file <path>', 'show how a file was classified, and every verdict in it').conflicts('finding'))
+    .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(async (name: string | undefined, { finding, file }: { readonly finding?: string; readonly file?: string }) => {
+    .action(async (name: string | undefined, { finding, file, output }: ExplainOptions) => {
+      const session = { ...given, io: withOutputFile(given.io, output) };
       if (file !== undefined) {
         if (name !== undefined) throw new InputError(`explain either '${name}' or --file ${file}`);
         const { explainFile } = await import('../explain/explain-file.ts');
@@ -33,7 +48,7 @@ export function addExplain(program: Command, session: Session): void {
       }
       if (name === undefined)
         throw new InputError(
-          'say what to explain: a rule, a library, --file with a path, or --finding with a location such as src/a.ts:12',
+          'say what to explain: a rule, an item such as 4.6, a library, --file with a path, or --finding with a location such as src/a.ts:12',
         );
       const { explainName } = await import('../explain/explain-name.ts');
       await explainName(name, session);

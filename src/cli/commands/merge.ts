@@ -1,6 +1,7 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { MergeCommandOptions } from '../merge/run-merge.ts';
-import { outputOption, pageFormat, pageFormatOption } from '../options.ts';
+import { pageFormat, pageFormatOption } from '../formats.ts';
+import { outputOption } from '../options.ts';
 import { parseDate } from '../review/review-date.ts';
 import type { Session } from '../session.ts';
 

@@ -1,14 +1,6 @@
 import { Option, type Command } from 'commander';
-import {
-  contextOption,
-  failOnEmptyOption,
-  failOnOption,
-  outputOption,
-  pageFormat,
-  pageFormatOption,
-  strictInputOption,
-  workersOption,
-} from '../options.ts';
+import { jsonOption, pageFormat, pageFormatOption } from '../formats.ts';
+import { contextOption, failOnEmptyOption, failOnOption, outputOption, strictInputOption, workersOption } from '../options.ts';
 import { parseDate } from '../review/review-date.ts';
 import type { ReviewOptions } from '../review/run-review.ts';
 import type { Session } from '../session.ts';
@@ -26,6 +18,7 @@ export function addReview(program: Command, session: Session): void {
     .description('write the design review: ten guidelines, each item with its evidence')
     .argument('[path]', 'the repository, or a directory in it', '.')
     .addOption(pageFormatOption(['md', 'html', 'summary', 'checklist', 'json']))
+    .addOption(jsonOption())
     .addOption(new Option('--service <name>', 'review one service and the code that it reaches'))
     .addOption(new Option('--since <report>', 'show what is new and fixed since a report of --format json'))
     .addOption(new Option('--manifests <file>', MANIFESTS).argParser((file, earlier?: readonly string[]) => [...(earlier ?? []), file]))

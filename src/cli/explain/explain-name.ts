@@ -2,28 +2,35 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { InputError } from '../../base/input-error.ts';
 import type { Session } from '../session.ts';
-import { explain } from './explain.ts';
+import { terminalWidth } from '../terminal-width.ts';
+import { explainRuleOrLibrary, explainTerm, suggestName } from './explain.ts';
 
 const POSITION = /:\d+(?::\d+)?$/;
 /** `./a`, `a.ts` or `src/a.js`. A bare `a.js` may be a misspelt package. */
 const PATH = /^[./]|\.[cm]?tsx?$|^[^/@]+\/.*\.[cm]?jsx?$/;
-/** A misspelt rule is reported without analysing the repository. */
-const RULE_LIKE = /^(?:fallacies\/|no-|require-)/;
+/** A misspelt rule and a checklist number are answered without reading the repository. */
+const NOT_A_PACKAGE = /^(?:fallacies\/|no-|require-|[\d.]+$)/;
 
-/** `explain NAME`: a rule or a library if there is one of that name, else a file, `file:line` or a package that the code uses. */
+/** `explain NAME`: a rule or library, else a file or `file:line`, else a package that the code uses and any other term. */
 export async function explainName(name: string, session: Session): Promise<void> {
-  let page: string;
-  try {
-    page = explain(name);
-  } catch (error) {
-    const file = name.replace(POSITION, '');
-    if (!(error instanceof InputError)) throw error;
-    if (PATH.test(file) || existsSync(path.resolve(session.io.cwd, file))) return explainPlace(file, name.slice(file.length), session);
-    const ofPackage = RULE_LIKE.test(name) ? undefined : await (await import('./explain-package.ts')).explainPackage(name, session);
-    if (ofPackage === undefined) throw error;
-    page = ofPackage;
-  }
-  return session.io.stdout.write(page);
+  const { io } = session;
+  const page = explainRuleOrLibrary(name);
+  if (page !== undefined) return io.stdout.write(page);
+  const term = explainTerm(name, terminalWidth(io));
+  const file = name.replace(POSITION, '');
+  if (term === undefined && (PATH.test(file) || existsSync(path.resolve(io.cwd, file))))
+    return explainPlace(file, name.slice(file.length), session);
+  const hint = suggestName(name);
+  const ofPackage = NOT_A_PACKAGE.test(name) ? undefined : await explainAsPackage(name, term !== undefined || hint !== '', session);
+  const pages = [ofPackage, term].filter((one) => one !== undefined);
+  if (pages.length === 0) throw new InputError(`there is no rule and no library '${name}'${hint || '; see fallacies explain --help'}`);
+  return io.stdout.write(pages.join('\n'));
+}
+
+/** A term such as `lease`, or a seeming misspelling, can be a package too. A text search spares the analysis where it is not. */
+async function explainAsPackage(name: string, isUnlikely: boolean, session: Session): Promise<string | undefined> {
+  const { explainPackage, mayImport } = await import('./explain-package.ts');
+  return isUnlikely && !mayImport(name, session.io.cwd) ? undefined : explainPackage(name, session);
 }
 
 async function explainPlace(file: string, position: string, session: Session): Promise<void> {

@@ -1,3 +1,4 @@
+import { createFileHost, discoverFiles } from '../../discover/index.ts';
 import { provenanceOf } from '../../engine/provenance.ts';
 import type { PackageUse } from '../../link/index.ts';
 import { progressTo } from '../progress.ts';
@@ -14,6 +15,17 @@ const LOOKS_LIKE: Readonly<Record<Kind, string>> = {
   lock: 'a lock',
   retry: 'a retry',
 };
+
+/** Captures the specifier of an import. */
+const IMPORT = /\b(?:from|import|require)[\s(]*['"`](?:npm:|jsr:)?(@?[\w./-]+)/g;
+
+/** Whether the text of any source file seems to import this package. */
+export function mayImport(name: string, cwd: string): boolean {
+  const host = createFileHost(selectPaths([], cwd).root);
+  const imports = (text = ''): boolean =>
+    text.includes(name) && [...text.matchAll(IMPORT)].some(([, specifier = '']) => `${specifier}/`.startsWith(`${name}/`));
+  return discoverFiles(host).files.some((file) => imports(host.readText(file)));
+}
 
 /** How the server code uses an uncatalogued package, with settings to start from. Undefined if it does not use it. */
 export async function explainPackage(name: string, { io, engine }: Session): Promise<string | undefined> {

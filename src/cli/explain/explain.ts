@@ -1,21 +1,41 @@
 import { rules } from '../../../rules/registry.ts';
 import { catalog, sharedTimeouts, type SharedTimeout } from '../../catalog/index.ts';
-import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
+import { rulesMatching } from '../rule-info.ts';
 import { rulePage } from '../rule-page.ts';
 import { describeLibrary } from './describe-library.ts';
+import { describeTopics, topicNames } from './describe-topics.ts';
+import { listRules } from './list-rules.ts';
 import { withOverview } from './rule-overview.ts';
 
 /** The page of a rule, or what the catalog knows of a library; of each range of versions when there are several. */
-export function explain(name: string): string {
+export function explainRuleOrLibrary(name: string): string | undefined {
   const id = name.replace(/^fallacies\//, '');
   if (rules.some((rule) => rule.id === id)) return withOverview(rulePage(id));
   const found = catalog.filter(
     ({ id, packages, globals = {} }) => id === name || name in globals || packages.some((pattern) => stands(pattern, name)),
   );
-  if (found.length === 0) throw new InputError(`there is no rule and no library '${name}'${didYouMean(name, known())}`);
+  if (found.length === 0) return undefined;
   const shared = sharedTimeouts.filter((one) => one.name === name);
-  return [...shared.map(describeSharedTimeout), ...found.map(describeLibrary)].join('\n');
+  return [...shared.map(describeSharedTimeout), ...found.map(describeLibrary), ...listMatchingRules(name)].join('\n');
+}
+
+/** A name from the review, or a part of a rule's name. A part that only one rule has gets that rule's page. */
+export function explainTerm(name: string, width: number | undefined): string | undefined {
+  const topics = describeTopics(name, width);
+  const [rule, ...others] = rulesMatching(name);
+  if (topics.length === 0 && others.length === 0) return rule && withOverview(rulePage(rule.id));
+  return [...topics, ...listMatchingRules(name)].join('\n');
+}
+
+/** `; did you mean 'axios'?`, or nothing. */
+export function suggestName(name: string): string {
+  return didYouMean(name, known());
+}
+
+function listMatchingRules(part: string): readonly string[] {
+  const matching = rulesMatching(part);
+  return matching.length === 0 ? [] : [`Rules that match '${part}' (see fallacies explain <rule>):\n${listRules('terminal', matching)}`];
 }
 
 function describeSharedTimeout({ name, code, notes }: SharedTimeout): string {
@@ -28,5 +48,5 @@ function stands(pattern: string, name: string): boolean {
 }
 
 function known(): readonly string[] {
-  return [...rules.map(({ id }) => id), ...catalog.flatMap(({ id, packages }) => [id, ...packages])];
+  return [...rules.map(({ id }) => id), ...catalog.flatMap(({ id, packages }) => [id, ...packages]), ...topicNames];
 }

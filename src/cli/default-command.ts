@@ -1,0 +1,23 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import type { Command } from 'commander';
+
+/** No command has these characters, so a missing `src/a.ts` is reported as a path. */
+const PATH_OR_GLOB = /[./\\*{!]/;
+
+/**
+ * Puts `check` before arguments that start with a path or with one of its options.
+ * Commander's own default command would also take a misspelt command, which would lose its suggestion.
+ */
+export function withDefaultCommand(argv: readonly string[], { commands }: Command, cwd: string): readonly string[] {
+  const [first] = argv;
+  // Commander takes a missing command for an error.
+  if (first === undefined) return ['--help'];
+  const isCommand = (word: string): boolean => word === 'help' || commands.some((command) => command.name() === word);
+  if (first === '' || isCommand(first)) return argv;
+  const options = commands.find((command) => command.name() === 'check')?.options ?? [];
+  const isCheck = first.startsWith('-')
+    ? !argv.some(isCommand) && options.some(({ short, long }) => short === first.slice(0, 2) || long === first.split('=')[0])
+    : PATH_OR_GLOB.test(first) || existsSync(path.resolve(cwd, first));
+  return isCheck ? ['check', ...argv] : argv;
+}

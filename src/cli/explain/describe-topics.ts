@@ -1,0 +1,96 @@
+/** Pages for the names that a review prints: guidelines, items, kinds of risk and sources of hotspots. */
+import { guidelines, howDecided, riskKinds, type Guideline, type Item, type RiskKind } from '../../../checklist/index.ts';
+import { SOURCES, UNUSED_CODE_QUESTION, type SourceDefinition } from '../../../rules/hotspot-sources.ts';
+import { InputError } from '../../base/input-error.ts';
+import { wrap } from '../../report/index.ts';
+
+interface Topic {
+  readonly name: string;
+  readonly lines: () => readonly string[];
+}
+
+/** `4`, `4.6`, `guideline-4` or `item 4.6`. */
+const NUMBERED = /^(?:(?:guideline|item)[ -]?)?(\d+(?:\.\d+)?)$/i;
+
+const TOPICS: readonly Topic[] = [
+  ...guidelines.flatMap((guideline) => [
+    { name: String(guideline.number), lines: () => describeGuideline(guideline) },
+    ...guideline.items.map((item) => ({ name: item.id, lines: () => describeItem(item, guideline) })),
+  ]),
+  ...Object.entries<RiskKind>(riskKinds).map(([name, kind]) => ({ name, lines: () => describeRisk(name, kind) })),
+  ...Object.entries(SOURCES).map(([name, source]) => ({ name, lines: () => describeHotspot(name, questionsOf(source)) })),
+  { name: 'unused-code', lines: () => describeHotspot('unused-code', [`A rule would report this place. ${UNUSED_CODE_QUESTION}`]) },
+];
+
+/** The names to suggest for a misspelt one. */
+export const topicNames: readonly string[] = TOPICS.map(({ name }) => name).filter((name) => !NUMBERED.test(name));
+
+/** One page for each meaning: `clock-order` is both a risk and a hotspot. Throws for a number that the checklist lacks. */
+export function describeTopics(given: string, width: number | undefined): readonly string[] {
+  const number = NUMBERED.exec(given)?.[1];
+  const found = TOPICS.filter(({ name }) => name === (number ?? given));
+  if (number !== undefined && found.length === 0) throw new InputError(`the checklist has no '${given}': ${validNumbers(number)}`);
+  return found.map(({ lines }) =>
+    lines()
+      .map((line) => `${wrap(line, width, '    ')}\n`)
+      .join(''),
+  );
+}
+
+function validNumbers(wanted: string): string {
+  const guideline = guidelines.find(({ number }) => number === Number.parseInt(wanted, 10));
+  if (guideline === undefined) return `its guidelines are 1 to ${guidelines.length}`;
+  return `guideline ${guideline.number} has ${guideline.items.map(({ id }) => id).join(', ')}`;
+}
+
+function describeGuideline({ number, title, items }: Guideline): readonly string[] {
+  return [
+    `Guideline ${number}: ${title}`,
+    '',
+    ...items.flatMap((item) => [`${item.id} ${item.title}`, `    ${item.question}`]),
+    '',
+    `To see how an item is decided: fallacies explain ${number}.1`,
+  ];
+}
+
+function describeItem(item: Item, guideline: Guideline): readonly string[] {
+  return [
+    `Item ${item.id}: ${item.title}`,
+    `Guideline ${guideline.number}: ${guideline.title}`,
+    '',
+    item.question,
+    '',
+    ...howDecided(item).map(({ label, text }) => `${label}: ${text}`),
+    '',
+    `To answer it: fallacies answer ${item.id} --answer yes --why "the reason"`,
+  ];
+}
+
+function describeRisk(name: string, { consequence, fix, impact, severity, rules }: RiskKind): readonly string[] {
+  return [
+    `${name}: a kind of risk in the design review`,
+    '',
+    consequence,
+    '',
+    `Fix: ${fix}`,
+    `Impact: ${impact}`,
+    `Default severity: ${severity}`,
+    ...(rules === undefined ? [] : [`Rules: ${rules.join(', ')}`]),
+  ];
+}
+
+function questionsOf({ observation, questions }: SourceDefinition): readonly string[] {
+  return [observation('<code>'), ...Object.entries(questions).map(([rule, question]) => `    ${question} (${rule})`)];
+}
+
+function describeHotspot(name: string, questions: readonly string[]): readonly string[] {
+  return [
+    `${name}: a source of hotspots`,
+    '',
+    ...questions,
+    '',
+    'A hotspot is a question for a person, and never fails a run. Yes is the safe answer.',
+    'To list hotspots: fallacies check --show hotspots',
+    'To answer them: fallacies answer',
+  ];
+}
