@@ -121,6 +121,22 @@ describe('the documented recipe', () => {
     ]);
   });
 
+  it('for lint-staged judges each root by its own baseline', (context) => {
+    skipWithoutBash(context);
+    const [command = ''] = Object.values(JSON.parse(codeBlocks('ci.md', 'json')[0] ?? '') as Strings);
+    const root = installed();
+    const nested = path.join(root, 'billing');
+    const env = { PATH: [path.join(root, 'node_modules/.bin'), process.env.PATH].join(path.delimiter) };
+    // lint-staged runs a command beside its config file, and appends the absolute paths of the files nearest to it.
+    const task = (cwd: string): number | null => bash(`git add -A . && ${command} "${path.join(cwd, 'a.ts')}"`, cwd, env).status;
+    write(root, 'a.ts', `// edited\n${fetching('a')}`);
+    write(nested, 'fallacies.config.json', '{ "root": true }');
+    write(nested, 'a.ts', fetching('b'));
+    expect([task(root), task(nested)]).toEqual([0, 1]);
+    bash('fallacies baseline', nested, env);
+    expect(task(nested)).toBe(0);
+  });
+
   it.each(['--staged-only', '--staged'])('for pre-commit with %s stops a commit for the finding that it adds', (flag) => {
     const {
       repos: [
