@@ -144,6 +144,16 @@ function createProgram(finish: (exitCode: number) => void): Command {
       finish(await main(servers, update));
     });
 
+  program
+    .command('systems')
+    .description("compare the installed package's outputs across runtimes, before a release")
+    .argument('[runtime...]', 'windows, node-26, bun-1.3, bun-1.5 or deno-2.9')
+    .option('--tarball <file>', 'install this package instead of building and packing the checkout')
+    .action(async (names: string[], { tarball }: { tarball?: string }) => {
+      const { main } = await import('./systems/run.ts');
+      finish(await main(names, tarball));
+    });
+
   return program;
 }
 
