@@ -7,16 +7,23 @@ import { scratch } from './support/scratch.ts';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 const blocks = marked.lexer(readme).flatMap((token) => (token.type === 'code' ? [String(token.text)] : []));
-const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ');
+const [hazards = '', command = ''] = blocks;
 
-it('the README opens with code and its real finding', async () => {
-  const [code = '', finding = ''] = blocks;
-  const { stdout } = await fallacies(scratch({ 'package.json': '{}', 'credit.js': code }), 'check');
-  expect(finding).toContain('require-fencing');
-  expect(unwrapped(stdout)).toContain(unwrapped(finding));
+it.each([
+  [2, 'require-timeout'],
+  [4, 'require-idempotency-key'],
+  [6, 'no-wall-clock-ordering'],
+  [8, 'require-fencing'],
+])('its first command reports line %i of its code under %s, in the block and alone', async (line, rule) => {
+  const args = command.split('#', 1).join('').trim().split(' ').slice(2);
+  const alone = hazards.split('\n').map((text, index) => (index + 1 === line ? text : ''));
+  for (const code of [hazards, alone.join('\n')]) {
+    const { stdout } = await fallacies(scratch({ 'first.js': code }), ...args, '--format', 'compact');
+    expect(stdout).toMatch(new RegExp(`^first\\.js:${line}:\\d+: (?:error|warning): .*\\[${rule}, `, 'm'));
+  }
 });
 
-it('its first command shows the lock bug, the clock bug and an action of the demo', async () => {
+it('its command for a clone shows the lock bug, the clock bug and an action of the demo', async () => {
   const { stdout, stderr } = await fallacies(DEMO, 'review', '--format', 'summary', '--date', DEMO_DATE);
   expect(stdout).toContain('payments/src/credit.ts:8');
   expect(stdout).toContain('decides what is newer by changed_at');

@@ -20,14 +20,15 @@ function idsIn(cell = ''): readonly string[] {
   return cell.split(', ').flatMap((entry) => /[\w.-]+/.exec(entry)?.[0] ?? []);
 }
 
-it.each(rows)('the topic "%s" names existing items, their rules and scenarios that have run', (_, rules, ids, scenarios) => {
+it.each(rows)('the topic "%s" names existing items and scenarios that have run', (_, ids, scenarios) => {
   const items = allItems.filter(({ id }) => idsIn(ids).includes(id));
   expect(items.map(({ id }) => id)).toEqual(idsIn(ids));
-  for (const rule of idsIn(rules)) expect(items.flatMap((item) => item.rules ?? []).map((answer) => answer.rule)).toContain(rule);
+
   for (const scenario of idsIn(scenarios)) expect(allScenarios).toContain(`${scenario}.json`);
 });
 
 it('every rule of the checklist has a topic', () => {
-  const listed = rows.flatMap(([, rules]) => idsIn(rules));
+  const covered = rows.flatMap(([, ids]) => idsIn(ids));
+  const listed = allItems.filter(({ id }) => covered.includes(id)).flatMap(({ rules = [] }) => rules.map(({ rule }) => rule));
   expect(allItems.flatMap(({ rules = [] }) => rules).filter(({ rule }) => !listed.includes(rule))).toEqual([]);
 });

@@ -136,7 +136,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
         expect(stderr).toContain('the prompts need a terminal');
         continue;
       }
-      const hasFindings = command.includes(' check') && stdout.includes('high  require-timeout');
+      const hasFindings = /^npx fallacies (?:check|\.)/.test(command) && stdout.includes('high  require-timeout');
       expect(status, `${command}\n${stderr}`).toBe(hasFindings ? 1 : 0);
       expect(stdout + stderr, command).not.toBe('');
     }
