@@ -28,42 +28,45 @@ export interface EditCosts {
   readonly heaps: readonly number[];
 }
 
-/** Each edit appends a call without a timeout, which no baseline has. The files are restored afterwards. */
+/** The files are restored afterwards. */
 export async function editFiles(server: LanguageServer, { root, browserFile, serverFiles, rounds }: EditPlan): Promise<EditCosts> {
   const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
-  async function cost(step: () => Promise<unknown>): Promise<number> {
-    const before = await server.usage('cpu');
-    await step();
-    return (await server.usage('cpu')) - before;
-  }
-
-  async function saveAs(file: string, text: string): Promise<SaveCost> {
-    const document = await server.open(file, read(file));
-    const open = await cost(document.diagnostics);
-    const keystroke = await cost(() => document.change(text).then(document.diagnostics));
-    writeFileSync(path.join(root, file), text);
-    let reported = false;
-    const save = await cost(async () => {
-      await document.notify('didSave');
-      const lastLine = text.split('\n').length - 1;
-      reported = (await document.diagnostics()).some(
-        ({ code, range }) => code === 'fallacies/require-timeout' && range.start.line === lastLine,
-      );
-    });
-    await document.notify('didClose');
-    return { open, keystroke, save, reported };
-  }
-
   const browser =
-    browserFile === undefined ? undefined : await cost(async () => (await server.open(browserFile, read(browserFile))).diagnostics());
+    browserFile === undefined
+      ? undefined
+      : await cost(server, async () => (await server.open(browserFile, read(browserFile))).diagnostics());
   const originals = new Map(serverFiles.map((file) => [file, read(file)]));
   const saves: SaveCost[] = [];
   const heaps: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    for (const [file, text] of originals)
-      saves.push(await saveAs(file, `${text}\n;await globalThis.fetch('https://rates.shop.io/${round}');`));
+    for (const [file, text] of originals) saves.push(await saveWithCall(server, root, file, text, round));
     heaps.push(await server.usage('heap'));
   }
   for (const [file, text] of originals) writeFileSync(path.join(root, file), text);
   return { browser, saves: saves.slice(0, serverFiles.length), heaps };
+}
+
+async function cost(server: LanguageServer, step: () => Promise<unknown>): Promise<number> {
+  const before = await server.usage('cpu');
+  await step();
+  return (await server.usage('cpu')) - before;
+}
+
+/** Opens the file, changes its text to `original` and a call without a timeout, which no baseline has, and saves it. */
+export async function saveWithCall(server: LanguageServer, root: string, file: string, original: string, round = 0): Promise<SaveCost> {
+  const text = `${original}\n;await globalThis.fetch('https://rates.shop.io/${round}');`;
+  const document = await server.open(file, readFileSync(path.join(root, file), 'utf8'));
+  const open = await cost(server, document.diagnostics);
+  const keystroke = await cost(server, () => document.change(text).then(document.diagnostics));
+  writeFileSync(path.join(root, file), text);
+  let reported = false;
+  const save = await cost(server, async () => {
+    await document.notify('didSave');
+    const lastLine = text.split('\n').length - 1;
+    reported = (await document.diagnostics()).some(
+      ({ code, range }) => code === 'fallacies/require-timeout' && range.start.line === lastLine,
+    );
+  });
+  await document.notify('didClose');
+  return { open, keystroke, save, reported };
 }

@@ -1,20 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import type * as Library from '../../src/index.ts';
 import { check } from '../speed/contestants.ts';
-import { eslintConfig } from '../speed/eslint-config.ts';
 import { measure } from '../speed/measure.ts';
 import { spread } from '../speed/spread.ts';
 import { editFiles, type EditCosts, type EditPlan } from './edit-files.ts';
-import { MODULES, startLanguageServer } from './language-server.ts';
+import { chooseFiles, LIBRARY, startWithPlugin } from './setup.ts';
 
 const USAGE = `npm run bench:editor -- DIR    compares a save in the ESLint language server with a cold check
   --rounds N   save each file N times under configs.project, to compare the heap (default: 1)`;
-const FILES = 20;
-const LIBRARY = new URL('../../dist/index.js', import.meta.url).href;
 const CLI = path.resolve(import.meta.dirname, '../../dist/cli.js');
 const NOT_COPIED = new Set(['node_modules', '.git', 'fallacies-baseline.json']);
 
@@ -45,22 +41,8 @@ async function main(): Promise<void> {
   for (const config of ['project', 'recommended'] as const) print(`configs.${config} with a baseline`, await edit(config, plan), cold);
 }
 
-/** Server files at even steps through the sorted list. */
-async function chooseFiles(root: string): Promise<EditPlan> {
-  const { analyse } = (await import(LIBRARY)) as typeof Library;
-  const { files } = await analyse({ root, paths: ['package.json'] });
-  const ofContext = (wanted: string): string[] => files.filter(({ context }) => context === wanted).map((file) => file.path);
-  const all = ofContext('server');
-  const serverFiles = Array.from({ length: FILES }, (_, index) => all[Math.floor(((index + 0.5) * all.length) / FILES)] ?? []).flat();
-  return { root, browserFile: ofContext('browser')[0], serverFiles: [...new Set(serverFiles)], rounds: 1 };
-}
-
 async function edit(config: 'project' | 'recommended', plan: EditPlan): Promise<EditCosts> {
-  const overrideConfigFile = path.join(scratch, 'eslint.config.mjs');
-  writeFileSync(overrideConfigFile, eslintConfig(import.meta.resolve('@typescript-eslint/parser'), LIBRARY, config));
-  const settings = { nodePath: MODULES, options: { overrideConfigFile }, workingDirectory: { directory: plan.root } };
-  const env = { ...process.env, FALLACIES_CACHE_LOCATION: mkdtempSync(path.join(scratch, 'cache-')) };
-  const server = await startLanguageServer(plan.root, settings, env);
+  const server = await startWithPlugin(plan.root, LIBRARY, config, scratch);
   try {
     return await editFiles(server, plan);
   } finally {

@@ -1,0 +1,115 @@
+/** Compares the cost of this checkout with that of another. The two alternate, so that a slow spell affects both. */
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
+import { saveWithCall, type SaveCost } from '../editor/edit-files.ts';
+import type { LanguageServer } from '../editor/language-server.ts';
+import { chooseFiles, startWithPlugin } from '../editor/setup.ts';
+import { check } from '../speed/contestants.ts';
+import { EditedCopy } from '../speed/edited-copy.ts';
+import { measure, type Measurement } from '../speed/measure.ts';
+import { ratioSpread, spread } from '../speed/spread.ts';
+
+const USAGE = `npm run bench:release -- DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
+  --runs N             rounds of the command line (default: 5)
+  --only cli|editor    (default: both)`;
+
+/** A checkout, its own copy of the repository, and its measurements. */
+interface Side {
+  readonly dist: string;
+  readonly copy: EditedCopy;
+  readonly cold: Measurement[];
+  readonly edited: Measurement[];
+  readonly saves: SaveCost[];
+}
+type Sides = readonly [own: Side, base: Side];
+
+const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), 'fallacies-release-')));
+try {
+  await main();
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = 2;
+} finally {
+  rmSync(scratch, { recursive: true, force: true });
+}
+
+async function main(): Promise<void> {
+  const {
+    values: { base, edit, runs, only },
+    positionals: [directory],
+  } = parseArgs({
+    allowPositionals: true,
+    options: { base: { type: 'string' }, edit: { type: 'string' }, runs: { type: 'string', default: '5' }, only: { type: 'string' } },
+  });
+  if (directory === undefined || base === undefined || edit === undefined) throw new Error(USAGE);
+  if (!/^[1-9]\d*$/.test(runs) || ![undefined, 'cli', 'editor'].includes(only)) throw new Error(USAGE);
+  const side = (name: string, checkout: string): Side => {
+    const dist = path.resolve(checkout, 'dist');
+    if (!existsSync(dist)) throw new Error(`there is no ${dist}; build that checkout first`);
+    return { dist, copy: new EditedCopy(directory, edit, path.join(scratch, name)), cold: [], edited: [], saves: [] };
+  };
+  const sides: Sides = [side('own', path.resolve(import.meta.dirname, '../..')), side('base', base)];
+  console.log(
+    `Medians, this checkout / base (least to greatest ratio of a pair); node ${process.version}, ${os.availableParallelism()} cores`,
+  );
+  if (only !== 'editor') await compareChecks(sides, Number(runs));
+  if (only !== 'cli') await compareSaves(sides);
+}
+
+async function compareChecks(sides: Sides, runs: number): Promise<void> {
+  for (let round = 0; round < runs; round += 1) {
+    const run = ({ dist, copy }: Side, target: string): Promise<Measurement> => {
+      const own = check('check', `fallacies check of ${dist}`, target, scratch);
+      return measure(
+        { ...own, args: own.args.with(0, path.join(dist, 'cli.js')), cache: `${copy.root}-cache-${round}` },
+        copy.root,
+        scratch,
+      );
+    };
+    for (const side of alternate(sides, round)) side.cold.push(await run(side, side.copy.root));
+    for (const side of alternate(sides, round)) {
+      side.copy.edit();
+      side.edited.push(await run(side, side.copy.file));
+    }
+  }
+  print('cold check, CPU seconds', sides, ({ cold }) => cold.map((one) => one.cpuSeconds));
+  print('cold check, wall seconds', sides, ({ cold }) => cold.map((one) => one.seconds));
+  print('cold check, peak MB', sides, ({ cold }) => cold.map((one) => one.megabytes));
+  print('check FILE, CPU seconds', sides, ({ edited }) => edited.map((one) => one.cpuSeconds));
+  print('check FILE, wall seconds', sides, ({ edited }) => edited.map((one) => one.seconds));
+}
+
+async function compareSaves(sides: Sides): Promise<void> {
+  const { serverFiles } = await chooseFiles(sides[0].copy.root);
+  const editors: (Side & { readonly server: LanguageServer })[] = [];
+  try {
+    for (const side of sides) {
+      const plugin = pathToFileURL(path.join(side.dist, 'index.js')).href;
+      editors.push({ ...side, server: await startWithPlugin(side.copy.root, plugin, 'project', scratch) });
+    }
+    for (const [index, file] of serverFiles.entries()) {
+      for (const { server, copy, saves } of alternate(editors, index)) {
+        saves.push(await saveWithCall(server, copy.root, file, readFileSync(path.join(copy.root, file), 'utf8')));
+      }
+    }
+  } finally {
+    for (const { server } of editors) server.stop();
+  }
+  if (!sides.every(({ saves }) => saves.some((one) => one.reported)))
+    throw new Error('no added call was reported, so the times mean nothing');
+  for (const step of ['open', 'keystroke', 'save'] as const)
+    print(`editor ${step}, CPU seconds`, sides, ({ saves }) => saves.map((one) => one[step]));
+}
+
+function alternate<T>(items: readonly T[], round: number): readonly T[] {
+  return round % 2 === 0 ? items : items.toReversed();
+}
+
+function print(title: string, [own, base]: Sides, figures: (side: Side) => readonly number[]): void {
+  const { median, min, max } = ratioSpread(figures(own), figures(base));
+  const medians = [own, base].map((side) => spread(figures(side)).median.toPrecision(4)).join(' / ');
+  console.log(`${title.padEnd(32)}${medians} = ${median.toFixed(2)} (${min.toFixed(2)} to ${max.toFixed(2)})`);
+}
