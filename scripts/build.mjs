@@ -33,7 +33,8 @@ async function bundle() {
       print(level, log);
     },
   });
-  const { output } = await built.write({ dir: staging, format: 'esm', comments: false, topLevelVar: true, chunkFileNames: 'chunks/[name]-[hash].js' });
+  // One character beyond Latin-1 makes V8 store a whole chunk with two bytes for each, and decode it more slowly.
+  const { output } = await built.write({ dir: staging, format: 'esm', charset: 'ascii', comments: false, topLevelVar: true, chunkFileNames: 'chunks/[name]-[hash].js' });
   await built.close();
   stampBundle(output.filter(({ type }) => type === 'chunk'));
 }
