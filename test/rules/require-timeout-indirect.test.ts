@@ -113,6 +113,16 @@ describe('a dispatcher', () => {
     expect(await verdicts(call + sdk, { 'src/http.js': install, ...files })).toBe(`${expected},${expected}`);
   });
 
+  it.each([
+    `export { setGlobalDispatcher as install } from 'undici';`,
+    `import { setGlobalDispatcher } from 'undici'; export const install = setGlobalDispatcher;`,
+    `const { setGlobalDispatcher: install } = require('undici'); module.exports = { install };`,
+  ])('is installed under another name: %s', async (alias) => {
+    const imports = `import { Agent } from 'undici'; import { install } from './http.js';`;
+    expect(await verdicts(`${imports} install(${agent}); ${call}${sdk}`, { 'src/http.js': alias })).toBe('holds,holds');
+    expect(await verdicts(imports + call + sdk, { 'src/http.js': alias })).toBe('breaks,breaks');
+  });
+
   it('is no timeout for a library that does not use fetch, or if it sets none', async () => {
     expect(await verdicts(`${install} import axios from 'axios'; export const stock = (url) => axios.get(url);`)).toBe('breaks');
     expect(await verdicts(`${undici} setGlobalDispatcher(new Agent()); ${sdk}`)).toBe('breaks');

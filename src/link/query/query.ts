@@ -28,14 +28,17 @@ export interface QueryOptions<K extends readonly unknown[], V> {
   readonly same?: (a: V, b: V) => boolean;
 }
 
+/** Each query gets a slot in the store when it is defined. */
+let queryCount = 0;
+
 /** The results of all queries about one program. */
 export class QueryStore {
   readonly solver = new Solver();
-  readonly #tables = new Map<object, Map<unknown, unknown>>();
+  readonly #tables = new Array<Map<unknown, unknown> | undefined>(queryCount);
 
   /** The results of one query. A query either always passes a variant or never does. */
-  table<V>(query: object, variant?: Variant): Map<unknown, V> {
-    const table = innerMap(this.#tables, query);
+  table<V>(slot: number, variant?: Variant): Map<unknown, V> {
+    const table = (this.#tables[slot] ??= new Map());
     return (variant === undefined ? table : innerMap(table, variant)) as Map<unknown, V>;
   }
 }
@@ -49,9 +52,10 @@ function innerMap(outer: Map<unknown, unknown>, key: unknown): Map<unknown, unkn
 /** Computes a result once for each program and key. */
 export function defineQuery<K extends readonly unknown[], V>(compute: Query<K, V>, options: NoInfer<QueryOptions<K, V>> = {}): Query<K, V> {
   const { key: keyOf, variant, initial, initialFor, same } = options;
+  const slot = queryCount++;
 
   function memoised(program: Program, ...args: K): V {
-    const table = program.queries.table<Traced<V>>(memoised, variant?.(program, ...args));
+    const table = program.queries.table<Traced<V>>(slot, variant?.(program, ...args));
     const key = keyOf === undefined ? args[0] : keyOf(program, ...args);
     let known = table.get(key);
     if (known === undefined && !table.has(key)) {
@@ -68,7 +72,7 @@ export function defineQuery<K extends readonly unknown[], V>(compute: Query<K, V
 
   function solved(program: Program, ...args: K): V {
     program.effort.step();
-    const table = program.queries.table<Entry<V>>(solved, variant?.(program, ...args));
+    const table = program.queries.table<Entry<V>>(slot, variant?.(program, ...args));
     const key = keyOf === undefined ? args[0] : keyOf(program, ...args);
     let entry = table.get(key);
     if (entry === undefined) {
@@ -109,12 +113,13 @@ export function defineFunctionQuery<K extends readonly unknown[], V>(
   compute: OnFunction<K, V>,
   { initial, variant }: NoInfer<{ readonly initial: V; readonly variant?: OnFunction<K, Variant> }>,
 ): FunctionQuery<K, V> {
+  const slot = queryCount++;
   const keyOf = (fn: FunctionValue): object | undefined => fn.frame ?? fn.unit.facts.functions[fn.function];
 
   // Nested functions share the frame of the function around them, so the function id is part of the variant.
   function tableOf(program: Program, fn: FunctionValue, args: K): Map<unknown, Entry<V>> {
     const id = fn.frame === undefined ? -1 : fn.function;
-    return program.queries.table(query, variant === undefined ? id : `${String(variant(program, fn, ...args))} ${String(id)}`);
+    return program.queries.table(slot, variant === undefined ? id : `${String(variant(program, fn, ...args))} ${String(id)}`);
   }
 
   function query(program: Program, fn: FunctionValue, ...args: K): V {

@@ -160,7 +160,14 @@ export function sitesAt<C extends Candidate, S extends object>(
   candidates: readonly C[],
   examine: (candidate: C) => S | readonly S[],
 ): S[] {
-  return candidates.flatMap((candidate) => withLimitsAttributedTo(file, spanOf(candidate), () => examine(inheritLimit(candidate))));
+  const sites: S[] = [];
+  // A loop, because this runs for every call of the program and V8 does not inline `flatMap`.
+  for (const candidate of candidates) {
+    const found = withLimitsAttributedTo(file, spanOf(candidate), () => examine(inheritLimit(candidate)));
+    if (!Array.isArray(found)) sites.push(found as S);
+    else for (const site of found as readonly S[]) sites.push(site);
+  }
+  return sites;
 }
 
 function spanOf(candidate: Candidate): Span {

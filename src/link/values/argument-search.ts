@@ -1,8 +1,8 @@
 /** The search behind `passedValues`. Resolving a callee uses it too, so that resolver is passed in. */
 import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
-import type { FileUnit } from '../ir/unit.ts';
+import { append, type FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
-import { defineQuery } from '../query/query.ts';
+import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from './abstract.ts';
 import { argument } from './arguments.ts';
 import { constructionsOf } from './constructions.ts';
@@ -73,34 +73,50 @@ function callsOfOwner(program: Program, { unit, function: id }: ParameterValue, 
   const candidates = [...names].flatMap((name) => {
     if (name === undefined) return [];
     const files = program.files === undefined ? [unit.path] : filesMentioning(program, name);
-    return callsByTarget(program, files).get(name === 'default' ? unit : name) ?? [];
+    if (name === 'default') return callsByModule(program, files).get(unit) ?? [];
+    return callsByName(program, files, name);
   });
   if (candidates.length > limits.callgraph.callsPerName) return [];
   return candidates.filter((ref) => resolve(program, ref).some((fn) => fn.unit === unit && fn.function === id));
 }
 
-/** Calls by the name of the callee or, for an import such as `require('./peers')(zk)`, by its file. */
-const callsByTarget = defineQuery(
-  (program: Program, files: readonly string[]): ReadonlyMap<string | FileUnit, readonly CallRef[]> => {
-    const index = new Map<string | FileUnit, CallRef[]>();
-    for (const unit of unitsOf(program, files)) {
-      for (const [name, calls] of unit.index.callsNamed) {
-        for (const call of calls.filter((one) => one.arguments.length > 0)) {
-          const target = calledModule(program, { unit, call }) ?? name;
-          const known = index.get(target);
-          if (known === undefined) index.set(target, [{ unit, call }]);
-          else known.push({ unit, call });
-        }
-      }
-    }
-    return index;
+function keyOfFiles(program: Program, files: readonly string[]): string | object {
+  return program.files === undefined ? files.join() : files;
+}
+
+const unitsIn = defineQuery(unitsOf, { key: keyOfFiles });
+
+const callsByName = defineQuery(
+  (program: Program, files: readonly string[], name: string): readonly CallRef[] => {
+    const found: CallRef[] = [];
+    for (const unit of unitsIn(program, files)) unit.index.callsNamed.get(name)?.forEach((call) => found.push({ unit, call }));
+    return found.filter((ref) => ref.call.arguments.length > 0 && calledModule(program, ref) === undefined);
   },
-  { key: (program, files) => (program.files === undefined ? files.join() : files) },
+  { key: keyOfFiles, variant: (_program, _files, name) => name },
 );
 
-function calledModule(program: Program, { unit, call }: CallRef): FileUnit | undefined {
+/** Calls of an import, such as `require('./peers')(zk)`, by its file. */
+const callsByModule = defineQuery(
+  (program: Program, files: readonly string[]): ReadonlyMap<FileUnit | undefined, readonly CallRef[]> => {
+    const index = new Map<FileUnit | undefined, CallRef[]>();
+    for (const ref of unitsIn(program, files).flatMap((unit) => moduleCallsIn(unit))) append(index, calledModule(program, ref), ref);
+    return index;
+  },
+  { key: keyOfFiles },
+);
+
+const moduleCallsIn = defineLocalQuery((unit: FileUnit): readonly CallRef[] => {
+  const calls = [...unit.index.callsNamed.values()].flat().map((call) => ({ unit, call }));
+  return calls.filter((ref) => ref.call.arguments.length > 0 && calledSpecifier(ref) !== undefined);
+});
+
+function calledSpecifier({ unit, call }: CallRef): string | undefined {
   const callee = unit.facts.values[call.callee];
-  const isWholeModule = callee?.kind === 'module' || (callee?.kind === 'import' && callee.name === 'default');
-  const resolved = isWholeModule ? program.binder.resolve(unit.path, callee.specifier) : undefined;
+  return callee?.kind === 'module' || (callee?.kind === 'import' && callee.name === 'default') ? callee.specifier : undefined;
+}
+
+function calledModule(program: Program, ref: CallRef): FileUnit | undefined {
+  const specifier = calledSpecifier(ref);
+  const resolved = specifier === undefined ? undefined : program.binder.resolve(ref.unit.path, specifier);
   return resolved?.kind === 'file' ? program.unit(resolved.path) : undefined;
 }

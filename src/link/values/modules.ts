@@ -1,7 +1,7 @@
 /** Resolves imports and exports across files and packages. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { ExportFacts, Value } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../ir/unit.ts';
+import { append, type FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
 import { memberOf } from './catalog-index.ts';
@@ -75,11 +75,17 @@ function exported(program: Program, path: string, name: string, seen: Set<string
   seen.add(path);
   const own = ownExport(program, path, path, [name]);
   if (own !== undefined) return own;
-  const named = unit.facts.exports.filter((one) => one.kind !== 'star' && one.kind !== 'module' && one.name === name);
+  const named = exportsByName(unit).get(name) ?? [];
   const values = named.map((one) => namedExport(program, unit, one, seen)).filter((value) => value !== undefined);
   if (values.length > 0) return choose(values);
   return starExport(program, unit, name, seen) ?? wholeModule(program, unit, name);
 }
+
+const exportsByName = defineLocalQuery(({ facts }: FileUnit): ReadonlyMap<string, readonly ExportFacts[]> => {
+  const index = new Map<string, ExportFacts[]>();
+  for (const one of facts.exports) if (one.kind !== 'star' && one.kind !== 'module') append(index, one.name, one);
+  return index;
+});
 
 function namedExport(program: Program, unit: FileUnit, one: ExportFacts, seen: Set<string>): Abstract | undefined {
   if (one.kind === 'value') return program.evaluate({ unit, id: one.value });

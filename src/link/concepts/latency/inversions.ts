@@ -9,7 +9,7 @@ import type { TimeoutBound } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
 import { sitesAt, traced, Truncated } from '../../query/truncation.ts';
 import { dependsOnCaller } from '../../summaries/depends-on-caller.ts';
-import { entriesIn } from '../../summaries/entries/entries.ts';
+import { entriesIn, type Entry } from '../../summaries/entries/entries.ts';
 import { nameOfEntry } from '../../summaries/entries/name-of-entry.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
@@ -29,14 +29,22 @@ import { most, noTime, type Construct, type Time } from './time.ts';
 export function inversionsOf(program: Program, unit: FileUnit): readonly TimeoutBound[] {
   // A test that stopped at a limit rules nothing out.
   const needsProgram = program.files !== undefined && (prefersIndex(program) || traced(() => mayHoldConstruct(program, unit)) !== false);
-  return (needsProgram ? boundsOfProgram(program) : boundsByFile(program, [unit])).get(unit.path) ?? [];
+  if (needsProgram) return boundsOfProgram(program).get(unit.path) ?? [];
+  const bounds = [...boundsIn(program, unit), ...(mayEntryEnclose(program, unit) ? entryBoundsIn(program, unit) : [])];
+  return worstByFile(bounds).get(unit.path) ?? [];
+}
+
+/** Whether the longest construct of an entry may be in the entry's file. If not, the package is not searched for the server's timeout. */
+function mayEntryEnclose(program: Program, unit: FileUnit): boolean {
+  const encloses = (entry: Entry): boolean => timeOfEntry(program, entry).longest?.location.path === unit.path;
+  return program.files === undefined || traced(() => entriesIn(program, unit).some(encloses)) !== false;
 }
 
 type BoundsByFile = ReadonlyMap<string, readonly TimeoutBound[]>;
 
 const boundsOfProgram = defineQuery(
   (program: Program): BoundsByFile => {
-    return boundsByFile(program, allUnits(program));
+    return worstByFile(allUnits(program).flatMap((unit) => [...boundsIn(program, unit), ...entryBoundsIn(program, unit)]));
   },
   { initial: new Map() },
 );
@@ -96,9 +104,9 @@ function isOnlyRunByLibrary(program: Program, fn: FunctionValue): boolean {
   return isFileLocal(unit, fn.function) && uses.every((use) => use.as === 'argument' && isLibraryCall(use.call));
 }
 
-function boundsByFile(program: Program, units: readonly FileUnit[]): BoundsByFile {
+function worstByFile(bounds: readonly TimeoutBound[]): BoundsByFile {
   const worst = new Map<string, TimeoutBound>();
-  for (const bound of units.flatMap((unit) => [...boundsIn(program, unit), ...entryBoundsIn(program, unit)])) {
+  for (const bound of bounds) {
     const place = `${bound.location.path}:${String(bound.location.start.offset)}`;
     const known = worst.get(place);
     if (known === undefined || excess(bound) > excess(known)) worst.set(place, bound);

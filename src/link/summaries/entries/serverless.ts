@@ -4,7 +4,7 @@ import { versionLiesIn } from '../../bind/index.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { defineQuery } from '../../query/query.ts';
+import { defineLocalQuery, defineQuery } from '../../query/query.ts';
 import { traced } from '../../query/truncation.ts';
 import { filesMentioning, unitsOf } from '../../values/mentions.ts';
 import type { Program } from '../../values/program.ts';
@@ -46,12 +46,18 @@ const ENTRY_IMPORTS = [
 /** The files that may have a serverless entry, by their place and text. In an open world, only `seenFrom`. */
 export function possibleServerlessFiles(program: Program, seenFrom: FileUnit): readonly FileUnit[] {
   if (program.files === undefined) return [seenFrom];
-  const importing = new Set(ENTRY_IMPORTS.flatMap((text) => filesMentioning(program, text)));
+  const mentioning = unitsOf(program, [...new Set(ENTRY_IMPORTS.flatMap((text) => filesMentioning(program, text)))]);
+  const importing = new Set(mentioning.filter((unit) => hasEntryImport(unit)).map(({ path }) => path));
   return unitsOf(
     program,
     program.files.filter((path) => importing.has(path) || traced(() => mayBeDeployed(program, path)) !== false),
   );
 }
+
+const hasEntryImport = defineLocalQuery(({ facts }: FileUnit): boolean => {
+  const specifiers = facts.imports.map(({ specifier }) => specifier).join(' ');
+  return ENTRY_IMPORTS.some((text) => specifiers.includes(text));
+});
 
 function mayBeDeployed(program: Program, path: string): boolean {
   const { platforms, dependsOnLambda } = serverlessHostOf(program, path);

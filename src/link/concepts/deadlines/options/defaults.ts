@@ -110,10 +110,23 @@ export function underlyingFetchOutcome(program: Program, library: LibraryFacts, 
 }
 
 const maySetDispatcher = defineQuery(
-  (program: Program, from: FileUnit): boolean =>
-    unitsMentioning(program, from, fetchDispatcher.setter).some(({ index }) => index.callsNamed.has(fetchDispatcher.setter)),
+  (program: Program, from: FileUnit): boolean => unitsMentioning(program, from, fetchDispatcher.setter).some(namesDispatcherSetter),
   { key: programOrFile },
 );
+
+/** Any mention counts, because the call may use another name, in another file. */
+const namesDispatcherSetter = defineLocalQuery(({ facts }: FileUnit): boolean => {
+  const { setter } = fetchDispatcher;
+  return (
+    facts.exports.some((one) => one.kind === 're-export' && one.from === setter) ||
+    facts.values.some(
+      (value) =>
+        (value.kind === 'import' && value.name === setter) ||
+        (value.kind === 'member' && value.property === setter) ||
+        (value.kind === 'constant' && value.value === setter),
+    )
+  );
+});
 
 /** The member paths (`write`) that set an option when they are assigned: `defaults.timeout` sets `timeout`. */
 function assignableDefaults({ library, kind }: LibraryValue): readonly { readonly write: string; readonly option: string }[] {
@@ -223,6 +236,8 @@ export function hasInterceptor(program: Program, target: LibraryValue, call: Cal
 
 function settersOn(program: Program, target: LibraryValue, call: CallRef): readonly FoundSetter[] {
   if (!hasSetters(target.library)) return [];
+  // The search resolves every call of the program, which would otherwise be the cost of each file that uses `fetch`.
+  if (program.files !== undefined && target.library.id === fetchDispatcher.package && !maySetDispatcher(program, call.unit)) return [];
   return settersIn(program, call.unit).filter(
     ({ unit, callee }) =>
       callee.library.id === target.library.id && appliesToCall(program, unit, target, call) && belongsToClient(callee.on, target),
