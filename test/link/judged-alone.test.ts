@@ -46,6 +46,19 @@ describe('a file that is judged alone', () => {
     expect(full.files?.map((path) => sitesOf(full, path)[list]).at(-1)).toEqual(alone);
   });
 
+  it.each([
+    ['deadlines', `await fetch('https://stock.example.com/');`],
+    ['deadlines', `export const ping = () => fetch('https://stock.example.com/', { signal: AbortSignal.timeout(900) });`],
+    ['inversions', `import express from 'express'; express().get('/', (request, response) => response.end());`],
+  ] as const)('resolves no unrelated call for its %s', (list, own) => {
+    const stepsWith = (calls: number): number => {
+      const program = createProgram(programOf({ 'own.ts': own, 'main.ts': 'console.log(1);'.repeat(calls) }));
+      expect(sitesOf(program, 'own.ts')[list]).toHaveLength(list === 'deadlines' ? 1 : 0);
+      return program.effort.spent.total;
+    };
+    expect(stepsWith(50)).toBe(stepsWith(1));
+  });
+
   it.each(lists)('reads no other file for its %s if it has no candidate', (list) => {
     const source = programOf({ 'own.ts': `export const label = (id: number) => ({ type: 'user', id: String(id) });`, 'main.ts': enqueued });
     const read = new Set<string>();
