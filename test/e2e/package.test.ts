@@ -138,7 +138,8 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
       }
       const hasFindings = /^npx fallacies (?:check|\.)/.test(command) && stdout.includes('high  require-timeout');
       expect(status, `${command}\n${stderr}`).toBe(hasFindings ? 1 : 0);
-      expect(stdout + stderr, command).not.toBe('');
+      const output = / -o (\S+)/.exec(command)?.[1];
+      expect(output === undefined ? stdout + stderr : readFileSync(path.join(cwd, output), 'utf8'), command).not.toBe('');
     }
   });
 
