@@ -1,3 +1,4 @@
+import { fstatSync, readFileSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { userCacheDirectory } from '../cache/index.ts';
 import { InputError } from '../base/input-error.ts';
@@ -38,7 +39,9 @@ function output(stream: NodeJS.WriteStream): Output {
 
 async function readStdin(): Promise<string> {
   const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
+  // Bun 1.3 gives an empty stream for a redirected file, unless it is read as soon as it is opened.
+  if ('bun' in process.versions && fstatSync(0).isFile()) chunks.push(readFileSync(0));
+  else for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
   const { decodeText } = await import('../discover/index.ts');
   return decodeText(Buffer.concat(chunks));
 }
