@@ -1,7 +1,7 @@
 // Reads a JSON list of HCL texts from standard input and writes their syntax trees. See parse-hcl.ts.
-import { existsSync } from 'node:fs';
+import { existsSync, fstatSync, readFileSync } from 'node:fs';
 import process from 'node:process';
-import { json } from 'node:stream/consumers';
+import { text as readText } from 'node:stream/consumers';
 import { URL, fileURLToPath } from 'node:url';
 import { Language, Parser } from 'web-tree-sitter';
 
@@ -44,5 +44,9 @@ function parse(text) {
   return result;
 }
 
-const texts = /** @type {string[]} */ (await json(process.stdin));
+// Bun 1.3 passes the input as a file, and gives an empty stream for it.
+const input = 'bun' in process.versions && fstatSync(0).isFile() ? readFileSync(0, 'utf8') : await readText(process.stdin);
+/** @type {unknown} */
+const parsed = JSON.parse(input);
+const texts = /** @type {string[]} */ (parsed);
 process.stdout.write(JSON.stringify(texts.map(parse)));
