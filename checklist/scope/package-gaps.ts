@@ -1,6 +1,6 @@
 /** The blind spots behind packages that are not in the catalog. */
 import type { ServiceModel, SystemModel } from '../../src/system/index.ts';
-import type { Gap } from './blind-spots.ts';
+import type { Gap } from './gap.ts';
 
 type Kind = Exclude<SystemModel['unknownImports'][number]['kind'], 'missing'>;
 

@@ -7,7 +7,8 @@ import { dependencyRows } from '../dependencies/dependency-rows.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Place, Repository, ReviewedHotspot, ServiceDependency, Tool, TriageEntry } from '../model/review.ts';
 import { asJudged } from './as-judged.ts';
-import { findGaps, nothingJudged, type Gap } from './blind-spots.ts';
+import { findGaps, nothingJudged } from './blind-spots.ts';
+import type { Gap } from './gap.ts';
 import { whyNothingJudged } from './nothing-judged.ts';
 import { concernsServices, narrow, NO_SYSTEM, serviceNamed } from './scope.ts';
 

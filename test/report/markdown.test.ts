@@ -82,7 +82,7 @@ describe('the review as Markdown', () => {
     expect(tokens.filter(({ type, raw }) => type === 'html' && !OWN_HTML.test(raw.trim()))).toEqual([]);
     expect(tokens.filter(({ type }) => type === 'image' || type === 'em' || type === 'del')).toEqual([]);
     const addresses = tokens.flatMap((token) => (token.type === 'link' ? [(token as Tokens.Link).href] : []));
-    expect(addresses.filter((href) => !/^https:\/\/github\.com\/owner\/name\/blob\//.test(href))).toEqual([]);
+    expect(addresses.filter((href) => !href.startsWith('https://github.com/owner/name/blob/'))).toEqual([]);
     expect(
       addresses.some((href) => href.startsWith('https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/%3C')),
     ).toBe(true);
