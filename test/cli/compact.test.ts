@@ -14,8 +14,8 @@ it('--format compact gives one line for each finding and hotspot', async () => {
     .trimEnd()
     .split('\n')
     .map((line) => /^\S+:\d+:\d+: (?:error|warning|note): .+ \[[\w-]+, (\w+)\]$/.exec(line)?.[1]);
-  expect(summary.hotspots).toBe(1);
-  expect(kinds).toEqual([...findings.filter(({ suppression }) => !suppression).map(({ severity }) => severity), 'hotspot']);
+  expect(summary.hotspots).toBe(2);
+  expect(kinds).toEqual([...findings.filter(({ suppression }) => !suppression).map(({ severity }) => severity), 'hotspot', 'hotspot']);
 });
 
 it('--output creates its directory, and a line break in a name stays on its line', async () => {

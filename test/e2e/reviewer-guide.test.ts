@@ -48,6 +48,6 @@ it('completes a review with the commands of the guide, then compares and merges 
   writeFileSync(path.join(cwd, 'orders/src/main.ts'), read('orders/src/main.ts').replace('status(201)', 'status(202)'));
   runInstalled(cwd, ['review', '--since', 'before.json', '--format', 'json', '--output', 'after.json']);
   const { changes } = JSON.parse(read('after.json')) as Review;
-  expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual(['charge-without-an-order', '9.6', '10.5']);
+  expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual(['charge-without-an-order', hotspot, '9.6', '10.5']);
   expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/recheck.*Charge without an order.*<code>await payments\.post/);
 }, 240_000);
