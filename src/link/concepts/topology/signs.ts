@@ -16,6 +16,7 @@ import { spacedWords } from '../../heuristics/tokenise.ts';
 import { WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { isSqlStatement } from '../../sql/statement-start.ts';
 import { webhooksIn } from '../../summaries/entries/webhooks.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
@@ -28,7 +29,6 @@ interface Spanned {
 }
 type Name = Spanned & { readonly text: string };
 
-const SQL = /^\s*(?:select|update|insert|delete|with)\s[^]*\b(?:from|set|into|\w+\()/i;
 const ITERATORS = ['map', 'flatMap', 'forEach', 'reduce'];
 const CLOCK_READINGS = ['now', 'getTime', 'unix'];
 
@@ -36,7 +36,7 @@ const CLOCK_READINGS = ['now', 'getTime', 'unix'];
 export function signsIn(program: Program, unit: FileUnit, entries: readonly EntryReach[]): readonly Sign[] {
   const { calls, values } = unit.facts;
   const strings = stringsIn(unit).map(({ text, value }) => ({ text, span: value.span }));
-  const statements = strings.filter(({ text }) => SQL.test(text));
+  const statements = strings.filter(({ text }) => isSqlStatement(text));
   const properties = unit.index.objects.flatMap(({ members }) => members).filter((member) => member.kind === 'property');
   const keys = properties.map(({ key, span }) => ({ text: key, span }));
   const names = [...namesIn(unit), ...statements];
