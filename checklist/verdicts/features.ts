@@ -8,6 +8,7 @@ import type { Feature } from '../guidelines/item.ts';
 import { placeOf } from '../model/place.ts';
 import type { Place } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
+import { SITES_OF_KIND } from './own-sites.ts';
 
 type Finder = (reviewed: Reviewed) => readonly (Location | Line)[];
 type Call = DependencyModel['calls'][number];
@@ -188,9 +189,7 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
   ),
   'clock-based decision': sites(({ clocks }) => clocks),
   'clock reading in a name': given(anyClient, signs('clock in a name')),
-  'literal address of a peer': sites(({ addresses }) =>
-    addresses.filter(({ verdict }) => verdict !== 'listen' && verdict !== 'documentation'),
-  ),
+  'literal address of a peer': sites(SITES_OF_KIND['peer-address']),
   service: (reviewed) => judgedServices(reviewed).map(homeOf),
   'long-running service': (reviewed) => longRunning(reviewed).map(homeOf),
   'service that a signal stops': (reviewed) => signalled(reviewed).map(homeOf),
