@@ -3,7 +3,7 @@ import type { LockAcquisition } from '../src/link/program-facts.ts';
 import type { Hotspot } from './finding.ts';
 
 /** `cache.wrap`, `cachedQuery` and `getOrSet`, but not `cache.withLock` or `cache.set`. */
-const READ_THROUGH = /cache\.(?:wrap|remember|fetch|get)\w*$|(?:^|\.)(?:cached\w*|(?:with|object)Cache|get\w*Or(?:Set|Load|Compute))$/i;
+const READ_THROUGH = /cache\.(?:wrap|remember|fetch|get)\w*$|(?:^|\.)(?:cached\w*|withCache|get\w*Or(?:Set|Load|Compute))$/i;
 
 /** A lock against a cache stampede: a second holder only computes the value again. */
 export function guardsCacheFill({ what, section }: LockAcquisition): boolean {
