@@ -62,6 +62,8 @@ describe('an unresolved retry', () => {
       ['nothing', loop('stripe.charges.create({ amount: 5 }, { idempotencyKey: key })')],
       ['finding', loop(`axios.post('/charges', { amount: 5 })`)],
       ['hotspot', loop('placeOrder(id)')],
+      ['hotspot', loop('id.transfer(from, to, 5)')],
+      ['nothing', loop('id.transfer(from, to, 5, { idempotencyKey: key })')],
       ['hotspot', loop(`client.post('/orders', id)`)],
       ['nothing', loop('placeOrder(id, { idempotencyKey: key })')],
       ['nothing', 'for (const order of id) await placeOrder(order);'],
@@ -80,6 +82,44 @@ describe('an unresolved retry', () => {
   it.each(['require-backoff', 'require-jitter', 'require-retry-limit'])('leaves %s unknown', async (rule) => {
     const { judgements } = await check(rule, inFunction(`await retry(${post}, { retries: 3 });`));
     expect(judgements.map(({ verdict }) => verdict)).toEqual(['unknown']);
+  });
+});
+
+describe('a key in a Headers instance', () => {
+  const send = `fetch('https://shop.example.com/orders', { method: 'POST', headers, body: JSON.stringify({ count: id.count }) })`;
+  const loop = (before = ''): string =>
+    `for (let attempt = 0; attempt < 3; attempt++) { try { ${before} return await ${send}; } catch { await sleep(100); } }`;
+  const set = `headers.set('Idempotency-Key', crypto.randomUUID());`;
+
+  it.each([
+    ['holds', set + loop()],
+    ['holds', set.replace('set', 'append') + loop()],
+    ['holds', `${set} await retry(() => ${send}, { retries: 3 });`],
+    ['holds', loop(`headers.set('Idempotency-Key', key);`)],
+    ['breaks', loop(set)],
+    ['breaks', `await retry(() => { ${set} return ${send}; }, { retries: 3 });`],
+    ['breaks', `headers.set('Idempotency-Key', 'order'); ${loop()}`],
+    ['unknown', loop(`headers.append('Idempotency-Key', key);`)],
+    ['unknown', loop(`if (!headers.has('Idempotency-Key')) ${set}`)],
+    ['unknown', `if (id) ${set + loop()}`],
+    ['unknown', `${set} headers.delete('Idempotency-Key'); ${loop()}`],
+    ['unknown', loop() + set],
+  ])('%s for %s', async (expected, body) => {
+    const { judgements } = await check('require-idempotency-key', inFunction(`const headers = new Headers(); ${body}`));
+    expect(judgements.map(({ verdict }) => verdict)).toEqual([expected]);
+  });
+});
+
+describe('a request builder that is not awaited', () => {
+  it.each([
+    ['call', '.end((error, response) => done(error, response.body))'],
+    ['call', `.set('Accept', 'text/csv').end(done)`],
+    ['call', `.set('Accept', 'text/csv').then((response) => done(response))`],
+    ['letGo', '.end()'],
+    ['letGo', '.end((error) => console.error(error))'],
+  ])('gets the message %s for %s', async (expected, chain) => {
+    const source = `import superagent from 'superagent'; export function load(url, done) { superagent.get(url)${chain}; }`;
+    expect((await check('require-timeout', source)).findings.map(({ messageId }) => messageId)).toEqual([expected]);
   });
 });
 

@@ -4,6 +4,7 @@ import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { callbackEdgeOf, callersOf, functionOf } from '../../../callgraph/callers.ts';
 import { everyCaller } from '../../../callgraph/traverse.ts';
 import { COMPLETION_CALLBACK } from '../../../heuristics/deadline-names.ts';
+import { hasCallback } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { callsOnReceiver } from '../../../ir/lookups.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -65,14 +66,18 @@ export function mayLackCallback(program: Program, ref: CallRef, { operation: { w
   return argument(program, ref, -1)?.is !== 'function' && !COMPLETION_CALLBACK.test(wordOf(unit, last.value) ?? '');
 }
 
-/** `.then(save)`, `.pipe(file)` or `.on('response', …)` waits for the response. Logging and error listeners do not count. */
+/** `.then(save)`, `.end(callback)`, `.pipe(file)` or `.on('response', …)` waits for the response. Logging and error listeners do not count. */
 function hasContinuation(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return callsOnReceiver(unit, call.result)
     .filter((next) => next.function === call.function)
     .some((next) => {
       const method = methodOf(unit, next);
       if (method === 'then') return !callbackOnlyLogs(program, unit, next);
-      if (method !== 'on') return method === 'pipe';
+      if (method === 'end')
+        return (hasCallback({ unit, call: next }) || endsInCallback(unit, next)) && !callbackOnlyLogs(program, unit, next);
+      if (method === 'catch' || method === 'finally') return false;
+      // Any other method configures the request, as `.set(header, value)` does.
+      if (method !== 'on') return method === 'pipe' || hasContinuation(program, unit, next);
       const event = argumentSyntax(unit, next, 0);
       const isErrorListener = event?.kind === 'constant' && event.value === 'error';
       return !isErrorListener || hasContinuation(program, unit, next);

@@ -33,6 +33,7 @@ import { callOf, namesInChain } from '../../../values/words.ts';
 import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
 import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';
+import { headerOfInstance } from '../requests/headers.ts';
 import { keyFrom, operationKeyFrom, type KeyAssessment as Key } from './key-value.ts';
 import { interpretedParts, isKeyField, payloadKey } from './payload-key.ts';
 
@@ -155,8 +156,10 @@ function headerKey(program: Program, ref: CallRef, callee: OperationCallee, atte
     // An address that is one of several has no headers.
     if (isBodyArgument(callee, index) || !possibleValuesOf(given).some(({ is }) => is === 'object' || is === 'merged')) continue;
     const written = memberRef(program, given, (name) => name === 'headers');
-    const headers = headersInit(program, written) ?? program.property(given, 'headers');
-    const explicit = keyRef(program, ref, headers, (name) => PER_OPERATION_KEY.test(name));
+    const headers = program.property(given, 'headers');
+    const explicit =
+      (written && headerOfInstance(program, ref, written, isKeyName)) ??
+      keyRef(program, ref, headers, (name) => PER_OPERATION_KEY.test(name));
     // The headers of a mail go to its recipient.
     const isIgnored = callee.library.category === 'mail' && !known.some((name) => PER_OPERATION_KEY.test(name));
     if (explicit !== undefined) return isIgnored ? 'unproved' : operationKeyFrom(program, ref, explicit, attempt);
@@ -166,14 +169,6 @@ function headerKey(program: Program, ref: CallRef, callee: OperationCallee, atte
     else if (reusedKey(program, memberRef(program, headers, wanted), attempt) !== undefined) key = 'unproved';
   }
   return key;
-}
-
-/** The object in `new Headers({ 'Idempotency-Key': key })`, if it has a key. */
-function headersInit(program: Program, headers: Ref | undefined): Abstract | undefined {
-  const made = headers && callOf(headers.unit, headers.id);
-  if (headers === undefined || made === undefined || calleeName(headers.unit, made) !== 'new Headers') return undefined;
-  const init = argument(program, { ...headers, call: made }, 0);
-  return init && memberRef(program, init, isKeyName) && init;
 }
 
 /** `data` in `axios.post(url, data, config)`, and the arguments before an SDK's options. */
