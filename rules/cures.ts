@@ -180,7 +180,9 @@ export const cures = {
   },
   storeVersion: {
     fix: 'Order by a version that a single store assigns.',
-    variants: { increment: 'Increment it in the database, in the update itself: version = GREATEST($1, version + 1).' },
+    variants: {
+      increment: 'Have the store assign the number as part of the write (in a SQL update, version = GREATEST($1, version + 1)).',
+    },
     condition: 'One store assigns every version of the record. This orders the writes to one record, not the commits of a table.',
     prevents: 'reordered',
     proof: { scenarios: ['version-in-store'] },
@@ -214,7 +216,8 @@ export const cures = {
   fence: {
     fix: 'Test and store a fencing token in both the read and the write.',
     variants: {
-      statements: 'Make the store reject it: test and store a fencing token when reading (UPDATE … RETURNING), and again in the write.',
+      statements:
+        'Give each holder a fencing token from a counter, save it on the record at both the read and the write, and have the store reject a lower token each time.',
       read: 'Store the token when reading too (UPDATE … SET fence = $2 WHERE … fence <= $2 RETURNING …), and let the write accept an equal token.',
       callback: 'Pass the callback a fencing token to test and store in both its reads and its writes.',
       atomicLock: 'Take the lock atomically (SET with NX and a TTL), check the result, and guard the write as well.',
@@ -264,7 +267,7 @@ export const cures = {
     proof: { scenarios: ['owner-checked-release', 'job-table'] },
   },
   storeLease: {
-    fix: 'Let the store check expiry with its own clock (expires_at < now() in the query), and fence the writes.',
+    fix: 'Let the store check expiry with its own clock (in SQL, expires_at < now()), and fence any write that is still unguarded.',
     condition: 'Each run has its own owner, even on one node.',
     prevents: 'repeated',
     proof: { scenarios: ['lease-owner', 'fence-at-read'] },

@@ -24,7 +24,7 @@ export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, Sour
     questions: PAY_ONCE,
   },
   'lock-helper': {
-    observation: (call) => `${call} takes a lock that expires, for callers that were not found.`,
+    observation: (call) => `${call} takes a lock that expires. It is still held when the function returns, and no caller was found.`,
     questions: FENCED,
   },
   'time-cursor': {

@@ -33,8 +33,8 @@ export default defineRule<object, MessageId>({
   items: ['4.1', '4.2', '4.3', '4.6'],
   messages: {
     order: {
-      what: 'Events are ordered by a time ({subject}) that each process sets from its own clock.',
-      why: 'With clock skew, a later event can get an earlier timestamp.',
+      what: 'Order is decided by a time ({subject}) that each process sets from its own clock.',
+      why: 'With clock skew, a later change can get an earlier timestamp.',
       fix: cures.storeVersion.fix,
     },
     lastWriteWins: {

@@ -19,7 +19,7 @@ export default defineRule<object, MessageId>({
       fix: 'Call {instead}.',
     },
     somePaths: {
-      what: '{what} takes a lock that is not released if the code exits at line {line}.',
+      what: '{what} takes a lock that is not released if the code throws or exits at line {line}.',
       why: 'Other processes then wait {until}.',
       fix: cures.lockExpiry.variants.release,
     },

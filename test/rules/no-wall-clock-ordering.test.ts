@@ -7,7 +7,7 @@ const judge = (some: Partial<ClockDecision>) => judgeOne(rule, { clocks: [clock(
 
 describe('no-wall-clock-ordering', () => {
   it.each([
-    ['order', 'order', 'Events are ordered by a time (updatedAt)'],
+    ['order', 'order', 'Order is decided by a time (updatedAt)'],
     ['last-write-wins', 'lastWriteWins', 'The write with the later time (updatedAt) wins'],
     ['version', 'version', 'The value of updatedAt comes from the wall clock.'],
     ['watermark', 'watermark', 'This watermark (updatedAt) comes from the local clock'],

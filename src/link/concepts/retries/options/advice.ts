@@ -35,7 +35,8 @@ function backoffAdvice(config: RetryConfig): string | undefined {
 function jitterAdvice({ program, facts, options }: RetryConfig, unit: FileUnit): string | undefined {
   const { path, since, on: enablingValues, amount: suggestedAmount } = facts.jitter;
   const functionOption = delayFunctionOption(facts);
-  const randomiseFunction = functionOption === undefined ? undefined : `a randomised delay in ${functionOption}`;
+  const randomiseFunction =
+    functionOption === undefined ? undefined : `a function that returns a randomised wait as the ${functionOption} option`;
   // The library adds no jitter to the result of a custom delay function.
   if (unsplitOptionValues(program, options, functionOption).length > 0) return randomiseFunction;
   if (path === undefined) return facts.write?.jitter ?? randomiseFunction;
