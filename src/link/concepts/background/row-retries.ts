@@ -1,11 +1,14 @@
 /** Recognises a row that a poll finds again after its work has failed. */
-import { factsOf } from '../../callgraph/callers.ts';
+import { factsOf, type FunctionRef } from '../../callgraph/callers.ts';
+import { search } from '../../dataflow/index.ts';
 import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
 import { ATTEMPT_COUNTER, DUE_TIME, RETRY_STATE } from '../../heuristics/stored-retries.ts';
+import { callsWithin } from '../../ir/calls.ts';
 import { enclosingTries } from '../../ir/enclosing.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import { projectCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { driversOf } from './drivers.ts';
 import { effectsReached, failedWorkAt, functionsAbove, startOf, type FailureHandler } from './failure-handlers.ts';
@@ -13,7 +16,7 @@ import { effectOnPoll, pathTo, requeuingWrites, rowWritesOf, type RowWrite } fro
 import { isCount, isPoll, selectsByIdentity } from './polls.ts';
 import type { Policy } from './retry-policy.ts';
 import { periodOf, raisesCounter, rowPolicy, statementsAround } from './row-policy.ts';
-import type { TableStatement } from './table-index.ts';
+import { statementsIn, type TableStatement } from './table-index.ts';
 
 /** The handler writes to a table that its function, or a caller, polls. */
 export function rowRetries(program: Program, { work, effects }: FailureHandler): readonly Policy[] {
@@ -21,6 +24,7 @@ export function rowRetries(program: Program, { work, effects }: FailureHandler):
   return [...new Map(all.map((write) => [write.table, write])).values()].flatMap((last): readonly Policy[] => {
     const writes = all.filter(({ table }) => table === last.table);
     if (!writes.some(({ assignments }) => assignments.some(({ column }) => RETRY_STATE.test(column) || DUE_TIME.test(column)))) return [];
+    if (!mayBePolledNearby(program, last)) return [];
     const statements = statementsAround(program, last);
     const polls = nearestPolls(program, startOf(last.reached), statements);
     const policyAt = (write: RowWrite, poll: TableStatement): Policy =>
@@ -65,11 +69,25 @@ function picksWork(program: Program, statement: TableStatement): boolean {
   return isWaiting && statement.operation === 'read' && !selectsByIdentity(statement) && !isCount(program, statement);
 }
 
+/** How many calls may separate a poll, and a failure handler, from the function that leads to both. */
+const POLL_DEPTH = 3;
+const HANDLER_DEPTH = 4;
+
+/** Reads only the files that the handler's callers lead to, so that most programs need no index of all their statements. */
+function mayBePolledNearby(program: Program, { table, reached }: RowWrite): boolean {
+  const next = ({ unit, function: id }: FunctionRef): readonly FunctionRef[] =>
+    callsWithin(unit, id).flatMap((call) => projectCallees(program, { unit, call }));
+  const callers = functionsAbove(program, startOf(reached), HANDLER_DEPTH);
+  const { visited } = search(callers, { next, key: factsOf, order: 'breadth-first', maxDepth: POLL_DEPTH });
+  const units = new Set(visited.map(({ unit }) => unit));
+  return [...units].some((unit) => statementsIn(program, unit).some((one) => one.table === table && picksWork(program, one)));
+}
+
 function nearestPolls(program: Program, site: CallRef, statements: readonly TableStatement[]): readonly TableStatement[] {
   const polls = statements
     .filter((one) => picksWork(program, one))
-    .map((poll) => ({ poll, callers: functionsAbove(program, poll.ref, 3).map(factsOf) }));
-  const byDistance = functionsAbove(program, site, 4).map((fn) => polls.filter(({ callers }) => callers.includes(factsOf(fn))));
+    .map((poll) => ({ poll, callers: functionsAbove(program, poll.ref, POLL_DEPTH).map(factsOf) }));
+  const byDistance = functionsAbove(program, site, HANDLER_DEPTH).map((fn) => polls.filter(({ callers }) => callers.includes(factsOf(fn))));
   return byDistance.find(({ length }) => length > 0)?.map(({ poll }) => poll) ?? [];
 }
 
