@@ -8,8 +8,17 @@ const SHOWN = 110;
 /** Columns beside the code and the line number: indentation, marker, rule and an ellipsis at each end. */
 const MARGIN = 9;
 
-/** The line of a place with the line before and after it, and a caret under it; undefined where the text does not reach so far. */
-export function codeFrame(text: string, { path, start, end }: Location, palette: Palette, columns = Infinity): string | undefined {
+/**
+ * The line of a place with the line before and after it, and a caret under it; undefined where the text does not reach so far.
+ * A dense frame is the line alone.
+ */
+export function codeFrame(
+  text: string,
+  { path, start, end }: Location,
+  palette: Palette,
+  columns = Infinity,
+  isDense = false,
+): string | undefined {
   if (start.offset > text.length || start.column - 1 > start.offset) return undefined;
   const from = start.offset - (start.column - 1);
   const line = lineFrom(text, from);
@@ -17,14 +26,17 @@ export function codeFrame(text: string, { path, start, end }: Location, palette:
   const width = String(start.line + 1).length;
   const shown = Math.min(SHOWN, columns - MARGIN - width);
   const window = line.length <= shown ? 0 : Math.max(0, start.column - 1 - Math.min(BEFORE, Math.floor(shown / 2)));
-  const part = (first: number, last: number): string => maskedSlice(path, text, from + first, from + Math.min(last, line.length));
+  const masked = maskedSlice(path, text, from + window, from + Math.min(window + shown, line.length));
+  const part = (first: number, last: number): string => masked.slice(first - window, last - window);
   const lead = drawn(part(window, start.column - 1), window > 0);
   const marked = drawn(part(start.column - 1, Math.min(start.column - 1 + span, window + shown)));
   const rest = drawn(part(start.column - 1 + span, window + shown));
   const cut = line.length > window + shown ? '…' : '';
+  const ownRow = `${palette.bold('>')} ${String(start.line).padStart(width)} ${palette.dim('│')} ${lead}${palette.bold(marked)}${rest}${cut}`;
+  if (isDense) return ownRow;
   const rows = [
     ...neighbour(text, from, -1).map((offset) => row(start.line - 1, offset)),
-    `${palette.bold('>')} ${String(start.line).padStart(width)} ${palette.dim('│')} ${lead}${palette.bold(marked)}${rest}${cut}`,
+    ownRow,
     `  ${' '.repeat(width)} ${palette.dim('│')} ${' '.repeat(lengthOf(lead))}${palette.red('^'.repeat(Math.max(1, lengthOf(marked))))}`,
     ...neighbour(text, from + line.length, 1).map((offset) => row(start.line + 1, offset)),
   ];

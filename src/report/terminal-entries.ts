@@ -138,10 +138,9 @@ function heading(finding: Finding, { palette, width }: Printer): string {
 
 function frameLines({ location }: Finding, { source, palette, width, isDense }: Printer): readonly string[] {
   const text = source(location.path);
-  const frame = text === undefined ? undefined : codeFrame(text, location, palette, width);
+  const frame = text === undefined ? undefined : codeFrame(text, location, palette, width, isDense);
   if (frame === undefined) return [];
-  const rows = frame.split('\n');
-  const shown = isDense ? rows.filter((row) => row.startsWith(palette.bold('>'))) : ['', ...rows, ''];
+  const shown = isDense ? [frame] : ['', ...frame.split('\n'), ''];
   return shown.map((row) => (row === '' ? '' : `  ${row}`));
 }
 
