@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 
 /** Bytes of bytecode that a function runs before it is optimised; V8 11 has 67,584. */
-const INTERRUPT_BUDGET = 200_000;
+const INTERRUPT_BUDGET = 400_000;
 /** Bytes of bytecode that are inlined into one function; V8 11 has 920. Less makes optimising cheaper. */
 const INLINING_BUDGET = 150;
 
