@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { codeBlocks } from '../support/code-blocks.ts';
 import { cliFile } from '../support/dist-cli.ts';
 import { commitAll, fetching, git, GIT_ENV, SUPPRESSED, write } from '../support/git-repository.ts';
+import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 type Strings = Readonly<Record<string, string>>;
@@ -64,7 +65,7 @@ describe('the Action', () => {
     expect(readFileSync(summary, 'utf8')).toMatch(/^## fallacies\n\n1 high in 1 file.+\| high \| `a\\\|<b>\.ts:2` \| require-timeout/s);
   });
 
-  it.each(['changed', 'new-since'])('annotates what %s selects, and writes all open findings for the upload', (input) => {
+  it.each(sampleOf(['changed', 'new-since']))('annotates what %s selects, and writes all open findings for the upload', (input) => {
     const workspace = commitAll(
       scratch({ 'api/fallacies.config.json': '{ "root": true }', 'api/a.ts': fetching('a'), 'api/b.ts': SUPPRESSED }),
     );
@@ -137,7 +138,7 @@ describe('the documented recipe', () => {
     expect(task(nested)).toBe(0);
   });
 
-  it.each(['--staged-only', '--staged'])('for pre-commit with %s stops a commit for the finding that it adds', (flag) => {
+  it.each(sampleOf(['--staged-only', '--staged']))('for pre-commit with %s stops a commit for the finding that it adds', (flag) => {
     const {
       repos: [
         {

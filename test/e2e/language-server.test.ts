@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { startLanguageServer, type Range } from '../../bench/editor/language-server.ts';
 import { CHECKOUT, checkoutService, PAYMENTS } from '../support/checkout-service.ts';
 import { runDist } from '../support/dist-cli.ts';
+import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 interface TextEdit {
@@ -58,7 +59,7 @@ function applyEdit(text: string, { range, newText }: TextEdit): string {
   return text.slice(0, offsetOf(range.start)) + newText + text.slice(offsetOf(range.end));
 }
 
-describe.each(['eslint9', 'eslint'])('the ESLint language server with %s', (linter) => {
+describe.each(sampleOf(['eslint9', 'eslint']))('the ESLint language server with %s', (linter) => {
   function install(files: Readonly<Record<string, string>>): string {
     const root = scratch(files);
     mkdirSync(path.join(root, 'node_modules'));

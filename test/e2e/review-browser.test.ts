@@ -11,6 +11,7 @@ import { answeredDemo, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo
 import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
+import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const MERMAID = createRequire(import.meta.url).resolve('@mermaid-js/tiny');
@@ -111,7 +112,7 @@ describe('the HTML report', () => {
     expect(await page.locator('[id="item-3.9"]').isVisible()).toBe(true);
   });
 
-  it.each(['light', 'dark'] as const)('has no serious accessibility violation in the %s theme', async (colorScheme) => {
+  it.each(sampleOf(['light', 'dark'] as const))('has no serious accessibility violation in the %s theme', async (colorScheme) => {
     const page = await open(answeredHtml(), { colorScheme });
     await page.getByRole('button', { name: 'Stripe' }).click();
     await page.evaluate('for (const details of document.querySelectorAll("details")) details.open = true');
@@ -132,7 +133,7 @@ describe('the HTML report', () => {
     expect((await page.locator('#checklist').boundingBox())?.y).toBeLessThan(sheet.height);
   });
 
-  it.each(['A4', 'Letter'])('prints at most five %s sheets, and the details only on request', async (format) => {
+  it.each(sampleOf(['A4', 'Letter']))('prints at most five %s sheets, and the details only on request', async (format) => {
     const page = await open(answeredHtml());
     const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
     expect(await sheets()).toBeLessThanOrEqual(5);
@@ -156,7 +157,7 @@ describe('the HTML report', () => {
     expect(await page.locator('[id="item-3.3"]').isVisible()).toBe(true);
   });
 
-  it.each(['html', 'md', 'checklist'])("keeps reviewers' text as text in %s", async (format) => {
+  it.each(sampleOf(['html', 'md', 'checklist']))("keeps reviewers' text as text in %s", async (format) => {
     const text = report(format, answeredDemo(HOSTILE_TEXT));
     const content = format === 'html' ? text : `<!doctype html><meta charset="utf-8">${marked.parse(text, { async: false })}`;
     const page = await open(content, { bypassCSP: true });

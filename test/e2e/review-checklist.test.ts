@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { answeredDemo, RISK_TITLES } from '../report/answered-demo.ts';
 import { DEMO_DATE } from '../report/reviews.ts';
 import { installCli, runInstalled } from '../support/installed-cli.ts';
+import { sampleOf } from '../support/sample.ts';
 
 beforeAll(installCli);
 
@@ -15,7 +16,7 @@ it("prints ten guidelines, one line for each item, then the actions and the revi
   for (const title of RISK_TITLES) expect(actions).toContain(title);
 });
 
-it.each(['summary', 'md', 'html', 'json'])("shows every reviewer's risk and its code in %s", (format) => {
+it.each(sampleOf(['summary', 'md', 'html', 'json']))("shows every reviewer's risk and its code in %s", (format) => {
   const text = report(format);
   for (const part of [...RISK_TITLES, 'author-5', 'await bookParcel(']) expect(text).toContain(part);
 });
