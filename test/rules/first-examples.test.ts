@@ -108,6 +108,16 @@ describe('a key in a Headers instance', () => {
     const { judgements } = await check('require-idempotency-key', inFunction(`const headers = new Headers(); ${body}`));
     expect(judgements.map(({ verdict }) => verdict)).toEqual([expected]);
   });
+
+  it.each([
+    ['holds', ''],
+    ['breaks', `init['Idempotency-Key'] = crypto.randomUUID();`],
+    ['unknown', `if (attempt > 0) init['Idempotency-Key'] = crypto.randomUUID();`],
+  ])('%s if it is copied from an object after "%s"', async (expected, change) => {
+    const attempts = loop(`${change} const headers = new Headers(init);`);
+    const { judgements } = await check('require-idempotency-key', inFunction(`const init = { 'Idempotency-Key': key }; ${attempts}`));
+    expect(judgements.map(({ verdict }) => verdict)).toEqual([expected]);
+  });
 });
 
 describe('a request builder that is not awaited', () => {

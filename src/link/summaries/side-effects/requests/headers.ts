@@ -9,6 +9,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { callPathOf } from '../../../values/frames.ts';
+import { assignedBefore } from '../../../values/last-write.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
@@ -25,15 +26,20 @@ export function headerOfInstance(program: Program, request: CallRef, headers: Re
     const name = MUTATORS.has(methodName(unit, call)) ? argument(program, { ...headers, call }, 0) : undefined;
     return name?.is === 'constant' && wanted(String(name.value));
   });
-  if (change === undefined) {
-    const init = argument(program, { ...headers, call: creation }, 0);
-    return init && memberRef(program, init, wanted);
-  }
+  if (change === undefined) return initialHeader(program, { ...headers, call: creation }, wanted);
   // A repeated `append` extends the value.
   if (others.length > 0 || (methodName(unit, change) === 'append' && !isInSameBlock(unit, creation, change))) return undefined;
   const value = change.arguments[1];
   const isAlwaysSet = callPathOf(request).some((step) => step.unit === unit && alwaysPrecedes(unit, change, step.call));
   return value !== undefined && isAlwaysSet ? { ...headers, id: value.value } : undefined;
+}
+
+/** The constructor copies its argument, so only earlier assignments to that object count. */
+function initialHeader(program: Program, creation: CallRef, wanted: (name: string) => boolean): Ref | undefined {
+  const init = argument(program, creation, 0);
+  const assigned = init && assignedBefore(creation, init, wanted);
+  if (assigned !== undefined) return assigned.isConditional ? undefined : assigned.value;
+  return init && memberRef(program, init, wanted);
 }
 
 function isInSameBlock(unit: FileUnit, first: CallEvent, second: CallEvent): boolean {
