@@ -73,7 +73,7 @@ function picksWork(program: Program, statement: TableStatement): boolean {
 const POLL_DEPTH = 3;
 const HANDLER_DEPTH = 4;
 
-/** Reads only the files that the handler's callers lead to, so that most programs need no index of all their statements. */
+/** Reads only the files that the handler's callers lead to, which costs less than an index of all statements. */
 function mayBePolledNearby(program: Program, { table, reached }: RowWrite): boolean {
   const next = ({ unit, function: id }: FunctionRef): readonly FunctionRef[] =>
     callsWithin(unit, id).flatMap((call) => projectCallees(program, { unit, call }));

@@ -4,7 +4,6 @@ import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { callbackEdgeOf, callersOf, functionOf } from '../../../callgraph/callers.ts';
 import { everyCaller } from '../../../callgraph/traverse.ts';
 import { COMPLETION_CALLBACK } from '../../../heuristics/deadline-names.ts';
-import { hasCallback } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { callsOnReceiver } from '../../../ir/lookups.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -73,8 +72,7 @@ function hasContinuation(program: Program, unit: FileUnit, call: CallEvent): boo
     .some((next) => {
       const method = methodOf(unit, next);
       if (method === 'then') return !callbackOnlyLogs(program, unit, next);
-      if (method === 'end')
-        return (hasCallback({ unit, call: next }) || endsInCallback(unit, next)) && !callbackOnlyLogs(program, unit, next);
+      if (method === 'end') return endsInCallback(unit, next) && !callbackOnlyLogs(program, unit, next);
       if (method === 'catch' || method === 'finally') return false;
       // Any other method configures the request, as `.set(header, value)` does.
       if (method !== 'on') return method === 'pipe' || hasContinuation(program, unit, next);
