@@ -129,7 +129,8 @@ describe('a request builder that is not awaited', () => {
     ['letGo', '.end((error) => console.error(error))'],
   ])('gets the message %s for %s', async (expected, chain) => {
     const source = `import superagent from 'superagent'; export function load(url, done) { superagent.get(url)${chain}; }`;
-    expect((await check('require-timeout', source)).findings.map(({ messageId }) => messageId)).toEqual([expected]);
+    const { findings } = await check('require-timeout', source);
+    expect(findings).toMatchObject([{ messageId: expected, severity: expected === 'call' ? 'high' : 'medium' }]);
   });
 });
 
