@@ -5,6 +5,7 @@ import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { possibleValuesOf, type Abstract, type Ref } from '../values/abstract.ts';
 import { lastWriteTo } from '../values/last-write.ts';
+import { truthOf } from '../values/operators.ts';
 import { creationOptions } from '../values/option-path.ts';
 import type { Program } from '../values/program.ts';
 import { dependsOnCaller } from './depends-on-caller.ts';
@@ -87,7 +88,7 @@ function settledAt(program: Program, ref: Ref, depth: number): readonly Abstract
 function isDecided(program: Program, ref: Ref): boolean {
   const value = ref.unit.facts.values[ref.id];
   const test = value?.kind === 'choice' && value.test !== undefined ? program.evaluate({ ...ref, id: value.test }) : undefined;
-  return test?.is === 'constant' || test?.is === 'undefined';
+  return test !== undefined && truthOf(test) !== undefined;
 }
 
 /** Whether the content of the value is unknown, even if its origin or type is known, as for a parameter or an environment variable. */

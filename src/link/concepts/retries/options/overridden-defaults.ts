@@ -1,6 +1,7 @@
 /** Does any call use the default delay of a queue or wrapper? A default that no call uses becomes unknown, so it is not reported. */
 import { callersOf, functionOf } from '../../../callgraph/callers.ts';
 import type { Unknown } from '../../../program-facts.ts';
+import { lookUpOption } from '../../../summaries/written-options.ts';
 import type { Abstract, CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { unsplitOptionValues, type RetrySchedule } from './config.ts';
@@ -12,8 +13,17 @@ const OVERRIDDEN: Unknown = { kind: 'unknown', reason: 'each call sets its own d
 /** `new Queue(name, { defaultJobOptions: { backoff } })` retries nothing unless a job is added with `attempts` above 1. */
 export function unusedQueueBackoff(program: Program, queue: OptionSite, { attempts }: RetrySchedule): RetrySchedule | undefined {
   const jobsSetCount = queue.facts.attempts.leftToOthers === true && attempts.kind === 'finite' && attempts.count === undefined;
-  if (!jobsSetCount || countOptions(program, queue).length > 0 || hasRetriedJob(program, queue)) return undefined;
+  const runsOnce = (jobsSetCount && countOptions(program, queue).length === 0) || allCallersSetOneAttempt(program, queue);
+  if (!runsOnce || hasRetriedJob(program, queue)) return undefined;
   return { attempts: NO_RETRIED_JOB, delay: NO_RETRIED_JOB, jitter: NO_RETRIED_JOB };
+}
+
+/** `createQueue(name, { attempts: 1 })` is the only use of a factory whose default is higher. */
+function allCallersSetOneAttempt(program: Program, { ref, facts, options }: OptionSite): boolean {
+  const { leftToOthers, paths } = facts.attempts;
+  if (leftToOthers !== true || ref.frame !== undefined || !paths.some((path) => lookUpOption(program, options, path).open)) return false;
+  const counts = sitesPerCaller(program, ref).flatMap((site) => countOptions(program, site));
+  return counts.length > 0 && counts.every((count) => count.is === 'constant' && count.value === 1);
 }
 
 function hasRetriedJob(program: Program, queue: OptionSite): boolean {
