@@ -19,6 +19,7 @@ const said: Readonly<Record<Meaning, string>> = {
   'typed-attribute': 'wraps a value to say its type',
   'binds-parameter': 'method that binds a named parameter',
   'task-timeout': 'option of the limiter: it gives up on a task after this time',
+  'rate-limit-error': 'is the error for status 429',
   'own-error': 'distinguishes the errors of this library from all others',
 };
 

@@ -91,12 +91,17 @@ export default {
       attempts: { paths: ['maxNetworkRetries'], counts: 'retries', byDefault: 2 },
       delay: { byDefault: 'growing', baseMs: 500, flat: 2 },
       jitter: { byDefault: true },
+      clientErrors: [409],
       defaultIn: { present: '>=17' },
       evidence: [
         { kind: 'proven', result: 'lab/results/stripe.json#retries.client' },
         { kind: 'source', version: '17.0.0', file: 'cjs/stripe.core.js', says: 'maxNetworkRetries 2' },
+        { kind: 'source', version: '17.7.0', file: 'cjs/RequestSender.js', says: '_shouldRetry accepts no response, 409 and 5xx, unless the header stripe-should-retry decides' },
       ],
     },
+  },
+  terms: {
+    'rate-limit-error': { names: ['StripeRateLimitError'], evidence: [{ kind: 'source', version: '17.7.0', file: 'cjs/RequestSender.js', says: 'status 429 gives a StripeRateLimitError' }] },
   },
   idempotency: {
     automatic: true,

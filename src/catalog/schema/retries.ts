@@ -102,6 +102,8 @@ export interface RetryFacts {
   };
   /** HTTP statuses: no other answer, and no lost connection, is followed by another attempt. */
   readonly answers?: readonly number[];
+  /** Of the 4xx statuses, only these are retried. Absent: not known. */
+  readonly clientErrors?: readonly number[];
   /** Path of the function that decides what is retried. */
   readonly predicate?: string;
   /** A function that returns false for a failure that is retried at once and not counted. `since` is its first version. */

@@ -37,7 +37,9 @@ export type Meaning =
   /** An option of a limiter: the time after which it gives up on each task. */
   | 'task-timeout'
   /** A class or a test by which code distinguishes the errors of this library from all others. */
-  | 'own-error';
+  | 'own-error'
+  /** The class and `type` of the error for status 429. */
+  | 'rate-limit-error';
 
 export interface TermFacts {
   readonly names: readonly string[];

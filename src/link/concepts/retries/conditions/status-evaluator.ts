@@ -16,6 +16,7 @@ import { frameOf } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, receiverOf, textOf, wordOf } from '../../../values/words.ts';
 import { isComparisonOperator, isEqualityOperator, type Expression } from './expressions.ts';
+import { testsOf, type Path } from './path.ts';
 
 /**
  * Why a condition has no known outcome, from the least doubt to the most.
@@ -31,21 +32,21 @@ type Scope = Omit<Ref, 'id'>;
 
 export class StatusEvaluator {
   readonly #program: Program;
-  readonly #status: number;
+  readonly #status: number | undefined;
   readonly #isFailure: (ref: Ref) => boolean;
   /** By frame, or by file outside any frame. */
   readonly #results = new Map<object, Map<Value, Result>>();
   #depth = 0;
 
-  /** `isFailure` identifies the expressions that hold the error or the response. */
-  constructor(program: Program, status: number, isFailure: (ref: Ref) => boolean) {
+  /** `isFailure` identifies the expressions that hold the error or the response. Without a status, there was no response. */
+  constructor(program: Program, status: number | undefined, isFailure: (ref: Ref) => boolean) {
     this.#program = program;
     this.#status = status;
     this.#isFailure = isFailure;
   }
 
   /** What a predicate returns when its first parameter is the failure. */
-  static ofPredicate(program: Program, status: number, predicate: FunctionValue): Truth {
+  static ofPredicate(program: Program, status: number | undefined, predicate: FunctionValue): Truth {
     const facts = factsOf(predicate);
     const evaluator = new StatusEvaluator(program, status, ({ unit, id }) => unit === predicate.unit && id === facts?.parameters[0]?.value);
     return toTruth(evaluator.#returned(predicate, facts?.body ?? []));
@@ -100,12 +101,15 @@ export class StatusEvaluator {
   /** Libraries keep the status in different places. The code is assumed to read the right one. */
   #member(ref: Ref, { object, property }: Expression<'member'>): Result {
     const owner = this.#evaluate({ ...ref, id: object });
+    if (this.#status === undefined && isNullish(owner)) return owner;
     if (owner !== 'failure') return owner === 'unresolved' ? owner : this.#unrelated(ref);
     const name = String(property);
     if (HTTP_STATUS_FIELD.test(name)) return { constant: this.#status };
-    if (name === 'ok') return this.#status < 300;
     // p-retry passes `{ error, attemptNumber }` to its callbacks.
-    if (name === 'response' || (name === 'error' && ref.unit.facts.values[object]?.kind === 'parameter')) return 'failure';
+    if (name === 'error' && ref.unit.facts.values[object]?.kind === 'parameter') return 'failure';
+    if (this.#status === undefined) return name === 'response' ? { constant: undefined } : 'other';
+    if (name === 'ok') return this.#status < 300;
+    if (name === 'response') return 'failure';
     if (name === 'code' || name === 'name') return 'label';
     return this.#coversEveryStatus(name) || 'other';
   }
@@ -117,6 +121,9 @@ export class StatusEvaluator {
 
   #binary(ref: Ref, { left, operator, right }: Expression<'binary'>): Result {
     const subject = this.#evaluate({ ...ref, id: left });
+    const errorName = textOf(ref.unit.facts.values[right]) ?? wordOf(ref.unit, right) ?? '';
+    if (this.#program.catalog.terms('rate-limit-error').has(errorName) && readsFailure(ref, this.#isFailure))
+      return (this.#status === 429) !== operator.startsWith('!');
     if (operator === 'instanceof') return (subject === 'failure' && this.#coversEveryStatus(wordOf(ref.unit, right) ?? '')) || 'other';
     if (!isComparisonOperator(operator)) return 'other';
     if (readsFailure(ref, this.#isFailure)) return compare(subject, operator, this.#evaluate({ ...ref, id: right }));
@@ -190,6 +197,15 @@ export class StatusEvaluator {
     if (completes(body)) results.push(valueOf());
     return join(results, tests);
   }
+}
+
+export function takesPath(evaluator: StatusEvaluator, { unit, frame }: Omit<Ref, 'id'>, path: Path): Truth {
+  return allOf(
+    testsOf(path).map(({ value: id, truth }) => {
+      const outcome = evaluator.truthOf({ unit, frame, id });
+      return outcome === 'counter' || (truth ? outcome : negate(outcome));
+    }),
+  );
 }
 
 /** Whether the expression is computed from the failure, also through the arguments of its frame. */

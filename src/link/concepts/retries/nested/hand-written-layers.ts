@@ -122,7 +122,7 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
     call,
     retriedCalls: [],
     functions: callbacks,
-    paths,
+    paths: paths && { ...paths, frame: program.frame(fn, ref) },
     exitsProcess: () => exitsOnFailure(program, { ...fn, frame: program.frame(fn, ref) }),
     filtersErrors: () => helper.policyFor(program.frame(fn, ref)).retries === 'some',
     delays: () => helper.delaysFor(program.frame(fn, ref)),

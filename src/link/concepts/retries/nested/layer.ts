@@ -3,7 +3,7 @@ import type { CallEvent, LoopRegion } from '../../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct, RetryLayer } from '../../../program-facts.ts';
 import type { Outgoing } from '../../../summaries/outgoing.ts';
-import type { FunctionValue } from '../../../values/abstract.ts';
+import type { FunctionValue, Ref } from '../../../values/abstract.ts';
 import type { Path } from '../conditions/path.ts';
 import type { DelayTimes } from '../policy/delay.ts';
 
@@ -19,7 +19,7 @@ export interface CodeLayer {
   /** The loop, if the layer is one. */
   readonly region?: LoopRegion;
   /** The paths from a failure to the next attempt, if the retry is hand-written. */
-  readonly paths?: { readonly unit: FileUnit; readonly failurePaths: readonly Path[] } | undefined;
+  readonly paths?: (Omit<Ref, 'id'> & { readonly failurePaths: readonly Path[] }) | undefined;
   /** Whether the layer retries the failures of this library operation. The default is true. */
   readonly retriesFailureOf?: (callee: Outgoing['callee']) => boolean;
   /** Whether the layer retries only some errors. */

@@ -18,7 +18,8 @@ import { codeLayersIn, mayHoldLayer } from './code-layers.ts';
 import { layersAround } from './enclosing-layers.ts';
 import { retriesOnlyContentErrors } from './error-filters.ts';
 import { layerKey, type CodeLayer } from './layer.ts';
-import { libraryLayer, possibleLibraryLayer } from './library-layer.ts';
+import { libraryLayer, libraryRetry, possibleLibraryLayer } from './library-layer.ts';
+import { retriedByCode, retriedByLibrary, retryDifferentFailures } from './retried-statuses.ts';
 import { isRethrownAsUnretried } from './wrapped-errors.ts';
 
 interface Nest {
@@ -114,13 +115,20 @@ function distinctLayers(layers: readonly RetryLayer[]): readonly RetryLayer[] {
 /** The code layers between `outer` and the request, followed by the layer of the client library. */
 function innerLayers(program: Program, outer: CodeLayer, request: Outgoing): readonly RetryLayer[] {
   const { ref, callee } = request;
-  const inCode = layersBetween(program, outer, request)?.filter((layer) => layer.retriesFailureOf?.(callee) !== false);
+  const inCode = layersBetween(program, outer, request)?.filter(
+    (layer) =>
+      layer.retriesFailureOf?.(callee) !== false && !retryDifferentFailures(retriedByCode(program, outer), retriedByCode(program, layer)),
+  );
   // A client object (`on`) may have a retry plugin even if its library has no retries.
   const libraryMayRetry = callee.library.retries !== undefined || callee.on !== undefined;
   if (inCode === undefined) return endlessLayers(program, outer, request);
   if (inCode.length === 0 && !libraryMayRetry) return [];
   // A library that only may retry is listed if nothing else makes this a nest.
-  const inLibrary = libraryLayer(program, ref, callee) ?? (inCode.length === 0 ? possibleLibraryLayer(program, ref, callee) : undefined);
+  const ofLibrary = libraryLayer(program, ref, callee) ?? (inCode.length === 0 ? possibleLibraryLayer(program, ref, callee) : undefined);
+  const isApart =
+    ofLibrary !== undefined &&
+    retryDifferentFailures(retriedByCode(program, outer), retriedByLibrary(libraryRetry(program, ref, callee)?.config.facts));
+  const inLibrary = isApart ? undefined : ofLibrary;
   if (inLibrary === undefined && inCode.every((layer) => isComposed(outer, layer))) return [];
   const layers = [...collapseComposed(program, inCode).map((layer) => describeLayer(program, layer)), inLibrary].filter(
     (layer) => layer !== undefined,

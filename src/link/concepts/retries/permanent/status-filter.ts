@@ -13,7 +13,7 @@ import type { Program } from '../../../values/program.ts';
 import { isLog } from '../../errors/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
-import { allOf, negate, readsFailure, someOf, StatusEvaluator, type Truth } from '../conditions/status-evaluator.ts';
+import { readsFailure, someOf, StatusEvaluator, takesPath, type Truth } from '../conditions/status-evaluator.ts';
 import { calledHelpers } from '../helpers/helper.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
 import { unsplitOptionValues } from '../options/config.ts';
@@ -103,15 +103,6 @@ function pathFilter(
           isInRange(code, node.span) && unfollowedInputs(program, code, node).some((id) => readsFailure({ unit, frame, id }, isFailure)),
       ),
   };
-}
-
-function takesPath(evaluator: StatusEvaluator, { unit, frame }: Omit<Ref, 'id'>, path: Path): Truth {
-  return allOf(
-    testsOf(path).map(({ value: id, truth }) => {
-      const outcome = evaluator.truthOf({ unit, frame, id });
-      return outcome === 'counter' || (truth ? outcome : negate(outcome));
-    }),
-  );
 }
 
 /** The subject of a switch, or the arguments of a call that may throw. Paths record neither as a condition. */
