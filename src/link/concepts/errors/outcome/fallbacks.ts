@@ -3,6 +3,7 @@ import type { ValueId } from '../../../../extract/file-facts.ts';
 import { DECORATIVE_CONTENT } from '../../../heuristics/error-best-effort.ts';
 import { CACHE_FILE, CACHE_FUNCTION } from '../../../heuristics/error-caches.ts';
 import { PROBE_FUNCTION, THROWING_LOOKUP } from '../../../heuristics/error-handling.ts';
+import { methodName } from '../../../ir/chain.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { containsThrow, returnsOf } from '../../../ir/exits.ts';
 import { functionLiteral } from '../../../ir/literals.ts';
@@ -88,9 +89,14 @@ function isNullARealResult(program: Program, handler: Handler): boolean {
   // After a cache miss the caller reads the source, whatever caused the miss.
   if (CACHE_FUNCTION.test(fn.name ?? '') || CACHE_FILE.test(handler.unit.path)) return false;
   if (results.some(({ unit, value }) => mayBeMissing(unit, value))) return true;
-  // With the type `Row[] | null`, "not found" is the empty list.
-  const returnsList = /\[\]\s*\|\s*(null|undefined)>?$/.test(fn.returnType?.text ?? '');
+  // If success always gives a list, "not found" is the empty list.
+  const returnsList = /\[\]\s*\|\s*(null|undefined)>?$/.test(fn.returnType?.text ?? '') || (results.length > 0 && results.every(isList));
   return isNamedAsLookup(fn) && !returnsList && handler.remoteCalls.every((call) => throwsIfNotFound(program, call));
+}
+
+function isList({ unit, value = -1 }: Returned): boolean {
+  const call = callOf(unit, value);
+  return call === undefined ? unit.facts.values[value]?.kind === 'array' : ['map', 'flatMap', 'filter'].includes(methodName(unit, call));
 }
 
 /** `findOneOrFail`, or a service client that throws on a 404. `fetch` resolves on one, so the code around it must throw. */
