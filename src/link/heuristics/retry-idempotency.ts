@@ -37,7 +37,11 @@ export const PER_OPERATION_KEY = heuristic(
   ['IfNoneMatch', 'jobId'],
 );
 /** A value that all the payments of one customer share. */
-export const PAYER_ID = heuristic(/(^|\.)(user|customer|account|tenant)([._]?id)?$/i, ['userId', 'order.customer.id'], ['user.orderId']);
+export const PAYER_ID = heuristic(
+  /(^|\.)(user|customer|account|tenant|recipient)([._]?id)?$/i,
+  ['userId', 'order.customer.id'],
+  ['user.orderId'],
+);
 /** The receiver stores or prints the contents of this field, and does not act on them. */
 export const FREE_FORM_FIELD = heuristic(
   /^(metadata|custom_?args|tags|substitutions|react|html)$|template_?(data|model)$/i,

@@ -9,6 +9,7 @@ import { valueName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { freshness, isGenerated, passedArgument, type Attempt } from '../requests/fresh-values.ts';
 import { memberSent } from '../requests/payload.ts';
+import { passedValue } from '../statements/callback-uses.ts';
 
 /**
  * 'constant': all operations share the key. 'misplaced': it is not where the library reads it. 'business-id': there is only an id such
@@ -52,7 +53,11 @@ function isSameForWholeProcess(program: Program, key: Ref): boolean {
 }
 
 /** `charge-${customerId}`: the customer's next payment gets the same key. */
-function identifiesOnlyPayer({ unit, id }: Ref): boolean {
+export function identifiesOnlyPayer(key: Ref): boolean {
+  return [key, passedValue(key)].some(isMadeOfPayerIds);
+}
+
+function isMadeOfPayerIds({ unit, id }: Ref): boolean {
   const isVariable = (part: number): boolean => !['constant', 'template', 'binary'].includes(unit.facts.values[part]?.kind ?? '');
   const parts = sourcesOf(unit, [id], { edges: OPERATOR }).ids.filter(isVariable);
   return parts.length > 0 && parts.every((part) => PAYER_ID.test(valueName(unit, part)));

@@ -6,6 +6,7 @@ import {
   EXPLICIT_KEY_HEADER,
   FREE_FORM_FIELD,
   HEADER_ONLY_API,
+  ID_COLUMN,
   IDEMPOTENCY_FIELD,
   NONCE_FIELD,
   PER_OPERATION_KEY,
@@ -15,7 +16,8 @@ import type { Abstract, CallRef, Ref } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { isGenerated, type Attempt } from '../requests/fresh-values.ts';
-import { keyFrom, operationKeyFrom, type KeyAssessment } from './key-value.ts';
+import { isPaymentOrMessage } from '../requests/non-idempotent.ts';
+import { identifiesOnlyPayer, keyFrom, operationKeyFrom, type KeyAssessment } from './key-value.ts';
 import { argumentsBehind, memberRef, partsOf, propertiesAt } from '../requests/payload.ts';
 import { addressText } from '../requests/safe-posts.ts';
 import { isRowStore } from '../statements/store.ts';
@@ -42,14 +44,17 @@ export function payloadKey(
   const explicit = field((name) => PER_OPERATION_KEY.test(name));
   if (explicit !== undefined) return trusted(operationKeyFrom(program, ref, explicit, attempt));
   if (category === 'mail') return undefined;
-  const id = field(isKeyField);
+  const bareId = field((name) => ID_COLUMN.test(name));
+  // `post('/payouts', { id: user.id, amount })` says who is paid. The next payout has the same id.
+  const namesParty = bareId !== undefined && identifiesOnlyPayer(bareId) && isPaymentOrMessage(program, ref, callee, []);
+  const id = field((name) => isKeyField(name) && !(namesParty && ID_COLUMN.test(name)));
   if (id !== undefined) return trusted(keyFrom(program, id, attempt));
   if (isReused(field((name) => NONCE_FIELD.test(name)))) return trusted('stable');
 
   // The `key` of a broker's message only chooses its partition.
   const reference = field((name) => CLIENT_REFERENCE_FIELD.test(name) && !(category === 'broker' && name === 'key'));
   const other = reference ?? field((name) => BUSINESS_ID_FIELD.test(name));
-  if (other === undefined) return undefined;
+  if (other === undefined) return namesParty ? 'unproved' : undefined;
   if (!isReused(other)) return keyFrom(program, other, attempt);
   if (isGenerated(program, other)) return trusted('stable');
   return reference === undefined ? 'business-id' : 'unproved';
