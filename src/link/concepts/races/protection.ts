@@ -85,6 +85,8 @@ function byCondition(program: Program, { check, movement }: Race, { site, write,
   if (isVersionedEntity(program, check.read, write)) return site.call.span[1] <= siteOf(movement).call.span[0] ? 'claim' : 'possible';
   if (reached === undefined) return 'none';
   const { effect } = reached;
+  // No code runs between the statements of a batch, so only the movement's own condition can stop it.
+  if (shareBatch(reached, movement)) return hasOwnCondition(check, movement.effect) ? 'possible' : 'none';
   if (effect.guard === 'none' || effect.guard === 'row-lock') return filtersOnField(check, effect) ? 'possible' : 'none';
   if (testsSnapshot(check, effect)) return 'possible';
   if (effect.guard === 'unknown')
@@ -97,6 +99,17 @@ function byCondition(program: Program, { check, movement }: Race, { site, write,
   if (stops !== 'no') return stops === 'yes' ? proved : 'possible';
   // A conflict that is noticed later may still roll back or reverse a stored movement.
   return movement.value !== 'money' && noticesConflict(program, site, effect) ? 'possible' : 'none';
+}
+
+function shareBatch(one: ReachedEffect, other: ReachedEffect): boolean {
+  const { operation } = one.effect.callee;
+  const isBatched = operation.is === 'remote-call' && operation.statements !== undefined;
+  return isBatched && !isSameRequest(one, other) && one.hops.at(-1) === other.hops.at(-1);
+}
+
+/** It tests the checked field, or has a subquery or a call such as `changes()`. */
+function hasOwnCondition(check: Check, effect: SideEffect): boolean {
+  return filtersOnField(check, effect) || effect.statement.sql?.includes('(') !== false;
 }
 
 /** A filter with parts that the statement model does not list: `` sql`…` ``, `$expr`, a spread. */
@@ -173,6 +186,8 @@ function byOtherWrite(program: Program, movement: Movement, other: ReachedEffect
   // The key of another record need not be the same for both runs, so only a unique key is a proof.
   const proved = effect.guard === 'unique-key' ? 'unique' : 'possible';
   if (isSameRequest(other, movement)) return proved;
+  // A rejected insert rolls its batch back.
+  if (shareBatch(other, movement)) return isInsert && !skipsDuplicates(program, effect.ref, effect.statement) ? proved : 'none';
   if (precedes(other, movement))
     return ({ yes: proved, unknown: 'possible', no: 'none' } as const)[missStops(program, other, pathOf(movement))];
   const mayRollBack = movement.value !== 'money' && !skipsDuplicates(program, effect.ref, effect.statement);

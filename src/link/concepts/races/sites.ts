@@ -15,7 +15,7 @@ import { callsRunNow } from '../../summaries/run-now.ts';
 import { isSameRequest, precedes, runsOnFailure } from '../../summaries/side-effects/idempotency/effect-order.ts';
 import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { tableNameOf } from '../../summaries/side-effects/statements/selectors.ts';
-import { partsOfEffect } from '../../summaries/side-effects/side-effect.ts';
+import { effectsInBatch, partsOfEffect } from '../../summaries/side-effects/side-effect.ts';
 import { valueMovedBy } from '../../summaries/side-effects/value-movement.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
@@ -78,7 +78,10 @@ function callsOf({ unit, function: id, frame }: Scope): readonly CallRef[] {
 function effectsOf(program: Program, calls: readonly CallRef[]): readonly ReachedEffect[] {
   return sideEffectsOfCalls(program, calls, limits.updates.wrapperHops)
     .effects.filter((one) => !runsOnFailure(one))
-    .flatMap(({ effect, hops }) => partsOfEffect(program, effect).map((part) => ({ effect: part, hops })));
+    .flatMap(({ effect, hops }) => [
+      ...partsOfEffect(program, effect).map((part) => ({ effect: part, hops })),
+      ...effectsInBatch(program, effect).map((part) => ({ effect: part, hops: [...hops, effect.ref] })),
+    ]);
 }
 
 function racesAfter(program: Program, scope: Scope, preconditions: readonly Precondition[]): readonly CheckThenAct[] {

@@ -12,10 +12,9 @@ import { parameterSources } from '../../summaries/side-effects/statements/earlie
 import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
 import { storedRecord } from '../../summaries/side-effects/statements/selectors.ts';
-import { partsOfEffect, sideEffectOf, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
+import { effectsInBatch, partsOfEffect, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { fieldsOf } from '../../values/fields.ts';
-import { batchedStatements } from '../../values/prepared-statements.ts';
 import type { Program } from '../../values/program.ts';
 import { refKeys } from '../../values/ref-keys.ts';
 import { calledName } from '../../values/words.ts';
@@ -44,16 +43,9 @@ export function writesAt(program: Program, ref: CallRef): readonly FieldWrite[] 
   if (effects.length === 0) return ref.call.used === 'dropped' ? [] : entityFields(program, ref);
   return effects
     .flatMap(({ effect }) => partsOfEffect(program, effect))
-    .flatMap((effect) => [{ effect }, ...effectsInBatch(program, effect)])
+    .flatMap((effect) => [{ effect }, ...effectsInBatch(program, effect).map((part) => ({ effect: part, isBatched: true as const }))])
     .filter(({ effect }) => holdsValues(effect) && effect.operation !== 'read' && effect.operation !== 'delete')
     .flatMap((sent) => storedBy(program, sent.effect).map((one) => ({ ...one, ...sent })));
-}
-
-function effectsInBatch(program: Program, { ref, callee }: SideEffect): readonly { effect: SideEffect; isBatched: true }[] {
-  return batchedStatements(program, ref, callee).map((statement) => ({
-    effect: sideEffectOf(program, statement, callee),
-    isBatched: true,
-  }));
 }
 
 /** `redis.multi().set(key, value)`, which is sent by a later `exec()`. */

@@ -5,6 +5,7 @@ import type { PlainEffect, WriteGuard } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
+import { batchedStatements } from '../../values/prepared-statements.ts';
 import type { Program } from '../../values/program.ts';
 import { databaseLockAt, type DatabaseLock } from './holds/session-commands.ts';
 import type { MissValue } from './results/miss-values.ts';
@@ -47,6 +48,11 @@ export function partsOfEffect(program: Program, effect: SideEffect): readonly Si
   const { ref, callee } = effect;
   const parts = transactionItems(program, ref, callee);
   return parts.length === 0 ? [effect] : parts.map((part) => summarise(program, accessOf(program, ref, callee, part)));
+}
+
+/** One summary for each statement of `db.batch([a, b])`. Unlike a DynamoDB transaction, a batch continues after a miss. */
+export function effectsInBatch(program: Program, { ref, callee }: SideEffect): readonly SideEffect[] {
+  return batchedStatements(program, ref, callee).map((statement) => sideEffectOf(program, statement, callee));
 }
 
 function summarise(program: Program, access: Access): SideEffect {
