@@ -25,7 +25,7 @@ const BEHIND_PACKAGE: Readonly<Record<Kind, Hidden>> = {
     untilDeclared: CALLS,
   },
   store: { noun: 'store', what: 'reads, writes and transactions', hides: [], items: ['2.6', '3.9', '4.2', '6.5'], untilDeclared: CALLS },
-  http: { noun: 'client', what: 'remote calls', hides: [], items: [...CALLS, '2.1', '2.4', '3.6'] },
+  http: { noun: 'client', what: 'remote calls', hides: [], items: [...CALLS, ...RETRIES, '2.1', '2.4'] },
   lock: { noun: 'lock', what: 'locks', hides: ['locks'], items: ['4.5', '7.7'] },
   retry: { noun: 'retry', what: 'retries', hides: [], items: [...RETRIES, '1.2', '1.4'] },
 };

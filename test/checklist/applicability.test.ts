@@ -122,3 +122,26 @@ describe('hotspots that are answered n/a', () => {
     expect(itemOf(review, '7.2').hotspots?.[0]).toMatchObject({ status: 'settled', notApplicable: true });
   });
 });
+
+it('passes no retry item beside an HTTP client that was not read', async () => {
+  const retry = `import pRetry from 'p-retry';\n${route('/a', `pRetry(() => ${get('https://a.acme.dev')}, { retries: 2, randomize: true })`)}`;
+  const client = `import { HttpClient } from '@acme/http';\nconst press = new HttpClient({});\n${route('/b', "press.get('/runs')")}`;
+  const verdicts = async (code: string) => {
+    const review = await reviewOf(server('api', code));
+    return ['3.1', '3.2', '3.3'].map((id) => itemOf(review, id).verdict);
+  };
+  expect(await verdicts(retry)).toEqual(['pass', 'pass', 'pass']);
+  expect(await verdicts(retry + client)).toEqual(['partial', 'partial', 'partial']);
+});
+
+it.each([
+  "trx.raw('SELECT * FROM rooms FOR UPDATE')",
+  "trx('rooms').where({ id: 1 }).forUpdate()",
+  "trx('rooms').forUpdate().first()",
+  "trx('rooms').select('id').forUpdate().skipLocked()",
+])('counts %s as one lock', async (query) => {
+  const client = "import knex from 'knex';\nconst db = knex({ client: 'pg', connection: process.env.DB });\n";
+  const review = await reviewOf(server('api', client + post('/a', `await db.transaction(async (trx) => { await ${query}; });`)));
+  expect(itemOf(review, '6.1').verdict).toBe('review');
+  expect(itemOf(review, '7.3').because).toContain('1 of 1 passes');
+});

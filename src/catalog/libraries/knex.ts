@@ -38,6 +38,7 @@ export default {
         select: read, first: read, pluck: read, count: read, countDistinct: read, min: read, max: read, sum: read, avg: read,
         insert: write, upsert: erase, update: change, increment: write, decrement: write, del: erase, delete: erase, truncate: erase,
         where: last, andWhere: last, whereIn: last, whereNull: last, whereNotNull: last, orderBy: last, limit: last,
+        forUpdate: last, forNoKeyUpdate: last, forShare: last, forKeyShare: last, skipLocked: last, noWait: last,
         '*': builder,
       },
       awaited: 'rows',

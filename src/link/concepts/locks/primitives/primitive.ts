@@ -99,10 +99,16 @@ function isPlainRead(program: Program, { ref, operation }: CallFields): boolean 
 
 /** `client.query('SELECT pg_advisory_lock($1)')`. A query wrapper does not count, since it hides which connection holds the lock. */
 function fromSql(program: Program, fields: CallFields): Primitive | undefined {
-  const sql = libraryCallees(program, fields.ref).length > 0 ? sqlOf(program, fields.ref) : undefined;
+  const sql =
+    libraryCallees(program, fields.ref).length > 0 ? (lockClauseOf(program, fields.ref) ?? sqlOf(program, fields.ref)) : undefined;
   const lock = sql === undefined ? undefined : sqlLocks.find(({ pattern }) => pattern.test(sql));
   const primitive = lock && { ...fields, facts: lock.facts, receiver: connectionOfQuery(program, fields) };
   return primitive && !endsWithStatement(program, primitive, sql ?? '') ? primitive : undefined;
+}
+
+/** The SQL that `.forUpdate()` adds to the query of a builder. */
+function lockClauseOf(program: Program, { unit, call }: CallRef): string | undefined {
+  return chainOf(program, unit, call).some((one) => callName(unit, one) === 'forUpdate') ? 'SELECT FOR UPDATE' : undefined;
 }
 
 /** On a pool, `UPDATE … WHERE id IN (SELECT … FOR UPDATE)` commits at once, so no later call runs under its row locks. */
