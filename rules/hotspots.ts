@@ -56,7 +56,7 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
   const httpPayments = found
     .filter(({ variant }) => variant === 'http-payment')
     .flatMap((site) => ask(site, file, [...broken, ...pruned]) ?? []);
-  const all = [...raised, ...unsweptLocks(file), ...poppedJobs(file), ...httpPayments];
+  const all = [...raised, ...unsweptLocks(file), ...lostMessages(file), ...httpPayments];
   return firstOfEach(all, ({ rule, location, negligible = false }) => `${rule} ${location.start.offset} ${String(negligible)}`).map(
     (one) => (isInDevelopmentScript(one) ? { ...one, negligible: true } : one),
   );
@@ -287,13 +287,29 @@ function unsweptLocks({ sites, ran }: HotspotInput): readonly Raised[] {
   });
 }
 
-function poppedJobs({ sites, ran }: HotspotInput): readonly Raised[] {
+function lostMessages({ sites, ran }: HotspotInput): readonly Raised[] {
   const rule = 'no-early-ack';
-  return (ran.has(rule) ? sites.acknowledgements : []).flatMap(({ location, timing }): Raised[] => {
-    if (timing.kind !== 'unknown' || timing.suspected !== true) return [];
-    const question = `${timing.reason}. If the process stops in between, is the job queued again or safe to lose?`;
-    return [{ rule, source: 'consumer-write', location, question, items: firstItemOf(rule) }];
+  if (!ran.has(rule)) return [];
+  const raise = (location: Location, question: string): Raised => ({
+    rule,
+    source: 'consumer-write',
+    location,
+    question,
+    items: firstItemOf(rule),
   });
+  const ofConsumers = sites.acknowledgements.flatMap(({ location, timing, discards }) => {
+    if (timing.kind !== 'unknown' || timing.suspected !== true) return [];
+    const question = discards
+      ? 'Does a broker policy supply one, or is the message safe to lose?'
+      : 'If the process stops in between, is the job queued again or safe to lose?';
+    return raise(location, `${timing.reason}. ${question}`);
+  });
+  const ofWebhooks = (sites.webhookFailures ?? []).flatMap(({ location, outcome }) =>
+    outcome.kind === 'suspect'
+      ? raise(location, `${outcome.reason}. If that fails or the process stops, is the event recovered or safe to lose?`)
+      : [],
+  );
+  return [...ofConsumers, ...ofWebhooks];
 }
 
 function inUnusedCode({ rule, location, message = '' }: Judgement): Raised {

@@ -75,6 +75,8 @@ export interface Acknowledgement {
     /** `work` is the callee whose failure loses the message. */
     | { readonly kind: 'before-work' | 'not-awaited' | 'swallowed'; readonly work: string }
     | Unknown;
+  /** It rejects the message without requeueing it. */
+  readonly discards?: true;
   readonly related: readonly Related[];
 }
 

@@ -10,6 +10,7 @@ import type { Program } from '../../values/program.ts';
 import { calledName, receiverOf } from '../../values/words.ts';
 import { brokersOf } from './broker-calls.ts';
 import { consumerAt, consumersIn, indirectConsumersIn, type Consumer } from './consumers.ts';
+import { discardedMessagesIn } from './discarded.ts';
 import { explicitTiming } from './explicit-acks.ts';
 import { workIn } from './handler-work.ts';
 import { onReturnTiming } from './on-return.ts';
@@ -38,7 +39,7 @@ export function acknowledgementsOf(program: Program, unit: FileUnit): readonly A
     if (ackMode === 'manual' && acks.size > 0) return [];
     return sitesAt(unit, [consumer.site], () => [{ location, broker, related: [], ...automaticTiming(program, unit, consumer) }]);
   });
-  return [...explicit, ...automatic, ...poppedJobsIn(program, unit)];
+  return [...explicit, ...automatic, ...poppedJobsIn(program, unit), ...discardedMessagesIn(program, unit)];
 }
 
 /** The helper acknowledges explicitly, or the same loss is already reported there. */

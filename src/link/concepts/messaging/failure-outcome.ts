@@ -70,6 +70,11 @@ export function outcomeAtAck(program: Program, flow: FailureFlow, ack: ExplicitA
   return flow.isComplete && [...reactions].every((reaction) => reaction === 'none') ? 'lost' : 'unknown';
 }
 
+/** Whether the failure reaches this call, and nothing stores or forwards the message. */
+export function isDiscardedBy(program: Program, flow: FailureFlow, call: CallEvent): boolean {
+  return flow.steps.some(({ node }) => node === call) && !reactionsIn(program, flow, [call]).has('stores');
+}
+
 /** `if (message.fields.redelivered) ack(message)`, or the same with an early return. */
 function dependsOnDelivery({ unit, call }: CallRef): boolean {
   const tests = nodesIn(functionBody(unit, call.function)).flatMap((node) => (node.kind === 'branch' ? [node.test] : []));

@@ -23,3 +23,4 @@ export { defaultRedeliveries } from './options/default-redeliveries.ts';
 export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effects.ts';
 export { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
 export { retriesOf } from './sites.ts';
+export { nacksIn } from './requeue/nacked.ts';

@@ -1,15 +1,16 @@
 /** What may keep a second delivery from reaching a side effect. */
-import { traits } from '../../../catalog/index.ts';
+import { countMembers, traits } from '../../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
 import { DEDUPLICATION_NAME, EXTERNAL_ID_COLUMN, PREDICATE_NAME, REQUEST_READER } from '../../heuristics/webhooks.ts';
 import { atomsOf, type Atom } from '../../ir/atoms.ts';
 import { enclosingCallbackCalls } from '../../ir/calls.ts';
+import { methodName } from '../../ir/chain.ts';
 import { conditionsUpTo, guardsUpTo, conditionsKnownAt } from '../../ir/guards.ts';
 import { ALIAS, OPERATOR, type Edges } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { senderVerifiedBy } from '../../summaries/entries/webhooks.ts';
-import { duplicateCheckOf } from '../../summaries/side-effects/duplicate-check.ts';
+import { consumedRowOf, duplicateCheckOf } from '../../summaries/side-effects/duplicate-check.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
 import { skipsDuplicates } from '../../summaries/side-effects/statements/unique.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -24,9 +25,13 @@ type Deduplication = 'likely' | 'possible' | 'none';
 export function deduplicationOf(program: Program, write: Step, steps: readonly Step[], complete: boolean): Deduplication {
   const effects = steps.filter(({ stage }) => stage === write.stage);
   const isOnlyStage = effects.length === steps.length;
-  const check = duplicateCheckOf(program, write, { effects, complete: complete && isOnlyStage }, write.attempt);
+  const work = { effects, complete: complete && isOnlyStage };
+  const check = duplicateCheckOf(program, write, work, write.attempt);
   if (check === 'stops' || check === 'recorded') return 'likely';
+  const consumed = consumedRowOf(program, write, work);
+  if (consumed === 'locked') return 'likely';
   const apparent = apparentDeduplication(program, write, steps);
+  if (apparent === 'none' && consumed === 'unlocked') return 'possible';
   if (apparent !== 'likely' || !isOnlyStage) return apparent;
   if (check === 'broken') return complete ? 'none' : 'possible';
   return check === 'doubtful' ? 'possible' : apparent;
@@ -117,17 +122,32 @@ function judgeTest(program: Program, at: CallRef, call: CallEvent, write: Step, 
     return isOpaque && !sideEffectsOfCalls(program, [ref]).complete ? 'possible' : 'none';
   }
   if (stored.some(({ effect }) => effect.operation !== 'read')) return 'likely';
-  if (onlyRequiresRow(at, call) && stored.every((read) => staysFound(read, steps))) return 'none';
+  const required = requiredOf(at, call);
+  if (required === 'row' && stored.every((read) => staysFound(read, steps))) return 'none';
   if (stored.length === 0) return behind.some((read) => writesTo(read, steps).length > 0) ? 'possible' : 'none';
-  return stored.some((read) => writesTo(read, steps).length > 0) ? 'likely' : 'possible';
+  // A row that has to exist, such as the sender's, is still found after an insert.
+  const changesOutcome = ({ effect }: Step): boolean => required === undefined || effect.operation !== 'insert';
+  return stored.some((read) => writesTo(read, steps).some(changesOutcome)) ? 'likely' : 'possible';
 }
 
-/** `if (!user) return`, with no test of the row's fields. */
-function onlyRequiresRow({ unit, call }: CallRef, lookup: CallEvent): boolean {
+/** 'row' for `if (!user) return`. 'matching-row' if the row must exist, and its fields are tested too. */
+function requiredOf({ unit, call }: CallRef, lookup: CallEvent): 'row' | 'matching-row' | undefined {
   const guards = guardsUpTo(unit, call, 0).flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted));
   const atoms = [...guards, ...conditionsKnownAt(unit, call)].filter(({ value }) => callsIn(unit, [value], TESTED).includes(lookup));
-  const isPredicate = PREDICATE_NAME.test(calledName(unit, lookup) ?? '');
-  return !isPredicate && atoms.length > 0 && atoms.every((atom) => requiresResult(unit, atom, lookup));
+  if (PREDICATE_NAME.test(calledName(unit, lookup) ?? '') || atoms.length === 0) return undefined;
+  if (atoms.every((atom) => requiresResult(unit, atom, lookup))) return 'row';
+  return atoms.some((atom) => requiresResult(unit, atom, lookup) || requiresElement(unit, atom)) ? 'matching-row' : undefined;
+}
+
+/** `rows[0]`, `rows.find(…)`, `rows.some(…)`, `rows.length > 0`. */
+function requiresElement(unit: FileUnit, { value: id, truth }: Atom): boolean {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'member') return truth && ['0', ...countMembers].includes(String(value.property));
+  if (value?.kind !== 'binary')
+    return truth && callsIn(unit, [id], ALIAS).some((call) => ['find', 'some'].includes(methodName(unit, call)));
+  const right = unit.facts.values[value.right];
+  const isEmpty = right?.kind === 'undefined' || (right?.kind === 'constant' && !right.value);
+  return isEmpty && requiresElement(unit, { value: value.left, truth: truth === ['>', '!=', '!=='].includes(value.operator) });
 }
 
 /** `row`, `row != null`, and for a client that resolves with both, `data` and `!error`. */

@@ -19,10 +19,16 @@ import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, wordOf } from '../../values/words.ts';
 import { followFailure, isLog, type FailureHandler, type FailureStep } from '../errors/index.ts';
-import { isEventRecord, isIncidental, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
+import { verifyingFunctions } from './repeats.ts';
+import { unawaitedWorkOf } from './unawaited-work.ts';
+import { isClaim, isEventRecord, isIncidental, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 
 export function webhookFailuresOf(program: Program, unit: FileUnit): readonly WebhookSite[] {
-  const sites = sitesAt(unit, webhooksIn(program, unit), (entry) => failuresOf(program, unit, entry));
+  const routed = webhooksIn(program, unit);
+  const sites = sitesAt(unit, [...routed, ...verifyingFunctions(program, unit)], (entry) => {
+    const failures = routed.includes(entry) ? failuresOf(program, unit, entry) : [];
+    return failures.some(({ outcome }) => outcome.kind === 'unsafe') ? failures : [...unawaitedWorkOf(program, unit, entry), ...failures];
+  });
   return [...new Map(sites.toReversed().map((site) => [site.location.start.offset, site])).values()];
 }
 
@@ -114,9 +120,6 @@ function evidenceOf(
   }
   return { related: [work] };
 }
-
-/** `redis.set(eventId, 1, 'NX')` keeps nothing from which the event could be replayed. */
-const isClaim = ({ effect }: Step): boolean => effect.callee.library.category === 'cache';
 
 /** The last handler that the failure reaches, if nothing but logging follows from it and the response is a success. */
 function swallowerOf(program: Program, { path }: Pick<Step, 'path'>): FailureHandler | undefined {

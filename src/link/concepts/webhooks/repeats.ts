@@ -42,7 +42,7 @@ export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly Web
 }
 
 /** A controller or service that calls a sender's SDK to verify is a handler, wherever its route is registered. */
-const verifyingFunctions = defineQuery((program: Program, unit: FileUnit): readonly WebhookEntry[] => {
+export const verifyingFunctions = defineQuery((program: Program, unit: FileUnit): readonly WebhookEntry[] => {
   return (hasWebhookHint(unit) ? unit.facts.calls : []).flatMap((call): readonly WebhookEntry[] => {
     const delivery = senderVerifiedBy({ unit, call });
     const fn = unit.facts.functions[call.function];

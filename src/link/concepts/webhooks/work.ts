@@ -1,6 +1,7 @@
 /** The side effects of a webhook's handlers, and their order. */
 import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import { EVENT_RECORD, LOG_TABLE, RESPONSE_CALL } from '../../heuristics/webhooks.ts';
+import { callsIncludingCallbacks } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { nearestFunctionName } from '../../ir/functions.ts';
@@ -13,7 +14,7 @@ import { callsRunNow } from '../../summaries/run-now.ts';
 import { handlerAsAttempt, type Attempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import { isHarmlessDuplicate } from '../../summaries/side-effects/requests/harmless-duplicates.ts';
 import { functionsEntered, sideEffectsOfCalls, sideEffectsOfFunction, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
-import type { CallRef } from '../../values/abstract.ts';
+import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
@@ -30,18 +31,25 @@ export interface Step extends ReachedEffect {
 
 export const workOf = defineQuery((program: Program, entry: WebhookEntry): { steps: readonly Step[]; complete: boolean } => {
   const stages = [...entry.middleware, ...entry.handlers].map((fn) => ({ fn, ...sideEffectsOfFunction(program, fn) }));
-  const steps = stages.flatMap(({ fn, effects }, stage) =>
-    effects.map(({ effect, hops }) => ({
-      effect,
-      hops,
-      stage,
-      path: [...hops, effect.ref],
-      name: calleeName(effect.ref.unit, effect.ref.call),
-      attempt: handlerAsAttempt(fn, functionsEntered({ effect, hops })),
-    })),
-  );
+  const steps = stages.flatMap(({ fn, effects }, stage) => effects.map((reached) => stepOf(reached, fn, stage)));
   return { steps, complete: stages.every(({ complete }) => complete) };
 });
+
+/** The side effects that the handlers leave to a later callback: `setImmediate(() => save(event))`. */
+export function deferredWorkOf(program: Program, { middleware, handlers }: WebhookEntry): readonly Step[] {
+  return handlers.flatMap((fn, index) => {
+    const { unit, function: id, frame } = fn;
+    const immediate = new Set(callsRunNow(unit, id));
+    const calls = callsIncludingCallbacks(unit, id).flatMap((call) => (immediate.has(call) ? [] : [{ unit, call, frame }]));
+    return sideEffectsOfCalls(program, calls).effects.map((reached) => stepOf(reached, fn, middleware.length + index));
+  });
+}
+
+function stepOf(reached: ReachedEffect, handler: FunctionValue, stage: number): Step {
+  const { ref } = reached.effect;
+  const attempt = handlerAsAttempt(handler, functionsEntered(reached));
+  return { ...reached, stage, path: [...reached.hops, ref], name: calleeName(ref.unit, ref.call), attempt };
+}
 
 /** Whether every side effect is listed. `return response.end()` is unresolved, but stores nothing. */
 export const listsAllWrites = defineQuery((program: Program, { middleware, handlers }: WebhookEntry): boolean => {
@@ -92,6 +100,9 @@ export function functionNames({ path }: Step): readonly (string | undefined)[] {
 }
 
 export const isQueued = ({ effect }: Step): boolean => ['queue', 'broker'].includes(effect.callee.library.category);
+
+/** `redis.set(eventId, 1, 'NX')` keeps nothing from which the event could be replayed. */
+export const isClaim = ({ effect }: Step): boolean => effect.callee.library.category === 'cache';
 
 /** A vendor's SDK counts where it queries a table. */
 export function isInStore({ effect: { callee, ref, statement } }: Step): boolean {

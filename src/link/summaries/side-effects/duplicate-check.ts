@@ -129,6 +129,26 @@ function judgeLookup(program: Program, lookup: ReachedEffect, write: ReachedEffe
   return matching.every((record) => isTooLate(program, record, write, work)) ? 'doubtful' : 'recorded';
 }
 
+/**
+ * The run stops unless it finds a row, and deletes from that table in the transaction of the write. Without a lock on the row, two
+ * overlapping runs both find it.
+ */
+export function consumedRowOf(program: Program, write: ReachedEffect, work: ReachedEffects): 'locked' | 'unlocked' | undefined {
+  const transactions = write.effect.operation === 'send' ? [] : transactionsAround(program, write);
+  const sharesTransaction = (other: ReachedEffect): boolean =>
+    transactionsAround(program, other).some((call) => transactions.includes(call));
+  const consumes = (other: ReachedEffect): boolean =>
+    other.effect.operation === 'delete' &&
+    !runsOnFailure(other) &&
+    sharesTransaction(other) &&
+    (precedes(other, write) || precedes(write, other));
+  const lookups = (transactions.length === 0 ? [] : work.effects)
+    .filter((one) => one.effect.operation === 'read' && precedes(one, write) && writesTo(one, work).some(consumes))
+    .filter((lookup) => claimStops(program, resultsOf(program, lookup).missing, pathOf(write)) === 'yes');
+  if (lookups.length === 0) return undefined;
+  return lookups.some((lookup) => lookup.effect.lock?.isExclusive === true && sharesTransaction(lookup)) ? 'locked' : 'unlocked';
+}
+
 /** The results that a lookup can have, in the form that `claimStops` takes. */
 const resultsOf = defineQuery((program: Program, lookup: ReachedEffect) => {
   const { path } = claimOf(program, lookup);

@@ -16,9 +16,8 @@ import { PathWalker } from '../paths/walk-paths.ts';
 import { describeRequeue } from './describe-requeue.ts';
 
 export function nackRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {
-  // `requeueShape.calls` maps each method that can requeue to the position of its requeue flag.
-  return callsNamed(unit, Object.keys(requeueShape.calls))
-    .filter((call) => isOnBrokerChannel(program, unit, call) && hasRequeueEnabled(program, unit, call) && !precedesProcessExit(unit, call))
+  return nacksIn(program, unit, { requeue: true })
+    .filter((call) => !precedesProcessExit(unit, call))
     .filter((call) => pathsToCall(program, unit, call).some((path) => requeuesEveryFailure(unit, path)))
     .map((call) => describeRequeue(unit, call));
 }
@@ -35,11 +34,13 @@ function isOnBrokerChannel(program: Program, unit: FileUnit, call: CallEvent): b
   );
 }
 
-/** The flag in `nack(message, all, requeue)` and `reject(message, requeue)` defaults to true. */
-function hasRequeueEnabled(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const flagIndex = requeueShape.calls[calledName(unit, call) ?? ''] ?? 0;
-  const flag = argument(program, { unit, call }, flagIndex);
-  return flag === undefined || (flag.is === 'constant' && flag.value === true);
+/** The calls of `nack(message, all, requeue)` and `reject(message, requeue)` whose flag has this value. It defaults to true. */
+export function nacksIn(program: Program, unit: FileUnit, { requeue }: { readonly requeue: boolean }): readonly CallEvent[] {
+  return callsNamed(unit, Object.keys(requeueShape.calls)).filter((call) => {
+    if (!isOnBrokerChannel(program, unit, call)) return false;
+    const flag = argument(program, { unit, call }, requeueShape.calls[calledName(unit, call) ?? ''] ?? 0);
+    return flag === undefined ? requeue : flag.is === 'constant' && flag.value === requeue;
+  });
 }
 
 /** After `nack(message); process.exit(1)`, the restart of the process provides the delay. */
