@@ -63,11 +63,13 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const [first, ...others] = unfencedOf(section.effects).filter(({ late }) => late !== 'overwrite' || !isConnectionBound(lock.scope));
   if (first !== undefined && (hasVeryLongLease(lock) || INFREQUENT_JOB_PATH.test(location.path)))
     return unknown(location, { reason: 'cannot tell whether the work outlasts such a long lease' });
+  if (first !== undefined && lock.limitEqualsLease === true)
+    return unknown(location, { reason: 'the platform stops the holder only as the lease ends, so a write may still arrive late' });
   return first ? breaksAt(lock, first, others) : judgeFenced(lock);
 }
 
-function exemptionOf({ purpose, ttl, scope, endedInTime }: LockAcquisition): string | undefined {
-  if (endedInTime === true) return 'the platform stops the holder before the lease expires';
+function exemptionOf({ purpose, ttl, scope, endedInTime, limitEqualsLease }: LockAcquisition): string | undefined {
+  if (endedInTime === true && limitEqualsLease !== true) return 'the platform stops the holder before the lease expires';
   if (purpose === 'cooldown' || purpose === 'claim') return 'it protects no critical section';
   if (purpose === 'for-callers') return 'the critical section is checked at each caller';
   return ttl.kind === 'none' && ttl.later !== true && (scope === 'lease' || scope === 'row') ? 'the lock does not expire' : undefined;

@@ -59,6 +59,8 @@ export interface LockAcquisition {
   readonly quorum?: true;
   /** The platform stops the holder before the lease expires, as with the `maxDuration` of a route. */
   readonly endedInTime?: true;
+  /** That limit leaves no margin for a write that is already sent. */
+  readonly limitEqualsLease?: true;
   readonly section: CriticalSection;
   readonly related: readonly Related[];
 }

@@ -23,15 +23,21 @@ type Row = ReadonlyMap<string, Ref | 'literal' | undefined>;
  * A key on the row's own id does not count: ids are usually generated, often by a caller that is not in the frame.
  */
 export function meetsUniqueKey(program: Program, ref: CallRef, table: string | undefined): boolean {
+  return uniqueKeyValues(program, ref, table).length > 0;
+}
+
+/** For each such key, the values that the insert gives it, apart from SQL literals. */
+export function uniqueKeyValues(program: Program, ref: CallRef, table: string | undefined): readonly (readonly Ref[])[] {
   const sql = boundSql(program, ref);
   const row = sql === undefined ? rowOfBuilder(program, ref) : rowOfSql(sql);
-  if (table === undefined || row.size === 0) return false;
-  return uniqueKeysOf(program, ref.unit.path, table).some(({ columns }) =>
+  if (table === undefined || row.size === 0) return [];
+  const keys = uniqueKeysOf(program, ref.unit.path, table).filter(({ columns }) =>
     columns.every((column) => {
       const value = row.get(column);
       return value !== undefined && !SURROGATE_KEY.test(column) && (value === 'literal' || isRepeatable(program, value));
     }),
   );
+  return keys.map(({ columns }) => columns.map((column) => row.get(column)).filter((value) => typeof value === 'object'));
 }
 
 function rowOfSql({ text, values }: BoundSql): Row {

@@ -10,7 +10,7 @@ import { enclosing, isInFinally } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
 import { defineQuery } from '../../query/query.ts';
 import { SHARED_LOCK_MODE } from '../../sql/isolation.ts';
-import { argumentsAt, enteredFunctions, finalUses, waitsForCallback } from '../../summaries/side-effects/statements/callback-uses.ts';
+import { enteredFunctions, finalUses, waitsForCallback } from '../../summaries/side-effects/statements/callback-uses.ts';
 import { defineHeld } from '../../summaries/side-effects/holds/held.ts';
 import {
   alwaysCompletes,
@@ -22,18 +22,17 @@ import {
   refusalStops,
 } from '../../summaries/side-effects/holds/hold-order.ts';
 import { NOTHING, REJECTED, type MissValue } from '../../summaries/side-effects/results/miss-values.ts';
-import { accessOf } from '../../summaries/side-effects/statements/operation.ts';
 import type { HeldLock } from '../../summaries/side-effects/holds/protection.ts';
-import { recordKeysOf, sqlInputs } from '../../summaries/side-effects/statements/selectors.ts';
 import { databaseCallee, databaseLockAt, statementText } from '../../summaries/side-effects/holds/session-commands.ts';
 import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
 import { lastOfChain } from '../../summaries/waited.ts';
-import type { CallRef, Ref } from '../../values/abstract.ts';
+import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, previousCallInChain } from '../../values/words.ts';
 import { isUsedAsLock } from './lock-usage.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
+import { keyInputs } from './model/key-inputs.ts';
 import { releasesInFunction } from './releases/release-calls.ts';
 import { isOnPool } from './stores/pools.ts';
 import { acquisitionAt } from './wrappers/acquisitions.ts';
@@ -127,14 +126,4 @@ function refusalOf(program: Program, { ref, library, row }: Primitive): MissValu
 function describeLock(program: Program, at: CallRef, { primitive }: Acquisition, isHeld: boolean): HeldLock {
   const isExclusive = !isOnPool(program, primitive) && !SHARED_LOCK_MODE.test(statementText(program, primitive.ref));
   return { at, key: keyInputs(program, primitive), isCertain: isHeld && isExclusive && primitive.unresolvedHelper === undefined };
-}
-
-function keyInputs(program: Program, { key, ref, row, receiver }: Primitive): readonly Ref[] | undefined {
-  const callee = databaseCallee(program, ref);
-  if (callee !== undefined) return row === undefined ? sqlInputs(program, ref) : recordKeysOf(program, accessOf(program, ref, callee));
-  if (key !== undefined) return [key];
-  // `new Mutex(redis, key, options).acquire()`.
-  return (
-    receiver?.creation && argumentsAt(receiver.creation).filter((value) => !['library', 'object'].includes(program.evaluate(value).is))
-  );
 }

@@ -1,16 +1,15 @@
 /** Builds the `LockAcquisition` site of one acquiring call, from its TTL, release paths, purpose and critical section. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../ir/unit.ts';
 import type { CriticalSection, LockAcquisition } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { libraryRef } from '../../values/effect.ts';
 import type { Program } from '../../values/program.ts';
-import { longestRun } from '../latency/index.ts';
 import { ineffectiveRenewal } from './ineffective-renewal.ts';
 import { hasOptionalNx } from './lock-usage.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { acquiredHere, describeCall, type Ttl } from './model/site-fields.ts';
 import { releasePathsOf, unlessTruncated } from './paths/release-paths.ts';
+import { platformLimitOf } from './platform-limit.ts';
 import { isNonAtomic } from './primitives/atomicity.ts';
 import { renewsItself, ttlOf } from './primitives/ttl.ts';
 import { lockPurposeOf, withUnknownPurpose } from './purpose.ts';
@@ -59,7 +58,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     ...(purpose === 'leadership' && isOnPool(program, primitive) && { pooled: true }),
     ...(timerRenewal === 'maybe' && { mayExtend: true }),
     ...(primitive.unresolvedHelper?.mayRenew === true && { unseen: true }),
-    ...(isKilledBeforeExpiry(program, ref.unit, ttl) && { endedInTime: true }),
+    ...platformLimitOf(program, ref, ttl),
     section: describeSection(program, candidate),
     related: primitive.ref.call === reportedAt ? [] : acquiredHere(primitive.ref),
   };
@@ -75,11 +74,6 @@ function describeLibrary(
 ): LockAcquisition['library'] {
   const title = unresolvedHelper !== undefined || namedWrite !== undefined ? 'a lock service' : 'a Redis client';
   return { ...libraryRef(program, library, ref.unit.path), ...(isLibraryPresumed === true && { title }) };
-}
-
-/** With `export const maxDuration = 30`, the platform stops the holder before a lease of 60 seconds expires. */
-function isKilledBeforeExpiry(program: Program, unit: FileUnit, ttl: Ttl): boolean {
-  return ttl.kind === 'finite' && ttl.ms !== undefined && (longestRun(program, unit) ?? Infinity) <= ttl.ms;
 }
 
 function describeSection(program: Program, { ref, acquisition, wrapper }: LockCandidate): CriticalSection {

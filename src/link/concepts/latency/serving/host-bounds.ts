@@ -37,10 +37,11 @@ function longest(functions: readonly DeployedFunction[]): AnswerBound | undefine
 
 /** In milliseconds; undefined: nothing is seen to end them. */
 export function longestRun(program: Program, unit: FileUnit): number | undefined {
-  const bounds = unit.facts.exports.flatMap((one) =>
-    one.kind === 'value' ? (hostBound(program, unit, { what: one.name })?.ms ?? []) : [],
+  const deployed = functionsDeployedFrom(program, unit.path).filter(({ exported }) =>
+    unit.facts.exports.some((one) => one.kind === 'value' && one.name === exported),
   );
-  if (bounds.length > 0) return Math.max(...bounds);
+  const bound = routeSegment(program, unit) ?? longest(deployed);
+  if (bound !== undefined) return bound.ms;
   return isRouteFile(program, unit.path) ? byVercel(program, unit.path) : undefined;
 }
 

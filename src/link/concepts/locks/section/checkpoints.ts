@@ -17,8 +17,10 @@ import { fenceByRollback } from './rollback.ts';
 import type { Visit } from './visit-state.ts';
 
 /** Whether the holder can learn that the fence rejected this write. */
-export function canMiss(program: Program, fence: Fence, { ref, callee, repeated }: SideEffect): boolean {
-  if (fence !== 'unique') return fence === 'token' || fence === 'version';
+export function canMiss(program: Program, fence: Fence, { ref, callee, repeated, guard }: SideEffect): boolean {
+  // A key that admits the next request still rejects a repeat of this one.
+  const isUnique = fence === 'unique' || (fence === 'unknown' && guard === 'unique-key');
+  if (!isUnique) return fence === 'token' || fence === 'version';
   // A write that can be repeated is not known to throw on a duplicate.
   if (repeated === 'idempotent' && !isResultUsed(program, ref)) return false;
   // A service repeats its response for a known idempotency key, and a set accepts a member twice. Neither stops the holder.
@@ -27,6 +29,7 @@ export function canMiss(program: Program, fence: Fence, { ref, callee, repeated 
 
 export function recordCheckpoint(visit: Visit, effect: SideEffect): void {
   const claim = claimOf(visit.program, { effect, hops: [...visit.callPath] });
+  visit.checkpointEffects.push(effect);
   addCheckpoint(visit, claim);
   fenceByRollback(visit, claim);
 }

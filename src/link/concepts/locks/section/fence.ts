@@ -18,6 +18,8 @@ import type { Primitive } from '../model/acquisition.ts';
 import { firstArgumentId } from '../model/syntax.ts';
 import { isOnPool } from '../stores/pools.ts';
 import { connectionOfWrite } from './connection.ts';
+import { admitsNextRequest } from './request-keys.ts';
+import { rowLockProtects } from './row-lock.ts';
 import { passesIssuedToken, presentsUselessToken } from './tokens.ts';
 import type { Visit } from './visit-state.ts';
 
@@ -40,10 +42,13 @@ export function fenceOf(visit: Visit, write: SideEffect): Fence {
   // Neither an earlier check nor this write's own test rejects the old holder's write after the read.
   const atRead = fenceAtRead(visit, write);
   if (atRead === 'no' || atRead === 'maybe') return atRead === 'no' && visit.stopsLateHolder === 'no' ? 'none' : 'unknown';
-  if (visit.stopsLateHolder === 'yes') return 'earlier-check';
+  const stops = admitsNextRequest(visit, visit.checkpointEffects, write) ? 'no' : visit.stopsLateHolder;
+  if (stops === 'yes') return 'earlier-check';
   const ownFence = fenceOfWrite(visit, write);
   if (ownFence !== 'none' && ownFence !== 'unknown') return ownFence;
-  const fence = fenceByLockCheck(visit, write) ?? (visit.stopsLateHolder === 'unknown' ? 'unknown' : ownFence);
+  const byRowLock = rowLockProtects(visit, write);
+  if (byRowLock === 'yes') return 'same-transaction';
+  const fence = fenceByLockCheck(visit, write) ?? (stops === 'unknown' || byRowLock === 'maybe' ? 'unknown' : ownFence);
   // Deep in a long section, a write to a store is usually bookkeeping, such as a counter or a tag.
   const isFarFromHolder = visit.callCount > limits.locks.sectionFarCalls && visit.callPath.length > 1;
   return fence === 'none' && isFarFromHolder && ['database', 'cache'].includes(write.callee.library.category) ? 'unknown' : fence;
@@ -88,6 +93,7 @@ function fenceOfWrite(visit: Visit, write: SideEffect): Fence {
 
 function fenceByGuard(visit: Visit, write: SideEffect): Fence {
   const fence = FENCE_OF_GUARD[write.guard];
+  if (admitsNextRequest(visit, [write], write)) return 'unknown';
   return (fence === 'version' || fence === 'token') && presentsUselessToken(visit, write) ? 'unknown' : fence;
 }
 

@@ -1,22 +1,23 @@
 /** What harm does a write do if it arrives after the next holder of the lock has run? */
-import { CACHE_FILE, CACHE_FUNCTION, EXPIRY_COMMAND } from '../../../heuristics/error-caches.ts';
+import { CACHE_FILL, CACHE_FILE, CACHE_FUNCTION, EXPIRY_COMMAND } from '../../../heuristics/error-caches.ts';
 import { LOCK_WORDS } from '../../../heuristics/hotspots.ts';
 import { DELETION_WORD, FENCING_COLUMN, FINAL_STATE, TOKEN_REFRESH } from '../../../heuristics/lock-sections.ts';
 import { GET_OR_HGET } from '../../../heuristics/lock-stores.ts';
 import { EXPIRING_SET, FINAL_FLAG, PLAIN_WRITE_METHOD, TIMESTAMP_COLUMN } from '../../../heuristics/side-effects.ts';
-import { spacedWords } from '../../../heuristics/tokenise.ts';
+import { tokenise, spacedWords } from '../../../heuristics/tokenise.ts';
 import { nearestFunctionName } from '../../../ir/functions.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { LateOutcome } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { setsFromSubquery } from '../../../sql/clauses.ts';
+import { sideEffectsOfCalls } from '../../../summaries/side-effects/reached.ts';
 import type { Assignment } from '../../../summaries/side-effects/statements/assignments.ts';
 import { sharesResource } from '../../../summaries/side-effects/statements/earlier-read.ts';
 import { countsByOne, isPopCommand } from '../../../summaries/side-effects/requests/harmless-duplicates.ts';
 import { isNonIdempotent, isGenericSenderName } from '../../../summaries/side-effects/requests/non-idempotent.ts';
 import type { Access } from '../../../summaries/side-effects/statements/operation.ts';
 import { hasSafeToRepeatUrl } from '../../../summaries/side-effects/requests/safe-posts.ts';
-import { isReadModifyWrite, type SideEffect } from '../../../summaries/side-effects/side-effect.ts';
+import { isWrite, isReadModifyWrite, type SideEffect } from '../../../summaries/side-effects/side-effect.ts';
 import { isRowStore, receiverName } from '../../../summaries/side-effects/statements/store.ts';
 import { unseenStore } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../../values/abstract.ts';
@@ -102,7 +103,7 @@ function setsTimestamp({ column, constant }: Assignment): boolean {
 /** `redis.set(key, page, 'EX', 60)`, or a write whose key, client, function or file is named for a cache. */
 function isCacheFill(program: Program, { ref, callee, resource }: Access, callPath: CallPath): boolean {
   if (CACHE_FUNCTION.test(`${calleeName(ref.unit, ref.call)} ${resource.table ?? ''} ${resource.key?.words ?? ''}`)) return true;
-  if (callee.library.category !== 'cache') return false;
+  if (callee.library.category !== 'cache') return isInCacheWriter(program, callPath);
   const optionNames = argumentRefs(ref)
     .slice(2)
     .flatMap((option) => {
@@ -111,6 +112,16 @@ function isCacheFill(program: Program, { ref, callee, resource }: Access, callPa
     });
   const expires = [callee.name, ...optionNames].some((word) => EXPIRING_SET.test(word));
   return expires || CACHE_FILE.test(ref.unit.path) || callerNames(callPath, ref).some((name) => CACHE_FUNCTION.test(name ?? ''));
+}
+
+/** `saveToCache(key, body)`, if it makes a single write. `saveAndCache(order)` also stores the original. */
+export function isInCacheWriter(program: Program, callPath: CallPath): boolean {
+  return callPath.some((ref) => {
+    const name = callName(ref.unit, ref.call);
+    if (!CACHE_FILL.test(name) || tokenise(name).includes('and')) return false;
+    const writes = sideEffectsOfCalls(program, [ref]).effects.filter(({ effect }) => isWrite(effect));
+    return new Set(writes.map(({ effect }) => effect.ref.call)).size === 1;
+  });
 }
 
 function overwritesDurableData({ callee: { library, name }, statement, assignments: columns }: Access): boolean {

@@ -25,6 +25,7 @@ import { fenceAtRead, fenceOf } from './fence.ts';
 import { lateOutcome } from './late-outcome.ts';
 import { isLibraryRenewal } from './renewal.ts';
 import { visitSessionControl } from './rollback.ts';
+import { locksRowOfLease } from './row-lock.ts';
 import { advancesCounter } from './token-origin.ts';
 import { recordLockCheck, type Visit } from './visit-state.ts';
 
@@ -69,6 +70,7 @@ function onlyReadsLock({ program, primitive }: Visit, script: Script): boolean {
 /** `SELECT … WHERE lease_token = $2 FOR UPDATE` is a checkpoint: it proves ownership, and blocks takeovers until the commit. */
 function visitRead(visit: Visit, read: SideEffect): void {
   const { callee, resource, statement } = read;
+  if (locksRowOfLease(visit, read)) visit.rowLock = read;
   visit.reads.push(read);
   if (['database', 'cache'].includes(callee.library.category)) visit.sinceLockCheck?.storesRead.push(resource);
   if (FOR_UPDATE.test(statement.sql ?? '') && testsOwner(statement) && callee.on?.kind !== 'pool') recordCheckpoint(visit, read);

@@ -12,6 +12,7 @@ import type { SideEffect } from '../../../summaries/side-effects/side-effect.ts'
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import { locationKey } from '../model/site-fields.ts';
 import { isSentOn } from './connection.ts';
+import { admitsNextRequest } from './request-keys.ts';
 import type { Visit } from './visit-state.ts';
 
 /** For a transaction that is rolled back when its callback throws. */
@@ -34,8 +35,11 @@ export function visitSessionControl(visit: Visit, sql: string, { on }: Operation
   }
 }
 
-function fenceWritesOn({ program, effects, unfencedWrites }: Visit, opening: CallEvent, candidates: readonly SideEffect[]): void {
-  const rolledBack = new Set(candidates.filter((write) => isSentOn(program, write, opening)));
+function fenceWritesOn(visit: Visit, opening: CallEvent, candidates: readonly SideEffect[]): void {
+  const { program, effects, unfencedWrites, checkpointEffects } = visit;
+  const rolledBack = new Set(
+    candidates.filter((write) => isSentOn(program, write, opening) && !admitsNextRequest(visit, checkpointEffects, write)),
+  );
   // A write in a helper may also be reached outside the transaction.
   const alsoOutside = new Set(unfencedWrites.filter((write) => !rolledBack.has(write)).map(({ ref }) => ref.call));
   for (const { ref } of rolledBack) {

@@ -21,6 +21,8 @@ export interface Visit {
   /** The writes so far, by location. */
   readonly effects: Map<string, SectionEffect>;
   readonly reads: SideEffect[];
+  /** The first read, if it locks a row that the key of the lease determines. */
+  rowLock?: SideEffect;
   /** The writes that acquire the lock, and the writes since. They may set a value that later writes test. */
   readonly holderWrites: SideEffect[];
   readonly unfencedWrites: SideEffect[];
@@ -33,6 +35,8 @@ export interface Visit {
 
   /** The fenced calls so far, which miss for a holder who has lost the lock. */
   readonly checkpoints: Claim[];
+  /** The statements of those calls. */
+  readonly checkpointEffects: SideEffect[];
   /** Whether such a miss keeps the current call from running. */
   stopsLateHolder: Stops;
   /** What has happened since the code last checked that it holds the lock, as `signal.throwIfAborted()` does. */
@@ -71,6 +75,7 @@ export function newVisit(program: Program, acquisition: Acquisition): Visit {
     complete: true,
     renews: false,
     checkpoints: [],
+    checkpointEffects: [],
     stopsLateHolder: 'no',
     mayHaveSignal: primitive.facts.signal !== undefined,
     callPath: [],

@@ -25,8 +25,10 @@ import { isOpaque } from '../model/callees.ts';
 import { overridesOfStub, pipelinedCommand, resolveInSection, targetsOfCallOrApply } from './callees.ts';
 import { addCheckpoint, checkpointStops } from './checkpoints.ts';
 import { isDeliberatelyUnawaited, isExcludedCallee, isInExcludedClosure } from './excluded-calls.ts';
+import { isInCacheWriter } from './late-outcome.ts';
 import { visitOperation } from './operations.ts';
 import { isNamedRenewal } from './renewal.ts';
+import { holdsRowLock } from './row-lock.ts';
 import { recordLockCheck, type Visit } from './visit-state.ts';
 
 /** The part of function `root` that starts at the offset `from`. */
@@ -74,7 +76,8 @@ function visitKey(visit: Visit, { unit, function: id }: FunctionValue): string {
   const isThinWrapper =
     isNearHolder(visit) && parameterIds(unit, id).length > 0 && callsIncludingCallbacks(unit, id).length <= limits.locks.storeWrapperCalls;
   const callers = isThinWrapper ? visit.callPath.slice(-2) : [];
-  return [`${unit.path}#${id}`, visit.stopsLateHolder, ...callers.map((caller) => `${caller.unit.path}#${caller.call.id}`)].join(' ');
+  const context = [visit.stopsLateHolder, isInCacheWriter(visit.program, visit.callPath), holdsRowLock(visit, visit.callPath)];
+  return [`${unit.path}#${id}`, ...context, ...callers.map((caller) => `${caller.unit.path}#${caller.call.id}`)].join(' ');
 }
 
 export function visitCalls(visit: Visit, part: FunctionPart, calls: readonly CallEvent[]): void {

@@ -24,9 +24,16 @@ export function keyCovers(program: Program, key: readonly Ref[], record: readonl
   });
 }
 
+/** The parameters and call results that vary in the key and not in `others`. */
+export function uncoveredInputs(program: Program, key: readonly Ref[], others: readonly Ref[]): readonly Ref[] {
+  const covered = inputsOf(program, others, false).names;
+  return [...inputsOf(program, key, false).byName].flatMap(([name, ref]) => (covered.includes(name) ? [] : ref));
+}
+
 interface Inputs {
   /** Identities of the parameters and call results, with the members that are read from them. */
   readonly names: readonly string[];
+  readonly byName: ReadonlyMap<string, Ref>;
   readonly hasList: boolean;
 }
 
@@ -45,7 +52,7 @@ const FIXED_KINDS: ReadonlySet<Value['kind']> = new Set([
 ]);
 
 function inputsOf(program: Program, values: readonly Ref[], followsCallers: boolean): Inputs {
-  const names: string[] = [];
+  const byName = new Map<string, Ref>();
   const { visited } = search<MemberPath>(
     values.map((ref) => ({ ref, path: [] })),
     {
@@ -56,7 +63,7 @@ function inputsOf(program: Program, values: readonly Ref[], followsCallers: bool
         if (value === undefined || FIXED_KINDS.has(value.kind)) return [];
         const parts = partsOf(program, step, value);
         if (parts !== undefined) return parts;
-        names.push([ref.unit.path, ref.id, ...path].join(' '));
+        byName.set([ref.unit.path, ref.id, ...path].join(' '), ref);
         if (!followsCallers || value.kind !== 'parameter') return [];
         return callersOf(program, { unit: ref.unit, function: value.function })
           .flatMap((caller) => argumentsAt(caller)[value.index] ?? [])
@@ -64,7 +71,11 @@ function inputsOf(program: Program, values: readonly Ref[], followsCallers: bool
       },
     },
   );
-  return { names, hasList: visited.some(({ ref }) => (arrayElements(ref.unit, ref.id) ?? []).length > 1) && !visited.some(isJoin) };
+  return {
+    names: [...byName.keys()],
+    byName,
+    hasList: visited.some(({ ref }) => (arrayElements(ref.unit, ref.id) ?? []).length > 1) && !visited.some(isJoin),
+  };
 }
 
 function isJoin({ ref: { unit, id } }: MemberPath): boolean {

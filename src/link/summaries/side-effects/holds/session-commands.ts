@@ -9,6 +9,7 @@ import {
   ROW_LOCK_METHOD,
   TRANSACTION_RUNNER,
 } from '../../../heuristics/transactions.ts';
+import { CLIENT_READ_METHOD } from '../../../heuristics/unresolved-clients.ts';
 import { hasCallback } from '../../../ir/calls.ts';
 import { chainOf, methodName } from '../../../ir/chain.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -60,11 +61,20 @@ export function sessionCommandAt(program: Program, ref: CallRef): SessionCommand
   const method = methodName(unit, call).toLowerCase();
   if (method === 'watch' || method === 'unwatch') return { kind: method };
   if (method === 'exec' && isInMulti(program, ref)) return { kind: 'unwatch' };
-  if (sql === '' && databaseCallee(program, ref) === undefined) return undefined;
+  if (sql === '' && databaseCallee(program, ref) === undefined) return lockOfUnresolvedQuery(program, ref);
   const isUpdate = [method, sql.trimStart().toLowerCase()].some((text) =>
     ['update', 'increment', 'decrement'].some((verb) => text.startsWith(verb)),
   );
   return databaseLockAt(program, ref) ?? (isUpdate ? { kind: 'write' } : undefined);
+}
+
+/** `query.setLock('pessimistic_write').getOne()` on a repository whose base class is unresolved. */
+function lockOfUnresolvedQuery(program: Program, ref: CallRef): DatabaseLock | undefined {
+  const { unit, call } = ref;
+  if (!CLIENT_READ_METHOD.test(methodName(unit, call))) return undefined;
+  const asksForLock = chainOf(program, unit, call).some((link) => ROW_LOCK_METHOD.test(methodName(unit, link)));
+  const lock = asksForLock ? databaseLockAt(program, ref) : undefined;
+  return lock?.isExclusive === true ? lock : undefined;
 }
 
 /** `$transaction([first, second])` has ended when it returns. */
