@@ -260,6 +260,7 @@ export const cures = {
       session: "Create the session with ttl: '30s', and renew it if the work can take longer.",
       row: 'Store an expiry time from the database clock, and let the next holder take over an expired row.',
       job: 'Store the time of the claim from the database clock, let the poll take over old claims, and make the work safe to repeat.',
+      optionsObject: 'Pass the same flags in one options object, such as set(key, owner, { NX: true, PX: 30000 }).',
       release: 'Release the lock in a finally block.',
     },
     condition:

@@ -3,7 +3,7 @@ import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteV
 import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
 
-export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim';
+export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags';
 
 export default defineRule<object, MessageId>({
   id: 'require-lock-ttl',
@@ -23,6 +23,11 @@ export default defineRule<object, MessageId>({
       what: '{what} takes a lock whose TTL is set by a separate command.',
       why: 'If the holder crashes between the two, the lock stays until someone removes it manually.',
       fix: cures.lockExpiry.variants.sameCommand,
+    },
+    ignoredFlags: {
+      what: '{what} takes a lock with positional {flags}, which {library} ignores.',
+      why: 'Without NX every caller gets the lock, and without a TTL the key never expires.',
+      fix: cures.lockExpiry.variants.optionsObject,
     },
     session: {
       what: '{what} takes a lock with a session that has no TTL.',
@@ -45,11 +50,16 @@ export default defineRule<object, MessageId>({
     defaults: {},
   },
   judge: ({ locks, twoStepLocks, claims = [] }) => [
-    ...judgeLocks(locks, judgeLock),
+    ...judgeLocks(locks, (lock) => judgeFlags(lock) ?? judgeLock(lock)),
     ...twoStepLocks.flatMap(judgeTwoSteps),
     ...claims.flatMap(judgeClaim),
   ],
 });
+
+function judgeFlags({ location, what, library, purpose, ignoredFlags, related }: LockAcquisition): SiteVerdict<MessageId> | undefined {
+  if (ignoredFlags === undefined || purpose === 'for-callers') return undefined;
+  return breaks(location, 'ignoredFlags', { what, library: library.title, flags: ignoredFlags.join(' and ') }, { related });
+}
 
 function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: ClaimSite): readonly SiteVerdict<MessageId>[] {
   if (polledAt === undefined || isLock) return [];

@@ -7,6 +7,14 @@ const make = { is: 'client', returns: 'redis', openedBy: 'connect', keeps: 'conn
 const takesOptions = { ...idempotent, options: [2] } as const;
 const advice = timerRace('an abort signal outlives its command and corrupts the command queue');
 
+export const ignoredFlags = {
+  names: ['NX', 'PX', 'EX', 'PXAT', 'EXAT'],
+  versions: { redis: '>=4', '@redis/client': '>=1' },
+  evidence: [
+    { kind: 'source', version: '4.7.1', file: '@redis/client/dist/lib/commands/SET.js', says: 'takes key, value and options, and reads only properties of options' },
+  ],
+} as const;
+
 export default {
   id: 'redis-4',
   title: 'node-redis 4',
@@ -31,6 +39,7 @@ export default {
         set: [
           { ...takesOptions, when: { option: 'NX', equals: true }, lock: 'set-nx' },
           { ...takesOptions, when: { option: 'condition', equals: 'NX' }, lock: 'set-nx' },
+          { ...takesOptions, when: { argument: 'NX' }, lock: 'set-nx' },
           takesOptions,
         ],
         setNX: { ...idempotent, lock: 'setnx' },
@@ -103,7 +112,7 @@ export default {
       evidence: [{ kind: 'proven', result: 'lab/results/redis-4.json#retries.reconnect' }],
     },
   },
-  locks: { 'set-nx': setNx, setnx: setnxCommand },
+  locks: { 'set-nx': { ...setNx, ignoredFlags: { ...ignoredFlags, acceptedWith: 'legacyMode' } }, setnx: setnxCommand },
   notes: [
     'A written command whose reply was lost rejects and is not sent again.',
     'While disconnected, commands wait in the offline queue forever, unless disableOfflineQueue is on.',

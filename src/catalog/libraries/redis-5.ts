@@ -1,4 +1,4 @@
-import redis4 from './redis-4.ts';
+import redis4, { ignoredFlags } from './redis-4.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
 
@@ -98,7 +98,8 @@ export default {
       evidence: [{ kind: 'proven', result: 'lab/results/redis-5.json#retries.reconnect' }],
     },
   },
-  locks: redis4.locks,
+  // legacyMode is gone. client.legacy() returns another object, which accepts the flags.
+  locks: { ...redis4.locks, 'set-nx': { ...redis4.locks['set-nx'], ignoredFlags } },
   terms: {
     sends: { names: ['lPush', 'rPush', 'xAdd'], evidence: [{ kind: 'types', version: '5.12.1' }] },
     'sets-field': { names: ['hSet', 'hSetNX'], evidence: [{ kind: 'types', version: '5.12.1' }] },

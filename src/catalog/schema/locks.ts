@@ -6,6 +6,15 @@ export interface LockFacts {
   readonly scope: 'lease' | 'session' | 'transaction';
   /** Of several the first that is there. */
   readonly ttl?: LockTtl | readonly LockTtl[];
+  /** The command reads only an options object, and drops these flags if they are passed as arguments. */
+  readonly ignoredFlags?: {
+    readonly names: readonly string[];
+    /** The packages and versions that do so. */
+    readonly versions: Readonly<Record<string, string>>;
+    /** A client option that makes it accept them. */
+    readonly acceptedWith?: string;
+    readonly evidence: readonly Evidence[];
+  };
   /** Set if the session is created by a call, and does not end with the holder's connection. */
   readonly session?: LockSession;
   /** Extends itself while the section runs. */

@@ -30,6 +30,8 @@ export interface LockAcquisition {
     | { readonly kind: 'none'; readonly why?: string; /** A second command sets one. */ readonly later?: boolean }
     | { readonly kind: 'bound' }
     | Unknown;
+  /** Arguments such as 'NX' and 'PX' that the client does not send. */
+  readonly ignoredFlags?: readonly string[];
   /** The paths on which the lock is released. 'other-connection' means that a pool may send the release to another session. */
   readonly release:
     | { readonly kind: 'finally' | 'callback' | 'using' | 'transaction' | 'every-path' }

@@ -11,6 +11,7 @@ import { acquiredHere, describeCall, type Ttl } from './model/site-fields.ts';
 import { releasePathsOf, unlessTruncated } from './paths/release-paths.ts';
 import { platformLimitOf } from './platform-limit.ts';
 import { isNonAtomic } from './primitives/atomicity.ts';
+import { ignoredFlagsOf } from './primitives/ignored-flags.ts';
 import { renewsItself, ttlOf } from './primitives/ttl.ts';
 import { lockPurposeOf, withUnknownPurpose } from './purpose.ts';
 import { sectionOfUnknownCallers } from './section/caller-section.ts';
@@ -42,6 +43,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
   const timerRenewal = renewalByTimer(primitive);
   const renewalFault = timerRenewal === 'yes' ? undefined : ineffectiveRenewal(program, ref, acquisition, ttl);
   const isOnCoordinationService = primitive.library.category === 'coordination';
+  const ignoredFlags = ignoredFlagsOf(program, primitive);
   const lock: LockAcquisition = {
     ...describeCall({ unit: ref.unit, call: reportedAt }),
     library: describeLibrary(program, primitive),
@@ -51,6 +53,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     ...((isOnCoordinationService || writesKubernetesLease(program, primitive.ref)) && { quorum: true }),
     ...(facts.ownerChecked && primitive.isLibraryPresumed !== true && { ownerChecked: true }),
     ttl,
+    ...(ignoredFlags !== 'unknown' && ignoredFlags.length > 0 && { ignoredFlags }),
     release: unlessTruncated(program, ref, primitive, release),
     ...(isNonAtomic(program, primitive) && { nonAtomic: true }),
     extends: renewsItself(program, primitive) || isRenewedByWrapper(acquisition) || timerRenewal === 'yes',

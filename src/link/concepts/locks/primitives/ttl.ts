@@ -17,6 +17,7 @@ import { firstArgumentId } from '../model/syntax.ts';
 import { leavesTtlToSpread } from '../stores/set-options.ts';
 import { staleKeyTakeovers } from '../stores/stored-expiry.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
+import { ignoredFlagsOf } from './ignored-flags.ts';
 import { primitiveAt } from './primitive.ts';
 import { sessionExpiry } from './session-expiry.ts';
 
@@ -64,6 +65,8 @@ function isFollowedByExpire({ ref: { unit, call }, key }: Primitive): boolean {
 
 function ttlOfPrimitive(program: Program, primitive: Primitive): Ttl {
   if (leavesTtlToSpread(program, primitive.ref)) return { kind: 'unknown', reason: 'the options could not be resolved' };
+  if (ignoredFlagsOf(program, primitive) === 'unknown')
+    return { kind: 'unknown', reason: 'the client may ignore flags that are passed as separate arguments' };
   if (primitive.ttl !== undefined) return primitive.ttl;
   if (primitive.facts.session !== undefined) return sessionExpiry(program, primitive, primitive.facts.session);
   // A lock that is no lease ends with its session or transaction.
@@ -85,7 +88,8 @@ function ttlByCatalog(program: Program, primitive: Primitive): Ttl {
 }
 
 function readTtlSource(program: Program, primitive: Primitive, source: LockTtl): Abstract | undefined {
-  if (source.flags !== undefined) return argumentAfterFlag(program, primitive.ref, source.flags);
+  if (source.flags !== undefined)
+    return ignoredFlagsOf(program, primitive).length > 0 ? undefined : argumentAfterFlag(program, primitive.ref, source.flags);
   if (source.option !== undefined) return optionAt(program, optionsOfLock(program, primitive), source.option);
   if (source.argument === undefined) return undefined;
   const call = source.member === undefined ? primitive.ref : builderCall(program, primitive, source.member);
