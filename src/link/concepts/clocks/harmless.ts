@@ -2,10 +2,13 @@
  * Finds the purpose of a clock reading in which no hazard was recognised.
  * A known purpose, such as an expiry or a duration, passes the rule. The purpose `other` gives an unknown verdict.
  */
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { sourcesOf } from '../../dataflow/index.ts';
 import { DEADLINE } from '../../heuristics/clock-conflicts.ts';
 import { ANY_DELETE } from '../../heuristics/clock-storage.ts';
 import { DATE_MUTATOR, EXPIRY, SCHEDULE } from '../../heuristics/time-names.ts';
 import { literalProperties } from '../../ir/literals.ts';
+import { ALIAS } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { ClockDecision } from '../../program-facts.ts';
 import type { Program } from '../../values/program.ts';
@@ -86,7 +89,17 @@ function purposeOfCondition(program: Program, unit: FileUnit, condition: QueryCo
   // A query that also stores the compared time, with other data, may be last-write-wins.
   if (query !== undefined && valuesWrittenWithData(program, unit, condition.column, query.span).includes(condition.value)) return 'other';
   if (ANY_DELETE.test(callName(unit, query))) return 'cleanup';
-  return purposeOfName(condition.column) ?? (isCutoff(unit, reading) ? 'duration' : 'other');
+  // In `at > (since < cutoff ? cutoff : since)`, the cutoff is only one of the possible bounds.
+  const mayBeCursor = condition.isLowerBound && hasOtherSource(program, unit, condition.value);
+  return purposeOfName(condition.column) ?? (isCutoff(unit, reading) && !mayBeCursor ? 'duration' : 'other');
+}
+
+/** Whether some alternative of a time is neither a clock reading nor a constant. */
+function hasOtherSource(program: Program, unit: FileUnit, time: ValueId): boolean {
+  return derivationOf(unit, [time])
+    .flatMap((id) => sourcesOf(unit, id, { edges: ALIAS }).ids.filter((source) => source !== id && isFromClock(program, unit, id)))
+    .filter((id) => !isFromClock(program, unit, id))
+    .some((id) => baseTimesOf(unit, id).some((base) => !['constant', 'undefined'].includes(valueKind(unit, base) ?? '')));
 }
 
 /** Matches `Date.now() - start`, unless one of the `existing` sites starts at the same place. */

@@ -9,15 +9,17 @@ import {
   SYNC_TOKEN_PARAMETER,
   WATERMARK,
 } from '../../../heuristics/clock-watermarks.ts';
+import { callsNamed } from '../../../ir/calls.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName } from '../../../values/words.ts';
+import { receiverOf, wordOf, callName } from '../../../values/words.ts';
+import { argumentId } from '../code/calls.ts';
 import { literalFieldsIn, type FieldWrite } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { accessedProperty, findValues } from '../code/values.ts';
+import { NO_VALUE, stringAt, accessedProperty, findValues } from '../code/values.ts';
 import { isLocalData } from '../storage/record-sources.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading } from '../times/latest-reading.ts';
@@ -50,7 +52,10 @@ function tokensInRequest(program: Program, unit: FileUnit, token: FieldWrite): r
     ({ span }, id) => contains(handler.span, span) && isRequestNameFor(token.key, accessedProperty(unit, id)) && !isLocalData(unit, id),
   );
   const parameters = handler.parameters.filter(({ name }) => isRequestNameFor(token.key, name));
-  return [...fields, ...parameters.map(({ value }) => value)];
+  const searchParams = callsNamed(unit, ['get'])
+    .filter((call) => contains(handler.span, call.span) && wordOf(unit, receiverOf(unit, call) ?? NO_VALUE) === 'searchParams')
+    .filter((call) => isRequestNameFor(token.key, stringAt(unit, argumentId(call, 0))));
+  return [...fields, ...searchParams.map(({ result }) => result), ...parameters.map(({ value }) => value)];
 }
 
 /** Many responses have a `timestamp` or `lastModified`, so those keys need a specific request name: `lastPulledAt`, `modifiedSince`. */
