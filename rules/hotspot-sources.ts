@@ -27,6 +27,11 @@ export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, Sour
     observation: (call) => `${call} takes a lock that expires. It is still held when the function returns, and no caller was found.`,
     questions: FENCED,
   },
+  'lease-end': {
+    observation: (column) => `The local clock sets the time of this lease (${column}), so a slow clock makes it expire early.`,
+    questions: { 'no-wall-clock-lease': "Is the lease much longer than any skew between this clock and the store's?" },
+    items: ['4.5'],
+  },
   'time-cursor': {
     observation: (column) => `This query resumes from a time (${column}), and no margin was found.`,
     questions: { 'no-wall-clock-ordering': 'Is a row still read if it commits late or has the same time as the cursor?' },

@@ -18,7 +18,7 @@ export type HotspotKind =
 export interface HotspotSite {
   readonly kind: HotspotKind;
   /** A form of that kind with a question of its own. */
-  readonly variant?: 'time-cursor' | 'sender-time' | 'http-payment' | 'lock-helper';
+  readonly variant?: 'time-cursor' | 'sender-time' | 'lease-end' | 'http-payment' | 'lock-helper';
   readonly location: Location;
   /** The call or name to ask about, as written. */
   readonly subject: string;

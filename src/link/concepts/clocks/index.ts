@@ -11,5 +11,8 @@ export { lastWriteWinsInCode } from './last-write-wins/in-code.ts';
 export { isLogicalCounter } from './last-write-wins/write-times.ts';
 export { clockOrderedAppends, senderOrderedAppends } from './ordering/event-logs.ts';
 export { isOrderingFunction, mayDecideOutcome, ordersEvents, sortCallsIn, sortsIn } from './ordering/sorts.ts';
+export { clocksOf } from './sites.ts';
+export { sqlFieldsIn } from './storage/sql-parameters.ts';
 export { originOf } from './times/origin.ts';
+export { readingHereOrInCallers } from './times/parameters.ts';
 export { timeCursorsIn } from './watermarks/cursors.ts';

@@ -3,6 +3,7 @@ import type { HotspotSite } from '../../program-facts.ts';
 import type { Program } from '../../values/program.ts';
 import { uncataloguedClients } from './clients.ts';
 import { clockKeys, clockOrders } from './clocks.ts';
+import { localLeaseEnds } from './lease-ends.ts';
 import { lockWrites } from './locks.ts';
 import { failurePauses, unresolvedDelays } from './pauses.ts';
 import { consumerWrites, endlessDefaults, keylessPayments } from './repeats.ts';
@@ -21,6 +22,7 @@ const RECOGNISERS = [
   uncataloguedClients,
   clockKeys,
   clockOrders,
+  localLeaseEnds,
 ];
 
 /** The candidates of one file. Undefined if the search exceeded its budget. */
