@@ -55,6 +55,11 @@ export const jobTable: CureScenario = {
       await pollDuringOutage(context, MAX_ATTEMPTS, '1 second');
       await pollAfter(context, '1 minute');
     }),
-    'endless outage': once('dead 9 0', (context) => pollDuringOutage(context, MAX_ATTEMPTS + 2, '1 hour')),
+    'endless outage': once('dead 8 0', (context) => pollDuringOutage(context, MAX_ATTEMPTS, '1 hour')),
+    'status 400': once('dead 1 0', async (context) => {
+      context.provider.refusals.push(400);
+      await pollAfter(context, '1 hour');
+      await pollAfter(context, '1 hour');
+    }),
   },
 };
