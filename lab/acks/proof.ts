@@ -23,11 +23,13 @@ export const returns: Trial = { handle: () => Promise.resolve() };
 export const throws: Trial = { handle: () => Promise.reject(new Error('the work failed')) };
 
 /** The trials of every library. */
-export const COMMON: Readonly<Record<string, Trial>> = {
+export const RETURNING: Readonly<Record<string, Trial>> = {
   'returns nothing': returns,
   'returns { success: false }': { handle: () => Promise.resolve({ success: false }) },
-  throws,
 };
+
+/** The trials of every library that awaits its handler. */
+export const COMMON: Readonly<Record<string, Trial>> = { ...RETURNING, throws };
 
 /** Runs trials concurrently, each with a queue name of its own. */
 export async function runTrials<Message>(

@@ -1,23 +1,25 @@
-// `npm run lab -- acks [package…]`: measures what acknowledges a message, and writes lab/acks/results.
+// `npm run lab -- acks [package…]`: measures what acknowledges a message and what a failure does, and writes lab/acks/results.
 import { devNull } from 'node:os';
 import { folderOf, installInto } from '../harness/install.ts';
+import { failureProofs } from './failures/index.ts';
+import { proveFailures } from './failures/run.ts';
 import type { Acknowledged, AckProof } from './proof.ts';
 import { ackProofs } from './proofs/index.ts';
 import { writeAckResult } from './results.ts';
 
 export async function main(names: readonly string[]): Promise<number> {
-  const unknown = names.filter((name) => !Object.hasOwn(ackProofs, name));
+  const packages = Object.keys({ ...ackProofs, ...failureProofs });
+  const unknown = names.filter((name) => !packages.includes(name));
   if (unknown.length > 0) {
-    console.error(`No such package: ${unknown.join(', ')}. Choose from: ${Object.keys(ackProofs).join(', ')}.`);
+    console.error(`No such package: ${unknown.join(', ')}. Choose from: ${packages.join(', ')}.`);
     return 2;
   }
   // The AWS SDK must not look for this machine's settings or credentials.
   Object.assign(process.env, { AWS_EC2_METADATA_DISABLED: 'true', AWS_CONFIG_FILE: devNull, AWS_SHARED_CREDENTIALS_FILE: devNull });
 
-  const chosen = Object.entries(ackProofs).filter(([name]) => names.length === 0 || names.includes(name));
   let exitCode = 0;
-  for (const [name, proof] of chosen) {
-    await prove(name, proof).catch((error: unknown) => {
+  for (const name of names.length === 0 ? packages : names) {
+    await prove(name).catch((error: unknown) => {
       console.error(`${name} is not proved: ${String(error)}`);
       exitCode = 1;
     });
@@ -25,7 +27,13 @@ export async function main(names: readonly string[]): Promise<number> {
   return exitCode;
 }
 
-async function prove(name: string, proof: AckProof): Promise<void> {
+async function prove(name: string): Promise<void> {
+  const [acks, failures] = [ackProofs[name], failureProofs[name]];
+  if (acks !== undefined) await proveAcks(name, acks);
+  if (failures !== undefined) await proveFailures(name, failures);
+}
+
+async function proveAcks(name: string, proof: AckProof): Promise<void> {
   const acknowledged: Record<string, Acknowledged> = {};
   for (const version of proof.versions) {
     const folder = folderOf(`acks-${name}`, version);

@@ -26,6 +26,19 @@ export interface PublishFacts {
   readonly transactionOption?: string;
 }
 
+/** How a handler fails a message, with default settings. */
+export interface FailureFacts {
+  /**
+   * What a throw in an async handler does. `unhandled`: nothing awaits the handler, so the process ends. `failed`: the job is never
+   * retried. `blocks`: the message is retried without limit, ahead of all later ones.
+   */
+  readonly onThrow: 'unhandled' | 'failed' | 'blocks' | 'redelivered';
+  /** A clause for messages: what replaces an `unhandled` throw, or what gets a `failed` job retried. */
+  readonly how?: string;
+  /** Where it was read, if `lab acks` does not run it. */
+  readonly source?: string;
+}
+
 export interface ConsumeFacts {
   readonly topic: readonly Slot[];
   /** Methods or commands that receive; absent: the `handler` operations. */
@@ -33,6 +46,8 @@ export interface ConsumeFacts {
   /** Another method of the same client that `topic` is read from. */
   readonly subscribedBy?: string;
   readonly ack: 'manual' | 'on-return' | 'on-delivery' | 'unknown';
+  /** Absent if it was not checked. Advice then prescribes no code. */
+  readonly failure?: FailureFacts;
   /** Options that change `ack`. `needs` is another option without which it has no effect. */
   readonly switches?: readonly (Slot & { readonly equals: boolean | string; readonly ack: ConsumeFacts['ack']; readonly needs?: string })[];
   /** In these versions a handler that returns nothing leaves its message on the queue, unless the option `unless` is set. */
@@ -80,9 +95,16 @@ const redis = /^(ioredis|iovalkey|redis-\d)/;
 const jobs = { ack: 'on-return', redelivery: 'configured', deadLetter: 'built-in' } as const;
 const setOnBroker = { redelivery: 'configured', deadLetter: 'not-in-code' } as const;
 const broadcast = { topic: first, calls: /^subscribe$/, ack: 'on-delivery', redelivery: 'none', deadLetter: 'unsupported' } as const;
+const redelivered: FailureFacts = { onThrow: 'redelivered' };
+const bullFailure: FailureFacts = { onThrow: 'failed', how: "give the job attempts and backoff: { type: 'exponential', delay: 1000 }" };
+const bossPublisher: PublishFacts = { topic: first, transactionOption: 'db' };
 const rabbitConsumer: ConsumeFacts = {
   topic: first,
   ack: 'manual',
+  failure: {
+    onThrow: 'unhandled',
+    how: 'call nack(message, false, false); give the queue a dead-letter exchange first, as that call otherwise discards the message',
+  },
   ...setOnBroker,
   switches: [{ argument: 2, option: 'noAck', equals: true, ack: 'on-delivery' }],
   manualSetting: 'noAck: false',
@@ -121,12 +143,8 @@ export const repeatingJobs = { option: 'repeat', calls: /^(upsertJobScheduler|sc
 /** The first row that matches a call applies. */
 export const brokers: readonly BrokerFacts[] = [
   { name: 'RabbitMQ', library: /^amqplib$/, publish: { topic: exchangeOrQueue, synchronous: always }, consume: rabbitConsumer },
-  {
-    name: 'RabbitMQ',
-    library: /^(amqp-connection-manager|golevelup-nestjs-rabbitmq)$/,
-    publish: { topic: exchangeOrQueue },
-    consume: rabbitConsumer,
-  },
+  { name: 'RabbitMQ', library: /^amqp-connection-manager$/, publish: { topic: exchangeOrQueue }, consume: rabbitConsumer },
+  { name: 'RabbitMQ', library: /^golevelup-nestjs-rabbitmq$/, publish: { topic: exchangeOrQueue } },
   {
     name: 'Kafka',
     library: /^(kafkajs|confluent-kafka)$/,
@@ -136,6 +154,8 @@ export const brokers: readonly BrokerFacts[] = [
       subscribedBy: 'subscribe',
       batchHandler: { argument: 0, option: 'eachBatch' },
       cumulativeAck: true,
+      // Confluent's client seeks back too: lib/kafkajs/_consumer.js.
+      failure: { onThrow: 'blocks' },
       // processEachBatch in src/consumer/runner.js of kafkajs 2.2.4 commits the resolved offsets even if the handler throws.
       ackMethods: ['resolveOffset'],
       ack: 'on-return',
@@ -157,6 +177,7 @@ export const brokers: readonly BrokerFacts[] = [
       ack: 'on-delivery',
       redelivery: 'unlimited',
       deadLetter: 'unsupported',
+      failure: { onThrow: 'unhandled', how: 'log it without calling ack()', source: 'lib/stan.js of 0.3.2' },
       builder: { manual: 'setManualAckMode', wait: 'setAckWait', defaultWaitMs: 30_000 },
       manualSetting: 'setManualAckMode(true)',
     },
@@ -186,6 +207,7 @@ export const brokers: readonly BrokerFacts[] = [
       topic: named('queueUrl'),
       ack: 'on-return',
       outcomeBy: 'value',
+      failure: redelivered,
       ...setOnBroker,
       // executeHandler in dist/esm/consumer.js: 13.0.0 deletes the message after an undefined result, 14.2.8 does not.
       voidKeepsMessage: { package: 'sqs-consumer', versions: '>=14.0.0', unless: { argument: 0, option: 'alwaysAcknowledge' } },
@@ -196,7 +218,16 @@ export const brokers: readonly BrokerFacts[] = [
     name: 'Google Pub/Sub',
     library: /^google-cloud-pubsub$/,
     publish: { topic: ofClient },
-    consume: { topic: ofClient, ack: 'manual', ...setOnBroker },
+    consume: {
+      topic: ofClient,
+      ack: 'manual',
+      ...setOnBroker,
+      failure: {
+        onThrow: 'unhandled',
+        how: 'call message.nack(); limit redelivery with a dead-letter topic',
+        source: '_dispense in lease-manager.js of 5.3.1',
+      },
+    },
   },
   {
     name: 'Azure Service Bus',
@@ -205,6 +236,7 @@ export const brokers: readonly BrokerFacts[] = [
     consume: {
       topic: ofClient,
       ...jobs,
+      failure: { ...redelivered, source: 'streamingReceiver.js of 7.9.5' },
       manualSetting: "receiveMode: 'peekLock'",
       switches: [
         { argument: -1, onClient: true, option: 'receiveMode', equals: 'receiveAndDelete', ack: 'on-delivery' },
@@ -212,16 +244,40 @@ export const brokers: readonly BrokerFacts[] = [
       ],
     },
   },
-  { name: 'BullMQ', library: /^(nestjs-)?bullmq$/, publish: { topic: ofClient }, consume: { topic: first, ...jobs } },
-  { name: 'Bull', library: /^(nestjs-)?bull$/, publish: { topic: ofClient }, consume: { topic: ofClient, outcomeBy: 'callback', ...jobs } },
+  { name: 'BullMQ', library: /^(nestjs-)?bullmq$/, publish: { topic: ofClient }, consume: { topic: first, ...jobs, failure: bullFailure } },
+  {
+    name: 'Bull',
+    library: /^(nestjs-)?bull$/,
+    publish: { topic: ofClient },
+    consume: { topic: ofClient, outcomeBy: 'callback', ...jobs, failure: bullFailure },
+  },
   {
     name: 'Bee-Queue',
     library: /^bee-queue$/,
     publish: { topic: ofClient, synchronous: /^createJob$/, sentBy: 'save' },
-    consume: { topic: ofClient, outcomeBy: 'callback', ...jobs },
+    consume: {
+      topic: ofClient,
+      outcomeBy: 'callback',
+      ...jobs,
+      failure: {
+        onThrow: 'failed',
+        how: "give the job .retries(4).backoff('exponential', 1000) and the worker's queue activateDelayedJobs: true",
+      },
+    },
   },
-  { name: 'pg-boss', library: /^pg-boss/, publish: { topic: first, transactionOption: 'db' }, consume: { topic: first, ...jobs } },
-  { name: 'Graphile Worker', library: /^graphile-worker$/, publish: { topic: first }, consume: { topic: [], ...jobs } },
+  {
+    name: 'pg-boss',
+    library: /^pg-boss-9$/,
+    publish: bossPublisher,
+    consume: { topic: first, ...jobs, failure: { onThrow: 'failed', how: 'give the job a retryLimit and retryBackoff: true' } },
+  },
+  { name: 'pg-boss', library: /^pg-boss(?!-9$)/, publish: bossPublisher, consume: { topic: first, ...jobs, failure: redelivered } },
+  {
+    name: 'Graphile Worker',
+    library: /^graphile-worker$/,
+    publish: { topic: first },
+    consume: { topic: [], ...jobs, failure: redelivered },
+  },
   { name: 'Agenda', library: /^agenda/, publish: { topic: [] } },
   { name: 'Inngest', library: /^inngest$/, publish: { topic: named('name') } },
   { name: 'QStash', library: /^upstash-qstash$/, publish: { topic: named('topic') } },

@@ -1,7 +1,8 @@
 import { satisfies } from 'semver';
 import { assert, describe, expect, it } from 'vitest';
+import { failureProofs } from '../../lab/acks/failures/index.ts';
 import { ackProofs } from '../../lab/acks/proofs/index.ts';
-import { readAckResult } from '../../lab/acks/results.ts';
+import { readAckResult, readFailureResults } from '../../lab/acks/results.ts';
 import { brokers } from '../../src/catalog/index.ts';
 import { runCase } from '../support/run-case.ts';
 
@@ -40,7 +41,7 @@ describe.each(runs)('what acknowledges a message in $name $version', ({ name, ve
   it('agrees with the catalog by default', () => {
     const keepsMessage = facts.voidKeepsMessage !== undefined && satisfies(version, facts.voidKeepsMessage.versions);
     expect(measured['returns nothing']).toBe(facts.ack === 'on-return' && !keepsMessage);
-    expect(measured.throws).toBe(facts.ack === 'on-delivery');
+    expect(measured.throws).toBe(facts.failure?.onThrow === 'unhandled' ? undefined : false);
   });
 
   it('agrees with the catalog for each option', () => {
@@ -70,4 +71,25 @@ describe.each(runs)('what acknowledges a message in $name $version', ({ name, ve
     const { findings } = await runCase({ rule: 'no-early-ack', files, marks: [] });
     expect(findings.length > 0).toBe(measured[trial]);
   });
+});
+
+describe('failing work', () => {
+  const releases = Object.entries(failureProofs).flatMap(([name, { versions }]) =>
+    Object.entries(versions).map(([version, id]) => ({ release: `${name}@${version}`, id })),
+  );
+
+  it.each(releases)('in $release does what the catalog says, and the advice keeps the message', ({ release, id }) => {
+    const { throws, advised = throws } = readFailureResults()[release] ?? {};
+    expect(throws).toBe(brokers.find(({ library }) => library.test(id))?.consume?.failure?.onThrow);
+    expect(['redelivered', 'dead-lettered']).toContain(advised);
+  });
+
+  it.each(brokers.filter(({ consume }) => consume?.failure !== undefined))(
+    'has evidence and advice for $library',
+    ({ library, consume }) => {
+      const { onThrow, how, source } = consume?.failure ?? {};
+      expect(source !== undefined || releases.some(({ id }) => library.test(id))).toBe(true);
+      expect(how !== undefined).toBe(onThrow === 'unhandled' || onThrow === 'failed');
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { startUntilExit } from '../../daemons/until-exit.ts';
 import { loadFrom } from '../../harness/load.ts';
 import { until } from '../../harness/until.ts';
-import { COMMON, runTrials, throws, type AckProof, type Trial } from '../proof.ts';
+import { RETURNING, returns, runTrials, type AckProof, type Trial } from '../proof.ts';
 
 interface Channel extends Record<'ack' | 'nack' | 'reject', (message: Message, ...flags: boolean[]) => void> {
   readonly ackAll: () => void;
@@ -19,14 +19,15 @@ interface Library {
 }
 
 const TRIALS: Readonly<Record<string, Trial<{ channel: Channel; message: Message }>>> = {
-  ...COMMON,
+  // A throw ends the process, so it is tried in ../failures.
+  ...RETURNING,
   'calls ack': { handle: ({ channel, message }) => channel.ack(message) },
   'calls ackAll': { handle: ({ channel }) => channel.ackAll() },
   'calls nack': { handle: ({ channel, message }) => channel.nack(message) },
   'calls nackAll': { handle: ({ channel }) => channel.nackAll() },
   'calls reject': { handle: ({ channel, message }) => channel.reject(message) },
   'calls nack without requeueing': { handle: ({ channel, message }) => channel.nack(message, false, false) },
-  'throws, noAck: true': { ...throws, options: { noAck: true } },
+  'returns nothing, noAck: true': { ...returns, options: { noAck: true } },
 };
 
 export const amqplib: AckProof = {
@@ -44,11 +45,7 @@ export const amqplib: AckProof = {
         queue,
         (message) => {
           deliveries += 1;
-          if (deliveries > 1) return undefined;
-          const result = handle({ channel, message });
-          // amqplib ignores the promise, so its rejection would end this process.
-          void Promise.allSettled([result]);
-          return result;
+          return deliveries > 1 ? undefined : handle({ channel, message });
         },
         options,
       );
