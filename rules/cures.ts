@@ -27,7 +27,7 @@ export const cures = {
     variants: {
       retry:
         'Create a key before the first attempt and send it every time, to a receiver that deduplicates on it (an Idempotency-Key header, a unique column).',
-      job: "Derive a key from the job's id and send it with the call, to a receiver that deduplicates on it.",
+      job: "Store a unique id for each operation in the job's data, and send it as the key of that call, to a receiver that deduplicates on it.",
       operation:
         "Derive the key from the operation's id, created outside the retry, so that its attempts share a key that no other operation has.",
       event: "Derive the key from the event's id.",
@@ -36,7 +36,7 @@ export const cures = {
       step: "Move it into a step of its own: await step.run('name', () => …). A failed step is retried, so also send a key derived from the event's id.",
     },
     condition:
-      'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key.',
+      'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key. The default id of a Bull or BullMQ job is not unique across queues, and SMTP has no key.',
     prevents: 'repeated',
     proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
   },
@@ -60,6 +60,8 @@ export const cures = {
         "Claim first: put the expected {field} in the filter of the update, and stop if no row changed. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
       transaction:
         'Claim first: put the expected {field} in the filter of the update, and stop if no row changed. Then move the value in the same transaction.',
+      d1Transaction:
+        'In one batch(), first move the value WHERE EXISTS a row with the expected {field}, then change {field} under the same condition.',
       dynamodbLimit: 'Repeat the limit in a ConditionExpression, and stop if it fails.',
       dynamodbPayment:
         "Claim first: put the expected {field} in a ConditionExpression, and stop if it fails. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
@@ -83,17 +85,18 @@ export const cures = {
   },
   scheduleClaim: {
     fix: 'Insert a row with a unique key for the period in the same transaction as the work, and stop if it exists.',
-    condition: 'All the work is in that transaction. A claim that commits first loses the run after a crash.',
+    condition:
+      'All the work is in that transaction. A claim that commits first loses the run after a crash. For mail and other remote work, write an outbox row with the claim.',
     prevents: 'repeated',
     proof: { scenarios: ['cron-claim'] },
   },
   lateAcknowledgement: {
-    fix: 'Acknowledge only after the work succeeds, and rethrow failures.',
+    fix: 'Acknowledge only after the work succeeds, and report failures to the broker.',
     variants: {
-      setting: 'Use {setting} and acknowledge after the work has succeeded.',
-      reorder: 'Acknowledge after the work has succeeded, and make the work safe to repeat.',
-      awaited: 'Await the call in the handler.',
-      rethrow: 'Rethrow unexpected errors so that the message is not acknowledged, and limit redelivery with a dead-letter queue.',
+      setting: 'Use {setting} and acknowledge after the work has succeeded. {advice}',
+      reorder: 'Acknowledge after the work has succeeded, and make the work safe to repeat. {advice}',
+      awaited: 'Await the call in the handler. {advice}',
+      onSuccess: 'Acknowledge only when the work has succeeded. {advice}',
       storeFirst: 'Put the event in a durable queue before answering, and let a worker retry the work.',
       webhook: 'Answer with 5xx and make the work safe to repeat.',
     },
@@ -102,6 +105,19 @@ export const cures = {
     proof: {
       whyNotRun: 'Redelivery is up to the broker, and the hazard scenarios have none. `lab acks` measures what acknowledges a message.',
     },
+  },
+  failMessage: {
+    fix: 'Report a failure so that the message is delivered again, a limited number of times.',
+    variants: {
+      unhandled: 'A throw ends the process, so catch the error and {how}.',
+      failed: 'Rethrow unexpected errors, and {how}; by default a failed job is never retried.',
+      blocks:
+        'Rethrow unexpected errors; after a few attempts, produce the message to a dead-letter topic and move on, as it blocks its partition.',
+      redelivered: 'Rethrow unexpected errors so that the message is delivered again, and limit its deliveries.',
+    },
+    condition: 'The work is safe to repeat, and someone replays the messages that were given up.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'The hazard scenarios have no broker. `lab acks` runs a throw and the advised handler.' },
   },
   awaitSend: {
     fix: 'Await the publish and handle its failure.',
@@ -123,13 +139,14 @@ export const cures = {
   },
   deadLetters: {
     fix: 'Limit deliveries and move failures to a dead-letter queue.',
-    condition: 'Someone monitors the queue and replays its messages.',
+    condition:
+      'Someone monitors the queue and replays its messages. An existing RabbitMQ queue needs a policy: declaring it with new arguments fails with 406.',
     prevents: 'lost',
     proof: { whyNotRun: 'It is a setting of the deployed broker.' },
   },
   durableBroker: {
     fix: 'Store messages on a persistent volume.',
-    condition: 'The queues are durable and the messages persistent.',
+    condition: 'The queues are durable and the messages persistent. RabbitMQ also needs a fixed host name, which names its data folder.',
     prevents: 'lost',
     proof: { whyNotRun: 'It needs the deployed broker and its volume.' },
   },
@@ -147,7 +164,8 @@ export const cures = {
       supabase: 'Compute the value in one UPDATE, in a function called with rpc().',
       kv: 'KV has no atomic update, so keep the value in D1 and change it in one UPDATE.',
     },
-    condition: 'The store can compute the value. A repeated call still applies twice, unless it is deduplicated.',
+    condition:
+      'The store can compute the value, with COALESCE if it may be NULL. A repeated call still applies twice, unless it is deduplicated.',
     prevents: 'lost',
     proof: { scenarios: ['atomic-update'] },
   },
@@ -174,7 +192,7 @@ export const cures = {
       keys: 'Change the value in the store in one atomic step (a command such as INCRBY, a Lua script).',
       rows: 'Repeat the comparison in the condition of the write, such as WHERE version < $2.',
     },
-    condition: 'Every writer of the key does so, and compared versions come from one source.',
+    condition: 'Every writer of the key does so, and compared versions come from one source and are never NULL. A key keeps its expiry.',
     prevents: 'reordered',
     proof: { scenarios: ['compare-and-set'] },
   },
@@ -188,7 +206,7 @@ export const cures = {
     proof: { scenarios: ['version-in-store'] },
   },
   cursor: {
-    fix: 'Page by time and id, start each run a margin before the cursor to cover late commits and clock skew, and make the work safe to repeat.',
+    fix: 'Page by time and id (a Date drops microseconds, so keep such a time as text), start each run a margin before the cursor to cover late commits and clock skew, and make the work safe to repeat.',
     condition:
       'That margin exceeds the longest transaction plus the clock skew. Without a margin, both a time and a serial id skip rows that commit late.',
     prevents: 'lost',
@@ -196,7 +214,7 @@ export const cures = {
   },
   randomId: {
     fix: 'Use randomUUID().',
-    condition: 'The id is created once, outside any retry.',
+    condition: 'The id is created once, outside any retry, and is stored as text or a UUID. For a number, use a sequence.',
     prevents: 'lost',
     proof: { whyNotRun: 'A collision depends on the number of random bits, not on an overlap or a crash.' },
   },
@@ -223,7 +241,7 @@ export const cures = {
       atomicLock: 'Take the lock atomically (SET with NX and a TTL), check the result, and guard the write as well.',
     },
     condition:
-      'The token grows with each holder, and the store that holds the data tests it. A call to another service needs an idempotency key.',
+      'The token grows with each holder, and the store that holds the data tests it in a column that is never NULL. A call to another service needs an idempotency key.',
     prevents: 'lost',
     proof: { scenarios: ['fence-at-read'] },
   },
@@ -255,10 +273,10 @@ export const cures = {
   lockExpiry: {
     fix: 'Give the lock an expiry, and release it in a finally block with an atomic owner check.',
     variants: {
-      ttl: 'Set a TTL longer than the work in the command that takes the lock, such as SET key owner NX PX 30000, and release it with an atomic owner check.',
-      sameCommand: 'Set the TTL in the command that takes the lock, such as SET key owner NX PX 30000.',
+      ttl: 'Set a TTL longer than the work in the command that takes the lock{example}, and release it with an atomic owner check.',
+      sameCommand: 'Set the TTL in the command that takes the lock{example}.',
       session: "Create the session with ttl: '30s', and renew it if the work can take longer.",
-      row: 'Store an expiry time from the database clock, and let the next holder take over an expired row.',
+      row: 'Store an expiry time from the database clock, let the next holder take over an expired row, and release it with an owner check.',
       job: 'Store the time of the claim from the database clock, let the poll take over old claims, and make the work safe to repeat.',
       optionsObject: 'Pass the same flags in one options object, such as set(key, owner, { NX: true, PX: 30000 }).',
       release: 'Release the lock in a finally block.',
@@ -268,7 +286,7 @@ export const cures = {
     proof: { scenarios: ['owner-checked-release', 'job-table'] },
   },
   storeLease: {
-    fix: 'Let the store check expiry with its own clock (in SQL, expires_at < now()), and fence any write that is still unguarded.',
+    fix: 'Let the store both set and check the expiry with its own clock (in SQL, now()), and fence any write that is still unguarded.',
     condition: 'Each run has its own owner, even on one node.',
     prevents: 'repeated',
     proof: { scenarios: ['lease-owner', 'fence-at-read'] },
@@ -307,10 +325,10 @@ export const cures = {
     condition: 'Writes under an expiring lock are still fenced.',
   },
   shortSection: {
-    fix: 'Move the call outside the transaction.',
+    fix: 'Move the call outside the transaction; if a row lock guards it, claim the row first.',
     variants: {
       recorded:
-        'Move the call outside the transaction; if it must follow the commit, record the request in the transaction so it can be retried.',
+        'Move the call outside the transaction; if it must follow the commit, record the request in the transaction so it can be retried. If a row lock guards the call, first claim the row with a conditional update.',
       unused: 'Move the call outside the transaction, and pass the transaction to the writes.',
       lock: 'Make the call before taking the lock, and hold the lock only for work that must be exclusive.',
     },
@@ -341,11 +359,13 @@ export const cures = {
     fix: 'Add capped exponential backoff with full jitter.',
     variants: {
       jitter: 'Add full jitter (Math.random() * delay).',
+      addedJitter: 'Add jitter that cannot shorten a Retry-After (delay * (1 + Math.random() / 2)).',
+      serverDelay: 'Add capped exponential backoff with jitter, and never wait less than a Retry-After.',
       row: 'Store a due time that backs off to minutes, and poll only rows that are due.',
       job: 'Enqueue it with a jittered delay that backs off to minutes.',
       reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
     },
-    condition: 'Every retry path waits.',
+    condition: 'Every retry path waits, and never less than a Retry-After header demands.',
   },
   retryLimit: {
     fix: 'Limit the number of attempts.',
@@ -353,13 +373,19 @@ export const cures = {
   },
   singleRetryLayer: {
     fix: 'Retry at one layer only, and let the others propagate the error.',
-    variants: { option: 'Retry at one layer only: set {off} for {library}.' },
+    variants: {
+      option: 'Retry at one layer only: set {off} for {library}.',
+      keepKeyed:
+        'Retry at one layer only: remove the retry around the call, because {library} reuses its idempotency key only within one call.',
+      keyFirst: 'Retry at one layer only: once every attempt passes the same idempotency key, set {off} for {library}.',
+    },
     condition: 'The default retries of libraries count as a layer.',
   },
   transientRetries: {
-    fix: 'Check the error, and retry only network errors, timeouts, 429 and 5xx.',
+    fix: 'Check the error, and retry only network errors, timeouts, 429, 5xx and throttling errors, which AWS may send as 400 and GitHub as 403.',
     variants: {
-      status: 'Test the status, and retry only network errors, timeouts, 429 and 5xx.',
+      status:
+        'Test the status, and retry only network errors, timeouts, 429, 5xx and throttling errors, which AWS may send as 400 and GitHub as 403.',
       smtp: 'Rethrow if error.responseCode is 500 or more, and retry only connection errors and SMTP 4xx replies.',
     },
     condition: 'The call is safe to repeat, because a request with no response may have succeeded.',
@@ -381,12 +407,16 @@ export const cures = {
   },
   sharedInstance: {
     fix: 'Create it once, such as at module level, and share it between calls.',
-    variants: { policy: 'Share one client and one retry helper.' },
-    condition: 'The platform lets requests share it.',
+    variants: {
+      pool: 'Create one Pool, such as at module level, and check out a connection for each transaction.',
+      anyKind: 'Create it once and share it; for SQL connections, share a pool.',
+      policy: 'Share one client and one retry helper.',
+    },
+    condition: 'The platform lets requests share it. A single connection cannot be shared during a transaction or a Redis WATCH.',
   },
   propagateError: {
-    fix: 'Log the error, then rethrow it.',
-    condition: 'A caller handles the error.',
+    fix: 'Log the error. Rethrow it only if a caller handles it; in a route, answer with an error.',
+    condition: 'Nothing is rethrown from an unawaited promise, a timer or an async Express 4 route, where it ends the process.',
   },
   responseCheck: {
     fix: 'Check the status before reading the body.',

@@ -22,12 +22,23 @@ ${table(all.filter(({ prevents }) => prevents !== undefined))}
 ## Other cures
 
 ${table(all.filter(({ prevents }) => prevents === undefined))}
+
+## Variants
+
+Most findings print a variant that fits their library or situation. The finding fills in each \`{name}\`.
+
+${all.flatMap(variantList).join('\n')}
 `;
 }
 
 function table(cures: readonly Cure[]): string {
   const rows = cures.map(({ fix, condition, proof }) => `| ${fix} | ${condition} | ${proofText(proof)} |`);
   return ['| Cure | Works if | Scenarios |', '|---|---|---|', ...rows].join('\n');
+}
+
+function variantList({ fix, variants }: Cure): readonly string[] {
+  if (variants === undefined) return [];
+  return [`- ${fix}`, ...Object.entries(variants).map(([name, text]) => `  - \`${name}\`: ${text}`)];
 }
 
 function proofText(proof: Cure['proof']): string {

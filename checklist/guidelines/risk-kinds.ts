@@ -359,7 +359,7 @@ export const riskKinds = {
     severity: 'medium',
     rules: ['no-per-call-resilience'],
     consequence: 'Its state is lost after each call, so it protects nothing.',
-    fix: cures.sharedInstance.fix,
+    fix: cures.sharedInstance.variants.anyKind,
   },
   'inert-breaker': {
     family: 'breakers',

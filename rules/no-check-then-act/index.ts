@@ -90,5 +90,7 @@ function adviceFor({ kind, store, movement }: CheckThenAct): string {
   if (store === 'supabase') return isPayment ? variants.supabasePayment : variants.supabaseTransaction;
   if (kind === 'limit') return store === 'dynamodb' ? variants.dynamodbLimit : variants.limit;
   if (store === 'dynamodb') return isPayment ? variants.dynamodbPayment : variants.dynamodbTransaction;
+  // D1 has no interactive transaction, and a batch continues after an update that matches no row.
+  if (store === 'd1' && !isPayment) return variants.d1Transaction;
   return isPayment ? variants.payment : variants.transaction;
 }

@@ -2,6 +2,7 @@ import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Acknowledgement } from '../../src/link/program-facts.ts';
 import { judgeWebhook } from '../webhooks.ts';
+import { failureAdvice } from './advice.ts';
 
 export type MessageId = 'webhook' | 'webhookBeforeWork' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
 
@@ -32,7 +33,7 @@ export default defineRule<object, MessageId>({
     swallowed: {
       what: 'The {broker} message is acknowledged even when {work} fails.',
       why: 'A brief outage then loses it: it is neither retried nor dead-lettered.',
-      fix: cures.lateAcknowledgement.variants.rethrow,
+      fix: '{advice}',
     },
     webhookBeforeWork: {
       what: 'This {sender} webhook is answered with 2xx before {callee} runs.',
@@ -54,7 +55,8 @@ export default defineRule<object, MessageId>({
 
 const messageIds = { 'before-work': 'beforeWork', 'not-awaited': 'notAwaited', swallowed: 'swallowed' } as const;
 
-function judge({ location, broker, timing, related }: Acknowledgement): SiteVerdict<MessageId> {
+function judge(site: Acknowledgement): SiteVerdict<MessageId> {
+  const { location, broker, timing, related } = site;
   switch (timing.kind) {
     case 'after-work':
       return holds(location, 'the message is acknowledged after its work');
@@ -63,13 +65,13 @@ function judge({ location, broker, timing, related }: Acknowledgement): SiteVerd
     case 'unknown':
       return unknown(location, timing);
     case 'on-delivery':
-      return breaks(location, 'onDelivery', { broker, setting: timing.setting }, { related });
+      return breaks(location, 'onDelivery', { broker, setting: timing.setting, advice: failureAdvice(site) }, { related });
     default:
       // A swallowed failure is reported once, by this rule or by the one for empty handlers.
       return breaks(
         location,
         messageIds[timing.kind],
-        { broker, work: timing.work },
+        { broker, work: timing.work, advice: failureAdvice(site) },
         {
           related,
           yieldsTo: { rules: ['no-swallowed-remote-error'], at: [location] },

@@ -74,7 +74,14 @@ function remedyOf(layers: readonly RetryLayer[]): string {
   const library = layers.find(({ by, off }) => (by === 'default' || by === 'option') && off !== undefined);
   return library?.off === undefined
     ? asClause(cures.singleRetryLayer.fix)
-    : fill(asClause(cures.singleRetryLayer.variants.option), { off: library.off, library: library.library ?? library.what });
+    : fill(asClause(cureFor(library)), { off: library.off, library: library.library ?? library.what });
+}
+
+/** Turning off a keyed layer would leave only retries that send a new key. */
+function cureFor({ key }: RetryLayer): string {
+  const { option, keepKeyed, keyFirst } = cures.singleRetryLayer.variants;
+  if (key === undefined) return option;
+  return key === 'automatic' ? keepKeyed : keyFirst;
 }
 
 function placeOf({ path, start }: Location): string {

@@ -26,7 +26,7 @@ export default defineRule<object, MessageId>({
     connections: {
       what: '{what} ({library}) opens new connections every time this function runs.',
       why: 'Every request pays for the handshakes, and under load the server runs out of connections.',
-      fix: cures.sharedInstance.fix,
+      fix: '{advice}',
     },
   },
   options: {
@@ -36,13 +36,14 @@ export default defineRule<object, MessageId>({
   judge: ({ shortLived }) => shortLived.map(judgeGuard),
 });
 
-function judgeGuard({ location, what, library, sort, life, related }: ShortLivedGuard): SiteVerdict<MessageId> {
+function judgeGuard({ location, what, library, sort, life, related, isSingleConnection }: ShortLivedGuard): SiteVerdict<MessageId> {
+  const advice = isSingleConnection === true ? cures.sharedInstance.variants.pool : cures.sharedInstance.fix;
   switch (life.kind) {
     case 'kept':
       return holds(location, life.how);
     case 'unknown':
       return unknown(location, life);
     case 'call':
-      return breaks(location, sort, { what, library: library.title }, { related });
+      return breaks(location, sort, { what, library: library.title, advice }, { related });
   }
 }

@@ -157,13 +157,14 @@ function noDelayMessage({ seconds, partly }: Extract<Delay, { kind: 'none' }>): 
   return seconds === true ? 'seconds' : partly === true ? 'partly' : 'none';
 }
 
-function messageData({ what, library, attempts, remedy }: RetryConstruct, ms?: number): Readonly<Record<string, string>> {
+function messageData({ what, library, attempts, delay, remedy }: RetryConstruct, ms?: number): Readonly<Record<string, string>> {
+  const cure = delay.kind === 'none' && delay.seconds === true ? cures.backoff.variants.serverDelay : cures.backoff.fix;
   return {
     what,
     library: library?.title ?? '',
     times: attemptsNote(attempts),
     figure: ms === undefined ? 'delay' : duration(ms),
-    remedy: remedy?.backoff === undefined ? asClause(cures.backoff.fix) : `Use ${remedy.backoff}`,
+    remedy: remedy?.backoff === undefined ? asClause(cure) : `Use ${remedy.backoff}`,
   };
 }
 

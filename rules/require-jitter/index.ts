@@ -82,11 +82,13 @@ function whyFewEnough({ attempts, purpose, healthCheck, asUnasked }: RetryConstr
 function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | undefined): SiteVerdict<MessageId> {
   const { location, what, library, purpose, remedy, related, jitterChanges, delayChanges } = retry;
   const messageId = branch ? 'branch' : purpose === 'contention' ? 'contention' : 'none';
+  // Any other delay may come from a server, also through code that was not resolved.
+  const isConflict = purpose === 'contention' || purpose === 'local-conflict';
   const data = {
     what,
     library: library?.title ?? '',
     line: String(branch?.start.line ?? ''),
-    remedy: remedy?.jitter === undefined ? asClause(cures.backoff.variants.jitter) : `Use ${remedy.jitter}`,
+    remedy: remedy?.jitter === undefined ? asClause(cures.backoff.variants[isConflict ? 'jitter' : 'addedJitter']) : `Use ${remedy.jitter}`,
   };
   return breaks(location, messageId, data, {
     related: branch ? [{ location: branch, message: 'this delay has no jitter' }, ...related] : related,

@@ -2,6 +2,7 @@ import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
+import { expiringLockExample } from './advice.ts';
 
 export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags';
 
@@ -99,7 +100,7 @@ const isSetLater = ({ ttl, related }: Lock) => ttl.kind === 'none' && ttl.later 
 type Endless = Extract<LockAcquisition['ttl'], { kind: 'none' }>;
 
 function judgeEndless({ location, scope, what, library, purpose, related }: Lock, { why, later }: Endless): SiteVerdict<MessageId> {
-  const data = { what, library: library.title, because: why === undefined ? '' : `: ${why}` };
+  const data = { what, library: library.title, example: expiringLockExample(library), because: why === undefined ? '' : `: ${why}` };
   return breaks(location, scope === 'row' || scope === 'session' ? scope : later === true ? 'later' : 'none', data, {
     related,
     // The two commands are in a helper, so the fix belongs there and not at its callers.

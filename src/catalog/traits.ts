@@ -12,6 +12,8 @@ export const traits = {
   hasPrismaSchema: /prisma/,
   /** A refund without an amount takes all that is left, so a second one is rejected. */
   refundsRemainder: /^stripe$/,
+  /** Once its retries are turned on, they share an idempotency key. */
+  keysConfiguredRetries: /^stripe/,
   /** The class of a client names its AWS service. */
   namesAwsService: /^aws-/,
   /** `createSubscription` and `subscription` attach a subscription to a topic. */

@@ -11,7 +11,7 @@ describe('require-jitter', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'none', severity: 'medium' });
     expect(judgement.message).toContain('This retry has no jitter in its delay.');
-    expect(judgement.message).toContain('Add full jitter (Math.random() * delay).');
+    expect(judgement.message).toContain('Add jitter that cannot shorten a Retry-After (delay * (1 + Math.random() / 2)).');
   });
 
   it('tells how the library is told', () => {

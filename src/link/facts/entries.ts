@@ -51,6 +51,8 @@ export interface ShortLivedGuard {
   readonly what: string;
   readonly library: LibraryRef;
   readonly sort: 'breaker' | 'limiter' | 'connections';
+  /** It is one connection of a library that also offers a pool. */
+  readonly isSingleConnection?: boolean;
   /** 'kept': it outlives the function, or is used there more than once; `how` in words. */
   readonly life: { readonly kind: 'call' } | { readonly kind: 'kept'; readonly how: string } | Unknown;
   readonly related: readonly Related[];

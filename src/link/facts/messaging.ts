@@ -67,6 +67,10 @@ export interface ConsumerSite extends BrokerSite {
 export interface Acknowledgement {
   readonly location: Location;
   readonly broker: string;
+  /** What a throw in the handler does and how to fail a message, if the catalog knows. */
+  readonly failure?: { readonly onThrow: 'unhandled' | 'failed' | 'blocks' | 'redelivered'; readonly how?: string } | undefined;
+  /** A call acknowledges, not the handler's return. */
+  readonly isExplicit?: boolean;
   readonly timing:
     | { readonly kind: 'after-work' }
     | { readonly kind: 'exempt'; readonly reason: string }

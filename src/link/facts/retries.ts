@@ -113,6 +113,8 @@ export interface RetryLayer {
   readonly library?: string;
   /** The option that disables this layer's retries. */
   readonly off?: string;
+  /** The library repeats this write under one idempotency key: its own, or one that the call gives. */
+  readonly key?: 'automatic' | 'given';
   /** The layer retries only these HTTP statuses. */
   readonly answers?: readonly number[];
 }

@@ -1,5 +1,5 @@
 /** When a message counts as done, relative to its work. */
-import { brokers } from '../../../catalog/index.ts';
+import type { ConsumeFacts } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { operationsIn } from '../../callgraph/search.ts';
 import { callsWithin } from '../../ir/calls.ts';
@@ -22,12 +22,14 @@ import { workflowTasksIn } from './workflow-tasks.ts';
 /** One for each explicit acknowledgement, and one for each consumer that acknowledges automatically. */
 export function acknowledgementsOf(program: Program, unit: FileUnit): readonly Acknowledgement[] {
   const acks = ackCallsIn(program, unit);
-  const explicit = [...acks].map(([call, broker]) =>
+  const explicit = [...acks].map(([call, { broker, facts }]) =>
     withLimitsAttributedTo(unit, call.span, () => {
-      const isCumulative = brokers.some(({ name, consume }) => name === broker && consume?.cumulativeAck === true);
+      const isCumulative = facts?.cumulativeAck === true;
       return {
         location: locate(unit, call.span),
         broker,
+        failure: facts?.failure,
+        isExplicit: true,
         related: [],
         ...explicitTiming(program, { unit, call, all: [...acks.keys()], isCumulative }),
       };
@@ -37,7 +39,9 @@ export function acknowledgementsOf(program: Program, unit: FileUnit): readonly A
   const automatic = [...consumersIn(program, unit), ...indirect, ...workflowTasksIn(program, unit)].flatMap((consumer) => {
     const { location, broker, ackMode } = consumer.site;
     if (ackMode === 'manual' && acks.size > 0) return [];
-    return sitesAt(unit, [consumer.site], () => [{ location, broker, related: [], ...automaticTiming(program, unit, consumer) }]);
+    return sitesAt(unit, [consumer.site], () => [
+      { location, broker, failure: consumer.facts.failure, related: [], ...automaticTiming(program, unit, consumer) },
+    ]);
   });
   return [...explicit, ...automatic, ...poppedJobsIn(program, unit), ...discardedMessagesIn(program, unit)];
 }
@@ -53,23 +57,26 @@ function isJudgedInHelper(program: Program, consumer: Consumer): boolean {
   return generic?.handler?.unit === consumer.handler?.unit && generic?.handler?.function === consumer.handler?.function;
 }
 
+interface AckTarget {
+  readonly broker: string;
+  readonly facts: ConsumeFacts | undefined;
+}
+
 /** Calls that acknowledge, with their broker. The message parameter of a handler needs no type. */
-export function ackCallsIn(program: Program, unit: FileUnit): ReadonlyMap<CallEvent, string> {
-  const acks = new Map<CallEvent, string>();
+export function ackCallsIn(program: Program, unit: FileUnit): ReadonlyMap<CallEvent, AckTarget> {
+  const acks = new Map<CallEvent, AckTarget>();
   for (const { call, callee } of operationsIn(program, unit, 'ack')) {
     const [broker] = brokersOf({ ref: { unit, call }, callee });
-    if (callee.operation.settles === 'done') acks.set(call, broker?.name ?? callee.library.title);
+    if (callee.operation.settles === 'done') acks.set(call, { broker: broker?.name ?? callee.library.title, facts: broker?.consume });
   }
-  for (const {
-    handler,
-    site,
-    facts: { ackMethods },
-  } of consumersIn(program, unit)) {
+  for (const { handler, site, facts } of consumersIn(program, unit)) {
+    const { ackMethods } = facts;
     if (handler?.unit !== unit || (site.ackMode !== 'manual' && ackMethods === undefined)) continue;
     const message = unit.facts.functions[handler.function]?.parameters[0]?.value ?? -1;
     for (const call of callsWithin(unit, handler.function)) {
       const name = calledName(unit, call) ?? '';
-      if (ackMethods?.includes(name) ?? (name === 'ack' && receiverOf(unit, call) === message)) acks.set(call, site.broker);
+      if (ackMethods?.includes(name) ?? (name === 'ack' && receiverOf(unit, call) === message))
+        acks.set(call, { broker: site.broker, facts });
     }
   }
   return acks;

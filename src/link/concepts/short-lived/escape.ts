@@ -29,11 +29,19 @@ export function escapeOf(program: Program, ref: CallRef, sort: ShortLivedGuard['
   if (followed.escape !== undefined) return followed.escape;
   if (sort === 'connections' && followed.uses.some((use) => isNamed(ref.unit, use, SUBSCRIBE_COMMAND)))
     return kept('it stays open for a subscriber');
+  if (sort === 'connections' && followed.uses.some((call) => isRedisWatch(program, { unit: ref.unit, call })))
+    return unseen('it calls WATCH, which needs a connection of its own');
   if (sort === 'connections')
     return followed.uses.length > 0
       ? { kind: 'used', uses: followed.uses.slice(0, 2), closed: followed.uses.some((use) => isNamed(ref.unit, use, CONNECTION_CLOSE)) }
       : unseen('cannot tell where it is used');
   return guardEscape(program, ref, followed.uses);
+}
+
+function isRedisWatch(program: Program, ref: CallRef): boolean {
+  return callees(program, ref).some(
+    (callee) => callee.is === 'operation' && callee.library.category === 'cache' && callee.name.toLowerCase() === 'watch',
+  );
 }
 
 function isNamed(unit: FileUnit, { callee }: CallEvent, names: RegExp): boolean {

@@ -54,6 +54,7 @@ function siteOf(program: Program, ref: CallRef, callee: OperationCallee, sort: S
     what: calleeName(ref.unit, ref.call),
     library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
     sort,
+    isSingleConnection: callee.operation.returns === 'connection' && 'pool' in callee.library.kinds,
     life,
     related,
   };

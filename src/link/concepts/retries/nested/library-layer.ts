@@ -2,6 +2,7 @@
  * Works out whether a client library retries a remote call by itself, which makes the library the innermost layer.
  * The retries come from a plugin, from an option such as `new OpenAI({ maxRetries: 5 })`, or from the library's default.
  */
+import { traits } from '../../../../catalog/index.ts';
 import type { RetryFacts } from '../../../../catalog/schema.ts';
 import { search } from '../../../dataflow/index.ts';
 import { locate } from '../../../ir/unit.ts';
@@ -11,7 +12,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from
 import { optionsIncludingUnresolved, optionsArgument } from '../../../values/arguments.ts';
 import { callees, type OperationCallee } from '../../../values/callee.ts';
 import { invocation } from '../../../values/catalog-index.ts';
-import { effectOf } from '../../../values/effect.ts';
+import { effectOf, isKeyed } from '../../../values/effect.ts';
 import { calleeName } from '../../../values/name.ts';
 import { creationOptions } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
@@ -51,7 +52,13 @@ export function libraryLayer(program: Program, ref: CallRef, callee: OperationCa
   const location = locate(unit, call.span);
   const layer = layerWithAttempts(configuredAttempts(retry.config), { location, what: calleeName(unit, call), by, library: retry.library });
   if (layer === undefined || layer.endless === true || (by === 'option' && layer.attempts === undefined)) return undefined;
-  return { ...layer, ...layerAdvice(retry.config.facts) };
+  const keysRetries = isKeyed(program, ref, callee) || traits.keysConfiguredRetries.test(callee.library.id);
+  const isKeyedWrite = keysRetries && effectOf(program, ref, callee) === 'write';
+  return {
+    ...layer,
+    ...layerAdvice(retry.config.facts),
+    ...(isKeyedWrite && { key: lacksKey(program, ref, callee) ? 'automatic' : 'given' }),
+  };
 }
 
 /** The details for the finding's advice: `off` disables the retries, as `maxRetries: 0` does, and `answers` are the retried statuses. */
@@ -110,8 +117,11 @@ export function libraryRetry(program: Program, ref: CallRef, callee: OperationCa
 }
 
 /** Some operations, such as an upload, are retried only if the call passes a precondition or an idempotency key. */
-function lacksRequiredKey(program: Program, ref: CallRef, { operation, library }: OperationCallee): boolean {
-  if (operation.is !== 'remote-call' || operation.repeatedWithKey !== true) return false;
+function lacksRequiredKey(program: Program, ref: CallRef, callee: OperationCallee): boolean {
+  return callee.operation.is === 'remote-call' && callee.operation.repeatedWithKey === true && lacksKey(program, ref, callee);
+}
+
+function lacksKey(program: Program, ref: CallRef, { library }: OperationCallee): boolean {
   const options = optionsArgument(program, ref, 'any');
   return library.idempotency?.options.every((path) => lookUpOption(program, options, path).written.length === 0) ?? true;
 }

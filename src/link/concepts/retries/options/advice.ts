@@ -5,6 +5,7 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import { optionValues, unsplitOptionValues, strategyName, type RetryConfig } from './config.ts';
 import { lacksBaseDelay } from './delay-options.ts';
+import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 
 export function adviceFor(config: RetryConfig, unit: FileUnit): NonNullable<RetryConstruct['remedy']> {
   const { facts } = config;
@@ -26,19 +27,31 @@ function backoffAdvice(config: RetryConfig): string | undefined {
   if (needsOnlyBaseDelay) return `${base ?? ''}: 1000 (without it there is no delay)`;
   if (write?.backoff !== undefined) return write.backoff;
   const strategy = shape?.growing.find((name) => name !== false);
-  if (shape !== undefined && strategy !== undefined) return `${shape.path}: ${String(strategy)}`;
+  if (shape !== undefined && strategy !== undefined)
+    return strategyAdvice(shape.path, String(strategy), lacksBaseDelay(config) ? base : undefined);
   if (factor !== undefined) return `${factor.path}: 2`;
   const functionOption = delayFunctionOption(config.facts);
   return functionOption === undefined ? undefined : `a ${functionOption} that grows with each attempt, up to a cap`;
 }
 
-function jitterAdvice({ program, facts, options }: RetryConfig, unit: FileUnit): string | undefined {
+/** Without its base delay a strategy does not wait, so both are named: `backoff: { type: 'exponential', delay: 1000 }`. */
+function strategyAdvice(path: string, strategy: string, missingBase: string | undefined): string {
+  if (missingBase === undefined) return `${path}: ${strategy}`;
+  const dot = path.lastIndexOf('.');
+  if (dot === -1) return `${path}: ${strategy} and ${missingBase}: 1000`;
+  return `${path.slice(0, dot)}: { ${path.slice(dot + 1)}: '${strategy}', ${missingBase.slice(dot + 1)}: 1000 }`;
+}
+
+function jitterAdvice(config: RetryConfig, unit: FileUnit): string | undefined {
+  const { program, facts, options } = config;
   const { path, since, on: enablingValues, amount: suggestedAmount } = facts.jitter;
   const functionOption = delayFunctionOption(facts);
   const randomiseFunction =
-    functionOption === undefined ? undefined : `a function that returns a randomised wait as the ${functionOption} option`;
+    functionOption === undefined ? undefined : `a function that adds a random amount to the wait as the ${functionOption} option`;
   // The library adds no jitter to the result of a custom delay function.
   if (unsplitOptionValues(program, options, functionOption).length > 0) return randomiseFunction;
+  if (mayHaveExactBaseDelay(config))
+    return 'a delay with jitter on top (delay * (1 + Math.random() / 2)), which cannot shorten a Retry-After';
   if (path === undefined) return facts.write?.jitter ?? randomiseFunction;
   if (since !== undefined && versionLiesIn(program.binder.packageVersion(unit.path, since.package), `>=${since.version}`) === 'no') {
     const option = `${path}: ${String(suggestedAmount ?? true)}`;

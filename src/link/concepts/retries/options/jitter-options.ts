@@ -3,6 +3,7 @@ import type { RetryFacts } from '../../../../catalog/schema.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import { isUnresolvedValue } from '../../../summaries/written-options.ts';
 import type { Abstract } from '../../../values/abstract.ts';
+import { hasRandomBaseDelay } from './base-delay-source.ts';
 import {
   hasOption,
   msPerUnit,
@@ -40,6 +41,7 @@ function defaultJitter(config: RetryConfig): RetryConstruct['jitter'] {
   // Slack's `retryConfig: { retries: 3 }` replaces the whole default policy, including its jitter.
   if (optionValues(config, replacedBy).some((value) => value.is === 'object')) return { kind: 'no' };
   if (byDefault === 'unknown') return { kind: 'unknown', reason: 'the server schedules the retries' };
+  if (!byDefault && hasRandomBaseDelay(config)) return { kind: 'unknown', reason: 'the first delay is random, but calls may share it' };
   return { kind: byDefault ? 'yes' : 'no' };
 }
 
