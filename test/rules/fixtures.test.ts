@@ -6,11 +6,14 @@ import { readCases } from '../support/cases.ts';
 import { differences } from '../support/compare.ts';
 import { readMarks } from '../support/marks.ts';
 import { runCase } from '../support/run-case.ts';
+import { wordingList, wordingsOf, type Wording } from '../support/wordings.ts';
 
 const cases = readCases(fileURLToPath(new URL('../../fixtures/rules', import.meta.url)));
 const rules = [...new Set(cases.map(({ rule }) => rule))];
 
 describe('fixtures of the rules', () => {
+  const printed = new Map<string, readonly Wording[]>();
+
   it.each(rules)('%s has cases that break, and near misses', (rule) => {
     const verdicts = cases.filter((fixture) => fixture.rule === rule).flatMap(({ marks }) => marks.map(({ verdict }) => verdict));
     expect(verdicts).toContain('breaks');
@@ -20,6 +23,7 @@ describe('fixtures of the rules', () => {
   it.each(cases)('$name is judged as it is marked', async (fixture) => {
     expect(fixture.marks.length).toBeGreaterThan(0);
     const { judgements, findings } = await runCase(fixture);
+    printed.set(fixture.name, wordingsOf(fixture, findings));
     expect(differences(fixture, judgements, findings)).toEqual([]);
     const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
     expect(ungrouped, 'yields to a rule outside its group in rules/one-cause.ts').toEqual([]);
@@ -28,6 +32,12 @@ describe('fixtures of the rules', () => {
       withoutTwin.map(({ rule, reason = '' }) => `${rule}: ${reason}`),
       'reasons without a row in test/safeguards/table',
     ).toEqual([]);
+  });
+
+  // It reuses the findings above, so it needs a run of the whole file.
+  it('print the advice in wordings.md, which `npm run wordings` updates', async ({ skip }) => {
+    if (printed.size < cases.length) skip();
+    await expect(wordingList([...printed.values()].flat())).toMatchFileSnapshot('wordings.md');
   });
 });
 
