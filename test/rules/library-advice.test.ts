@@ -6,7 +6,7 @@ interface Example {
   readonly name: string;
   readonly rule: string;
   readonly dependencies?: Readonly<Record<string, string>>;
-  /** `HERE` stands for `wrong`, and then for `advised`. */
+  /** `SLOT` stands for `wrong`, and then for `advised`. */
   readonly code: string;
   readonly wrong: string;
   readonly says: string;
@@ -16,7 +16,7 @@ interface Example {
 const PRELUDE = `import { Client, Pool } from 'pg'; import express from 'express'; import { setTimeout as sleep } from 'node:timers/promises';
   const pool = new Pool(); const app = express();`;
 const SAVE = "await pool.query('INSERT INTO orders VALUES ($1)', [message]);";
-const HANDLER = `async (message) => { try { ${SAVE} } catch (error) { console.error(error); HERE } }`;
+const HANDLER = `async (message) => { try { ${SAVE} } catch (error) { console.error(error); SLOT } }`;
 const STRIPE = "import Stripe from 'stripe'; const stripe = new Stripe(process.env.KEY, { maxNetworkRetries: 2 });";
 const TRANSFER = 'stripe.transfers.create({ amount: 5 })';
 const RABBIT = 'const channel = await (await connect(process.env.BROKER)).createChannel();';
@@ -42,7 +42,7 @@ function acknowledged(name: string, code: string, ack: string, nack: string, say
 
 function lock(name: string, version: string, client: string, method: string, options: string): Example {
   const code = `${client} export async function close(message, owner) { const key = 'lock:books';
-    if (!(await redis.HERE)) return; try { ${SAVE} } finally { await redis.del(key); } }`;
+    if (!(await redis.SLOT)) return; try { ${SAVE} } finally { await redis.del(key); } }`;
   const advised = `set(key, owner, ${options})`;
   return {
     name: `${name} ${version}`,
@@ -56,8 +56,8 @@ function lock(name: string, version: string, client: string, method: string, opt
 }
 
 const SERVER_DELAYS = {
-  BullMQ: "new Queue('fees').add('fee', {}, { attempts: 5, backoff: { type: 'exponential', delay: HERE } })",
-  'exponential-backoff': 'backOff(() => fetch(reply.url), { startingDelay: HERE })',
+  BullMQ: "new Queue('fees').add('fee', {}, { attempts: 5, backoff: { type: 'exponential', delay: SLOT } })",
+  'exponential-backoff': 'backOff(() => fetch(reply.url), { startingDelay: SLOT })',
 };
 const afterRefusal = (call: string): string => `import { Queue } from 'bullmq'; import { backOff } from 'exponential-backoff';
   export async function later(reply) { const delay = Number(reply.headers.get('retry-after')) * 1000 || 1000; await ${call}; }`;
@@ -69,7 +69,7 @@ const EXAMPLES: readonly Example[] = [
   ...['amqplib', 'amqp-connection-manager'].map((name) =>
     acknowledged(
       name,
-      `import { connect } from '${name}'; ${RABBIT} await channel.consume('orders', async (message) => { HERE });`,
+      `import { connect } from '${name}'; ${RABBIT} await channel.consume('orders', async (message) => { SLOT });`,
       'channel.ack(message);',
       'channel.nack(message, false, false);',
       'Acknowledge only when the work has succeeded. A throw ends the process, so catch the error and call nack(message, false, false); give the queue a dead-letter exchange',
@@ -77,14 +77,14 @@ const EXAMPLES: readonly Example[] = [
   ),
   acknowledged(
     'Pub/Sub',
-    "import { PubSub } from '@google-cloud/pubsub'; new PubSub().subscription('orders').on('message', async (message) => { HERE });",
+    "import { PubSub } from '@google-cloud/pubsub'; new PubSub().subscription('orders').on('message', async (message) => { SLOT });",
     'message.ack();',
     'message.nack();',
     'call message.nack()',
   ),
   acknowledged(
     'NATS Streaming',
-    "import type { Message } from 'node-nats-streaming'; export async function handle(message: Message) { HERE }",
+    "import type { Message } from 'node-nats-streaming'; export async function handle(message: Message) { SLOT }",
     'message.ack();',
     '',
     'without calling ack()',
@@ -121,7 +121,7 @@ const EXAMPLES: readonly Example[] = [
     name: `stripe ${stripe} without a key`,
     rule: 'no-nested-retry',
     dependencies: { stripe },
-    code: `${STRIPE} export async function pay() { HERE }`,
+    code: `${STRIPE} export async function pay() { SLOT }`,
     wrong: retried(TRANSFER),
     says: 'remove the retry around the call',
     advised: `return ${TRANSFER};`,
@@ -136,7 +136,7 @@ const EXAMPLES: readonly Example[] = [
   ].map(({ name, call, says }) => ({
     name,
     rule: 'no-nested-retry',
-    code: `${STRIPE.replace('2', 'HERE')} export async function pay(id) { ${retried(call)} }`,
+    code: `${STRIPE.replace('2', 'SLOT')} export async function pay(id) { ${retried(call)} }`,
     wrong: '2',
     says,
     advised: '0',
@@ -145,7 +145,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'a job that pays',
     rule: 'no-nested-retry',
     code: `${STRIPE} import { Queue, Worker } from 'bullmq';
-      await new Queue('fees').add('fee', {}, { attempts: 3 }); new Worker('fees', async () => { HERE });`,
+      await new Queue('fees').add('fee', {}, { attempts: 3 }); new Worker('fees', async () => { SLOT });`,
     wrong: retried(TRANSFER),
     says: 'remove the retry around the call',
     advised: `await ${TRANSFER};`,
@@ -154,7 +154,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'BullMQ',
     rule: 'require-idempotency-key',
     code: `${STRIPE} import { Queue, Worker } from 'bullmq'; export const fees = new Queue('fees', { defaultJobOptions: { attempts: 3 } });
-      new Worker('fees', async (job) => { for (const fee of job.data.fees) await stripe.transfers.create({ amount: 5 }, { HERE }); });`,
+      new Worker('fees', async (job) => { for (const fee of job.data.fees) await stripe.transfers.create({ amount: 5 }, { SLOT }); });`,
     wrong: '',
     says: "each operation in the job's data",
     advised: 'idempotencyKey: fee.id',
@@ -162,7 +162,7 @@ const EXAMPLES: readonly Example[] = [
   {
     name: 'BullMQ',
     rule: 'require-backoff',
-    code: "import { Queue } from 'bullmq'; await new Queue('fees').add('fee', {}, { attempts: 5, HERE });",
+    code: "import { Queue } from 'bullmq'; await new Queue('fees').add('fee', {}, { attempts: 5, SLOT });",
     wrong: '',
     says: "backoff: { type: 'exponential', delay: 1000 }",
     advised: "backoff: { type: 'exponential', delay: 1000 }",
@@ -171,7 +171,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'Retry-After',
     rule: 'require-jitter',
     code: `export async function load(url) { for (let i = 0; i < 4; i++) { const reply = await fetch(url); if (reply.status !== 429) return reply;
-      const delay = Number(reply.headers.get('retry-after')) * 1000 || 500 * 2 ** i; await sleep(HERE); } }`,
+      const delay = Number(reply.headers.get('retry-after')) * 1000 || 500 * 2 ** i; await sleep(SLOT); } }`,
     wrong: 'delay',
     says: 'Retry-After (delay * (1 + Math.random() / 2))',
     advised: 'delay * (1 + Math.random() / 2)',
@@ -188,7 +188,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'DynamoDB',
     rule: 'no-retry-on-permanent-error',
     code: `import { DynamoDBClient, GetItemCommand } from '@aws-sdk/client-dynamodb'; const db = new DynamoDBClient({});
-      export async function read(input) { ${retried('db.send(new GetItemCommand(input))', 'HERE')} }`,
+      export async function read(input) { ${retried('db.send(new GetItemCommand(input))', 'SLOT')} }`,
     wrong: '',
     says: 'throttling',
     advised: "if (error.$metadata?.httpStatusCode < 500 && error.name !== 'ProvisionedThroughputExceededException') throw error;",
@@ -197,7 +197,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'Octokit',
     rule: 'no-retry-on-permanent-error',
     code: `import { Octokit } from '@octokit/rest'; const github = new Octokit();
-      export async function read(input) { ${retried('github.rest.repos.get(input)', 'HERE')} }`,
+      export async function read(input) { ${retried('github.rest.repos.get(input)', 'SLOT')} }`,
     wrong: '',
     says: 'GitHub as 403',
     advised:
@@ -206,7 +206,7 @@ const EXAMPLES: readonly Example[] = [
   {
     name: 'an unawaited call',
     rule: 'no-swallowed-remote-error',
-    code: "import axios from 'axios'; app.post('/orders', (request, response) => { axios.post(`${process.env.SHOP}/orders`, request.body).catch(HERE); response.end(); });",
+    code: "import axios from 'axios'; app.post('/orders', (request, response) => { axios.post(`${process.env.SHOP}/orders`, request.body).catch(SLOT); response.end(); });",
     wrong: '() => {}',
     says: 'only if a caller handles it',
     advised: '(error) => { console.error(error); }',
@@ -214,7 +214,7 @@ const EXAMPLES: readonly Example[] = [
   {
     name: 'one pg connection',
     rule: 'no-per-call-resilience',
-    code: "app.get('/notes', async () => { const client = HERE; await client.query('SELECT 1'); });",
+    code: "app.get('/notes', async () => { const client = SLOT; await client.query('SELECT 1'); });",
     wrong: 'new Client()',
     says: 'Create one Pool',
     advised: 'await pool.connect()',
@@ -225,7 +225,7 @@ const EXAMPLES: readonly Example[] = [
     code: `export async function redeem(db: D1Database, id: string) {
         const voucher = await db.prepare('SELECT status, amount, owner FROM vouchers WHERE id = ?').bind(id).first();
         if (voucher.status !== 'open') return;
-        HERE }`,
+        SLOT }`,
     wrong: `await db.prepare("UPDATE vouchers SET status = 'redeemed' WHERE id = ?").bind(id).run();
       await db.prepare('UPDATE wallets SET balance = balance + ? WHERE id = ?').bind(voucher.amount, voucher.owner).run();`,
     says: 'In one batch(), first move the value WHERE EXISTS',
@@ -250,7 +250,7 @@ describe('advice', () => {
       (
         await check(
           rule,
-          code.replace('HERE', () => text),
+          code.replace('SLOT', () => text),
           dependencies,
         )
       ).map(({ message }) => message);
@@ -260,7 +260,7 @@ describe('advice', () => {
 
   it.each(Object.entries(SERVER_DELAYS))('has no edit that lets %s shorten a Retry-After', async (_, call) => {
     const hasEdit = async (delay: string) =>
-      (await check('require-jitter', afterRefusal(call.replace('HERE', delay)), { bullmq: '6.9.0' })).map(
+      (await check('require-jitter', afterRefusal(call.replace('SLOT', delay)), { bullmq: '6.9.0' })).map(
         ({ suggestion }) => suggestion !== undefined,
       );
     expect(await hasEdit('1000')).toEqual([true]);
