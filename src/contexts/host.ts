@@ -20,7 +20,7 @@ export interface Classification {
   readonly certain: boolean;
   /** A short reason, which users see. */
   readonly because: string;
-  /** The context comes from the package, the directory or the default, not from the file itself. */
+  /** The evidence is weak, so importers can override it: the package, the directory, an imported test library or the default. */
   readonly byPlace?: true;
   /** Set for an entry point of a server: the whole file, or only its loaders, actions and server functions. */
   readonly entry?: 'file' | 'parts';

@@ -115,6 +115,19 @@ const WINDOW_PROPERTY = /(?<![.\w$'"`/-])window\.[a-z_$][\w$]{0,60}/g;
 const POSSIBLY_LOCAL_WINDOW = /(?<![.\w$])window\s{0,3}(?:[,:)}]|=(?!=)|of\b|\?:)|\btypeof\s(?:window|document)\b(?!\.)/;
 /** A certain declaration of `window`: a variable, a typed parameter or an arrow function's parameter. */
 const DECLARED_WINDOW = /\b(?:const|let|var)\s{1,3}window\b|(?<![.\w$])window\)?\s{0,3}=>|[(,]\s{0,20}window\??:/;
+/** `const [key, window] =`, `import { window }`. */
+const DESTRUCTURED_WINDOW = /\b(?:const|let|var|import)\s{0,3}[[{][^;=()]{0,300}?(?<![\w$])window\s{0,20}[,=\]}]/;
+/** A parameter without a type, plain or destructured. `if (window) {` only looks like one. */
+const WINDOW_PARAMETER =
+  /(?<!\b(?:if|while|with) ?)\((?:[^();]{0,200}[,[{])?\s{0,20}window\s{0,20}(?:[,=\]}][^()]{0,200})?\)(?::[^(){};=\n]{1,80}|\s{0,3})(?:=>|\{)/;
+/** `(function (window) { … })(window)` passes the browser's own. */
+const PASSED_WINDOW = /\}\)?\([^()]{0,80}\b(?:window|this|self|globalThis)\b/;
+
+function declaresWindow(code: string): boolean {
+  if (!code.includes('window')) return false;
+  return DECLARED_WINDOW.test(code) || DESTRUCTURED_WINDOW.test(code) || (WINDOW_PARAMETER.test(code) && !PASSED_WINDOW.test(code));
+}
+
 /** `$('#list').html(…)`. */
 const JQUERY = /(?<![\w$.])\$\([^\n]{1,200}\)\.(?:on|click|show|hide|addClass|removeClass|fadeIn|fadeOut)\(|(?<![\w$.])\$\.ajax\(/;
 
@@ -130,7 +143,7 @@ export function usesWindowGlobals({ text }: TextSignals): boolean {
   if (!text.includes('window.') || /evaluate|jsdom|cheerio|puppeteer|playwright|<script|<html/i.test(text)) return false;
   const code = codeOf(text);
   const propertyCount = new Set(code.match(WINDOW_PROPERTY)).size;
-  return (propertyCount >= 2 || (propertyCount === 1 && JQUERY.test(text))) && !POSSIBLY_LOCAL_WINDOW.test(code);
+  return (propertyCount >= 2 || (propertyCount === 1 && JQUERY.test(text))) && !POSSIBLY_LOCAL_WINDOW.test(code) && !declaresWindow(code);
 }
 
 /** Whether the file uses browser globals, has no guard such as `typeof window`, and does not generate HTML. */
@@ -142,5 +155,5 @@ export function usesBrowser({ text }: TextSignals): boolean {
   )
     return false;
   const code = codeOf(text);
-  return BROWSER_GLOBAL.test(DECLARED_WINDOW.test(code) ? code.replaceAll('window', '') : code);
+  return BROWSER_GLOBAL.test(declaresWindow(code) ? code.replaceAll('window', '') : code);
 }

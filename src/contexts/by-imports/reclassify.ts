@@ -52,7 +52,7 @@ export function movesOf(layout: Layout, files: readonly ClassifiedFile[], compon
   addEntryCode(moves, layout, files);
   const servers = files.filter(({ path, context, certain }) => context === 'server' && certain && !moves.has(path));
   const classifiedByLocation = files.filter(
-    ({ path, context, byPlace }) => context !== 'server' && byPlace === true && mayBeServerCode(path),
+    ({ path, context, byPlace }) => context !== 'server' && context !== 'test' && byPlace === true && mayBeServerCode(path),
   );
   for (const path of importedByServer(packageOf, servers, new Map(classifiedByLocation.map((file) => [file.path, file])), binder))
     moves.set(path, MOVES.importedByServer);
@@ -61,7 +61,7 @@ export function movesOf(layout: Layout, files: readonly ClassifiedFile[], compon
 
 function addEntryCode(moves: Map<string, Move>, layout: Layout, files: readonly ClassifiedFile[]): void {
   // Most services have no file that this could change, and are spared resolving every import.
-  if (moves.size === 0 && !files.some(({ context, byPlace }) => context === 'browser' || (context === 'tooling' && byPlace === true)))
+  if (moves.size === 0 && !files.some(({ context, byPlace }) => context === 'browser' || (context !== 'server' && byPlace === true)))
     return;
   for (const { path, context } of loadedByEntries(layout, files)) {
     if (context === 'server') moves.delete(path);
