@@ -28,9 +28,17 @@ export function importAliasesOf(file: Source, name: string): readonly string[] {
   return importsRenaming(file, name).flatMap((one) => (one.kind === 're-export' ? [] : aliasesIn(one, name)));
 }
 
-/** `export { send as sendByMail } from './mail'`: its users never mention the original name. */
+/** `export { send as sendByMail }`, `exports.sendByMail = send`, `module.exports = { sendByMail: mail.send }`: its users never mention the original name. */
 export function reExportsWithAlias(file: Source, name: string): boolean {
-  return importsRenaming(file, name).some((one) => one.kind === 're-export' && one.clause[0] !== 'type' && aliasesIn(one, name).length > 0);
+  if (!file.text.includes(name)) return false;
+  const word = `${escaped(name)}(?![\\w$])`;
+  const renaming = new RegExp(
+    `[{,]\\s{0,40}${word} as |(?:[{,]\\s{0,40}|exports\\.)(?!${word})[\\w$]{1,100} ?[:=] ?(?:[\\w$]{1,100}\\.)?${word}(?![.(])`,
+  );
+  return (
+    importsRenaming(file, name).some((one) => one.kind === 're-export' && one.clause[0] !== 'type' && aliasesIn(one, name).length > 0) ||
+    (renaming.test(file.text) && renaming.test(exportingCodeOf(file)))
+  );
 }
 
 export function hasReExports(file: Source): boolean {
