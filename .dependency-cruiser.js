@@ -194,8 +194,8 @@ const LINK_FOLDERS = within('src/link', [
     ...within('errors', ['propagation', 'flow', 'outcome', 'exemptions', '.']),
     ...within('clocks', ['code', 'times', 'comparisons', 'storage', 'effects', 'leases', 'ids', 'watermarks', 'last-write-wins', 'ordering', '.']),
     ...within('deadlines', [
-      'model', 'timers', 'options', 'clients', 'wrappers', 'exemptions', 'advice', 'ineffective', 'nest', 'sites',
-      'propagation', 'browser', '.',
+      'model', 'timers', 'options', 'clients', 'wrappers', 'browser', 'exemptions', 'advice', 'ineffective', 'nest', 'sites',
+      'propagation', '.',
     ]),
     ...within('retries', [
       'conditions', 'operations', 'iterations', 'delays', 'attempts', 'paths', 'policy', 'effects',

@@ -66,7 +66,7 @@ function isHook({ facts }: FileUnit, id: ValueId): boolean {
 }
 
 /** `fetch('/orders')`, directly or through a wrapper. */
-function leadsToBrowserRequest(program: Program, ref: CallRef): boolean {
+export function leadsToBrowserRequest(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => {
     if (callee.is === 'operation') return isBrowserRequest(program, ref, callee);
     return (

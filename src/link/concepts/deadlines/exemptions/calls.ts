@@ -7,9 +7,9 @@ import { callsOwnServer } from '../../addresses/index.ts';
 import { isProxiedRequest } from '../clients/proxied-requests.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { areOptionsFilled, setIndirectly } from '../options/indirect-options.ts';
-import { isReportedAtCallers } from '../wrappers/judged-at-callers.ts';
 import { targetsLoopback } from './local-targets.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
+import { isReportedAtCallers } from './reported-at-callers.ts';
 import { mayLackCallback } from './unawaited-calls.ts';
 import { isUnreachedByCallers, unreachedByCallers } from './unreached-calls.ts';
 import { isUnderWatchdog } from './watchdogs.ts';
@@ -26,6 +26,7 @@ export function callExemption(program: Program, ref: CallRef, callee: RemoteCall
   if (areOptionsFilled(program, ref, facts)) return setIndirectly;
   if (isRacedByCallers(program, ref)) return racedByCallers;
   if (isUnderWatchdog(program, ref)) return { kind: 'unknown', reason: 'a timer that ends the process bounds the wait' };
-  if (isReportedAtCallers(program, ref)) return { kind: 'unknown', reason: 'it is reported at its callers', seen: 'importer-exempts' };
+  if (isReportedAtCallers(program, ref, callee))
+    return { kind: 'unknown', reason: 'it is reported at its callers', seen: 'importer-exempts' };
   return undefined;
 }

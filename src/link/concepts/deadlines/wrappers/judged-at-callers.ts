@@ -7,12 +7,9 @@ import { usesIn } from '../../../ir/uses.ts';
 import type { DeadlineSite } from '../../../program-facts.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
-import { frameOfCall } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
-import { isRuledOut } from '../../../values/reached.ts';
 import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
-import { isByCaller, toDeadline } from '../model/deadline.ts';
-import { hasCommonCause } from './common-cause.ts';
+import { isByCaller } from '../model/deadline.ts';
 import { forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
 import { wrappedAt } from './wrapped-calls.ts';
 
@@ -44,21 +41,6 @@ function isSiteFor(program: Program, caller: CallRef, forwarded: Forwarded): boo
     callee.is === 'function' ? [callee.fn] : [],
   );
   return wrapper !== undefined && others.length === 0 && wrappedAt(program, caller, wrapper)[0]?.ref.call === innermostCall(forwarded);
-}
-
-/** In `options ? fetch(url, options) : fetch(url)`, the second call is not reported if every caller that reaches it already is. */
-export function isReportedAtCallers(program: Program, { unit, call }: CallRef): boolean {
-  if (forwardedCalls(program, unit, call.function).length === 0) return false;
-  const callers = callersOf(program, { unit, function: call.function });
-  return (
-    callers.length > 0 &&
-    callers.every((caller) => {
-      const frame = frameOfCall(program, caller.target, caller);
-      if (frame !== undefined && isRuledOut(program, { unit, call }, frame, call.function)) return true;
-      const [wrapped] = wrappedAt(program, caller, caller.target);
-      return wrapped !== undefined && !hasCommonCause(program, unit, wrapped) && toDeadline(wrapped.outcome, wrapped.facts).kind === 'none';
-    })
-  );
 }
 
 /**

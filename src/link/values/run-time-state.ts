@@ -1,0 +1,96 @@
+/** Recognises conditions that evaluate to a constant, although their value can differ at run time. */
+import type { BindingFacts } from '../../extract/file-facts.ts';
+import { operands } from '../ir/operands.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { defineLocalQuery } from '../query/query.ts';
+import { possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
+import { filesMentioning, unitsOf } from './mentions.ts';
+import { truthOf } from './operators.ts';
+import { lineage } from './parent.ts';
+import type { Program } from './program.ts';
+
+/** Whether the condition reads a placeholder setting, or a member or variable whose assignments may or may not have run. */
+export function readsRunTimeState(program: Program, { unit, id: test, frame }: Ref): boolean {
+  const parts = new Set([test]);
+  for (const id of parts) {
+    const value = unit.facts.values[id];
+    if (value === undefined) continue;
+    for (const part of operands(unit.facts, value, ['choice', 'unary', 'binary'])) parts.add(part);
+    if (value.kind === 'variable' && isAssignedByClosure(unit.facts.bindings[value.binding])) return true;
+    if (value.kind !== 'member' && value.kind !== 'import') continue;
+    const withoutArguments = program.evaluate({ unit, id });
+    if (isPlaceholder(withoutArguments)) return true;
+    if (value.kind !== 'member' || typeof value.property !== 'string') continue;
+    const name = value.property;
+    for (const owner of possibleValuesOf(program.evaluate({ unit, id: value.object, frame }))) {
+      if (owner.is === 'object' && (isWrittenInBranch(owner.ref, name) || isFilledLater(owner.ref, name))) return true;
+      const outlivesCall = owner.is === 'instance' || truthOf(withoutArguments) !== undefined;
+      if (outlivesCall && isReassigned(program, unit, owner, name)) return true;
+    }
+  }
+  return false;
+}
+
+/** `let done;`, with `done = true` in a function. */
+function isAssignedByClosure(binding: BindingFacts | undefined): boolean {
+  return binding?.writes.some((write) => write.function !== binding.function) === true;
+}
+
+/** `{ webhookUrl: '' }`, which each installation fills in. */
+function isPlaceholder(value: Abstract): boolean {
+  return value.is === 'constant' && (value.value === '' || value.value === null);
+}
+
+/** Whether any code assigns the member after its owner is initialised. */
+function isReassigned(program: Program, reader: FileUnit, owner: Abstract, name: string): boolean {
+  if (owner.is !== 'object' && owner.is !== 'instance' && owner.is !== 'class') return false;
+  const home = 'ref' in owner ? owner.ref.unit : owner.unit;
+  const assignsIn = (unit: FileUnit): boolean =>
+    (assignmentsIn(unit).get(name) ?? []).some(
+      ({ object, isTopLevel }) =>
+        !(isTopLevel && unit === home && owner.is === 'object') &&
+        possibleValuesOf(program.evaluate(object)).some((target) => mayBeSame(program, owner, target)),
+    );
+  return assignsIn(reader) || assignsIn(home) || unitsOf(program, filesMentioning(program, name)).some(assignsIn);
+}
+
+interface Assignment {
+  readonly object: Ref;
+  readonly isTopLevel: boolean;
+}
+
+/** By member name, without a constructor's assignments to `this`. */
+const assignmentsIn = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, readonly Assignment[]> => {
+  const byName = new Map<string, Assignment[]>();
+  for (const [id, writes] of unit.index.memberWrites) {
+    for (const { property, function: writer } of writes) {
+      const kind = unit.facts.functions[writer]?.kind;
+      if (typeof property !== 'string' || (kind === 'constructor' && unit.facts.values[id]?.kind === 'this')) continue;
+      const assignments = byName.get(property) ?? [];
+      assignments.push({ object: { unit, id }, isTopLevel: kind === 'module' });
+      byName.set(property, assignments);
+    }
+  }
+  return byName;
+});
+
+function mayBeSame(program: Program, a: Abstract, b: Abstract): boolean {
+  if (a.is === 'object' && b.is === 'object') return a.ref.unit === b.ref.unit && a.ref.id === b.ref.id;
+  if (a.is === 'class' && b.is === 'class') return a.unit === b.unit && a.class === b.class;
+  if (a.is !== 'instance' || b.is !== 'instance') return false;
+  const classes = new Set([...lineage(program, a)].map(([, facts]) => facts));
+  return [...lineage(program, b)].some(([, facts]) => classes.has(facts));
+}
+
+/** `if (body) options.body = body; return send(options)`: the last write is known, but not whether it ran. */
+function isWrittenInBranch({ unit, id }: Ref, name: string): boolean {
+  const writes = (unit.index.memberWrites.get(id) ?? []).filter(({ property }) => property === name);
+  return writes.length > 0 && writes.every((write) => unit.facts.functions[write.function]?.body.includes(write.event) !== true);
+}
+
+/** `private readonly proxy: Proxy = {}`: a field that begins empty is there to be filled, by whichever method runs first. */
+function isFilledLater({ unit, id }: Ref, name: string): boolean {
+  const literal = unit.facts.values[id];
+  if (literal?.kind !== 'object' || literal.members.some((member) => member.kind !== 'property' || member.key === name)) return false;
+  return unit.facts.classes.some(({ fields }) => fields.some(({ initialiser }) => initialiser === id));
+}
