@@ -8,6 +8,8 @@ import type { SourceFile } from './facts-cache.ts';
 
 export interface CallTarget {
   readonly text: string;
+  /** The part of the text that says where the call goes. */
+  readonly address: string;
   /** The caller chooses the address, as in `(url) => fetch(url)`, so unrelated calls have the same text. */
   readonly generic: boolean;
 }
@@ -31,7 +33,27 @@ export function callTarget(file: SourceFile, call: CallEvent): CallTarget {
   const describer = new Describer(file);
   const callee = describer.value(call.callee);
   const address = describer.address(call, callee);
-  return { text: `${callee}(${address})`, generic: address.startsWith('<') && !address.includes('/') };
+  return { text: `${callee}(${address})`, address, generic: address.startsWith('<') && !address.includes('/') };
+}
+
+export interface ClientTarget {
+  readonly factory: string;
+  /** The arguments and options that name its peer. */
+  readonly peers: readonly string[];
+}
+
+/** A client without its other options. Undefined if the call creates none. */
+export function clientTarget(file: SourceFile, call: CallEvent): ClientTarget | undefined {
+  const describer = new Describer(file);
+  const factory = describer.value(call.callee);
+  if (!call.construct && !FACTORY.test(factory)) return undefined;
+  const startsWithOptions = file.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'object';
+  const peers = describer.addressParts(call, factory).flatMap((part, position) => {
+    const option = /^(\w+)=/.exec(part)?.[1];
+    if (option !== undefined) return [part.slice(option.length + 1)];
+    return (position === 0 && !startsWithOptions) || part.includes('://') || ADDRESS_NAME.test(part) ? [part] : [];
+  });
+  return { factory, peers };
 }
 
 class Describer {
@@ -77,23 +99,24 @@ class Describer {
 
   /** The arguments that say where a call goes. */
   address(call: CallEvent, callee: string): string {
+    return this.addressParts(call, callee).join(',');
+  }
+
+  addressParts(call: CallEvent, callee: string): readonly string[] {
     const configures = call.construct || FACTORY.test(callee);
-    return call.arguments
-      .slice(0, 3)
-      .flatMap(({ value: id }, position) => {
-        const kind = this.#file.facts.values[id]?.kind;
-        if (kind === 'function' || (kind === 'array' && !configures)) return [];
-        // In `post(url, { url: avatar }, { baseURL })` the second argument is the payload.
-        if (kind === 'object') {
-          return this.#options(id, configures).filter((one) => position === 0 || configures || /^(?:base|prefix)/.test(one));
-        }
-        const text = withoutPayload(this.value(id));
-        const isNamed = text.includes('://') || text.startsWith('process.env.') || ADDRESS_NAME.test(text.replace(/>$/, ''));
-        // `charge(order)` passes data on; `call(BILLING, order)` and `send(new PutCommand(…))` choose what is called.
-        const isData = text.startsWith('<') && kind !== 'template' && kind !== 'binary' && !REQUEST.test(callee);
-        return configures || isNamed || (position === 0 && !isData) ? [text] : [];
-      })
-      .join(',');
+    return call.arguments.slice(0, 3).flatMap(({ value: id }, position) => {
+      const kind = this.#file.facts.values[id]?.kind;
+      if (kind === 'function' || (kind === 'array' && !configures)) return [];
+      // In `post(url, { url: avatar }, { baseURL })` the second argument is the payload.
+      if (kind === 'object') {
+        return this.#options(id, configures).filter((one) => position === 0 || configures || /^(?:base|prefix)/.test(one));
+      }
+      const text = withoutPayload(this.value(id));
+      const isNamed = text.includes('://') || text.startsWith('process.env.') || ADDRESS_NAME.test(text.replace(/>$/, ''));
+      // `charge(order)` passes data on; `call(BILLING, order)` and `send(new PutCommand(…))` choose what is called.
+      const isData = text.startsWith('<') && kind !== 'template' && kind !== 'binary' && !REQUEST.test(callee);
+      return configures || isNamed || (position === 0 && !isData) ? [text] : [];
+    });
   }
 
   #options(id: ValueId, configures: boolean): readonly string[] {

@@ -10,7 +10,7 @@ import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
 export type FileAt = (path: string) => SourceFile | undefined;
-type Reported = Pick<Judgement, 'rule' | 'location' | 'related'>;
+export type Reported = Pick<Judgement, 'rule' | 'location' | 'related'>;
 
 const HASH_LENGTH = 12;
 /** Keeps the size of a report linear in the number of findings. */
@@ -40,7 +40,7 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
 }
 
 /** The reported call, then the call that a reported loop, `catch` or `Promise.all(…)` is about. */
-function callsOf(file: SourceFile, { location, related }: Reported): readonly CallEvent[] {
+export function callsOf(file: SourceFile, { location, related }: Reported): readonly CallEvent[] {
   const own = callAt(file, location);
   const inner = related
     .flatMap((one) => (one.location.path === location.path ? (callAt(file, one.location) ?? []) : []))
@@ -99,7 +99,7 @@ function callAt({ facts }: SourceFile, { start, end }: Location): CallEvent | un
 }
 
 /** Only the innermost name counts, so that a class can be renamed together with its file. */
-function scopeAt({ facts }: SourceFile, offset: number): string {
+export function scopeAt({ facts }: SourceFile, offset: number): string {
   return hash(declarationAt(facts, offset).split('.').slice(-1));
 }
 

@@ -37,7 +37,8 @@ function listBlobs(directory: string, commit: string, env: Io['env']): ReadonlyM
   return blobs;
 }
 
-function matchesBlob(file: string, id: string | undefined): boolean {
+/** Whether a file on disk has the content with this object id. */
+export function matchesBlob(file: string, id: string | undefined): boolean {
   if (id === undefined) return false;
   let bytes: string;
   try {

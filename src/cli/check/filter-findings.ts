@@ -5,12 +5,12 @@ import type { Analysis } from '../../engine/result.ts';
 import type { Summary } from '../../report/index.ts';
 import { matchRun } from '../baseline/match-run.ts';
 import { staleEntries } from '../baseline/stale-entries.ts';
-import { newSinceNotes, type Preexisting } from './new-since.ts';
+import { newSinceNotes, type Paired } from './new-since.ts';
 
 /** What narrows a check to the findings that are new. */
 export interface Filters {
   readonly baseline: Baseline | undefined;
-  readonly preexisting?: Preexisting | undefined;
+  readonly preexisting?: Paired | undefined;
   readonly isChanged: ((path: string) => boolean) | undefined;
   /** Such a run cannot tell that a baseline entry is stale: its finding may have moved to a file that is not staged. */
   readonly stagedOnly?: boolean;
@@ -29,8 +29,7 @@ export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: 
   const matches = baseline && matchRun(baseline, analysis, allPaths, isChanged);
   const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
   const unaccepted = matches ? withoutMatched(analysis.findings, matches) : analysis.findings;
-  // Accepted findings are paired too, or their partners in the merge base would be free to hide new ones.
-  const old = preexisting && matchRun(preexisting.baseline, analysis, allPaths, isChanged);
+  const old = preexisting?.matches;
   const added = old ? withoutMatched(unaccepted, old) : unaccepted;
   const findings = isChanged ? added.filter((finding) => filesOf(finding).some(isChanged)) : added;
   // Open questions are narrowed like findings, for `--show unknown` and its count.
@@ -38,7 +37,7 @@ export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: 
     ? analysis.judgements.filter((judgement) => judgement.verdict !== 'unknown' || filesOf(judgement).some(isChanged))
     : analysis.judgements;
   const notes = [...analysis.notes, ...(explain?.() ?? []), ...(matches ? baselineNotes(matches, stale, findings) : [])];
-  if (preexisting && old) notes.push(...newSinceNotes(preexisting, old, findings));
+  if (preexisting) notes.push(...newSinceNotes(preexisting, findings));
   return {
     analysis: { ...analysis, findings: renumbered(findings), judgements, notes },
     leftOut: {

@@ -3,7 +3,6 @@ import type { Finding } from '../../../rules/finding.ts';
 import { Baseline, toEntry, type Matches } from '../../baseline/index.ts';
 import { Recorder } from '../../cache/index.ts';
 import { createFileHost } from '../../discover/index.ts';
-import type { Analysis } from '../../engine/result.ts';
 import { openRepository } from '../../engine/repository.ts';
 import { listCommit } from '../git/list-files.ts';
 import { baseCommits, type GitContext } from '../git/merge-base.ts';
@@ -13,16 +12,28 @@ import type { Session } from '../session.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
 import type { CacheFlags } from './cached-engine.ts';
-import { filesWithPartners, type CurrentRequest } from './partner-files.ts';
+import { changedSources, filesWithPartners, type CurrentRequest } from './partner-files.ts';
 import { withSnapshot, type SourcedAnalysis } from './snapshot-engine.ts';
+
+export interface AnalysedBase {
+  readonly analysis: SourcedAnalysis;
+  /** Its source files that are now edited or gone. */
+  readonly changed: ReadonlySet<string>;
+}
 
 /** What the merge base has. */
 export interface Preexisting {
   readonly baseline: Baseline;
-  /** Fingerprints. */
-  readonly hotspots: ReadonlySet<string>;
+  readonly bases: readonly AnalysedBase[];
   /** Files that could not be read or parsed there. */
   readonly damaged: ReadonlySet<string>;
+}
+
+/** The current findings and hotspots that have a partner in the merge base. */
+export interface Paired extends Pick<Preexisting, 'damaged'> {
+  readonly matches: Matches;
+  /** Fingerprints. */
+  readonly hotspots: ReadonlySet<string>;
 }
 
 /** The commits to compare with. Throws an `InputError` if the clone lacks them. */
@@ -41,32 +52,33 @@ export async function findPreexisting(
 ): Promise<Preexisting> {
   const { root, fileSystem, config } = current;
   const { examples } = request;
-  const analyses: Analysis[] = [];
+  const analysed: AnalysedBase[] = [];
   for (const base of bases) {
-    const subset = filesWithPartners(base, current, request);
+    const changed = changedSources(base, current, request);
+    const subset = filesWithPartners(base, current, request, changed);
     if (subset?.files.length === 0) continue;
     const settings = hasSameSettings(base, current)
       ? undefined
       : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
-    analyses.push(
-      await analyseSelection(
-        { root, paths: [], ...(examples && { examples }), hotspots: true, ...(subset && { subset }) },
-        options,
-        withSnapshot(session, options, base, settings),
-      ),
+    const analysis = await analyseSelection(
+      { root, paths: [], ...(examples && { examples }), hotspots: true, ...(subset && { subset }) },
+      options,
+      withSnapshot(session, options, base, settings),
     );
+    analysed.push({ analysis, changed });
   }
+  const analyses = analysed.map(({ analysis }) => analysis);
   const isOpen = ({ suppression }: Pick<Finding, 'suppression'>): boolean => suppression === undefined;
   return {
     baseline: new Baseline(analyses.flatMap(({ findings }) => findings.filter(isOpen).map(toEntry))),
-    hotspots: new Set(analyses.flatMap(({ hotspots = [] }) => hotspots.filter(isOpen).map(({ fingerprint }) => fingerprint))),
+    bases: analysed,
     damaged: new Set(analyses.flatMap(({ warnings }) => warnings.filter(({ about }) => about !== 'suppression').map(({ path }) => path))),
   };
 }
 
 /** Notes on reported findings that may not be new. */
-export function newSinceNotes({ damaged }: Preexisting, matches: Matches, reported: readonly Finding[]): readonly string[] {
+export function newSinceNotes({ damaged, matches }: Paired, reported: readonly Finding[]): readonly string[] {
   return [
     ...new Set(
       reported.flatMap((finding) => {

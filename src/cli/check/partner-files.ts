@@ -1,19 +1,33 @@
 /** Which files of the merge base `--new-since` has to judge. */
+import { join } from 'node:path';
 import { existsIn, isSourcePath } from '../../discover/index.ts';
 import type { AnalysisRequest, FileSubset } from '../../engine/request.ts';
 import type { Snapshot } from '../git/snapshot.ts';
+import { matchesBlob } from './changed-files.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
 
-export type CurrentRequest = Pick<AnalysisRequest, 'paths' | 'examples' | 'subset'>;
+export type CurrentRequest = Pick<AnalysisRequest, 'paths' | 'examples' | 'subset' | 'buffers'>;
 
-/**
- * A finding is paired with one of the same rule, in the same file or in a file that is gone (see `findingRounds`).
- * A hotspot is paired with one in the same file. Undefined: all files.
- */
+/** The source files of the base that are edited or gone. Object ids are compared, since a partial clone may lack the content. */
+export function changedSources(
+  base: Snapshot,
+  { root, fileSystem, files }: SourcedAnalysis,
+  { buffers }: CurrentRequest,
+): ReadonlySet<string> {
+  const exists = existsIn(root, fileSystem);
+  const read = new Set(files.map(({ path }) => path));
+  const isEdited = (path: string, id: string): boolean =>
+    buffers?.has(path) === true || (fileSystem ? fileSystem.stat(join(root, path))?.stamp !== id : !matchesBlob(join(root, path), id));
+  const changed = base.files.filter(({ path, id }) => (read.has(path) ? isEdited(path, id) : isSourcePath(path) && !exists(path)));
+  return new Set(changed.map(({ path }) => path));
+}
+
+/** A finding or hotspot is paired with one of the same rule, in the same file or in a `changed` one. Undefined: all files. */
 export function filesWithPartners(
   base: Snapshot,
   current: SourcedAnalysis,
   { paths = [], subset }: CurrentRequest,
+  changed: ReadonlySet<string>,
 ): FileSubset | undefined {
   const { root, fileSystem, findings, hotspots = [] } = current;
   const exists = existsIn(root, fileSystem);
@@ -24,7 +38,9 @@ export function filesWithPartners(
   if (hasCompetitors && subset === undefined) return undefined;
 
   const reported = [...findings, ...hotspots].map(({ location }) => location.path);
-  const wanted = new Set([...gone, ...(hasCompetitors && subset ? subset.files : reported)]);
+  const unchanged = new Set(sources.filter((path) => !changed.has(path)));
+  const origins = reported.every((path) => unchanged.has(path)) ? gone : changed;
+  const wanted = new Set([...origins, ...(hasCompetitors && subset ? subset.files : reported)]);
   // A hotspot depends on every rule that could answer it.
   const rules = hotspots.length === 0 ? [...new Set(findings.map(({ rule }) => rule))] : undefined;
   return {

@@ -35,6 +35,7 @@ import { filterFindings, type Filters } from './filter-findings.ts';
 import { gitPrefix } from './git.ts';
 import { hotspotLister, hotspotsToCount } from './list-hotspots.ts';
 import { findPreexisting, openBases } from './new-since.ts';
+import { pairWithBase } from './pair-with-base.ts';
 import { withSharedFacts, withSnapshot } from './snapshot-engine.ts';
 import { sourceReader } from './source-reader.ts';
 import { openIndex, STAGED_ONLY_NOTE, stagedChangesSince, stagedFiles } from './staged.ts';
@@ -81,10 +82,12 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   const sharing = withSharedFacts(session);
   const current = index ? withSnapshot(sharing, options, index) : withCache(sharing, options);
   const whole = await analyseSelection(request, options, current);
-  const filters = { ...chosen, preexisting: bases && (await findPreexisting(bases, whole, request, options, sharing)) };
+  const earlier = bases && (await findPreexisting(bases, whole, request, options, sharing));
   const allPaths =
-    (await analyseForMoves(filters.baseline, request, options, current, index)) ??
-    (await analyseForMoves(filters.preexisting?.baseline, request, options, current, index));
+    (await analyseForMoves(chosen.baseline, request, options, current, index)) ??
+    (await analyseForMoves(earlier?.baseline, request, options, current, index));
+  const run = { analysis: whole, buffers: input.buffers, allPaths, isChanged: chosen.isChanged };
+  const filters = { ...chosen, preexisting: earlier && (await pairWithBase(earlier, run)) };
   const { analysis, leftOut } = filterFindings(
     { ...whole, notes: [...whole.notes, ...indexNotes, ...(subset ? [STAGED_ONLY_NOTE] : [])] },
     filters,
