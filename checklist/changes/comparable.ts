@@ -28,6 +28,8 @@ export function whyNotNew(change: Change, earlier: Review, current: Review): str
     const inService =
       current.services?.some(({ name, findings }) => coversService(earlier, name) && findings.includes(fingerprint ?? '')) ?? false;
     if (!inContext || !(covers(earlier, current) || inService || coversFile(earlier, at.path))) return outside;
+    // One release gives the same code the same verdict, so an undecided site that now fails was changed.
+    if (earlier.tool.version === current.tool.version && !isUnread(earlier, at.path)) return undefined;
   }
   return isHidden(change, earlier, current) ? 'The earlier review could not read or decide these places.' : undefined;
 }
@@ -95,7 +97,7 @@ export function coversFile(review: Review, path: string): boolean {
 
 /** Whether the review that lacks a failure has an unreadable file or an undecided site in its place. */
 function isHidden({ rule, item, service, at }: Change, lacking: Review, having: Review): boolean {
-  if (lacking.looked.warnings.some(({ path, about }) => path === at.path && about === undefined)) return true;
+  if (isUnread(lacking, at.path)) return true;
   const undecided = (review: Review): number => {
     if (rule !== undefined) {
       // A failing site without a fingerprint is reported by another rule.
@@ -110,6 +112,10 @@ function isHidden({ rule, item, service, at }: Change, lacking: Review, having: 
     return unknown.length + (review.blindSpots ?? []).filter(({ path }) => path === at.path).length;
   };
   return undecided(lacking) > undecided(having);
+}
+
+function isUnread({ looked }: Review, file: string): boolean {
+  return looked.warnings.some(({ path, about }) => path === file && about === undefined);
 }
 
 function evidenceOf({ guidelines }: Review, item?: string): readonly Evidence[] {
