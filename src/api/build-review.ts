@@ -3,6 +3,7 @@ import type { RenderedManifests } from '../deployment/index.ts';
 import type { Analysis } from '../engine/result.ts';
 import { analyseSync } from '../engine/analyse.ts';
 import { provenanceOf } from '../engine/provenance.ts';
+import { reviewContexts } from '../engine/request.ts';
 import { homepage, name, version } from '../base/tool.ts';
 import { misplacedAnswers, readAnswers } from './answers-file.ts';
 import { findArtefacts } from './artefacts.ts';
@@ -64,5 +65,5 @@ function withLateFaults(analysis: Analysis, answer: (analysis: Analysis) => Revi
 function withAllRules(analysis: Analysis): Analysis {
   const { options, disk } = provenanceOf(analysis) ?? {};
   if (options === undefined || disk === undefined || options.preset !== undefined || options.rules !== undefined) return analysis;
-  return analyseSync({ ...options, preset: 'all', contexts: [...new Set([...options.contexts, 'browser' as const])] }, disk);
+  return analyseSync({ ...options, preset: 'all', ...reviewContexts(options.contexts) }, disk);
 }

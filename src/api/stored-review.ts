@@ -83,12 +83,14 @@ export function asStoredReview(value: unknown, name: string): Review {
   return value as Review;
 }
 
-/** Reads a report from a path relative to `cwd`. */
-export function readStoredReview(name: string, cwd: string): Review {
+/** Reads a report from a path relative to `cwd`. `ifMissing` is the advice for a path that is no file. */
+export function readStoredReview(name: string, cwd: string, ifMissing = REMEDY): Review {
   let content: string;
   try {
     content = decodeText(readLimited(path.resolve(cwd, name), LIMITS.lockOrJsonSize));
   } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') throw new InputError(`${name} cannot be read: there is no such file; ${ifMissing}`);
     throw new InputError(`${name} cannot be read: ${(error as Error).message}`);
   }
   const data = parseData('report.json', content);

@@ -1,8 +1,16 @@
+import type { FileContext } from '../../rules/finding.ts';
 import type { AnalysisOptions } from './result.ts';
 
 /** The public options, and those that only the command line uses. */
 export interface AnalysisRequest extends AnalysisOptions {
   readonly subset?: FileSubset;
+  /** The `browser` context covers whole files only, and not the components in a server file. */
+  readonly browserFilesOnly?: boolean;
+}
+
+/** A review also judges browser files, to count them apart. Other files are judged as `check` judges them. */
+export function reviewContexts(contexts: readonly FileContext[]): Pick<AnalysisRequest, 'contexts' | 'browserFilesOnly'> {
+  return contexts.includes('browser') ? { contexts } : { contexts: [...contexts, 'browser'], browserFilesOnly: true };
 }
 
 /** Narrows a run to some of its files, which get the same findings as in the whole run. */

@@ -15,7 +15,7 @@ import { findHotspots } from './hotspots.ts';
 import { judgeFiles, type FileToJudge, type JudgedFile } from './judge-files.ts';
 import { mapWithProgress } from './progress.ts';
 import { rankFindings } from './rank.ts';
-import { onServer } from './server-side.ts';
+import { judgesBrowserParts, onServer } from './server-side.ts';
 import type { LayoutEntry } from './stored-survey.ts';
 import type { Survey } from './survey.ts';
 import type { World } from './world.ts';
@@ -70,10 +70,12 @@ export class Stages {
   readonly #cache: StageCache | undefined;
   /** The files of the closed world, with their contexts. */
   readonly #linked;
+  readonly #includesBrowser: (path: string) => boolean;
 
   constructor(surveyed: Surveyed, cache: StageCache | undefined) {
     this.#surveyed = surveyed;
     this.#cache = cache;
+    this.#includesBrowser = judgesBrowserParts(surveyed.options, surveyed.survey);
     this.#linked = surveyed.survey.files.filter(({ text }) => text !== undefined).map(({ path, context }) => [path, context] as const);
   }
 
@@ -162,13 +164,13 @@ export class Stages {
     const { options, world } = this.#surveyed;
     const paths = files.map(({ path }) => path);
     mapWithProgress(paths, 'reading', options.onProgress, (path) => world.sources.file(path));
-    const judged = judgeFiles(world, files, options.contexts.includes('browser'), options.onProgress);
+    const judged = judgeFiles(world, files, this.#includesBrowser, options.onProgress);
     return { judged, imports: countImports(paths, world) };
   }
 
   #sitesOnDemand(path: string): FileSites {
-    const { options, world } = this.#surveyed;
-    const sites = (): FileSites => (options.contexts.includes('browser') ? world.sites(path) : onServer(world.sites(path)));
+    const { world } = this.#surveyed;
+    const sites = (): FileSites => (this.#includesBrowser(path) ? world.sites(path) : onServer(world.sites(path)));
     return lazySites(
       path,
       (list) => sites()[list],

@@ -38,6 +38,20 @@ describe('review --since', () => {
     expect(findings(changes.fixed)).toEqual(['require-timeout cart/main.js']);
   });
 
+  it('lists a finding whose site was unknown, unless another release said so', async () => {
+    const root = await save(shop({ 'cart/main.js': server(', JSON.parse(process.env.FETCH_OPTIONS)') }));
+    const earlier = await reviewOf(root);
+    write(root, 'cart/main.js', server());
+    expect(findings((await compare(root)).new)).toEqual(['require-timeout cart/main.js']);
+    write(root, 'before.json', JSON.stringify({ ...earlier, tool: { ...earlier.tool, version: '0.0.1' } }));
+    expect(findings((await compare(root)).new)).toEqual([]);
+  });
+
+  it('says how to store a review when given a git ref', async () => {
+    const { code, stderr } = await fallacies(shop(), 'review', '--since', 'origin/main');
+    expect([code, stderr]).toEqual([2, expect.stringContaining('fallacies review --format json --output before.json')]);
+  });
+
   it('compares manifests, unless they can no longer be read', async () => {
     const root = await save(shop({ 'cart.yaml': manifest(1) }));
     write(root, 'cart.yaml', manifest(3));

@@ -2,6 +2,7 @@ import { entryWarnings } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
 import { buildReview } from '../../api/build-review.ts';
 import { readStoredReview } from '../../api/stored-review.ts';
+import { reviewContexts } from '../../engine/request.ts';
 import { toWarnings } from '../../report/index.ts';
 import { deliver } from '../deliver.ts';
 import { warnIfEmpty } from '../empty-run.ts';
@@ -29,20 +30,23 @@ export interface ReviewOptions {
   readonly workers?: number;
 }
 
+const HOW_TO_STORE =
+  '--since takes a stored review, not a git ref. Run `fallacies review --format json --output before.json` in a checkout of the ' +
+  'earlier commit, and pass that file. `fallacies check --new-since` takes a ref';
+
 /** `fallacies review`: runs all rules and writes the design review. */
 export async function runReview(given: string, options: ReviewOptions, { io, engine }: Session): Promise<ExitCode> {
   const { format, context, failOn, service, since, date, strictInput, output, workers } = options;
   const day = reviewDate(date, io);
   const selection = selectPaths([given], io.cwd, { ownRoot: true });
   const { root } = selection;
-  const earlier = since === undefined ? undefined : readStoredReview(since, io.cwd);
+  const earlier = since === undefined ? undefined : readStoredReview(since, io.cwd, HOW_TO_STORE);
   const manifests = await readManifests(options.manifests ?? [], root, io);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
   const analysis = await analyse({
     ...selection,
-    // Browser code is judged too, to be counted apart.
-    contexts: [...new Set<FileContext>([...context, 'browser'])],
+    ...reviewContexts(context),
     preset: 'all',
     ...(workers !== undefined && { workers }),
     onProgress: progress.tell,
