@@ -30,6 +30,7 @@ export const cures = {
       job: "Store a unique id for each operation in the job's data, and send it as the key of that call, to a receiver that deduplicates on it.",
       operation:
         "Derive the key from the operation's id, created outside the retry, so that its attempts share a key that no other operation has.",
+      unsupported: 'Since {library} takes no key, send as the last step, and retry only failures that precede the send.',
       event: "Derive the key from the event's id.",
       underLock: "Give it a key from the operation's id, on which the receiver deduplicates (an Idempotency-Key header, a unique column).",
       inOptions: 'Pass the key in the options argument of the call; for an HTTP request, in the headers of those options.',
@@ -122,7 +123,7 @@ export const cures = {
   awaitSend: {
     fix: 'Await the publish and handle its failure.',
     variants: {
-      inLoop: 'Await it (in for...of, not forEach).',
+      inLoop: 'Await it (in for...of, not forEach); where nothing can wait, as in a constructor, catch its failure.',
       beforeReturn: 'Await it before answering (not in forEach or a timer).',
       inCallers: 'Have every caller await the send.',
       beforeResponse: 'Await it before sending the response.',

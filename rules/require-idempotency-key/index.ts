@@ -1,5 +1,5 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { asClause, cures } from '../cures.ts';
+import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
 import { judgeWebhook } from '../webhooks.ts';
 
@@ -23,12 +23,12 @@ export default defineRule<Options, MessageId>({
     none: {
       what: '{callee} is retried by {what} without an idempotency key.',
       why: 'If an attempt succeeds but its response is lost, the retry creates a duplicate.',
-      fix: cures.idempotencyKey.variants.retry,
+      fix: '{remedy}.',
     },
     redelivered: {
       what: '{callee} has no idempotency key, and runs again whenever {what} redelivers the job.',
       why: 'If the job fails after this call, the next attempt creates a duplicate.',
-      fix: cures.idempotencyKey.variants.job,
+      fix: '{remedy}.',
     },
     perAttempt: {
       what: '{callee} gets a new idempotency key each time {what} retries it.',
@@ -156,12 +156,23 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
   return breaks(
     location,
     messageFor(retry, first),
-    { callee: first.callee, what: retryName(what, first.callee), library: library?.title ?? first.library.title },
+    {
+      callee: first.callee,
+      what: retryName(what, first.callee),
+      library: library?.title ?? first.library.title,
+      remedy: asClause(remedyFor(retry, first)),
+    },
     {
       severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'high',
       related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
     },
   );
+}
+
+function remedyFor({ form }: RetryConstruct, { takesNoKey, library }: RepeatedEffect): string {
+  const { variants } = cures.idempotencyKey;
+  if (takesNoKey === true) return fill(variants.unsupported, { library: library.title });
+  return form === 'queue' ? variants.job : variants.retry;
 }
 
 /** Avoids "retried by retry" and "got.post is retried by the retry option of got.post". */

@@ -3,7 +3,7 @@ import { serviceExports, serviceKinds } from '../shared/aws-services.ts';
 import { items } from '../shared/dynamodb.ts';
 import type { LibraryFacts } from '../schema.ts';
 
-const send = { is: 'remote-call', effect: { command: 0 }, judged: 'client', options: [1] } as const;
+const send = { is: 'remote-call', effect: { command: 0 }, judged: 'client', options: [1], rejectsUnless: ['middlewareStack'] } as const;
 const operation = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } as const;
 
 const idle = [

@@ -154,6 +154,8 @@ export interface RepeatedEffect {
    * 'business-id': it has an id such as `orderId`, and is neither a payment nor a message. 'checked': an earlier check may skip it.
    */
   readonly doubt?: 'kind' | 'stored' | 'far' | 'business-id' | 'checked';
+  /** The library has no idempotency key. */
+  readonly takesNoKey?: true;
   /** A duplicate is only noise: telemetry, a log record or an alert to operators. */
   readonly harmlessDuplicate?: boolean;
   /** Nothing that follows it can fail the attempt. */

@@ -6,7 +6,7 @@ import { libraryRef } from '../../values/effect.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { mayBeIntended } from './exemptions/intended.ts';
-import { followsLoggedAttempt, isReportedByLaterTest } from './exemptions/reported-elsewhere.ts';
+import { followsLoggedAttempt, isLoggedByInterceptor, isReportedByLaterTest } from './exemptions/reported-elsewhere.ts';
 import type { Handler, Outcome } from './handler.ts';
 import { classifyHandler } from './outcome/classify.ts';
 import { outcomeIfIneffective } from './outcome/ineffective.ts';
@@ -42,6 +42,7 @@ function outcomeWithExemptions(program: Program, handler: Handler, failures: Fai
   const result = (passesFailure ? outcomeIfIneffective(program, handler) : undefined) ?? classified;
   if (result.outcome !== 'dropped' && result.outcome !== 'indistinguishable') return result;
   if (isReportedByLaterTest(program, handler) || followsLoggedAttempt(program, handler)) return { outcome: 'logged' };
+  if (handler.remoteCalls.every((call) => isLoggedByInterceptor(program, call))) return { outcome: 'logged' };
   if (isCalledOnlyOnFailure(program, handler)) return { outcome: 'cleanup' };
   const isInDoubt = failures.hasDomainErrors || failures.loggedBeforeRethrow || failures.isGuess;
   return isInDoubt || mayBeIntended(program, handler, result.gives) ? { outcome: 'unknown' } : result;

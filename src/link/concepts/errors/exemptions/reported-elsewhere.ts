@@ -9,6 +9,7 @@ import { isNegation } from '../../../ir/negation.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { innerBlocks, isRegion } from '../../../ir/regions.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import type { ReachedCall } from '../../../summaries/reach.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import type { Program } from '../../../values/program.ts';
@@ -32,6 +33,22 @@ export function followsLoggedAttempt(program: Program, { unit, fn: { body }, suc
   if (previous?.kind !== 'try' || previous.catch === undefined) return false;
   const { body: block, parameter: error } = previous.catch;
   return (usesError(unit, error, nodesIn(block)) || containsLog(program, unit, block)) && exitsOf(block, ['return', 'throw']).length === 0;
+}
+
+/** `client.interceptors.response.use(pass, (error) => { log(error); throw error; })` beside the creation of the client. */
+export function isLoggedByInterceptor(program: Program, { callee }: ReachedCall): boolean {
+  if (callee.on?.creation === undefined) return false;
+  const { unit, call: creation } = callee.on.creation;
+  return methodCalls(unit, 'use').some(({ call, object }) => {
+    const hooks = unit.facts.values[object];
+    const interceptors = hooks?.kind === 'member' && hooks.property === 'response' ? unit.facts.values[hooks.object] : undefined;
+    const client = interceptors?.kind === 'member' ? program.evaluate({ unit, id: interceptors.object }) : undefined;
+    const onError = client?.is === 'library' && client.creation?.call === creation ? argument(program, { unit, call }, 1) : undefined;
+    return (
+      onError?.is === 'function' &&
+      functionBody(onError.unit, onError.function).some((node) => node.kind === 'call' && isLog(program, onError.unit, node))
+    );
+  });
 }
 
 /** Every caller is like `if (!(await exists(id))) throw …`. For `null` only a 5xx status counts, since a throw may mean "not found". */

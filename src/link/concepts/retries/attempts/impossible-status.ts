@@ -9,6 +9,7 @@ import { creationOptions } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall } from '../../../values/words.ts';
 import { asStatusRead } from '../conditions/call-results.ts';
+import { asPropertyRead } from '../conditions/expressions.ts';
 import { compareNumbers } from '../iterations/numbers.ts';
 import { statusCodeAt } from './failure-values.ts';
 
@@ -19,13 +20,17 @@ const FIRST_REJECTED_STATUS = 300;
 export function isImpossibleStatus(program: Program, unit: FileUnit, id: ValueId, truth: boolean): boolean {
   const test = unit.facts.values[id];
   if (test?.kind !== 'binary') return false;
-  const status = asStatusRead(unit, test.left);
+  // The output of an AWS Lambda invocation has one success status for each type of invocation.
+  const read = asPropertyRead(unit, test.left);
+  const isInvocation = read?.property === 'StatusCode';
+  const status = isInvocation ? read : asStatusRead(unit, test.left);
   const code = status && statusCodeAt(program, unit, test.right);
   if (status === undefined || code === undefined) return false;
-  const holdsOnSuccess = compareNumbers(test.operator, HTTP_OK, code) === truth;
+  const expectsCode = isInvocation && code < FIRST_REJECTED_STATUS;
+  const holdsOnSuccess = compareNumbers(test.operator, expectsCode ? code : HTTP_OK, code) === truth;
   if (holdsOnSuccess) return false;
   // `status < 200` is impossible, because no client returns a 1xx response.
-  if (code < FIRST_REJECTED_STATUS) return code === HTTP_OK && /^(<|>=)$/.test(test.operator);
+  if (code < FIRST_REJECTED_STATUS && !expectsCode) return code === HTTP_OK && /^(<|>=)$/.test(test.operator);
   const call = awaitedCall(unit, status.object);
   if (call === undefined) return false;
   // Unresolved callees are ignored, since nothing suggests that they accept more statuses.

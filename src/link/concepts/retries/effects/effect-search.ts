@@ -10,6 +10,7 @@ import { locate } from '../../../ir/unit.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { presumedCallees } from '../../../summaries/presumed.ts';
+import { takesNoKey } from '../../../summaries/side-effects/idempotency/idempotency.ts';
 import type { Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import { addressText, isHarmlessByName } from '../../../summaries/side-effects/requests/safe-posts.ts';
 import { isAwaitedMethod } from '../../../summaries/unresolved-waits.ts';
@@ -222,6 +223,7 @@ export class EffectSearch {
         callee: calleeName(ref.unit, ref.call),
         library: libraryRef(program, callee.library, ref.unit.path),
         ...harm,
+        ...(takesNoKey(callee) && { takesNoKey: true }),
         ...(!state.laterCallMayFail && { last: true }),
       });
     } else if (previous.harmlessDuplicate === true && harmRank(harm) === harmRank(previous)) {

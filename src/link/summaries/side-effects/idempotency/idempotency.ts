@@ -29,7 +29,8 @@ import { calleeName } from '../../../values/name.ts';
 import { optionAt } from '../../../values/option-path.ts';
 import { preparingCall } from '../../../values/prepared-statements.ts';
 import type { Program } from '../../../values/program.ts';
-import { callOf, namesInChain } from '../../../values/words.ts';
+import { awaitedCall, callOf, namesInChain } from '../../../values/words.ts';
+import { reachOfCall } from '../../reach.ts';
 import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
 import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';
@@ -67,7 +68,7 @@ function reusedKey(program: Program, value: Ref | undefined, attempt: Attempt): 
 }
 
 /** Whatever else a mail or a text message is told, its provider knows no key. */
-function takesNoKey({ library: { category, idempotency } }: OperationCallee): boolean {
+export function takesNoKey({ library: { category, idempotency } }: OperationCallee): boolean {
   return (category === 'mail' || category === 'vendor') && idempotency?.options.length === 0 && idempotency.headers.length === 0;
 }
 
@@ -225,7 +226,17 @@ function bodyKey(program: Program, ref: CallRef, callee: OperationCallee, attemp
   const payloads = [...ref.call.arguments, ...valuesBefore(program, ref)].map(({ value }) => ({ ...ref, id: value }));
   const key = payloadKey(program, ref, callee, payloads, attempt);
   if (key !== undefined && key !== 'business-id') return key;
+  if (payloads.some((payload, index) => index > 0 && isBodyArgument(callee, index) && isStoredRow(program, payload))) return 'unproved';
   return sendsOpaque(program, ref, callee) || payloads.some((payload) => mayNestKey(program, payload)) ? 'unknown' : (key ?? 'none');
+}
+
+/** `await findOrder(id)` or `(await findOrders(id))[0]`. A whole row has its id, on which the receiver may deduplicate. */
+function isStoredRow(program: Program, ref: Ref): boolean {
+  const value = ref.unit.facts.values[ref.id];
+  const call = awaitedCall(ref.unit, value?.kind === 'member' && value.property === '0' ? value.object : ref.id);
+  if (call === undefined || program.evaluate(ref).is === 'object') return false;
+  const { calls } = reachOfCall(program, { ...ref, call });
+  return calls.length > 0 && calls.every(({ callee }) => callee.library.category === 'database');
 }
 
 /** An id below the levels that `bodiesOf` lists may or may not identify the write. */
