@@ -15,3 +15,6 @@ export function isPromiseClass(value: Value | undefined): boolean {
     (value?.kind === 'module' || (value?.kind === 'import' && /^(default|\*|Promise)$/.test(value.name))) && packages.has(value.specifier)
   );
 }
+
+/** The functions of `Promise` that wait for a list of promises. */
+export const PROMISE_JOINS: readonly string[] = ['all', 'allSettled', 'any', 'race'];

@@ -12,22 +12,10 @@ import { exportNamed } from '../values/imported-name.ts';
 import type { Program } from '../values/program.ts';
 import { callOf } from '../values/words.ts';
 
-/**
- * The project functions that the call runs indirectly: `notify` in `orders.map(notify)`, the handlers of an in-process bus, or a
- * function behind a tracing wrapper. Inline callbacks are left out, because they are analysed with the function around them.
- */
-export function functionsRunIndirectly(program: Program, ref: CallRef): readonly FunctionValue[] {
-  const name = wordIn(ref.unit.facts, ref.call.callee);
-  if (name === 'then' || name === 'map' || name === 'flatMap') return givenByName(program, ref);
-  return ref.unit.facts.values[ref.call.callee]?.kind === 'member' ? dispatchedTo(program, ref) : instrumented(program, ref);
-}
-
-/** `orders.map(notify)`, `save(order).then(notify)`. */
-function givenByName(program: Program, ref: CallRef): readonly FunctionValue[] {
-  const { unit, call } = ref;
-  const written = unit.facts.values[call.arguments[0]?.value ?? -1];
-  if (written?.kind === 'function' && written.span[0] >= call.span[0] && written.span[1] <= call.span[1]) return [];
-  return [argument(program, ref, 0)].filter(isFunction);
+/** The functions behind an unresolved callee: the target of `.call`, the handlers of an in-process bus, or a traced function. */
+export function functionsBehindCallee(program: Program, ref: CallRef): readonly FunctionValue[] {
+  if (ref.unit.facts.values[ref.call.callee]?.kind !== 'member') return instrumented(program, ref);
+  return calleesOfCallOrApply(program, ref) ?? dispatchedTo(program, ref);
 }
 
 /** The functions that `send` may be in `this.send.call(undefined, url)`. Undefined unless the method is `call` or `apply`. */

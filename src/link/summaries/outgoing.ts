@@ -11,10 +11,10 @@ import type { Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
 import { sqlOf } from '../values/sql-text.ts';
 import { areMostLocal, isPathOfReceiver } from './implementations.ts';
-import { calleesOfCallOrApply, functionsRunIndirectly } from './indirect.ts';
+import { calleesOfCallOrApply } from './indirect.ts';
 import { hookedBy } from './model-hooks.ts';
 import { calleesByCallers } from './parameter-callees.ts';
-import { passedByName, passedOperations } from './passed-functions.ts';
+import { functionsRunBy, passedOperations } from './passed-functions.ts';
 import { callsRunNow } from './run-now.ts';
 import { sentByMailAdapter, sentByUnresolvedClient } from './unresolved-clients.ts';
 import { isLeftRunning, isWaitedFor } from './waited.ts';
@@ -124,8 +124,7 @@ function asSeenFrom(root: FunctionId, ref: CallRef, reached: Reached): Reached {
 
 /** Unresolved code is judged by the arguments that it was created with. */
 function outgoingOfUnresolved(program: Program, ref: CallRef, called: readonly Callee[]): Reached {
-  const borrowed = calleesOfCallOrApply(program, ref);
-  if (borrowed !== undefined) return behind(ref, [nearest(ofFunctions(program, borrowed, 'peers'))]);
+  if (calleesOfCallOrApply(program, ref) !== undefined) return none;
   const sent =
     sentByMailAdapter(ref, called) ?? sentByUnresolvedClient(program, ref, (fn) => outgoingOfFunction(program, fn, 'peers')[0]?.callee);
   return sent === undefined ? none : direct(ref, sent);
@@ -147,13 +146,13 @@ function outgoingOfCallee(program: Program, ref: CallRef, callee: Callee, body: 
     case 'class':
       return behind(ref, [body]);
     default:
-      return behind(ref, ofFunctions(program, functionsRunIndirectly(program, ref), wanted));
+      return behind(ref, ofFunctions(program, functionsRunBy(program, ref, callee), wanted));
   }
 }
 
 function outgoingOfArguments(program: Program, ref: CallRef, callee: Callee, wanted: Wanted): readonly Reached[] {
   const operations = passedOperations(program, ref, callee).filter((one) => isWanted(program, one.ref, one.callee, wanted));
-  return [...operations.map((one) => direct(one.ref, one.callee)), ...ofFunctions(program, passedByName(program, ref, callee), wanted)];
+  return [...operations.map((one) => direct(one.ref, one.callee)), ...ofFunctions(program, functionsRunBy(program, ref, callee), wanted)];
 }
 
 function ofFunctions(program: Program, functions: readonly FunctionValue[], wanted: Wanted): readonly Reached[] {

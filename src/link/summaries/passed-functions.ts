@@ -1,25 +1,47 @@
 /** Finds the functions that are passed to a call by reference and run before it completes: `withRetry(readStock)`. */
 import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
 import { factsOf } from '../callgraph/callers.ts';
+import { methodName } from '../ir/chain.ts';
 import { limits } from '../query/limits.ts';
 import { defineQuery } from '../query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../values/abstract.ts';
 import { argumentRef } from '../values/arguments.ts';
-import { callees, type Callee } from '../values/callee.ts';
+import { callees, type Callee, type OperationCallee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
 import { isOfLanguage } from '../values/builtin-methods.ts';
+import { arrayCallbackOf } from './array-callbacks.ts';
+import { functionsBehindCallee } from './indirect.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor } from './waited.ts';
 
 /**
- * The functions that the callee receives, runs and waits for. Inline callbacks are left out, because they are analysed with the
- * function around them. Functions in an object argument are included, even if they are inline.
+ * The project functions that a call runs besides its callee. Inline callbacks are left out, because they are analysed with the function
+ * around them. Functions in an object argument are included, even if they are inline.
  */
-export function passedByName(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
+export function functionsRunBy(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
   const passed = passedByNameFor(program, ref, callee, 'waited for', callsWaitedFor);
-  return callee.is === 'operation' && callee.operation.is === 'bound' && passed.length === 0
-    ? madeWith(program, callee.on?.creation)
-    : passed;
+  if (passed.length > 0 || callee.is === 'function' || callee.is === 'class') return passed;
+  if (callee.is !== 'operation') return functionsBehindCallee(program, ref);
+  return callee.operation.is === 'bound' ? madeWith(program, callee.on?.creation) : [];
+}
+
+/** The parameters of enclosing functions that a call runs: `task` in `task()`, and in `withTimeout(task, ms)`. */
+export function parametersRunAt(program: Program, ref: CallRef): readonly ParameterValue[] {
+  const { unit, call } = ref;
+  const isParameter = (value: Abstract): value is ParameterValue => value.is === 'parameter' && value.unit === unit;
+  const called = possibleValuesOf(program.evaluate({ ...ref, id: call.callee })).filter(isParameter);
+  if (call.arguments.length === 0) return called;
+  const callbacks = callees(program, ref).flatMap((callee) =>
+    placesRun(program, ref, callee, 'waited for', callsWaitedFor)
+      .filter(({ path }) => path.length === 0)
+      .flatMap((place) => possibleValuesOf(givenAs(program, ref, place))),
+  );
+  const forwarded = callbacks.flatMap((callback) => {
+    if (callback.is !== 'function' || !isWrittenInto(ref, callback)) return [callback];
+    const inner = callsWaitedFor(callback).flatMap((one) => possibleValuesOf(program.evaluate({ ...ref, id: one.callee })));
+    return inner.filter((one) => isParameter(one) && one.path.length === 0 && !isWrittenInto(ref, { ...one, is: 'function' }));
+  });
+  return [...(arrayCallbackOf(unit, call)?.results === 'listed' ? [] : called), ...forwarded.filter(isParameter)];
 }
 
 /** `breaker.fire(id)` runs what `new CircuitBreaker(load)` was given. */
@@ -43,7 +65,11 @@ export function passedByNameFor(
   variant: string,
   callsOf: CallsOf,
 ): readonly FunctionValue[] {
-  return functionsFor(program, ref, callee.is === 'function' ? runsThrough(program, callee.fn, variant, callsOf) : ranBy(program, callee));
+  return functionsFor(program, ref, placesRun(program, ref, callee, variant, callsOf));
+}
+
+function placesRun(program: Program, ref: CallRef, callee: Callee, variant: string, callsOf: CallsOf): readonly Place[] {
+  return callee.is === 'function' ? runsThrough(program, callee.fn, variant, callsOf) : ranBy(program, ref, callee);
 }
 
 function functionsFor(program: Program, ref: CallRef, runs: readonly Place[]): readonly FunctionValue[] {
@@ -57,7 +83,7 @@ function functionsFor(program: Program, ref: CallRef, runs: readonly Place[]): r
 
 /** The arguments that it calls. */
 export function argumentsRun(program: Program, ref: CallRef, callee: Callee): readonly Abstract[] {
-  return ranBy(program, callee).map((run) => givenAs(program, ref, run));
+  return ranBy(program, ref, callee).map((run) => givenAs(program, ref, run));
 }
 
 export interface PassedOperation {
@@ -88,17 +114,24 @@ function givenAs(program: Program, ref: CallRef, { index, path }: Place): Abstra
     : path.reduce((value, name) => program.property(value, name), program.evaluate(given));
 }
 
-function isWrittenInto({ unit, call }: CallRef, fn: FunctionValue): boolean {
+export function isWrittenInto({ unit, call }: CallRef, fn: FunctionValue): boolean {
   const span = fn.unit === unit ? unit.facts.functions[fn.function]?.span : undefined;
   return span !== undefined && span[0] >= call.span[0] && span[1] <= call.span[1];
 }
 
 const running: ReadonlySet<string> = new Set(['transaction', 'lock-section', 'bound', 'limit', 'retry', 'runs']);
 
+/** Whether a library operation runs a callback before it completes. */
+export const runsCallbacks = ({ operation }: OperationCallee): boolean => running.has(operation.is);
+
 /** `Effect.tryPromise({ try: () => send(), catch: … })` runs a member of what it is given. */
-function ranBy(program: Program, callee: Callee): readonly Place[] {
+function ranBy(program: Program, { unit, call }: CallRef, callee: Callee): readonly Place[] {
   if (callee.is === 'function') return distinctRuns(parametersRun(program, callee.fn));
-  if (callee.is !== 'operation' || !running.has(callee.operation.is)) return [];
+  if (callee.is !== 'operation') {
+    const { index = 0, results } = arrayCallbackOf(unit, call) ?? {};
+    return results === 'listed' || results === 'last' || methodName(unit, call) === 'then' ? [{ index, path: [] }] : [];
+  }
+  if (!runsCallbacks(callee)) return [];
   const { operation } = callee;
   const runs = 'runs' in operation ? operation.runs : operation.is === 'bound' ? operation.bounds : undefined;
   if (typeof runs !== 'number') return [];
@@ -136,7 +169,7 @@ const transitiveRuns = defineQuery(
     const forwarding = calls.filter((call) => (call.used === 'awaited' || call.used === 'returned') && call.arguments.length > 0);
     const further = forwarding.flatMap((call) =>
       callees(program, { unit, call })
-        .flatMap((callee) => (callee.is === 'function' ? runsThrough(program, callee.fn, variant, callsOf) : ranBy(program, callee)))
+        .flatMap((callee) => placesRun(program, { unit, call }, callee, variant, callsOf))
         .filter(({ path }) => !isOfLanguage(path.at(-1) ?? ''))
         .flatMap((run) => placesOf(fn, givenAs(program, { unit, call }, run))),
     );
@@ -154,7 +187,7 @@ function placesOf({ unit, function: id }: FunctionValue, value: Abstract): reado
 }
 
 /** Parameters, and members of them, that the function itself calls. */
-const parametersRun = defineQuery(
+export const parametersRun = defineQuery(
   (program: Program, fn: FunctionValue): readonly Run[] => {
     if (factsOf(fn)?.parameters.length === 0) return [];
     return callsRunNow(fn.unit, fn.function).flatMap((call) => {

@@ -1,17 +1,21 @@
 /** Recognises awaited calls of unresolved code, whose effect and duration are unknown. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { withoutContext } from '../callgraph/summary.ts';
+import { callsBehind } from '../dataflow/index.ts';
 import { TRANSACTION_METHOD } from '../heuristics/callbacks.ts';
+import { argumentIds, callsNamed, isUsedAsPromise } from '../ir/calls.ts';
 import { callsOnReceiver } from '../ir/lookups.ts';
 import { rootOf } from '../ir/operands.ts';
+import { PROMISE_JOINS } from '../ir/promise.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
-import { defineFunctionQuery } from '../query/query.ts';
+import { defineFunctionQuery, defineLocalQuery } from '../query/query.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../values/abstract.ts';
 import { callees, type Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
 import { calledName, callOf, receiverOf } from '../values/words.ts';
 import { isOfLanguage } from '../values/builtin-methods.ts';
+import { arrayCallbackOf } from './array-callbacks.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor, lastOfChain } from './waited.ts';
 
@@ -123,9 +127,24 @@ const functionWaits = defineFunctionQuery(
  */
 export function isTreatedAsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
   const { unit, call } = ref;
-  if (call.used === 'returned') return !atOnce || unit.facts.functions[call.function]?.async === true;
+  if (call.used === 'returned') return unit.facts.functions[call.function]?.async === true || (!atOnce && mayAwaitResultOf(program, ref));
   if (call.used === 'chained') return isSettled(ref) || beginsPromise(program, ref, atOnce);
-  return call.used === 'awaited' || (call.used === 'kept' && isAmongJoined(unit, call));
+  return call.used === 'awaited' || (call.used === 'kept' && awaitedLaterIn(unit).has(call));
+}
+
+/** False in the callback of an array method whose results nothing waits for: `rows.reduce((sum, row) => sum.plus(row.cents), zero)`. */
+function mayAwaitResultOf(program: Program, ref: CallRef): boolean {
+  const host = ref.unit.index.passedTo.get(ref.call.function);
+  if (host === undefined || host.call.function === ref.call.function || arrayCallbackOf(ref.unit, host.call)?.index !== host.position)
+    return true;
+  return waitsForElements(program, { ...ref, call: host.call });
+}
+
+/** Whether the promises that the callback of an array method returns may be waited for: `await Promise.all(ids.map(load))`. */
+export function waitsForElements(program: Program, ref: CallRef): boolean {
+  const last = lastOfChain(ref.unit, ref.call);
+  const results = arrayCallbackOf(ref.unit, ref.call)?.results ?? 'discarded';
+  return results === 'discarded' ? ref.call.used === 'awaited' : isTreatedAsPromise(program, { ...ref, call: last }, false);
 }
 
 /** `return search(words).limit(10)`, of a package that is not known: any link of the chain may be the one that asks. */
@@ -135,12 +154,22 @@ function beginsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean
   return last.used !== 'chained' && isTreatedAsPromise(program, { ...ref, call: last }, atOnce);
 }
 
-/** `Promise.all([charge(order), …])`. */
-function isAmongJoined(unit: FileUnit, { result }: CallEvent): boolean {
-  return ['all', 'allSettled', 'any', 'race'].some((name) =>
-    (unit.index.callsNamed.get(name) ?? []).some(({ arguments: [given] }) => {
-      const list = unit.facts.values[given?.value ?? -1];
-      return list?.kind === 'array' && list.elements.some(({ value }) => value === result);
-    }),
-  );
-}
+/** The calls whose results are stored and then awaited or joined, and mapped lists that an awaited function is given. */
+const awaitedLaterIn = defineLocalQuery((unit: FileUnit): ReadonlySet<CallEvent> => {
+  const { calls, values } = unit.facts;
+  const joined = callsNamed(unit, PROMISE_JOINS).flatMap((call) => argumentIds(call).slice(0, 1));
+  const awaited = values.flatMap((value) => (value.kind === 'awaited' ? value.value : []));
+  const promises = callsBehind(unit, [...joined, ...awaited], {
+    edges: ['variable', 'merge', 'choice', 'array'],
+    follow: (value, id) => {
+      if (value.kind !== 'array') return undefined;
+      const pushes = callsOnReceiver(unit, id).filter((call) => calledName(unit, call) === 'push');
+      return [...value.elements.map((element) => element.value), ...pushes.flatMap(argumentIds)];
+    },
+  });
+  const lists = calls
+    .filter((call) => isUsedAsPromise(call) && receiverOf(unit, call) === undefined)
+    .flatMap((call) => argumentIds(call).flatMap((id) => callOf(unit, id) ?? []))
+    .filter((call) => arrayCallbackOf(unit, call)?.results === 'listed');
+  return new Set([...promises.calls, ...lists]);
+});

@@ -6,7 +6,7 @@ import { ADDS_LISTENER, COLLECTS_TASKS } from '../heuristics/callbacks.ts';
 import { callsNamed, enclosingCallbackCalls } from '../ir/calls.ts';
 import { callsOnReceiver } from '../ir/lookups.ts';
 import { operands } from '../ir/operands.ts';
-import { isPromiseClass } from '../ir/promise.ts';
+import { isPromiseClass, PROMISE_JOINS } from '../ir/promise.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import type { CallRef } from '../values/abstract.ts';
@@ -117,7 +117,6 @@ export function firstMethodCallOnResult(unit: FileUnit, { result, function: fn }
 // Promises that a host is given to see to: `waitUntil(send())` and `after(send())` go on at once.
 
 const background = new Set(['waitUntil', 'after']);
-const joining = new Set(['all', 'allSettled', 'any', 'race']);
 
 /** Whether the call's promise is left to finish in the background: `waitUntil(send())`. */
 export function isInBackground(unit: FileUnit, { id }: CallEvent): boolean {
@@ -133,7 +132,7 @@ const callsInBackground = defineLocalQuery((unit: FileUnit): ReadonlySet<CallId>
     edges: ['array', 'receiver'],
     follow: (value) => {
       const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-      const isJoin = call !== undefined && joining.has(calledName(unit, call) ?? '');
+      const isJoin = call !== undefined && PROMISE_JOINS.includes(calledName(unit, call) ?? '');
       return isJoin ? operands(unit.facts, value, ['receiver', 'argument']) : undefined;
     },
   });

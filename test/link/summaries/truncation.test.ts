@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sitesOf, topologyOf } from '../../../src/link/index.ts';
 import { limits } from '../../../src/link/query/limits.ts';
-import { reachOf } from '../../../src/link/summaries/reach.ts';
+import { reachOfFunction } from '../../../src/link/summaries/reach.ts';
 import { programOf } from '../../support/program.ts';
 
 const prelude = `import axios from 'axios'; import express from 'express'; import { Worker } from 'bullmq';
@@ -51,7 +51,7 @@ describe('what lies beyond a limit is unknown', () => {
   ])('a summary of %i requests is complete: %s', (count, complete) => {
     const program = programOf({ 'a.ts': prelude + request.repeat(count) });
     const unit = program.unit('a.ts');
-    expect(unit && reachOf(program, unit, 0).complete).toBe(complete);
+    expect(unit && reachOfFunction(program, { unit, function: 0 }).complete).toBe(complete);
   });
 
   test.each([

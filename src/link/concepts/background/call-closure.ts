@@ -5,8 +5,7 @@ import { search } from '../../dataflow/index.ts';
 import { isTestOrMockPath } from '../../heuristics/unresolved-clients.ts';
 import { defineQuery } from '../../query/query.ts';
 import { onlyFunctions } from '../../summaries/entries/handlers.ts';
-import { functionsRunIndirectly } from '../../summaries/indirect.ts';
-import { passedByName } from '../../summaries/passed-functions.ts';
+import { functionsRunBy } from '../../summaries/passed-functions.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
@@ -37,10 +36,10 @@ export function callClosure(
 const targetsOf = defineQuery(
   (program: Program, ref: CallRef): readonly FunctionValue[] =>
     calleesByCallers(program, ref).flatMap((callee) => {
-      if (callee.is === 'function') return [callee.fn, ...passedByName(program, ref, callee)];
-      if (callee.is === 'operation') return passedByName(program, ref, callee);
+      if (callee.is === 'function') return [callee.fn, ...functionsRunBy(program, ref, callee)];
+      if (callee.is === 'operation') return functionsRunBy(program, ref, callee);
       const callback = ['then', 'finally', 'map', 'forEach'].includes(callName(ref.unit, ref.call)) ? argument(program, ref, 0) : undefined;
-      return callback === undefined ? functionsRunIndirectly(program, ref) : onlyFunctions(callback);
+      return callback === undefined ? functionsRunBy(program, ref, callee) : onlyFunctions(callback);
     }),
   { initial: [], key: (_program, { unit, frame }) => frame ?? unit, variant: (_program, { call }) => call.id },
 );

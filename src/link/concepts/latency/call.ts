@@ -7,7 +7,7 @@ import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
 import { isOfLanguage } from '../../values/builtin-methods.ts';
 import { entriesIn } from '../../summaries/entries/entries.ts';
-import { passedByName } from '../../summaries/passed-functions.ts';
+import { functionsRunBy } from '../../summaries/passed-functions.ts';
 import { registersCallback } from '../../summaries/run-now.ts';
 import { isTreatedAsPromise, hasUnresolvedCallee, isAwaitedMethod } from '../../summaries/unresolved-waits.ts';
 import type { CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../../values/abstract.ts';
@@ -172,7 +172,7 @@ function guardedTime(program: Program, ref: CallRef, callee: Extract<Callee, { i
 
 /** What it is given, by name or written into the call, and runs. */
 function callbacksTime(timing: Timing, ref: CallRef, callee: Callee): Time {
-  const named = passedByName(timing.program, ref, callee);
+  const named = functionsRunBy(timing.program, ref, callee);
   return named.map((fn) => timing.body(withoutContext(fn))).reduce(plus, writtenInto(timing, ref, named));
 }
 

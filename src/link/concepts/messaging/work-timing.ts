@@ -8,8 +8,8 @@ import { equalitiesOf } from '../../ir/equalities.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
-import { functionsRunIndirectly } from '../../summaries/indirect.ts';
 import { outgoingOfCall } from '../../summaries/outgoing.ts';
+import { functionsRunBy } from '../../summaries/passed-functions.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeOf } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
@@ -126,7 +126,7 @@ function swallowed(fn: FunctionValue, work: CallRef, { handlers, result }: Failu
 function delegated(program: Program, fn: FunctionValue, ref: CallRef, context: Context): Timed {
   const callee = calleeOf(program, ref);
   const target =
-    callee.is === 'function' ? { ...callee.fn, frame: program.frame(callee.fn, ref) } : functionsRunIndirectly(program, ref)[0];
+    callee.is === 'function' ? { ...callee.fn, frame: program.frame(callee.fn, ref) } : functionsRunBy(program, ref, callee)[0];
   if (target === undefined) return afterWork;
   const timed = timingIn(program, target, {
     ...context,

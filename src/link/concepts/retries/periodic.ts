@@ -22,7 +22,7 @@ import { describeLoop } from './loops/describe-loop.ts';
 import { loopsIn, loopPathsOf, type Loop, type LoopPaths } from './loops/loop.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { CONSUMING_METHODS, operationSameness } from './loops/same-operation.ts';
-import { reachOfCall } from './operations/reach.ts';
+import { reachOfCall } from '../../summaries/reach.ts';
 import { cycleIteration } from './recursion/cycle-arguments.ts';
 import { describeRecursion } from './recursion/describe-recursion.ts';
 import { failureCyclesOfTimers, recursivePollsIn, type WalkedCycle } from './recursion/recognise.ts';
@@ -106,7 +106,7 @@ function firstRequest(program: Program, unit: FileUnit, body: readonly Node[], e
   const first = nodesIn(body).find((node) => node.kind === 'await');
   const call = first && callIgnoringAwait(unit, first.value);
   if (call === undefined || !contains(extent, call.span)) return undefined;
-  const isRemote = reachOfCall(program, { unit, call }) === 'remote';
+  const isRemote = reachOfCall(program, { unit, call }).locality === 'remote';
   return isRemote && !hasWait(program, { unit, id: call.result }) ? call : undefined;
 }
 

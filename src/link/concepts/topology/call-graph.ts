@@ -4,8 +4,7 @@ import { functionEntered } from '../../callgraph/summary.ts';
 import { search } from '../../dataflow/index.ts';
 import { defineFunctionQuery } from '../../query/query.ts';
 import { calleesByCallers } from '../../summaries/parameter-callees.ts';
-import { passedByName } from '../../summaries/passed-functions.ts';
-import { functionsRunIndirectly } from '../../summaries/indirect.ts';
+import { functionsRunBy } from '../../summaries/passed-functions.ts';
 import { hookedBy } from '../../summaries/model-hooks.ts';
 import { answersAfter } from '../../summaries/responses.ts';
 import { callsRunNow } from '../../summaries/run-now.ts';
@@ -92,18 +91,8 @@ function waitsFor({ unit, frame, function: id }: FunctionValue, call: CallEvent)
 
 /** The project functions that a call runs, apart from callbacks that are written into it. */
 export function functionsRun(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
-  switch (callee.is) {
-    case 'function':
-      return [callee.fn, ...passedByName(program, ref, callee)];
-    case 'operation':
-      return [...passedByName(program, ref, callee), ...hookedBy(program, ref, callee)];
-    case 'class': {
-      const constructor = functionEntered(callee);
-      return constructor === undefined ? [] : [constructor];
-    }
-    default:
-      return functionsRunIndirectly(program, ref);
-  }
+  const hooks = callee.is === 'operation' ? hookedBy(program, ref, callee) : [];
+  return [functionEntered(callee) ?? [], functionsRunBy(program, ref, callee), hooks].flat();
 }
 
 /** `breaker.fire()`, or `policy.execute()` of a policy that includes a breaker. */

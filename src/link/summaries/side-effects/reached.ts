@@ -5,10 +5,10 @@ import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import type { Callee } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { isInUnselectedCase } from '../../values/reached.ts';
-import { calleesOfCallOrApply, functionsRunIndirectly } from '../indirect.ts';
 import { calleesByCallers } from '../parameter-callees.ts';
-import { passedByName } from '../passed-functions.ts';
+import { functionsRunBy } from '../passed-functions.ts';
 import { callsRunNow } from '../run-now.ts';
+import { passesUnreadFunction } from '../unread.ts';
 import { isUnresolvedCallee } from '../unresolved-clients.ts';
 import { awaitsUnresolved } from '../unresolved-waits.ts';
 import { effectCallees } from './statements/callees.ts';
@@ -57,9 +57,10 @@ export function sideEffectsOfCalls(
         if (!SESSION_CONTROL.test(effect.statement.sql ?? '')) effects.push({ effect, hops });
         continue;
       }
-      const functions = functionsRunBy(program, ref, callee);
+      const functions =
+        callee.is === 'function' ? [{ ...callee.fn, frame: program.frame(callee.fn, ref) }] : functionsRunBy(program, ref, callee);
       if (functions.length === 0) {
-        if (isUnresolvedCallee(callee) && awaitsUnresolved(program, ref)) complete = false;
+        if ((isUnresolvedCallee(callee) && awaitsUnresolved(program, ref)) || passesUnreadFunction(program, ref, callee)) complete = false;
         continue;
       }
       const path = [...hops, ref];
@@ -84,10 +85,4 @@ export function functionsEntered({ effect, hops }: ReachedEffect): readonly Pick
 export function calleesAt(program: Program, ref: CallRef): readonly Callee[] {
   const found = effectCallees(program, ref);
   return found.every(isUnresolvedCallee) ? calleesByCallers(program, { unit: ref.unit, call: ref.call }) : found;
-}
-
-function functionsRunBy(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
-  if (callee.is === 'operation') return passedByName(program, ref, callee);
-  if (callee.is === 'function') return [{ ...callee.fn, frame: program.frame(callee.fn, ref) }];
-  return [...functionsRunIndirectly(program, ref), ...(calleesOfCallOrApply(program, ref) ?? [])];
 }

@@ -7,7 +7,7 @@ import { ORM_MANAGED_TIME } from '../../../heuristics/time-names.ts';
 import { literalProperties, literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { reachOf, reachOfCall, type Reach } from '../../../summaries/reach.ts';
+import { reachOfFunction, reachOfCall, type Reach } from '../../../summaries/reach.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, callName, callOf, receiverOf, wordsWithin } from '../../../values/words.ts';
@@ -80,7 +80,7 @@ function fetchingCall(unit: FileUnit, record: ValueId): CallEvent | undefined {
 function remoteCallsOfFetch(program: Program, unit: FileUnit, call: CallEvent): Reach {
   const callback = callName(unit, call) === 'all' ? callOf(unit, argumentId(call, 0))?.arguments[0] : undefined;
   const loader = callback && program.evaluate({ unit, id: callback.value });
-  return loader?.is === 'function' ? reachOf(program, loader.unit, loader.function) : reachOfCall(program, { unit, call });
+  return loader?.is === 'function' ? reachOfFunction(program, loader) : reachOfCall(program, { unit, call });
 }
 
 /** Matches `last.createdAt` after `last = await findFirst({ orderBy: { createdAt: 'desc' } })`. Such a time is a position in a list. */

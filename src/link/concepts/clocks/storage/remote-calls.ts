@@ -9,7 +9,7 @@ import { DATABASE_ONLY_WRITE, SAVE, SAVE_OR_CREATE, SENDER, STORE_WRITE } from '
 import { argumentIds } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { presumedCallees } from '../../../summaries/presumed.ts';
-import { reachOf } from '../../../summaries/reach.ts';
+import { reachOfFunction } from '../../../summaries/reach.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Callee } from '../../../values/callee.ts';
 import { effectOf } from '../../../values/effect.ts';
@@ -62,7 +62,7 @@ export function looksLikeMutation(unit: FileUnit, call: CallEvent): boolean {
 
 /** Whether the function reaches a catalogued remote call that is not a read. */
 export function reachesRemoteWrite(program: Program, unit: FileUnit, fn: FunctionId): boolean {
-  return reachOf(program, unit, fn).calls.some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read');
+  return reachOfFunction(program, { unit, function: fn }).calls.some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read');
 }
 
 /** Whether the function reaches a remote write, or a call in its own file that looks like one. */

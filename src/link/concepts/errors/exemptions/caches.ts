@@ -14,7 +14,7 @@ import {
   CACHE_WRITE_COMMAND,
   READ_THROUGH_FUNCTION,
 } from '../../../heuristics/error-caches.ts';
-import { reachOf, type ReachedCall } from '../../../summaries/reach.ts';
+import { reachOfFunction, type ReachedCall } from '../../../summaries/reach.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { calleeName, valueName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
@@ -50,7 +50,7 @@ export function readsCache(handler: Handler): boolean {
 export function isReadThroughCache(program: Program, { unit, fn, remoteCalls }: Handler): boolean {
   const isGetOrSet = (call: ReachedCall): boolean => isCacheCall(call) && (isRead(call) || isWriteOrBatch(call));
   if (!remoteCalls.every(isGetOrSet)) return false;
-  const allCalls = reachOf(program, unit, fn.id).calls;
+  const allCalls = reachOfFunction(program, { unit, function: fn.id }).calls;
   const cacheCalls = allCalls.filter(isCacheCall);
   const hasSource = cacheCalls.length < allCalls.length;
   const getsAndSets = cacheCalls.every(isGetOrSet) && cacheCalls.some(isRead) && cacheCalls.some(isWrite);

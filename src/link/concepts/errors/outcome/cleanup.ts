@@ -17,7 +17,7 @@ import {
 import { returnsOf } from '../../../ir/exits.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { CLEANUP_STATEMENT, SCHEMA_STATEMENT } from '../../../sql/housekeeping.ts';
-import { reachOf, reachOfCall, type ReachedCall } from '../../../summaries/reach.ts';
+import { reachOfFunction, reachOfCall, type ReachedCall } from '../../../summaries/reach.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { callees } from '../../../values/callee.ts';
@@ -75,7 +75,7 @@ function isHousekeepingSql(program: Program, ref: CallRef): boolean {
 function isRemovalThePurpose(program: Program, { unit, fn: { id, name = '' }, remoteCalls }: Handler): boolean {
   if (!REMOVAL_FUNCTION.test(name) || DISPOSABLE_DATA.test(name) || remoteCalls.every(isCacheCall)) return false;
   const guarded = new Set(remoteCalls.map(({ ref }) => ref.call));
-  return reachOf(program, unit, id).calls.every(({ ref }) => guarded.has(ref.call));
+  return reachOfFunction(program, { unit, function: id }).calls.every(({ ref }) => guarded.has(ref.call));
 }
 
 /** The function's name says that it is best effort, shuts down or probes, or that it tracks an event and it returns nothing. */

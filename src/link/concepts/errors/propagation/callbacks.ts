@@ -6,8 +6,8 @@ import { functionBody } from '../../../ir/enclosing.ts';
 import { functionLiteral } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
-import { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper, functionsRunIndirectly } from '../../../summaries/indirect.ts';
-import { passedByNameFor } from '../../../summaries/passed-functions.ts';
+import { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper } from '../../../summaries/indirect.ts';
+import { functionsRunBy, passedByNameFor } from '../../../summaries/passed-functions.ts';
 import { isWaitedFor } from '../../../summaries/waited.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
@@ -37,7 +37,7 @@ export function propagatingReferences(program: Program, ref: CallRef, callee: Ca
   }
   // Other methods are left out: `ids.map(load)` does not reject, and `bus.emit(…)` may catch the errors of its listeners.
   const isThenOrPlainCall = calledName(ref.unit, ref.call) === 'then' || receiverOf(ref.unit, ref.call) === undefined;
-  return isThenOrPlainCall ? functionsRunIndirectly(program, ref) : (calleesOfCallOrApply(program, ref) ?? []);
+  return isThenOrPlainCall ? functionsRunBy(program, ref, callee) : (calleesOfCallOrApply(program, ref) ?? []);
 }
 
 /** `login().then(() => load())`, `tracer.trace('load', () => load())`, `cache.getOrSet(key, () => load())` */

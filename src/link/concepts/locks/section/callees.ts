@@ -63,12 +63,6 @@ function writeWithToken(visit: Visit, ref: CallRef, callee: Callee): OperationCa
 
 const functionsIn = (value: Abstract): readonly FunctionValue[] => possibleValuesOf(value).filter((option) => option.is === 'function');
 
-/** `settle` in `settle.call(this, order)`. */
-export function targetsOfCallOrApply(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] {
-  const id = ['call', 'apply'].includes(callName(unit, call)) ? receiverOf(unit, call) : undefined;
-  return id === undefined ? [] : functionsIn(program.evaluate({ unit, id, frame }));
-}
-
 /** The overrides of `run() { throw new Error('not implemented'); }`, which is how JavaScript writes an abstract method. */
 export function overridesOfStub(program: Program, { unit, function: id, receiver }: FunctionValue): readonly FunctionValue[] {
   const { name, class: classId } = unit.facts.functions[id] ?? {};

@@ -3,7 +3,6 @@
  */
 import type { CallEvent, FunctionFacts, FunctionId, Span } from '../../../../extract/file-facts.ts';
 import { NESTED_ACQUIRE } from '../../../heuristics/lock-names.ts';
-import { PLAIN_WRITE_METHOD } from '../../../heuristics/side-effects.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { nearestFunctionName, parameterIds } from '../../../ir/functions.ts';
 import { contains } from '../../../ir/span.ts';
@@ -11,18 +10,15 @@ import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineLocalQuery } from '../../../query/query.ts';
 import { resumeOffset } from '../../../summaries/continuation.ts';
-import { functionsRunIndirectly } from '../../../summaries/indirect.ts';
-import { passedByName } from '../../../summaries/passed-functions.ts';
+import { functionsRunBy } from '../../../summaries/passed-functions.ts';
 import { bestOf } from '../../../summaries/side-effects/results/miss.ts';
 import { isGenericSenderName } from '../../../summaries/side-effects/requests/non-idempotent.ts';
-import { isTreatedAsPromise } from '../../../summaries/unresolved-waits.ts';
+import { unreadWorkOf } from '../../../summaries/unread.ts';
 import type { CallRef, Frame, FunctionValue } from '../../../values/abstract.ts';
 import type { Callee } from '../../../values/callee.ts';
-import type { Program } from '../../../values/program.ts';
 import { isInUnselectedCase } from '../../../values/reached.ts';
 import { callName } from '../../../values/words.ts';
-import { isOpaque } from '../model/callees.ts';
-import { overridesOfStub, pipelinedCommand, resolveInSection, targetsOfCallOrApply } from './callees.ts';
+import { overridesOfStub, pipelinedCommand, resolveInSection } from './callees.ts';
 import { addCheckpoint, checkpointStops } from './checkpoints.ts';
 import { isDeliberatelyUnawaited, isExcludedCallee, isInExcludedClosure } from './excluded-calls.ts';
 import { isInCacheWriter } from './late-outcome.ts';
@@ -38,8 +34,6 @@ interface FunctionPart {
   readonly from: number;
   readonly frame: Frame | undefined;
 }
-
-const PROMISE_COMBINATORS = new Set(['.then', '.catch', '.finally', '.map', '.all']);
 
 export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | undefined): void {
   const key = visitKey(visit, fn);
@@ -150,7 +144,8 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): void {
   const { program } = visit;
   switch (callee.is) {
     case 'operation':
-      for (const fn of passedByName(program, ref, callee)) visitFunction(visit, fn, fn.frame);
+      for (const fn of functionsRunBy(program, ref, callee)) visitFunction(visit, fn, fn.frame);
+      if (unreadWorkOf(program, ref, callee) !== 'none') markIncomplete(visit);
       visitOperation(visit, ref, pipelinedCommand(ref, callee) ?? callee);
       return;
     case 'function':
@@ -159,8 +154,8 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): void {
     case 'class':
       return;
     default:
-      for (const fn of [...functionsRunIndirectly(program, ref), ...targetsOfCallOrApply(program, ref)]) visitFunction(visit, fn, fn.frame);
-      if (!mayHideWrite(program, ref, callee)) return;
+      for (const fn of functionsRunBy(program, ref, callee)) visitFunction(visit, fn, fn.frame);
+      if (unreadWorkOf(program, ref, callee) === 'none') return;
       if (visit.sinceLockCheck !== undefined && ref.call.used === 'awaited') visit.sinceLockCheck.awaitedUnresolved = true;
       markIncomplete(visit);
   }
@@ -175,14 +170,6 @@ function visitProjectCall(visit: Visit, ref: CallRef, fn: FunctionValue): void {
   visit.callPath.push(ref);
   visitFunction(visit, fn, visit.program.frame(fn, ref));
   visit.callPath.pop();
-}
-
-/** A method of an unresolved object is presumed to be built in, unless it returns a promise or is named like a write. */
-function mayHideWrite(program: Program, ref: CallRef, callee: Callee): boolean {
-  if (callee.is !== 'builtin') return true;
-  if (!isOpaque(callee) || PROMISE_COMBINATORS.has(callee.name)) return false;
-  const callerIgnoresResult = false;
-  return isTreatedAsPromise(program, ref, callerIgnoresResult) || PLAIN_WRITE_METHOD.test(callee.name.slice(1));
 }
 
 function isNearHolder({ depth }: Visit): boolean {

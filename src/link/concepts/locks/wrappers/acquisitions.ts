@@ -21,7 +21,7 @@ import { releasesInFunction } from '../releases/release-calls.ts';
 import { classifyWrapper } from './classify.ts';
 import { viaConstructor } from './constructor-sections.ts';
 import { callsBeforeDecoratedMethod } from './decorators.ts';
-import { sectionArgument, sectionByWrapperName } from './section-parameters.ts';
+import { sectionAfterArgument, sectionArgument, sectionByWrapperName } from './section-parameters.ts';
 
 export function acquisitionAt(program: Program, ref: CallRef): Acquisition | undefined {
   const acquisition = acquisitionByCallee(program, ref) ?? viaInlineCallback(program, ref);
@@ -91,13 +91,17 @@ function viaWrapper(program: Program, ref: CallRef, fn: FunctionValue): Acquisit
 
 /** `keys.map((key) => acquire(key))`, `withSpan('lock', () => acquire(key))`. The lock is still held after the outer call. */
 function viaInlineCallback(program: Program, { unit, call, frame }: CallRef): Acquisition | undefined {
-  for (const { value } of call.arguments) {
+  for (const [position, { value }] of call.arguments.entries()) {
     const callback = unit.facts.values[value];
     if (callback?.kind !== 'function') continue;
     const wrapper = wrapperOf(program, unit, callback.function);
     const primitive = wrapper?.kind === 'acquires' ? primitiveBehind(program, wrapper, frame) : undefined;
     if (wrapper === undefined || primitive === undefined) continue;
-    return { primitive, via: { fn: { is: 'function', unit, function: callback.function, frame }, wrapper, isInlineCallback: true } };
+    return {
+      primitive,
+      callback: sectionAfterArgument(program, { unit, call, frame }, position),
+      via: { fn: { is: 'function', unit, function: callback.function, frame }, wrapper, isInlineCallback: true },
+    };
   }
   return undefined;
 }

@@ -2,11 +2,13 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { RUN_WITH_LOCK, WORK_FUNCTION_NAME, WORK_NAME } from '../../../heuristics/lock-helpers.ts';
 import { argumentIds, callsWithin } from '../../../ir/calls.ts';
+import { isInFinally } from '../../../ir/enclosing.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { continuationOf, isCompletionCallback } from '../../../summaries/continuation.ts';
+import { parametersRun, parametersRunAt } from '../../../summaries/passed-functions.ts';
 import { isParameterOf, type CallRef, type ParameterValue, type Ref } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
+import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, wordOf } from '../../../values/words.ts';
 import type { SectionParameter } from '../model/acquisition.ts';
@@ -36,9 +38,8 @@ export function parameterRunBy(
   for (const call of calls) {
     // An async middleware that calls `next();` without awaiting it has done the work itself.
     if (isAsync && call.used === 'dropped' && callName(unit, call) === 'next') continue;
-    for (const callee of callees(program, { unit, call })) {
-      if (callee.is === 'parameter' && isParameterOf(callee.value, unit, id) && mayBeSection(callee.value)) return callee.value;
-    }
+    const section = parametersRunAt(program, { unit, call }).find((one) => isParameterOf(one, unit, id) && mayBeSection(one));
+    if (section !== undefined) return section;
   }
   return isAsync ? calls.map((call) => forwardedParameter(program, unit, id, call)).find((section) => section !== undefined) : undefined;
 }
@@ -62,8 +63,21 @@ function forwardedParameter(program: Program, unit: FileUnit, id: FunctionId, ca
   return value?.is === 'parameter' && isParameterOf(value, unit, id) ? value : undefined;
 }
 
+/** `work` in `bracket(acquire, release, work)`: the callee runs it after the argument at `position`, and a third one in `finally`. */
+export function sectionAfterArgument(program: Program, ref: CallRef, position: number): Ref | undefined {
+  const [fn] = projectCallees(program, ref);
+  if (fn === undefined) return undefined;
+  const runs = parametersRun(program, fn).filter(({ path }) => path.length === 0);
+  const [section, ...rest] = runs.slice(runs.findLastIndex(({ index }) => index === position) + 1);
+  const isReleased = runs.some(({ index }) => index === position) && rest.some(({ call }) => isInFinally(fn.unit, call));
+  return section !== undefined && isReleased ? sectionArgument(ref, section) : undefined;
+}
+
 /** The argument for the section parameter. It may be a property of an object literal: `withLock({ key, task })`. */
-export function sectionArgument({ unit, call, frame }: CallRef, { index, path }: SectionParameter): Ref | undefined {
+export function sectionArgument(
+  { unit, call, frame }: CallRef,
+  { index, path }: Pick<SectionParameter, 'index' | 'path'>,
+): Ref | undefined {
   let id: ValueId | undefined = call.arguments[index]?.value;
   for (const property of path) id = literalProperties(unit, id ?? -1).find(({ key }) => key === property)?.value;
   return id === undefined ? undefined : { unit, id, frame };

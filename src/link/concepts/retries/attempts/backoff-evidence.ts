@@ -13,7 +13,7 @@ import type { Path } from '../conditions/path.ts';
 import { isExponential } from '../delays/exponential.ts';
 import { waitsOf } from '../delays/wait.ts';
 import { argumentInFrame } from '../iterations/changes.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 
 /** Whether each of these paths catches an error and has an exponential delay. */
 export function allPathsBackOff(program: Program, unit: FileUnit, failing: readonly Path[]): boolean {
@@ -29,7 +29,7 @@ export function isLocalCallWithBackoff(program: Program, unit: FileUnit, call: C
   const ref = { unit, call };
   const triesOfOnlyThisCall = enclosingTries(unit, call).filter(({ block }) => awaitOperandsIn(block).length === 1);
   const handlers = triesOfOnlyThisCall.flatMap((region) => (region.catch ? [region.catch.body] : []));
-  if (handlers.length === 0 || reachOfCall(program, ref) !== 'local') return false;
+  if (handlers.length === 0 || reachOfCall(program, ref).locality !== 'local') return false;
   if (!callees(program, ref).every(({ is }) => is === 'function')) return false;
   const loops = enclosing(unit, call).flatMap(({ region }) => (region.kind === 'loop' ? [region.body] : []));
   const otherAwaits = [...handlers, ...loops].flatMap(awaitOperandsIn).filter((id) => callOf(unit, id) !== call);

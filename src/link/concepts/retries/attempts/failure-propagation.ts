@@ -14,7 +14,7 @@ import type { Program } from '../../../values/program.ts';
 import { returnsOf } from '../../../values/result.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
 import { everyCalleeIs, rejectionHandlerOf } from '../conditions/expressions.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 
 /** Whether a rejection of the call leaves its function. With `within`, only the `try` statements inside that span can stop it. */
 export function failureReachesCaller(program: Program, { unit, call }: Pick<CallRef, 'unit' | 'call'>, within?: Span): boolean {
@@ -93,7 +93,7 @@ export function neverFails(program: Program, ref: CallRef): boolean {
 
 const catchesAllRemoteCalls = defineFunctionQuery(
   (program: Program, { unit, function: id }: FunctionValue): boolean => {
-    const remoteCalls = (unit.index.callsOf.get(id) ?? []).filter((call) => reachOfCall(program, { unit, call }) !== 'local');
+    const remoteCalls = (unit.index.callsOf.get(id) ?? []).filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
     // A promise that is returned without `await` rejects outside the `try`.
     return (
       remoteCalls.length > 0 && remoteCalls.every((call) => call.used !== 'returned' && !failureReachesCaller(program, { unit, call }))

@@ -11,18 +11,18 @@ import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, previousCallInChain } from '../../../values/words.ts';
-import { reachOfCall, reachOfFunction } from '../operations/reach.ts';
+import { reachOfCall, reachOfFunction } from '../../../summaries/reach.ts';
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
 export function isLocalOperation(program: Program, fn: FunctionValue): boolean {
-  const reach = reachOfFunction(program, fn);
+  const reach = reachOfFunction(program, fn).locality;
   return reach === 'local' || (reach === 'unknown' && bodyCalls(fn).some((ref) => startsProcess(program, ref)));
 }
 
 /** Whether the function listens to a child process, a file or its own server: `spawn(command).on('close', run)` is not a reconnect. */
 export function listensToLocalSource(program: Program, fn: FunctionValue): boolean {
   const calls = bodyCalls(fn);
-  if (calls.some((ref) => reachOfCall(program, ref) === 'remote')) return false;
+  if (calls.some((ref) => reachOfCall(program, ref).locality === 'remote')) return false;
   return calls.some(
     (ref) => startsProcess(program, ref) || streamsOrWatchesFile(program, ref) || calledName(ref.unit, ref.call) === 'createServer',
   );

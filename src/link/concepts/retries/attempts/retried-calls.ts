@@ -16,7 +16,7 @@ import { awaitOperandsIn } from '../conditions/expressions.ts';
 import type { Failure, Path } from '../conditions/path.ts';
 import { awaitedIn } from '../delays/promises.ts';
 import { hasWait, wrapsWait } from '../delays/wait.ts';
-import { reachOfCall, reachOfFunction } from '../operations/reach.ts';
+import { reachOfCall, reachOfFunction } from '../../../summaries/reach.ts';
 import { isLocalCallWithBackoff } from './backoff-evidence.ts';
 
 /** The possibly remote calls whose failure leads to these paths. */
@@ -25,7 +25,7 @@ export function findRetriedCalls(program: Program, unit: FileUnit, paths: readon
   return [...candidates].filter((call) => {
     if (isRetryPredicateCall(unit, call)) return false;
     if (isLocalCallWithBackoff(program, unit, call)) return true;
-    const reach = reachOfCall(program, { unit, call });
+    const reach = reachOfCall(program, { unit, call }).locality;
     if (reach !== 'unknown') return reach === 'remote';
     // An unresolved call whose result is discarded is usually logging or a metric.
     return call.used !== 'dropped' && !isOnlyDelay(program, unit, call);
@@ -71,7 +71,7 @@ export function calleeMakesAttempt(program: Program, unit: FileUnit, call: CallE
   return callees(program, { unit, call })
     .filter((callee) => callee.is === 'function')
     .some(({ fn }) => {
-      const reach = reachOfFunction(program, fn);
+      const reach = reachOfFunction(program, fn).locality;
       return reach === 'remote' || (reach === 'unknown' && awaitedIn(program, fn).some((id) => isAttempt(program, { unit: fn.unit, id })));
     });
 }
@@ -79,7 +79,7 @@ export function calleeMakesAttempt(program: Program, unit: FileUnit, call: CallE
 /** Whether the value is the result of a possibly remote call that contains no delay. */
 export function isAttempt(program: Program, ref: Ref): boolean {
   const call = callIgnoringAwait(ref.unit, ref.id);
-  return call !== undefined && !hasWait(program, ref) && reachOfCall(program, { unit: ref.unit, call }) !== 'local';
+  return call !== undefined && !hasWait(program, ref) && reachOfCall(program, { unit: ref.unit, call }).locality !== 'local';
 }
 
 /** The calls whose results flow into the value, also through the parameter of a callback. The outermost call comes first. */

@@ -9,7 +9,7 @@ import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf } from '../../../values/words.ts';
-import { reachOfFunction } from '../operations/reach.ts';
+import { reachOfFunction } from '../../../summaries/reach.ts';
 import { awaitedIn, chainedPromise, localCallbackAt, passesResolve } from './promises.ts';
 
 /** `page.waitForNavigation()`, `once(server, 'listening')`, or a project function that awaits one of them. */
@@ -31,7 +31,7 @@ export function waitsForEvent(program: Program, unit: FileUnit, id: ValueId): bo
 /** A function that sends a request and awaits the response event is a remote call, not a wait. */
 const isEventWaitHelper = defineFunctionQuery(
   (program: Program, fn: FunctionValue): boolean => {
-    return reachOfFunction(program, fn) !== 'remote' && awaitedIn(program, fn).some((id) => waitsForEvent(program, fn.unit, id));
+    return reachOfFunction(program, fn).locality !== 'remote' && awaitedIn(program, fn).some((id) => waitsForEvent(program, fn.unit, id));
   },
   { initial: false },
 );

@@ -11,7 +11,7 @@ import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
-import { reachOfFunction } from '../operations/reach.ts';
+import { reachOfFunction } from '../../../summaries/reach.ts';
 import { argumentAt, awaitedIn, chainedPromise } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits, type Wait } from './timers.ts';
 
@@ -128,7 +128,9 @@ function combinatorWaits(program: Program, ref: CallRef, search: Search): readon
 function waitsOfFunction(program: Program, fn: FunctionValue, call: CallRef, search: Search): readonly Wait[] {
   if (search.depth > limits.retryPaths.waitHelperDepth) {
     // A sleep helper still waits, for an unknown time. A remote call that pauses somewhere is not a delay.
-    return reachOfFunction(program, fn) === 'local' && mayWait(program, fn) ? [{ duration: undefined, unit: 'ms', truncated: true }] : [];
+    return reachOfFunction(program, fn).locality === 'local' && mayWait(program, fn)
+      ? [{ duration: undefined, unit: 'ms', truncated: true }]
+      : [];
   }
   const frame = mayWait(program, fn) ? program.frame(fn, call) : undefined;
   if (frame === undefined) return [];

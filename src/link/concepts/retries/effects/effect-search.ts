@@ -1,21 +1,23 @@
 /** Walks the call graph depth-first from retried code, and collects the remote calls that a second attempt would repeat. */
-import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
+import type { CallEvent, FunctionId } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
 import { LOGGING_FUNCTION } from '../../../heuristics/retry-safe-operations.ts';
 import { hasCallback, isUsedAsPromise } from '../../../ir/calls.ts';
+import { methodName } from '../../../ir/chain.ts';
 import { isInCatch } from '../../../ir/enclosing.ts';
 import { nearestFunctionName } from '../../../ir/functions.ts';
-import { literalMembers } from '../../../ir/literals.ts';
 import { locate } from '../../../ir/unit.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
+import { arrayCallbackOf } from '../../../summaries/array-callbacks.ts';
+import { functionsRunBy, runsCallbacks } from '../../../summaries/passed-functions.ts';
 import { presumedCallees } from '../../../summaries/presumed.ts';
 import { takesNoKey } from '../../../summaries/side-effects/idempotency/idempotency.ts';
 import type { Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import { addressText, isHarmlessByName } from '../../../summaries/side-effects/requests/safe-posts.ts';
-import { isAwaitedMethod } from '../../../summaries/unresolved-waits.ts';
+import { unreadWorkOf } from '../../../summaries/unread.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
-import type { OperationCallee } from '../../../values/callee.ts';
+import type { Callee, OperationCallee } from '../../../values/callee.ts';
 import { libraryRef } from '../../../values/effect.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
@@ -33,9 +35,7 @@ import {
 import { isForOtherJob } from './job-handlers.ts';
 import { classifyRepeatedCall, harmRank, presumeRemoteWrite, type RepeatedCall } from './repeated-call.ts';
 
-const LISTENER_METHODS = new Set(['.on', '.once', '.addListener', '.addEventListener', '.off']);
-const LOCAL_METHODS = new Set(['.then', '.catch', '.finally', '.map']);
-const CALLBACK_OPERATIONS = new Set(['transaction', 'lock-section', 'bound', 'limit', 'retry', 'runs']);
+const LISTENER_METHODS = new Set(['on', 'once', 'addListener', 'addEventListener', 'off']);
 
 /** What is known about the path from the retry to the current call. */
 interface PathState {
@@ -149,24 +149,19 @@ export class EffectSearch {
     for (const resolved of presumedCallees(this.program, ref)) {
       const isSoleRetriedCall = ref.call === this.attempt.alone;
       const callee = isSoleRetriedCall ? presumeRemoteWrite(ref, resolved) : resolved;
-      if (callee.is === 'operation') this.visitOperation(ref, callee, state);
-      else if (callee.is === 'function') this.visitFunction(callee.fn, state, ref);
-      else if (callee.is === 'builtin') this.visitBuiltin(ref, callee.name, state);
-      else if (callee.is === 'parameter') this.isComplete = false;
-      else if ((callee.is === 'external' || callee.is === 'unknown') && isUsedAsPromise(ref.call)) {
-        this.isComplete = false;
-        this.visitCallbacks(ref, ref.call.arguments, state);
-      }
+      if (unreadWorkOf(this.program, ref, callee) === 'unknown') this.isComplete = false;
+      if (callee.is === 'function') this.visitFunction(callee.fn, state, ref);
+      else if (callee.is === 'operation') this.visitOperation(ref, callee, state);
+      else if (callee.is !== 'class') this.visitUnresolved(ref, callee, state);
     }
   }
 
-  private visitBuiltin(ref: CallRef, name: string, state: PathState): void {
+  private visitUnresolved(ref: CallRef, callee: Callee, state: PathState): void {
+    const method = methodName(ref.unit, ref.call);
     // A listener runs later, outside the attempt.
-    if (LISTENER_METHODS.has(name)) return;
-    this.visitCallbacks(ref, ref.call.arguments, name === '.catch' ? { ...state, inErrorHandler: true } : state);
-    // `await store.set(key, value)` has the name of a built-in method, but its receiver may be a remote client.
-    const mayBeRemote = ref.call.arguments.length > 0 || isAwaitedMethod(this.program, ref);
-    if (mayBeRemote && name.startsWith('.') && !LOCAL_METHODS.has(name) && isUsedAsPromise(ref.call)) this.isComplete = false;
+    if (LISTENER_METHODS.has(method)) return;
+    const runsArguments = callee.is === 'builtin' || isUsedAsPromise(ref.call) || arrayCallbackOf(ref.unit, ref.call) !== undefined;
+    if (runsArguments) this.visitCallbacks(ref, callee, method === 'catch' ? { ...state, inErrorHandler: true } : state);
   }
 
   private visitOperation(ref: CallRef, callee: OperationCallee, state: PathState): void {
@@ -175,25 +170,15 @@ export class EffectSearch {
       // A call without a response, such as `channel.publish(…)`, cannot fail after it has taken effect.
       const hasResponse = operation.unanswered !== true || hasCallback(ref);
       if ((hasResponse || state.laterCallMayFail) && !this.isIgnored(callee, state)) this.record(ref, callee, state);
-    } else if (CALLBACK_OPERATIONS.has(operation.is)) {
-      this.visitCallbacks(ref, ref.call.arguments, operation.is === 'transaction' ? { ...state, inTransaction: true } : state);
-    }
-    if (operation.is === 'runs') {
-      // `Effect.tryPromise({ try: () => send(order) })` takes its callbacks in an object.
-      const members = ref.call.arguments.flatMap(({ value }) => literalMembers(ref.unit, value));
-      this.visitCallbacks(
-        ref,
-        members.filter((member) => member.kind === 'property'),
-        state,
-      );
+    } else if (runsCallbacks(callee)) {
+      this.visitCallbacks(ref, callee, operation.is === 'transaction' ? { ...state, inTransaction: true } : state);
     }
   }
 
-  private visitCallbacks({ unit, frame }: CallRef, inputs: readonly { readonly value: ValueId }[], state: PathState): void {
-    for (const { value: id } of inputs) {
-      for (const value of possibleValuesOf(this.program.evaluate({ unit, id, frame }))) {
-        if (value.is === 'function') this.visitFunction(value, state);
-      }
+  private visitCallbacks(ref: CallRef, callee: Callee, state: PathState): void {
+    const passed = ref.call.arguments.flatMap(({ value: id }) => possibleValuesOf(this.program.evaluate({ ...ref, id })));
+    for (const value of new Set([...passed, ...functionsRunBy(this.program, ref, callee)])) {
+      if (value.is === 'function') this.visitFunction(value, state);
     }
   }
 

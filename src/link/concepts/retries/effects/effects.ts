@@ -3,14 +3,19 @@ import { catalog } from '../../../../catalog/index.ts';
 import type { LibraryFacts } from '../../../../catalog/schema.ts';
 import type { CallEvent, Span } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
+import { directCalls } from '../../../ir/calls.ts';
+import { isInCatch } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
 import type { Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
+import { unreadWorkOf } from '../../../summaries/unread.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
+import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';
+import { hasWait } from '../delays/wait.ts';
 import { EffectSearch, functionKey } from './effect-search.ts';
 import { HARM_RANK, harmRank, soleRetriedCall } from './repeated-call.ts';
 
@@ -27,7 +32,13 @@ export function effectsOfAttempt(program: Program, unit: FileUnit, calls: readon
   const alone = soleRetriedCall(program, unit, calls);
   const search = new EffectSearch(program, { unit, span, functions: new Set(), by: 'caller', alone }, calls[0]?.function);
   for (const call of calls) search.visitIfRepeated({ unit, call: unwrapPromiseCall(unit, call) }, calls);
-  return search.result();
+  // A call that cannot fail the attempt is still repeated if a later one does.
+  const end = Math.max(...calls.map((call) => call.span[1]));
+  const hasUnreadWork = directCalls(unit, calls[0]?.function ?? -1)
+    .filter((call) => call.span[0] >= span[0] && call.span[1] <= end && !calls.includes(call) && !isInCatch(unit, call))
+    .filter((call) => !hasWait(program, { unit, id: call.result }))
+    .some((call) => callees(program, { unit, call }).some((callee) => unreadWorkOf(program, { unit, call }, callee) === 'unknown'));
+  return hasUnreadWork ? { ...search.result(), runsKnown: false } : search.result();
 }
 
 /** The effects of calls that are retried separately. `by` says whether the caller, the library or a called wrapper retries them. */

@@ -25,7 +25,7 @@ import { awaitedCall, calledName, callOf, receiverOf, textOf, wordsWithin } from
 import { isLockAttempt } from '../attempts/lock.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isNotEqualTest } from '../conditions/keywords.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { impliesEquality } from './error-filters.ts';
 
 const MEMBERSHIP_METHODS = new Set(['includes', 'has', 'some']);
@@ -141,5 +141,5 @@ function testedCalls(unit: FileUnit, test: ValueId): readonly CallEvent[] {
 }
 
 function mayBeRemote(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return reachOfCall(program, { unit, call }) !== 'local';
+  return reachOfCall(program, { unit, call }).locality !== 'local';
 }

@@ -12,7 +12,7 @@ import { firstMethodCallOnResult } from '../../../summaries/waited.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, wordOf } from '../../../values/words.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
 
 interface ErrorHandler {
@@ -122,7 +122,7 @@ export function mayFailAfter(program: Program, ref: CallRef, calls: readonly Cal
   return calls.some((call) => {
     if (call.span[0] < ref.call.span[1]) return false;
     const later = { unit, call, frame };
-    const mayFail = !isFireAndForget(later) && reachOfCall(program, later) !== 'local';
+    const mayFail = !isFireAndForget(later) && reachOfCall(program, later).locality !== 'local';
     return mayFail && !isInCatch(unit, call) && !isHidden(later) && !areOnSeparatePaths(unit, ref.call, call);
   });
 }

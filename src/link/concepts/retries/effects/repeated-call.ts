@@ -18,7 +18,7 @@ import type { Callee, OperationCallee } from '../../../values/callee.ts';
 import { isPatch } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { isAttemptRecord } from './attempt-records.ts';
 import { doubtAboutDuplicate } from './duplicate-harm.ts';
 import { isSkippedIfListed } from './existence-checks.ts';
@@ -115,7 +115,7 @@ export function soleRetriedCall(program: Program, unit: FileUnit, calls: readonl
   // A cheap filter: `presumeRemoteWrite` uses the result only for such a name.
   if (!calls.some((call) => CREATING_METHOD.test(calledName(unit, call) ?? ''))) return undefined;
   const awaited = calls.filter(({ used }) => used === 'awaited' || used === 'returned');
-  const [only, ...others] = awaited.filter((call) => reachOfCall(program, { unit, call }) !== 'local');
+  const [only, ...others] = awaited.filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
   return others.length === 0 ? only : undefined;
 }
 

@@ -16,7 +16,7 @@ import { throwsOnBooleanQuery } from '../attempts/polling.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { effectsOfFunction, mergeTwoEffects, safeFailureFlag } from '../effects/effects.ts';
 import { awaitedOrReturnedCalls } from '../loops/call-facts.ts';
-import { furthestReach, reachOfFunction } from '../operations/reach.ts';
+import { reachOfFunction } from '../../../summaries/reach.ts';
 import { helperRetriesOnlySafeFailures } from '../options/error-filters.ts';
 import { downgradeStoreWrites } from '../options/retried-code.ts';
 import { lifetimeOf } from '../policy/background.ts';
@@ -77,7 +77,7 @@ function purposeOfCallbacks(
   filter: HelperErrorFilter,
 ): RetryConstruct['purpose'] | undefined {
   if (callbacks.length > 0 && callbacks.every(throwsOnBooleanQuery)) return undefined;
-  const isRemote = furthestReach(callbacks.map((callback) => reachOfFunction(program, callback))) === 'remote';
+  const isRemote = callbacks.some((callback) => reachOfFunction(program, callback).locality === 'remote');
   const isLockWait = waitsForLock(helper) || (callbacks.length > 0 && callbacks.every((callback) => onlyAcquiresLock(program, callback)));
   if (isLockWait) return isRemote ? 'contention' : undefined;
   if (filter.onlyConflicts) return 'local-conflict';

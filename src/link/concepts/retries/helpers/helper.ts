@@ -10,6 +10,7 @@ import { PRIMITIVE_KINDS } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { getOrCreate } from '../../../query/get-or-create.ts';
 import { defineQuery } from '../../../query/query.ts';
+import { parametersRunAt } from '../../../summaries/passed-functions.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { projectCallees } from '../../../values/callee.ts';
@@ -108,9 +109,7 @@ function haveSameCounts(a: HelperIndex, b: HelperIndex): boolean {
 }
 
 function calledParameters(program: Program, unit: FileUnit, calls: readonly CallEvent[]): readonly ParameterValue[] {
-  return calls
-    .flatMap((call) => possibleValuesOf(program.evaluate({ unit, id: call.callee })))
-    .filter((callee): callee is ParameterValue => callee.is === 'parameter' && callee.unit === unit);
+  return calls.flatMap((call) => parametersRunAt(program, { unit, call }));
 }
 
 /** Finds the parameter `task` in `pRetry(task, options)`. */

@@ -14,7 +14,7 @@ import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { promptsUser } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { advancesToOtherInput, iteratesOverFlags, regeneratesDuplicateKey, triesEachEndpointOnce } from './alternatives.ts';
 import { countsAndDelaysFailures } from './attempt-counters.ts';
 import { changedForSomeErrors } from './changing-variables.ts';
@@ -96,7 +96,11 @@ function isSynchronousAndLocal(program: Program, candidate: LoopCandidate): bool
   const { unit } = loop;
   const fn = unit.facts.functions[loop.function];
   const canAwait = fn === undefined || fn.async || fn.kind === 'module' || (fn.generator && yieldsRetriedCall(program, candidate));
-  return !canAwait && !paths.failurePaths.some(hasDelay) && retriedCalls.every((call) => reachOfCall(program, { unit, call }) !== 'remote');
+  return (
+    !canAwait &&
+    !paths.failurePaths.some(hasDelay) &&
+    retriedCalls.every((call) => reachOfCall(program, { unit, call }).locality !== 'remote')
+  );
 }
 
 /** A coroutine awaits with `yield send(order)`. A generator that only yields values, or delegates to itself, is an iterator. */

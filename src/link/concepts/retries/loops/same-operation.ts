@@ -19,7 +19,7 @@ import { callOf, receiverOf } from '../../../values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { isOperation } from './call-facts.ts';
 import {
   changesOnlyOnExit,
@@ -73,7 +73,7 @@ function operationCallsInCallbacks(program: Program, unit: FileUnit, outer: Call
   if (isOperation(program, { unit, call: outer }, 'transaction')) {
     return calls.filter((call) => callees(program, { unit, call }).some((callee) => callee.is === 'operation'));
   }
-  return calls.filter((call) => reachOfCall(program, { unit, call }) !== 'local');
+  return calls.filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
 }
 
 /** A value changes as much as its most changing part. */

@@ -15,7 +15,7 @@ import { rejectionHandlerOf } from '../conditions/expressions.ts';
 import { ENTRY_PATH } from '../conditions/path.ts';
 import { hasWait, reachesWait, waitsOf } from '../delays/wait.ts';
 import { waitsForEvent } from '../delays/event-waits.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { assume, flagVariables, updateFlag, type Scope } from './assume.ts';
 import { changesNextRequest } from './request-changes.ts';
 import { PathWalker, type AwaitKind, type CallKind, type PathSemantics } from './walk-paths.ts';
@@ -54,7 +54,7 @@ function classifyAwait(scope: Scope, id: ValueId): AwaitKind {
   if (swallowingCall(scope, id) !== undefined) return 'swallows';
   // A stored promise, as in `await pending`, may reject.
   if (call === undefined) return unit.facts.values[id]?.kind === 'constant' ? 'nothing' : 'attempt';
-  if (reachOfCall(program, { unit, call }) !== 'local') return neverFails(program, { unit, call }) ? 'nothing' : 'attempt';
+  if (reachOfCall(program, { unit, call }).locality !== 'local') return neverFails(program, { unit, call }) ? 'nothing' : 'attempt';
   return waitsForEvent(program, unit, id) ? 'wait' : 'nothing';
 }
 
@@ -84,7 +84,7 @@ function hasUnknownDuration({ program, unit }: Scope, id: ValueId): boolean {
 /** Matches a known remote call, and a possibly remote one such as a project function. A call that may be just a delay is excluded. */
 function callsRemote(scope: Scope, id: ValueId): boolean {
   const call = callIgnoringAwait(scope.unit, id);
-  const reach = call && reachOfCall(scope.program, { unit: scope.unit, call });
+  const reach = call && reachOfCall(scope.program, { unit: scope.unit, call }).locality;
   return reach === 'remote' || (reach === 'unknown' && !hasUnknownDuration(scope, id));
 }
 

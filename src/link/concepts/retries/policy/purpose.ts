@@ -9,6 +9,7 @@ import {
 } from '../../../heuristics/retry-causes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
+import { parametersRunAt } from '../../../summaries/passed-functions.ts';
 import { presumedRemote } from '../../../summaries/presumed.ts';
 import { remoteByName } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../../values/abstract.ts';
@@ -18,7 +19,7 @@ import { calledName } from '../../../values/words.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import type { Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { retriesWriteConflict } from './conflicts.ts';
 import { retriesConnecting } from './connections.ts';
 
@@ -68,11 +69,11 @@ export function retriesOnlyCredentials(program: Program, unit: FileUnit, failing
 }
 
 function isProbablyRemote(program: Program, ref: CallRef): boolean {
-  if (reachOfCall(program, ref) === 'remote') return true;
+  if (reachOfCall(program, ref).locality === 'remote') return true;
   return callees(program, ref).some((callee) => (presumedRemote(program, ref, callee) ?? remoteByName(ref, callee)) !== undefined);
 }
 
 /** `operation()` in `function withRetry(operation)`: each caller decides what is retried. */
 function callsParameter(program: Program, ref: CallRef): boolean {
-  return callees(program, ref).some((callee) => callee.is === 'parameter' && callee.value.path.length === 0);
+  return parametersRunAt(program, ref).some(({ path }) => path.length === 0);
 }

@@ -11,7 +11,7 @@ import { listensToLocalSource } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { awaitedOrReturnedCalls } from '../loops/call-facts.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { FailureCycle } from './recognise.ts';
 
@@ -22,7 +22,7 @@ export function retriedCallsOfCycle(program: Program, unit: FileUnit, { cycle, f
   if (resent.length > 0) return resent;
   if (handlesLocalEvent(program, unit, cycle)) return [];
 
-  const mayBeRemote = (call: CallEvent): boolean => reachOfCall(program, { unit, call }) !== 'local';
+  const mayBeRemote = (call: CallEvent): boolean => reachOfCall(program, { unit, call }).locality !== 'local';
   const rejected = chain.flatMap(({ trigger, call }) =>
     trigger === 'rejected' && call !== undefined ? callsBeforeCatch(program, unit, call) : [],
   );
@@ -49,7 +49,8 @@ function handlesLocalEvent(program: Program, unit: FileUnit, { start, chain }: C
 /** Finds `load()` and `then(parse)` in `load().then(parse).catch(retry)`. */
 function callsBeforeCatch(program: Program, unit: FileUnit, catchCall: CallEvent): readonly CallEvent[] {
   const chained = sourceCallsOf(unit, receiverOf(unit, catchCall) ?? -1);
-  if (chained.some((call) => reachOfCall(program, { unit, call }) !== 'local' && calledName(unit, call) !== 'then')) return chained;
+  if (chained.some((call) => reachOfCall(program, { unit, call }).locality !== 'local' && calledName(unit, call) !== 'then'))
+    return chained;
   // In `Promise.resolve().then(() => load())`, the request is inside a callback.
   const callbacks = chained
     .filter((call) => calledName(unit, call) === 'then')

@@ -9,7 +9,7 @@ import { testsAttemptCounter } from '../conditions/names.ts';
 import { mergePaths, FAILED_ENTRY_PATH, ENTRY_PATH, type Path } from '../conditions/path.ts';
 import { hasWait } from '../delays/wait.ts';
 import { isFailurePath, withoutConditions } from '../loops/path-predicates.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { withDeclaredFlags } from '../paths/assume.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker, type PathSemantics } from '../paths/walk-paths.ts';
@@ -85,7 +85,7 @@ function leadingWait(program: Program, unit: FileUnit, handlerCall: CallEvent): 
   if (call === undefined || calledName(unit, call) !== 'then') return undefined;
   while (call !== undefined && calledName(unit, call) === 'then') call = callOf(unit, receiverOf(unit, call) ?? -1);
   if (call === undefined || !hasWait(program, { unit, id: call.result })) return undefined;
-  return reachOfCall(program, { unit, call }) === 'local' ? call.result : undefined;
+  return reachOfCall(program, { unit, call }).locality === 'local' ? call.result : undefined;
 }
 
 export function markFailed(path: Path): Path {

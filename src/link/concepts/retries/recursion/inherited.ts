@@ -16,7 +16,7 @@ import { calledName, receiverOf } from '../../../values/words.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import { FAILED_ENTRY_PATH } from '../conditions/path.ts';
 import { retriedHereNotes } from '../loops/describe-loop.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { createCycleWalker } from './cycle-paths.ts';
 import { describeRecursion } from './describe-recursion.ts';
 import { invocationsIn, type Invocation } from './invocations.ts';
@@ -83,7 +83,7 @@ function requestsOf(program: Program, { unit, function: id }: FunctionValue, sch
   return (unit.index.callsOf.get(id) ?? [])
     .filter((call) => calledName(unit, call) !== scheduler.name && !isInCatch(unit, call))
     .map((call) => ({ unit, call }))
-    .filter((ref) => reachOfCall(program, ref) === 'remote' || isConnectCall(unit, ref.call));
+    .filter((ref) => reachOfCall(program, ref).locality === 'remote' || isConnectCall(unit, ref.call));
 }
 
 /** Whether the delay reads a parameter, or a field that the file of a subclass writes. */

@@ -19,7 +19,7 @@ import type { Path } from '../conditions/path.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { hasDelay, isContentionPath, isFailurePath } from '../loops/path-predicates.ts';
 import { operationSameness } from '../loops/same-operation.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { isFailureRuledOut } from '../paths/assume.ts';
 import { pollsUntilReady, isProbe } from '../policy/polling.ts';
 import { errorsRetried } from '../policy/retried-errors.ts';
@@ -91,7 +91,7 @@ export function failureCyclesOfTimers(program: Program, unit: FileUnit): readonl
     if (repeatsOnSuccess || !scheduled.has(cycle.start) || !encloses(unit, cycle.start, cycle.closing.from)) return [];
     const iteration = cycleIteration(program, unit, cycle);
     const retriedCalls = retriedCallsOfCycle(program, unit, { cycle, failurePaths }).filter(
-      (call) => reachOfCall(program, { unit, call }) === 'remote',
+      (call) => reachOfCall(program, { unit, call }).locality === 'remote',
     );
     // A cycle that selects its errors may be handling an expected one, such as the timeout of a long poll.
     if (retriedCalls.length === 0 || errorsRetried(program, unit, failurePaths) !== 'all') return [];

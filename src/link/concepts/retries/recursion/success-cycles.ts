@@ -8,7 +8,7 @@ import type { Program } from '../../../values/program.ts';
 import { isConnectCall, isConnectFunction, isRestartFunction } from '../conditions/names.ts';
 import type { Path } from '../conditions/path.ts';
 import { isImmediate } from '../loops/path-predicates.ts';
-import { reachOfCall } from '../operations/reach.ts';
+import { reachOfCall } from '../../../summaries/reach.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import { cycleBound } from './describe-recursion.ts';
 import type { RecursiveRetry } from './recognise.ts';
@@ -50,6 +50,6 @@ export function defersStart(program: Program, unit: FileUnit, { start, chain, cl
   return (
     guardIndex >= 0 &&
     !beforeGuard.some(({ kind }) => kind === 'await') &&
-    callsInBlock(beforeGuard).every((earlier) => reachOfCall(program, { unit, call: earlier }) === 'local')
+    callsInBlock(beforeGuard).every((earlier) => reachOfCall(program, { unit, call: earlier }).locality === 'local')
   );
 }

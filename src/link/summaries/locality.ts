@@ -1,55 +1,18 @@
-/** Decides whether a call crosses the network, directly or through its callees. Repeating a local call is not treated as a retry. */
-import { localPackages, processPackages } from '../../../../catalog/index.ts';
-import type { CallEvent } from '../../../../extract/file-facts.ts';
-import { factsOf } from '../../../callgraph/callers.ts';
-import { defineSummary } from '../../../callgraph/summary.ts';
-import { ERROR_FIRST_PARAMETER, TAKES_LISTENER } from '../../../heuristics/callbacks.ts';
-import { STORE_OR_COLLECTION_METHOD } from '../../../heuristics/unresolved-clients.ts';
-import { callsWithin, isUsedAsPromise } from '../../../ir/calls.ts';
-import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
-import { callees, type Callee } from '../../../values/callee.ts';
-import type { Program } from '../../../values/program.ts';
-import { calledName, callOf, previousCallInChain } from '../../../values/words.ts';
-import { listensOnPort, opensLocalSocket } from './local-socket.ts';
+/** Whether one call may cross the network, judged by its callee alone. `reach.ts` adds all that the call runs. */
+import { localPackages, processPackages } from '../../catalog/index.ts';
+import type { CallEvent } from '../../extract/file-facts.ts';
+import { factsOf } from '../callgraph/callers.ts';
+import { ERROR_FIRST_PARAMETER, TAKES_LISTENER } from '../heuristics/callbacks.ts';
+import { STORE_OR_COLLECTION_METHOD } from '../heuristics/unresolved-clients.ts';
+import { isUsedAsPromise } from '../ir/calls.ts';
+import { PROMISE_JOINS } from '../ir/promise.ts';
+import type { CallRef } from '../values/abstract.ts';
+import { callees, type Callee } from '../values/callee.ts';
+import type { Program } from '../values/program.ts';
+import { calledName, callOf } from '../values/words.ts';
 
 /** 'remote' is a network operation in the catalog. 'unknown' is an unresolved call that may be one. */
-export type Reach = 'remote' | 'unknown' | 'local';
-
-export function furthestReach(reaches: readonly Reach[]): Reach {
-  if (reaches.includes('remote')) return 'remote';
-  return reaches.includes('unknown') ? 'unknown' : 'local';
-}
-
-/** The furthest reach of any possible callee. */
-export function reachOfCall(program: Program, ref: CallRef): Reach {
-  return reachSummary.ofCall(program, ref);
-}
-
-/** The furthest reach of any call in the function, nested functions included. */
-export function reachOfFunction(program: Program, fn: FunctionValue): Reach {
-  return factsOf(fn) === undefined ? 'unknown' : reachSummary.ofFunction(program, fn);
-}
-
-const reachSummary = defineSummary<Reach>({
-  edges: { calls: callsWithin, closures: true, barrier: accessesLocalFile },
-  empty: 'local',
-  join: furthestReach,
-  ofCallee: reachOfCallee,
-  ofCall: (program, ref, reaches, targets) => {
-    const isChained = targets.map((callee) => continuesChain(ref.call, callee));
-    // The previous call is resolved once for all callees. Otherwise the cost would multiply with every link of the chain.
-    const previous = isChained.includes(true) ? previousCallInChain(ref.unit, ref.call) : undefined;
-    if (previous === undefined) return furthestReach(reaches);
-    return furthestReach([reachOfCall(program, { ...ref, call: previous }), ...reaches.filter((_, index) => isChained[index] !== true)]);
-  },
-  ofFunction: (program, fn, reaches) => {
-    const facts = factsOf(fn);
-    // An empty async function is a placeholder for an implementation elsewhere.
-    if (facts?.body.length === 0) return facts.async ? 'unknown' : 'local';
-    const reach = furthestReach(reaches);
-    return reach === 'unknown' && (opensLocalSocket(program, fn) || listensOnPort(fn)) ? 'local' : reach;
-  },
-});
+export type Locality = 'remote' | 'unknown' | 'local';
 
 const SYNC_FILE_FUNCTIONS = new Set(
   `access appendFile chmod chown copyFile cp exists lstat mkdir mkdtemp opendir open readdir readFile readlink realpath rename rm rmdir
@@ -59,15 +22,15 @@ const SYNC_FILE_FUNCTIONS = new Set(
 );
 
 /** Matches `import('./texts.json')`, and Node's synchronous file functions on any receiver: `options.rmdirSync(path)`. */
-function accessesLocalFile({ unit, call }: CallRef): boolean {
+export function accessesLocalFile({ unit, call }: CallRef): boolean {
   const callee = unit.facts.values[call.callee];
   return (callee?.kind === 'unknown' && callee.what === 'import') || SYNC_FILE_FUNCTIONS.has(calledName(unit, call) ?? '');
 }
 
-const PROMISE_METHODS = new Set(['.then', '.catch', '.finally']);
+export const PROMISE_METHODS = new Set(['.then', '.catch', '.finally']);
 
 /** Matches the last call of `load().then(…)` and `await query().limit(1)`, which has the reach of the call before it. */
-function continuesChain(call: CallEvent, callee: Callee): boolean {
+export function continuesChain(call: CallEvent, callee: Callee): boolean {
   if (callee.is === 'operation') return callee.operation.is === 'value' && isUsedAsPromise(call);
   return callee.is === 'builtin' && PROMISE_METHODS.has(callee.name);
 }
@@ -75,7 +38,7 @@ function continuesChain(call: CallEvent, callee: Callee): boolean {
 /** Kinds of catalog operation. A retry or a timeout wrapper ('bound') is assumed to wrap a remote call. */
 const REMOTE_OPERATIONS = new Set(['remote-call', 'lock', 'lock-section', 'transaction', 'retry', 'bound', 'unlock']);
 
-function reachOfCallee(program: Program, ref: CallRef, callee: Callee, reachOfBody: Reach): Reach {
+export function localityOfCallee(program: Program, ref: CallRef, callee: Callee, ofBody: Locality): Locality {
   switch (callee.is) {
     case 'operation':
       if (REMOTE_OPERATIONS.has(callee.operation.is)) return 'remote';
@@ -83,9 +46,9 @@ function reachOfCallee(program: Program, ref: CallRef, callee: Callee, reachOfBo
       return callee.operation.is === 'limit' || callee.operation.is === 'client' ? 'unknown' : 'local';
     case 'function':
       // An empty function that receives a callback is a placeholder too.
-      return factsOf(callee.fn)?.body.length === 0 && hasErrorFirstCallback(ref) ? 'unknown' : reachOfBody;
+      return factsOf(callee.fn)?.body.length === 0 && hasErrorFirstCallback(ref) ? 'unknown' : ofBody;
     case 'builtin':
-      return reachOfBuiltin(program, ref, callee.name);
+      return mayBuiltinBeRemote(ref.call, callee.name) ? 'unknown' : 'local';
     case 'external':
       return looksAsynchronous(ref) && !isFromLocalPackage(callee) ? 'unknown' : 'local';
     case 'parameter':
@@ -109,7 +72,7 @@ function hasErrorFirstCallback({ unit, call }: CallRef): boolean {
 }
 
 /** Node's network functions resolve to catalog operations, so every other function of a `node:` module is local. */
-function isFromLocalPackage(callee: Callee): boolean {
+export function isFromLocalPackage(callee: Callee): boolean {
   if (callee.is !== 'external') return false;
   return callee.package.startsWith('node:') || localPackages.has(callee.package) || processPackages.has(callee.package);
 }
@@ -129,6 +92,8 @@ const STANDARD_METHODS = new Set(
   off emit addListener removeListener removeAllListeners addEventListener removeEventListener toJSON next`.split(/\s+/),
 );
 
+export const isStandardMethod = (name: string): boolean => STANDARD_METHODS.has(name);
+
 /** The string and conversion methods among them. No remote client has a method with one of these names. */
 const STRING_METHOD = /^(?:to[A-Z]|char|trim|pad|startsWith|endsWith|substr|localeCompare|replaceAll|split)/;
 
@@ -138,19 +103,10 @@ function isStandardMethodCall(method: string, call: CallEvent): boolean {
 }
 
 /** `name` is a global such as `Promise.all`, or a method such as `.find` whose receiver is unresolved. */
-function reachOfBuiltin(program: Program, ref: CallRef, name: string): Reach {
-  const { unit, call } = ref;
+function mayBuiltinBeRemote(call: CallEvent, name: string): boolean {
   // These wait for other promises, which may be remote calls.
-  if (PROMISE_METHODS.has(name) || /^Promise\.(race|all|any|allSettled)$/.test(name)) return 'unknown';
-  if (name.startsWith('.')) return mayBeClientMethod(name.slice(1), call) ? 'unknown' : 'local';
-  if (name === 'Reflect.apply' && isUsedAsPromise(call)) return 'unknown';
-  const [argument] = call.arguments;
-  if (name === 'Promise' && call.construct) {
-    const executor = argument && program.evaluate({ ...ref, id: argument.value });
-    return executor?.is === 'function' ? reachOfFunction(program, executor) : 'unknown';
-  }
-  const wrappedCall = name === 'Promise.resolve' ? callOf(unit, argument?.value ?? -1) : undefined;
-  return wrappedCall === undefined ? 'local' : reachOfCall(program, { ...ref, call: wrappedCall });
+  if (PROMISE_METHODS.has(name) || PROMISE_JOINS.some((join) => name === `Promise.${join}`)) return true;
+  return name.startsWith('.') ? mayBeClientMethod(name.slice(1), call) : name === 'Reflect.apply' && isUsedAsPromise(call);
 }
 
 /** Matches `return api.charge()` and `await cache.set(key, value)`, but not `return items.map(format)`. */
