@@ -22,24 +22,43 @@ import { resultOfCallback } from './miss-flow.ts';
 import { constant, EMPTY, fromShape, NOTHING, objectOf, REJECTED, UNKNOWN, withOneRow, type MissValue } from './miss-values.ts';
 import { isResultUsed } from './result-use.ts';
 
+/** Each kind of store reports a miss differently. */
 export function resultOfMiss(program: Program, access: Access): MissValue {
-  const { ref, callee, statement } = access;
-  const { library } = callee;
-  const { sql, condition } = statement;
-  if (library.category === 'cache') return cataloguedResult(program, access, cacheMisses) ?? NOTHING;
-  // An unresolved store is presumed to throw when it rejects a token.
-  if (library === unseenStore && sql === undefined && condition.length === 0 && !isResultUsed(program, ref)) return REJECTED;
-  if (callName(ref.unit, ref.call) === 'fetch') return objectOf({ ok: constant(false), status: constant(412) });
-  const failsOnDuplicate = statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
+  const { ref, callee } = access;
   if (isPostgrestQuery(callee))
-    return cataloguedResult(program, access, postgrestMisses[failsOnDuplicate ? 'duplicate' : 'noRow']) ?? UNKNOWN;
-  if (library.items !== undefined) return cataloguedResult(program, access, rejectedMisses.itemCondition) ?? UNKNOWN;
-  if (library.category !== 'database') return REJECTED;
-  // `ON CONFLICT DO UPDATE` without a condition affects a row either way.
-  if (UPDATES_ON_CONFLICT.test(sql ?? '') && condition.length === 0) return UNKNOWN;
-  if (failsOnDuplicate) return cataloguedResult(program, access, rejectedMisses.duplicateInsert) ?? UNKNOWN;
-  const result = presumedResult(program, access) ?? cataloguedResult(program, access, missFacts[library.id]) ?? UNKNOWN;
-  return TRIES_LOCK.test(sql ?? '') && condition.length === 0 ? withOneRow(result) : result;
+    return cataloguedResult(program, access, postgrestMisses[failsOnDuplicate(program, access) ? 'duplicate' : 'noRow']) ?? UNKNOWN;
+  if (callee.library.items !== undefined) return cataloguedResult(program, access, rejectedMisses.itemCondition) ?? UNKNOWN;
+  switch (callee.library.category) {
+    case 'cache':
+      return cataloguedResult(program, access, cacheMisses) ?? NOTHING;
+    case 'database':
+      return isPresumedToThrow(program, access) ? REJECTED : resultOfStatement(program, access);
+    default:
+      return callName(ref.unit, ref.call) === 'fetch' ? PRECONDITION_FAILED : REJECTED;
+  }
+}
+
+/** `fetch` resolves with an error status, where other clients reject. */
+const PRECONDITION_FAILED = objectOf({ ok: constant(false), status: constant(412) });
+
+/** `await store.write(row, token)` on an unresolved store, whose result nothing reads. */
+function isPresumedToThrow(program: Program, { ref, callee, statement: { sql, condition } }: Access): boolean {
+  return callee.library === unseenStore && sql === undefined && condition.length === 0 && !isResultUsed(program, ref);
+}
+
+function failsOnDuplicate(program: Program, { ref, statement }: Access): boolean {
+  return statement.verb === 'insert' && !skipsDuplicates(program, ref, statement);
+}
+
+function resultOfStatement(program: Program, access: Access): MissValue {
+  const { sql = '', condition } = access.statement;
+  const isUnconditional = condition.length === 0;
+  // An upsert always affects a row, so it has no miss.
+  if (isUnconditional && UPDATES_ON_CONFLICT.test(sql)) return UNKNOWN;
+  if (failsOnDuplicate(program, access)) return cataloguedResult(program, access, rejectedMisses.duplicateInsert) ?? UNKNOWN;
+  const noRows = presumedResult(program, access) ?? cataloguedResult(program, access, missFacts[access.callee.library.id]) ?? UNKNOWN;
+  // A refused `pg_try_advisory_lock` still returns a row.
+  return isUnconditional && TRIES_LOCK.test(sql) ? withOneRow(noRows) : noRows;
 }
 
 function methodsOf({ ref, callee, statement }: Access): readonly string[] {
