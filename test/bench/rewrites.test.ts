@@ -56,6 +56,7 @@ async function all(ids: number[]) {
   return told;
 }
 export const done = all([1, 3]);
+tell(post('/refunds'));
 `;
 
 async function run(text: string): Promise<string> {
@@ -71,7 +72,9 @@ async function run(text: string): Promise<string> {
     setTimeout,
     withoutComments: (sql: string) => sql.replace(/^--.*\n| \/\*[^*]*\*\//, ''),
     console: { debug: () => undefined },
-    require: () => ({ trace: { getTracer: () => tracer } }),
+    post: (url: string) => url.split('?')[0],
+    require: (name: string) =>
+      name === 'express' ? () => ({ listen: (_: number, ready: () => void) => ready() }) : { trace: { getTracer: () => tracer } },
   });
   return JSON.stringify(await exports.done);
 }

@@ -5,6 +5,7 @@ import { expressions } from './expressions.ts';
 import { functions } from './functions.ts';
 import { loops } from './loops.ts';
 import { names } from './names.ts';
+import { notions } from './notions.ts';
 import { promises } from './promises.ts';
 import { sql } from './sql.ts';
 
@@ -17,4 +18,5 @@ export const rewrites: readonly Rewrite[] = [
   ...functions,
   ...promises,
   ...sql,
+  ...notions,
 ];
