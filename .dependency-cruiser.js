@@ -187,6 +187,7 @@ const LINK_FOLDERS = within('src/link', [
   'values',
   'callgraph',
   'dataflow',
+  'notions/calls',
   ...within('summaries', ['.', ...within('side-effects', ['requests', 'statements', 'results', 'holds', 'idempotency', '.']), 'entries']),
   ...within('concepts', [
     'changes',
@@ -241,6 +242,12 @@ const linkBorders = [
     'A new folder of link needs its place in LINK_FOLDERS, or nothing would keep it out of a cycle.',
     { path: '^src/link/', pathNot: filesIn(LINK_FOLDERS) },
     { path: '^src/link/' },
+  ),
+  forbid(
+    'notions-have-one-entry',
+    'A notion is used only through its index.ts.',
+    { path: '^src/link/(notions/[^/]+|[^/]+)/' },
+    { path: '^src/link/notions/', pathNot: ['^src/link/$1/', '^src/link/notions/[^/]+/index\\.ts$'] },
   ),
   forbid(
     'concepts-meet-at-the-index',

@@ -3,6 +3,7 @@ import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts
 import { enclosing } from '../ir/enclosing.ts';
 import { callsOnReceiver } from '../ir/lookups.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { callsRunNow, isWaitedFor } from '../notions/calls/index.ts';
 import { limits } from '../query/limits.ts';
 import { noteLimit } from '../query/truncation.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Frame } from '../values/abstract.ts';
@@ -12,8 +13,6 @@ import type { Program } from '../values/program.ts';
 import { isRuledOut } from '../values/reached.ts';
 import { variableNamesOf, calledName, receiverOf } from '../values/words.ts';
 import { isOutgoingTruncated, outgoingOfCall, outgoingWithin, type Outgoing, type Wanted } from './outgoing.ts';
-import { callsRunNow } from './run-now.ts';
-import { isWaitedFor } from './waited.ts';
 
 /** A call on the path, after the first. */
 export interface Step extends CallRef {

@@ -7,6 +7,7 @@ import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { methodCalls } from '../ir/calls.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import type { ReachedCall } from '../notions/calls/index.ts';
 import { defineQuery } from '../query/query.ts';
 import { exceeds } from '../query/truncation.ts';
 import { DATA_STATEMENT } from '../sql/statement-start.ts';
@@ -19,7 +20,6 @@ import { valueName } from '../values/name.ts';
 import { filesMentioning, unitsOf } from '../values/mentions.ts';
 import type { Program } from '../values/program.ts';
 import { calledName, wordOf } from '../values/words.ts';
-import type { ReachedCall } from './reach.ts';
 import { unmistakableFamily } from './unmistakable-calls.ts';
 import { isUnresolvedCallee } from './unresolved-clients.ts';
 

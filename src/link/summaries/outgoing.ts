@@ -3,6 +3,7 @@ import type { Category } from '../../catalog/schema.ts';
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { defineSummary, withoutContext, type Summary } from '../callgraph/summary.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { calleesOfCallOrApply, functionsRunBy, passedOperations, callsRunNow, isLeftRunning, isWaitedFor } from '../notions/calls/index.ts';
 import { limits } from '../query/limits.ts';
 import { noteLimit } from '../query/truncation.ts';
 import { sqlLocks } from '../sql/locks.ts';
@@ -11,13 +12,9 @@ import type { Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
 import { sqlOf } from '../values/sql-text.ts';
 import { areMostLocal, isPathOfReceiver } from './implementations.ts';
-import { calleesOfCallOrApply } from './indirect.ts';
 import { hookedBy } from './model-hooks.ts';
 import { calleesByCallers } from './parameter-callees.ts';
-import { functionsRunBy, passedOperations } from './passed-functions.ts';
-import { callsRunNow } from './run-now.ts';
 import { sentByMailAdapter, sentByUnresolvedClient } from './unresolved-clients.ts';
-import { isLeftRunning, isWaitedFor } from './waited.ts';
 
 /** A remote call and the call path that leads to it. */
 export interface Outgoing {

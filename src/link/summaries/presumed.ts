@@ -3,6 +3,7 @@ import type { FunctionId } from '../../extract/file-facts.ts';
 import { defineSummary } from '../callgraph/summary.ts';
 import { DATABASE_CALL, NON_IDEMPOTENT_CLIENT_METHOD, REPEATABLE_CLIENT_CALL } from '../heuristics/unresolved-clients.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { callsRunNow, isWaitedFor } from '../notions/calls/index.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../values/callee.ts';
 import { calleeName } from '../values/name.ts';
@@ -11,9 +12,7 @@ import { calledName } from '../values/words.ts';
 import { injectedClientCall } from './injected-clients.ts';
 import { isOwnStore, outgoingOf, type Outgoing } from './outgoing.ts';
 import { calleesByCallers } from './parameter-callees.ts';
-import { callsRunNow } from './run-now.ts';
 import { remoteByName, presumedPaymentOperation, sentByMailAdapter, sentByPackage, sentByUnresolvedClient } from './unresolved-clients.ts';
-import { isWaitedFor } from './waited.ts';
 
 /**
  * Like `callees`, but replaces an unresolved callee with the method that all callers pass, or the remote operation that it is

@@ -5,8 +5,8 @@ import { RESPONSE_PARAMETER, SENDS_RESPONSE } from '../heuristics/entry-points.t
 import { dominates } from '../ir/dominance.ts';
 import { awaitsOf, callsOnReceiver } from '../ir/lookups.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { lastOfChain } from '../notions/calls/index.ts';
 import { calledName, callOf, receiverOf } from '../values/words.ts';
-import { lastOfChain } from './waited.ts';
 
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
 export function answersAfter(unit: FileUnit, call: CallEvent, handler: FunctionId): boolean {

@@ -28,6 +28,7 @@ import {
 import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { wordIn } from '../ir/word.ts';
+import type { ReachedCall } from '../notions/calls/index.ts';
 import {
   possibleValuesOf,
   type Abstract,
@@ -41,7 +42,6 @@ import { calleeName, valueName } from '../values/name.ts';
 import { lineage } from '../values/parent.ts';
 import type { Program } from '../values/program.ts';
 import { calledName, namesInChain } from '../values/words.ts';
-import type { ReachedCall } from './reach.ts';
 
 /** What a method sends, `request(…)` of a client of the program's own. */
 type Sends = (fn: FunctionValue) => OperationCallee | undefined;

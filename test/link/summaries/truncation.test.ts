@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sitesOf, topologyOf } from '../../../src/link/index.ts';
+import { reachOfFunction } from '../../../src/link/notions/calls/index.ts';
 import { limits } from '../../../src/link/query/limits.ts';
-import { reachOfFunction } from '../../../src/link/summaries/reach.ts';
 import { programOf } from '../../support/program.ts';
 
 const prelude = `import axios from 'axios'; import express from 'express'; import { Worker } from 'bullmq';

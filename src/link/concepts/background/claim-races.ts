@@ -5,6 +5,7 @@ import { madeOf } from '../../dataflow/made-of.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
 import { isUsedAsPromise } from '../../ir/calls.ts';
 import { conditionsUpTo } from '../../ir/guards.ts';
+import { lastOfChain } from '../../notions/calls/index.ts';
 import type { ClaimSite } from '../../program-facts.ts';
 import { recheckedNames } from '../../sql/clauses.ts';
 import { databaseNamed, impliedDatabase } from '../../summaries/databases.ts';
@@ -14,7 +15,6 @@ import { sessionHeldAt } from '../../summaries/side-effects/holds/session-holds.
 import { missStops } from '../../summaries/side-effects/results/miss.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import { unseenStore } from '../../summaries/unresolved-clients.ts';
-import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { embeddedPreparation } from '../../values/prepared-statements.ts';
 import type { Program } from '../../values/program.ts';

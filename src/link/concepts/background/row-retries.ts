@@ -5,7 +5,7 @@ import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
 import { ATTEMPT_COUNTER, DUE_TIME, RETRY_STATE } from '../../heuristics/stored-retries.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import { enclosingTries } from '../../ir/enclosing.ts';
-import { callsRunNow } from '../../summaries/run-now.ts';
+import { callsRunNow } from '../../notions/calls/index.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { projectCallees } from '../../values/callee.ts';

@@ -2,8 +2,8 @@
 import { callersOf, factsOf, unitsInScope } from '../../callgraph/callers.ts';
 import { operationsIn } from '../../callgraph/search.ts';
 import { callsNamed } from '../../ir/calls.ts';
+import { callsRunNow } from '../../notions/calls/index.ts';
 import { limits } from '../../query/limits.ts';
-import { callsRunNow } from '../../summaries/run-now.ts';
 import { absent, isParameterOf, possibleValuesOf, type CallRef, type FunctionValue, type ParameterValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { libraryCallees } from '../../values/callee.ts';

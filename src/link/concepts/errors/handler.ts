@@ -1,8 +1,8 @@
 /** An error handler of any syntactic form, as the later steps see it. */
 import type { Block, CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import type { ReachedCall } from '../../notions/calls/index.ts';
 import type { RemoteErrorHandler } from '../../program-facts.ts';
-import type { ReachedCall } from '../../summaries/reach.ts';
 
 export interface Handler {
   readonly unit: FileUnit;

@@ -3,8 +3,8 @@ import type { CallEvent, FunctionFacts, ValueId } from '../../../extract/file-fa
 import { RECORD_ID_FIELD } from '../../heuristics/fanout-queries.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { isInstrumentationCall, isNamedAsWrapper } from '../../notions/calls/index.ts';
 import { isUnresolvedCallee } from '../../summaries/unresolved-clients.ts';
-import { isInstrumentationCall, isNamedAsWrapper } from '../../summaries/indirect.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { wordOf } from '../../values/words.ts';

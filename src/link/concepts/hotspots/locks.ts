@@ -3,9 +3,9 @@ import { DELETE_WORDS, LOCK_WORDS, OTHER_LOCK_WORDS, VERSION_CONDITION } from '.
 import { mentionsLeader } from '../../heuristics/lock-leadership.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { lastOfChain } from '../../notions/calls/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { keyText } from '../../summaries/side-effects/statements/key-text.ts';
-import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { libraryCallees } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';

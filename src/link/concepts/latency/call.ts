@@ -4,12 +4,10 @@ import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts
 import { functionEntered, withoutContext } from '../../callgraph/summary.ts';
 import { hasCallback } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { functionsRunBy, registersCallback, isTreatedAsPromise, hasUnresolvedCallee, isAwaitedMethod } from '../../notions/calls/index.ts';
 import { limits } from '../../query/limits.ts';
 import { isOfLanguage } from '../../values/builtin-methods.ts';
 import { entriesIn } from '../../summaries/entries/entries.ts';
-import { functionsRunBy } from '../../summaries/passed-functions.ts';
-import { registersCallback } from '../../summaries/run-now.ts';
-import { isTreatedAsPromise, hasUnresolvedCallee, isAwaitedMethod } from '../../summaries/unresolved-waits.ts';
 import type { CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees, type Callee } from '../../values/callee.ts';

@@ -8,6 +8,7 @@ import { directCalls, functionArguments, hasCallback, isUsedAsPromise } from '..
 import { methodName } from '../../ir/chain.ts';
 import { enclosing, isInFinally } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
+import { lastOfChain } from '../../notions/calls/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import { SHARED_LOCK_MODE } from '../../sql/isolation.ts';
 import { enteredFunctions, finalUses, waitsForCallback } from '../../summaries/side-effects/statements/callback-uses.ts';
@@ -25,7 +26,6 @@ import { NOTHING, REJECTED, type MissValue } from '../../summaries/side-effects/
 import type { HeldLock } from '../../summaries/side-effects/holds/protection.ts';
 import { databaseCallee, databaseLockAt, statementText } from '../../summaries/side-effects/holds/session-commands.ts';
 import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
-import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';

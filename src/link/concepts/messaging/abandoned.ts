@@ -14,7 +14,7 @@ import {
 import { dominates } from '../../ir/dominance.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { usesOf } from '../../ir/uses.ts';
-import { isInBackground, settlesAwaitedPromise } from '../../summaries/waited.ts';
+import { isInBackground, settlesAwaitedPromise } from '../../notions/calls/index.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, receiverOf } from '../../values/words.ts';

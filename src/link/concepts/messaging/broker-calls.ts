@@ -1,9 +1,9 @@
 /** Matches library calls with the catalog's broker table, and reads their topics. */
 import { brokers, type BrokerFacts, type Slot } from '../../../catalog/index.ts';
 import type { LibraryFacts } from '../../../catalog/schema.ts';
+import type { ReachedCall } from '../../notions/calls/index.ts';
 import type { Topic } from '../../program-facts.ts';
 import { defineLocalQuery } from '../../query/query.ts';
-import type { ReachedCall } from '../../summaries/reach.ts';
 import { absent, choose, possibleValuesOf, unknown, type Abstract, type CallRef } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees } from '../../values/callee.ts';

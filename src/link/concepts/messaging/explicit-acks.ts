@@ -8,7 +8,7 @@ import { conditionsUpTo } from '../../ir/guards.ts';
 import { awaitsOf } from '../../ir/lookups.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
-import { awaitsUnresolved } from '../../summaries/unresolved-waits.ts';
+import { awaitsUnresolved } from '../../notions/calls/index.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';

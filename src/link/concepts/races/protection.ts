@@ -5,6 +5,7 @@ import { methodName } from '../../ir/chain.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { mentions, sourcesOf } from '../../dataflow/index.ts';
+import { lastOfChain } from '../../notions/calls/index.ts';
 import type { RaceProtection } from '../../program-facts.ts';
 import { whereClause } from '../../sql/clauses.ts';
 import { checkConstraintOn } from '../../summaries/check-constraints.ts';
@@ -24,7 +25,6 @@ import { databaseLockAt } from '../../summaries/side-effects/holds/session-comma
 import { sessionHeldAt } from '../../summaries/side-effects/holds/session-holds.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { skipsDuplicates } from '../../summaries/side-effects/statements/unique.ts';
-import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../values/fields.ts';
 import type { Program } from '../../values/program.ts';

@@ -8,7 +8,7 @@ import { enclosing, functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { lastOfChain } from '../../summaries/waited.ts';
+import { lastOfChain } from '../../notions/calls/index.ts';
 import type { Program } from '../../values/program.ts';
 import { originsOf } from '../updates/index.ts';
 import { checksInFilter, type Check, type Scope } from './checks.ts';

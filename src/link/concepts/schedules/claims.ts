@@ -1,11 +1,11 @@
 /** The locks and claims behind a call. Each function is summarised once, however many paths lead to it. */
 import { defineSummary } from '../../callgraph/summary.ts';
+import { callsRunNow, awaitsUnresolved } from '../../notions/calls/index.ts';
 import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
 import { BEFORE_NOW, SKIPS_LOCKED_ROWS, TRIES_LOCK } from '../../sql/claims.ts';
 import { setClauses } from '../../sql/clauses.ts';
 import { SESSION_CONTROL } from '../../sql/verbs.ts';
-import { callsRunNow } from '../../summaries/run-now.ts';
 import { columnTestsOf } from '../../summaries/side-effects/statements/column-tests.ts';
 import { isPopCommand } from '../../summaries/side-effects/requests/harmless-duplicates.ts';
 import { constant, NOTHING, REJECTED } from '../../summaries/side-effects/results/miss-values.ts';
@@ -14,7 +14,6 @@ import { calleesAt } from '../../summaries/side-effects/reached.ts';
 import { sideEffectOf, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { isVersioned } from '../../summaries/side-effects/statements/unique.ts';
 import { isUnresolvedCallee } from '../../summaries/unresolved-clients.ts';
-import { awaitsUnresolved } from '../../summaries/unresolved-waits.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { projectCallees, type Callee } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';

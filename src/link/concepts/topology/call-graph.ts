@@ -2,13 +2,11 @@
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { functionEntered } from '../../callgraph/summary.ts';
 import { search } from '../../dataflow/index.ts';
+import { functionsRunBy, callsRunNow, isLeftRunning, isWaitedFor } from '../../notions/calls/index.ts';
 import { defineFunctionQuery } from '../../query/query.ts';
 import { calleesByCallers } from '../../summaries/parameter-callees.ts';
-import { functionsRunBy } from '../../summaries/passed-functions.ts';
 import { hookedBy } from '../../summaries/model-hooks.ts';
 import { answersAfter } from '../../summaries/responses.ts';
-import { callsRunNow } from '../../summaries/run-now.ts';
-import { isLeftRunning, isWaitedFor } from '../../summaries/waited.ts';
 import type { Abstract, CallRef, FunctionValue } from '../../values/abstract.ts';
 import { argumentsFrom } from '../../values/arguments.ts';
 import { callees, type Callee } from '../../values/callee.ts';

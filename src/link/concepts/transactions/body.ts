@@ -6,8 +6,8 @@ import { TRACING_CLIENT, TRANSACTION_RUNNER, WORK_PARAMETER } from '../../heuris
 import { enclosing } from '../../ir/enclosing.ts';
 import { isExit } from '../../ir/exits.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { callsRunNow } from '../../notions/calls/index.ts';
 import { defineQuery } from '../../query/query.ts';
-import { callsRunNow } from '../../summaries/run-now.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';

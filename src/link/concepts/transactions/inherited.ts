@@ -4,7 +4,7 @@ import { callsWithin, methodCalls } from '../../ir/calls.ts';
 import { classAround } from '../../ir/class-around.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { isWaitedFor } from '../../summaries/waited.ts';
+import { isWaitedFor } from '../../notions/calls/index.ts';
 import type { InstanceValue } from '../../values/abstract.ts';
 import { instanceOf } from '../../values/instances.ts';
 import { lineage } from '../../values/parent.ts';

@@ -2,15 +2,13 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callersOf } from '../../callgraph/callers.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { callsRunNow, awaitsUnresolved, isLeftRunning, isWaitedFor, settlesAwaitedPromise } from '../../notions/calls/index.ts';
 import type { LeavingCall, TransactionSite } from '../../program-facts.ts';
 import { withLimitsAttributedTo } from '../../query/truncation.ts';
 import { isOnCacheMiss } from '../../summaries/cache-misses.ts';
 import { isStream, describeOutgoingCall } from '../../summaries/describe-path.ts';
 import { arePathsTruncated, firstFeasible, stepsOf, type Closes } from '../../summaries/feasible-paths.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../../summaries/outgoing.ts';
-import { callsRunNow } from '../../summaries/run-now.ts';
-import { awaitsUnresolved } from '../../summaries/unresolved-waits.ts';
-import { isLeftRunning, isWaitedFor, settlesAwaitedPromise } from '../../summaries/waited.ts';
 import { possibleValuesOf, type CallRef, type ParameterValue } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';

@@ -5,6 +5,7 @@ import { directCalls } from '../../ir/calls.ts';
 import { methodName } from '../../ir/chain.ts';
 import { functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
+import { lastOfChain } from '../../notions/calls/index.ts';
 import { evaluatorAt } from '../../summaries/side-effects/results/miss-expressions.ts';
 import { isResultUsed } from '../../summaries/side-effects/results/result-use.ts';
 import {
@@ -18,7 +19,6 @@ import {
   type MissValue,
 } from '../../summaries/side-effects/results/miss-values.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
-import { lastOfChain } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { isLog } from '../errors/index.ts';

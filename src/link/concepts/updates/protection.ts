@@ -4,6 +4,7 @@ import { flowsFrom } from '../../dataflow/index.ts';
 import { VERSION_COLUMN } from '../../heuristics/lock-sections.ts';
 import { AUTOMATIC_REVISION } from '../../heuristics/misses.ts';
 import { ALIAS } from '../../ir/operands.ts';
+import { isWaitedFor } from '../../notions/calls/index.ts';
 import type { UpdateProtection } from '../../program-facts.ts';
 import { columnTestsOf } from '../../summaries/side-effects/statements/column-tests.ts';
 import type { Certainty } from '../../summaries/side-effects/holds/connections.ts';
@@ -12,7 +13,6 @@ import { heldProtectionOf } from '../../summaries/side-effects/holds/protection.
 import { isReadFenced } from '../../summaries/side-effects/read-fence.ts';
 import { partsOfEffect, type SideEffect } from '../../summaries/side-effects/side-effect.ts';
 import { provedIf } from '../../summaries/side-effects/holds/transaction-protection.ts';
-import { isWaitedFor } from '../../summaries/waited.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, callOf } from '../../values/words.ts';

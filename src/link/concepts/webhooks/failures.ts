@@ -7,12 +7,12 @@ import { ERROR_DESCRIPTION, RESPONSE_CALL, STATUS_CALL, SUCCESS_STATUS } from '.
 import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { awaitsUnresolved } from '../../notions/calls/index.ts';
 import type { WebhookSite } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../summaries/entries/webhooks.ts';
 import { responseBefore } from '../../summaries/responses.ts';
 import { isWrite } from '../../summaries/side-effects/side-effect.ts';
-import { awaitsUnresolved } from '../../summaries/unresolved-waits.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../values/fields.ts';
 import { calleeName } from '../../values/name.ts';

@@ -2,12 +2,12 @@
 import { RESPONSE_PARAMETER } from '../../heuristics/entry-points.ts';
 import { enclosingCallbackCalls } from '../../ir/calls.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { isLeftRunning, isWaitedFor } from '../../notions/calls/index.ts';
 import type { WebhookSite } from '../../program-facts.ts';
 import type { WebhookEntry } from '../../summaries/entries/webhooks.ts';
 import { answersAfter } from '../../summaries/responses.ts';
 import { runsOnFailure } from '../../summaries/side-effects/idempotency/effect-order.ts';
 import { isWrite } from '../../summaries/side-effects/side-effect.ts';
-import { isLeftRunning, isWaitedFor } from '../../summaries/waited.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeName, valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';

@@ -1,4 +1,5 @@
 /** The side effects behind a call or function, with the arguments that its wrappers pass on. */
+import { functionsRunBy, callsRunNow, passesUnreadFunction, awaitsUnresolved } from '../../notions/calls/index.ts';
 import { limits } from '../../query/limits.ts';
 import { SESSION_CONTROL } from '../../sql/verbs.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
@@ -6,11 +7,7 @@ import type { Callee } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { isInUnselectedCase } from '../../values/reached.ts';
 import { calleesByCallers } from '../parameter-callees.ts';
-import { functionsRunBy } from '../passed-functions.ts';
-import { callsRunNow } from '../run-now.ts';
-import { passesUnreadFunction } from '../unread.ts';
 import { isUnresolvedCallee } from '../unresolved-clients.ts';
-import { awaitsUnresolved } from '../unresolved-waits.ts';
 import { effectCallees } from './statements/callees.ts';
 import { sideEffectOf, type SideEffect } from './side-effect.ts';
 

@@ -4,11 +4,11 @@
  */
 import { TOKEN_NAME } from '../../heuristics/lock-sections.ts';
 import { directCalls } from '../../ir/calls.ts';
+import { isWaitedFor } from '../../notions/calls/index.ts';
 import { limits } from '../../query/limits.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { variableNamesOf, wordOf } from '../../values/words.ts';
-import { isWaitedFor } from '../waited.ts';
 import { columnTestsOf, type ColumnTest } from './statements/column-tests.ts';
 import { guardOfCondition } from './statements/conditions.ts';
 import type { Certainty } from './holds/connections.ts';

@@ -6,7 +6,7 @@ import { exitsOf } from '../../../ir/exits.ts';
 import { stepsIn } from '../../../ir/guards.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { callsRunNow, registersCallback } from '../../../summaries/run-now.ts';
+import { callsRunNow, registersCallback } from '../../../notions/calls/index.ts';
 import type { Program } from '../../../values/program.ts';
 
 /** A boolean value and the function that computes it. Every `Comparison` is one. */

@@ -2,12 +2,12 @@
 import { operationsIn } from '../../../callgraph/search.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { lastOfChain } from '../../../notions/calls/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { columnTestsOf } from '../../../summaries/side-effects/statements/column-tests.ts';
 import { disjunctionsOf } from '../../../summaries/side-effects/statements/disjunctions.ts';
 import { accessOf, type Access } from '../../../summaries/side-effects/statements/operation.ts';
 import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
-import { lastOfChain } from '../../../summaries/waited.ts';
 import type { Program } from '../../../values/program.ts';
 
 export function isTimeBypassed(program: Program, unit: FileUnit, { decides, location, subject }: ClockDecision): boolean {

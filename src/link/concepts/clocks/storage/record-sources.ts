@@ -7,7 +7,7 @@ import { ORM_MANAGED_TIME } from '../../../heuristics/time-names.ts';
 import { literalProperties, literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { reachOfFunction, reachOfCall, type Reach } from '../../../summaries/reach.ts';
+import { reachOfFunction, reachOfCall, type Reach } from '../../../notions/calls/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, callName, callOf, receiverOf, wordsWithin } from '../../../values/words.ts';

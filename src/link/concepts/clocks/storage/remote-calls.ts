@@ -8,8 +8,8 @@ import { someCall, someCaller, type Answer } from '../../../callgraph/traverse.t
 import { DATABASE_ONLY_WRITE, SAVE, SAVE_OR_CREATE, SENDER, STORE_WRITE } from '../../../heuristics/clock-storage.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfFunction } from '../../../notions/calls/index.ts';
 import { presumedCallees } from '../../../summaries/presumed.ts';
-import { reachOfFunction } from '../../../summaries/reach.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Callee } from '../../../values/callee.ts';
 import { effectOf } from '../../../values/effect.ts';

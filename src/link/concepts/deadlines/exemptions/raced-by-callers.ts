@@ -6,11 +6,10 @@ import { RACED_TIMER, TIMEOUT_WRAPPER } from '../../../heuristics/deadline-names
 import { callsNamed } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
+import { registersCallback, isWaitedFor } from '../../../notions/calls/index.ts';
 import type { Deadline } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineQuery } from '../../../query/query.ts';
-import { registersCallback } from '../../../summaries/run-now.ts';
-import { isWaitedFor } from '../../../summaries/waited.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

@@ -5,7 +5,7 @@ import { sourcesOf } from '../../../dataflow/index.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { registersCallback } from '../../../summaries/run-now.ts';
+import { registersCallback } from '../../../notions/calls/index.ts';
 import { absent, possibleValuesOf, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { calleeOf } from '../../../values/callee.ts';

@@ -14,7 +14,7 @@ import {
   CACHE_WRITE_COMMAND,
   READ_THROUGH_FUNCTION,
 } from '../../../heuristics/error-caches.ts';
-import { reachOfFunction, type ReachedCall } from '../../../summaries/reach.ts';
+import { reachOfFunction, type ReachedCall } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { calleeName, valueName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';

@@ -9,7 +9,7 @@ import { returnsOf } from '../../../ir/exits.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, wordOf } from '../../../values/words.ts';
 import type { Handler } from '../handler.ts';

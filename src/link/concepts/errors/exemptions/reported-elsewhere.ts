@@ -9,7 +9,7 @@ import { isNegation } from '../../../ir/negation.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { innerBlocks, isRegion } from '../../../ir/regions.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import type { Program } from '../../../values/program.ts';

@@ -16,8 +16,8 @@ import {
 } from '../../../heuristics/error-best-effort.ts';
 import { returnsOf } from '../../../ir/exits.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfFunction, reachOfCall, type ReachedCall } from '../../../notions/calls/index.ts';
 import { CLEANUP_STATEMENT, SCHEMA_STATEMENT } from '../../../sql/housekeeping.ts';
-import { reachOfFunction, reachOfCall, type ReachedCall } from '../../../summaries/reach.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { callees } from '../../../values/callee.ts';

@@ -10,7 +10,7 @@ import { functionLiteral } from '../../../ir/literals.ts';
 import { isNegation } from '../../../ir/negation.ts';
 import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import { effectOf } from '../../../values/effect.ts';

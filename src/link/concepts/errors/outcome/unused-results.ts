@@ -1,7 +1,7 @@
 /** Recognises fallbacks that nothing reads. Even `{ ok: false }` then hides the failure. */
 import { callersOf } from '../../../callgraph/callers.ts';
 import { forwardSlice } from '../../../dataflow/index.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { effectOf } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';

@@ -5,10 +5,15 @@ import { methodCalls } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { functionLiteral } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import {
+  calleesOfCallOrApply,
+  isInstrumentationCall,
+  isNamedAsWrapper,
+  functionsRunBy,
+  passedByNameFor,
+  isWaitedFor,
+} from '../../../notions/calls/index.ts';
 import { defineQuery } from '../../../query/query.ts';
-import { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper } from '../../../summaries/indirect.ts';
-import { functionsRunBy, passedByNameFor } from '../../../summaries/passed-functions.ts';
-import { isWaitedFor } from '../../../summaries/waited.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

@@ -3,7 +3,7 @@ import type { CallEvent, FunctionFacts, Value } from '../../../../extract/file-f
 import { factsOf } from '../../../callgraph/callers.ts';
 import { literalMembers } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { calleeName } from '../../../values/name.ts';

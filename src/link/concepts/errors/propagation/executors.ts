@@ -6,7 +6,7 @@ import { functionBody } from '../../../ir/enclosing.ts';
 import { functionLiteral } from '../../../ir/literals.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { settlesAwaitedPromise } from '../../../summaries/waited.ts';
+import { settlesAwaitedPromise } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

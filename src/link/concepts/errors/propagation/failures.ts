@@ -4,12 +4,12 @@ import type { Block, CallEvent, FunctionFacts, FunctionId } from '../../../../ex
 import { functionBody } from '../../../ir/enclosing.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { firstDistinctCalls, type ReachedCall } from '../../../notions/calls/index.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
 import { mostImplementationsCannotFail } from '../../../summaries/implementations.ts';
 import { isInProcess } from '../../../summaries/in-process.ts';
 import { calleesByCallers } from '../../../summaries/parameter-callees.ts';
 import { presumedRemote } from '../../../summaries/presumed.ts';
-import { firstDistinctCalls, type ReachedCall } from '../../../summaries/reach.ts';
 import { remoteByName } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import type { Callee } from '../../../values/callee.ts';

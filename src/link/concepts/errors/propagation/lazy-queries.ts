@@ -1,7 +1,7 @@
 /** Recognises query builders that are sent when they are awaited: `const query = db('orders'); try { await query; } catch {}`. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import { possibleValuesOf } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';

@@ -6,7 +6,7 @@ import { chainOf, methodOf } from '../../../ir/chain.ts';
 import { enclosing, functionBody, isCatchClause, isFinallyBlock } from '../../../ir/enclosing.ts';
 import { exitsOf, endsInReturnOrThrow } from '../../../ir/exits.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';

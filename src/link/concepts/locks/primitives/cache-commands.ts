@@ -10,7 +10,7 @@ import {
   SET_IF_ABSENT,
 } from '../../../heuristics/lock-stores.ts';
 import { isLiteral } from '../../../ir/literals.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { callees, libraryCallees, projectCallees } from '../../../values/callee.ts';

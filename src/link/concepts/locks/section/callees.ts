@@ -2,11 +2,11 @@
 import { mentionsLock } from '../../../heuristics/lock-names.ts';
 import { LOCK_CHECK_METHOD } from '../../../heuristics/lock-sections.ts';
 import { callsNamed } from '../../../ir/calls.ts';
+import { isTreatedAsPromise } from '../../../notions/calls/index.ts';
 import { presumedRemote } from '../../../summaries/presumed.ts';
 import { operationByVerb } from '../../../summaries/side-effects/statements/callees.ts';
 import { queryHelperOperation } from '../../../summaries/side-effects/statements/query-wrappers.ts';
 import { isUnresolvedCallee, unseenStore } from '../../../summaries/unresolved-clients.ts';
-import { isTreatedAsPromise } from '../../../summaries/unresolved-waits.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';
 import { isAbstractStub } from '../../../values/class-members.ts';

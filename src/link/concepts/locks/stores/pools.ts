@@ -6,7 +6,7 @@ import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { comesFrom, search } from '../../../dataflow/index.ts';
 import { POOL_SIZE_OPTION } from '../../../heuristics/lock-stores.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
-import type { ReachedCall } from '../../../summaries/reach.ts';
+import type { ReachedCall } from '../../../notions/calls/index.ts';
 import type { CallRef, LibraryValue } from '../../../values/abstract.ts';
 import { callees, libraryCallees, projectCallees } from '../../../values/callee.ts';
 import { fieldsOf } from '../../../values/fields.ts';

@@ -18,12 +18,12 @@ import {
 import { argumentIds, callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { chainOf } from '../../../ir/chain.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isOutcomeConsumed } from '../../../notions/calls/index.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { DELETE_STATEMENT, WRITES_NO_ROWS } from '../../../sql/verbs.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
 import { isClientFactoryCall } from '../../../summaries/side-effects/statements/table.ts';
-import { isOutcomeConsumed } from '../../../summaries/waited.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';
 import { effectOf } from '../../../values/effect.ts';

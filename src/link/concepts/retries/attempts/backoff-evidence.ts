@@ -5,6 +5,7 @@ import { flowsFromRef } from '../../../dataflow/index.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { enclosing, enclosingTries } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
@@ -13,7 +14,6 @@ import type { Path } from '../conditions/path.ts';
 import { isExponential } from '../delays/exponential.ts';
 import { waitsOf } from '../delays/wait.ts';
 import { argumentInFrame } from '../iterations/changes.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 
 /** Whether each of these paths catches an error and has an exponential delay. */
 export function allPathsBackOff(program: Program, unit: FileUnit, failing: readonly Path[]): boolean {

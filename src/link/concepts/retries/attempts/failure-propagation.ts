@@ -7,6 +7,7 @@ import { exitsOf } from '../../../ir/exits.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { isPromiseClass } from '../../../ir/promise.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
@@ -14,7 +15,6 @@ import type { Program } from '../../../values/program.ts';
 import { returnsOf } from '../../../values/result.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
 import { everyCalleeIs, rejectionHandlerOf } from '../conditions/expressions.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 
 /** Whether a rejection of the call leaves its function. With `within`, only the `try` statements inside that span can stop it. */
 export function failureReachesCaller(program: Program, { unit, call }: Pick<CallRef, 'unit' | 'call'>, within?: Span): boolean {

@@ -6,12 +6,12 @@ import { callsInBlock } from '../../../ir/calls.ts';
 import { methodOf } from '../../../ir/chain.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall, reachOfFunction } from '../../../notions/calls/index.ts';
 import { limits } from '../../../query/limits.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, previousCallInChain } from '../../../values/words.ts';
-import { reachOfCall, reachOfFunction } from '../../../summaries/reach.ts';
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
 export function isLocalOperation(program: Program, fn: FunctionValue): boolean {

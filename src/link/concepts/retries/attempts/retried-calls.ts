@@ -7,6 +7,7 @@ import { rootOf } from '../../../ir/operands.ts';
 import { variableReadBy } from '../../../ir/same-value.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
+import { reachOfCall, reachOfFunction } from '../../../notions/calls/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
@@ -16,7 +17,6 @@ import { awaitOperandsIn } from '../conditions/expressions.ts';
 import type { Failure, Path } from '../conditions/path.ts';
 import { awaitedIn } from '../delays/promises.ts';
 import { hasWait, wrapsWait } from '../delays/wait.ts';
-import { reachOfCall, reachOfFunction } from '../../../summaries/reach.ts';
 import { isLocalCallWithBackoff } from './backoff-evidence.ts';
 
 /** The possibly remote calls whose failure leads to these paths. */

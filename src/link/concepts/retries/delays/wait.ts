@@ -4,6 +4,7 @@ import { flowsFromRef } from '../../../dataflow/index.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { contains } from '../../../ir/span.ts';
+import { reachOfFunction } from '../../../notions/calls/index.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineFunctionQuery, defineQuery } from '../../../query/query.ts';
 import { exceeds } from '../../../query/truncation.ts';
@@ -11,7 +12,6 @@ import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
-import { reachOfFunction } from '../../../summaries/reach.ts';
 import { argumentAt, awaitedIn, chainedPromise } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits, type Wait } from './timers.ts';
 

@@ -13,6 +13,7 @@ import type { Atom } from '../../../ir/atoms.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { conditionsKnownAt } from '../../../ir/guards.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { INSERT_STATEMENT } from '../../../sql/repeated-writes.ts';
 import { addsFixedStep } from '../../../summaries/side-effects/requests/additive-writes.ts';
@@ -25,7 +26,6 @@ import { awaitedCall, calledName, callOf, receiverOf, textOf, wordsWithin } from
 import { isLockAttempt } from '../attempts/lock.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isNotEqualTest } from '../conditions/keywords.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { impliesEquality } from './error-filters.ts';
 
 const MEMBERSHIP_METHODS = new Set(['includes', 'has', 'some']);

@@ -8,11 +8,10 @@ import { hasCallback, methodCalls } from '../../../ir/calls.ts';
 import { enclosing, functionBody, isInCatch } from '../../../ir/enclosing.ts';
 import { stepsIn } from '../../../ir/guards.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { firstMethodCallOnResult } from '../../../summaries/waited.ts';
+import { firstMethodCallOnResult, reachOfCall } from '../../../notions/calls/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, wordOf } from '../../../values/words.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
 
 interface ErrorHandler {

@@ -2,6 +2,7 @@
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { CREATING_METHOD } from '../../../heuristics/retry-writes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import type { PlainEffect, RepeatedEffect } from '../../../program-facts.ts';
 import { addsByExpression, patchAdds } from '../../../summaries/side-effects/requests/additive-writes.ts';
 import { hasFreshTarget } from '../../../summaries/side-effects/idempotency/fresh-target.ts';
@@ -18,7 +19,6 @@ import type { Callee, OperationCallee } from '../../../values/callee.ts';
 import { isPatch } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { isAttemptRecord } from './attempt-records.ts';
 import { doubtAboutDuplicate } from './duplicate-harm.ts';
 import { isSkippedIfListed } from './existence-checks.ts';

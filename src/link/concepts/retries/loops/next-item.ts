@@ -8,7 +8,7 @@ import { EXPRESSION, OBJECT } from '../../../ir/operands.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { isPopCommand } from '../../../summaries/side-effects/requests/harmless-duplicates.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';

@@ -11,6 +11,7 @@ import { rootOf } from '../../../ir/operands.ts';
 import { variableReadBy } from '../../../ir/same-value.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { exceeds } from '../../../query/truncation.ts';
 import { callees } from '../../../values/callee.ts';
 import { valueName } from '../../../values/name.ts';
@@ -19,7 +20,6 @@ import { callOf, receiverOf } from '../../../values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { isOperation } from './call-facts.ts';
 import {
   changesOnlyOnExit,

@@ -8,8 +8,8 @@ import {
   NOT_EXECUTED_ERROR,
 } from '../../../heuristics/retry-causes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { parametersRunAt, reachOfCall } from '../../../notions/calls/index.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
-import { parametersRunAt } from '../../../summaries/passed-functions.ts';
 import { presumedRemote } from '../../../summaries/presumed.ts';
 import { remoteByName } from '../../../summaries/unresolved-clients.ts';
 import type { CallRef } from '../../../values/abstract.ts';
@@ -19,7 +19,6 @@ import { calledName } from '../../../values/words.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import type { Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { retriesWriteConflict } from './conflicts.ts';
 import { retriesConnecting } from './connections.ts';
 

@@ -4,6 +4,7 @@ import { CONNECTION_CLASS } from '../../../heuristics/retry-scheduling.ts';
 import { callsInBlock } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
@@ -11,7 +12,6 @@ import { listensToLocalSource } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { awaitedOrReturnedCalls } from '../loops/call-facts.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { FailureCycle } from './recognise.ts';
 

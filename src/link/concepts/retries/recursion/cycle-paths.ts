@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import { getOrCreate } from '../../../query/get-or-create.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';
@@ -9,7 +10,6 @@ import { testsAttemptCounter } from '../conditions/names.ts';
 import { mergePaths, FAILED_ENTRY_PATH, ENTRY_PATH, type Path } from '../conditions/path.ts';
 import { hasWait } from '../delays/wait.ts';
 import { isFailurePath, withoutConditions } from '../loops/path-predicates.ts';
-import { reachOfCall } from '../../../summaries/reach.ts';
 import { withDeclaredFlags } from '../paths/assume.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker, type PathSemantics } from '../paths/walk-paths.ts';

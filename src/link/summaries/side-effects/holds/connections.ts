@@ -8,6 +8,7 @@ import { chainOf, methodName } from '../../../ir/chain.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
 import { ALIAS, operands } from '../../../ir/operands.ts';
+import { isOutcomeConsumed } from '../../../notions/calls/index.ts';
 import type { Abstract, CallRef, Ref } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
@@ -16,7 +17,6 @@ import { valueName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, previousCallInChain, receiverOf, wordOf } from '../../../values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
-import { isOutcomeConsumed } from '../../waited.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt, enteredFunctions, finalUses, memberPathKeys, type MemberPath } from '../statements/callback-uses.ts';
 

@@ -7,13 +7,12 @@ import { isExit } from '../../../ir/exits.ts';
 import { functionAndParents } from '../../../ir/functions.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { registersCallback, isWaitedFor } from '../../../notions/calls/index.ts';
 import { SKIPS_LOCKED_ROWS } from '../../../sql/claims.ts';
 import { REFUSABLE_LOCK } from '../../../sql/isolation.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
-import { registersCallback } from '../../run-now.ts';
-import { isWaitedFor } from '../../waited.ts';
 import { EMPTY, NOTHING, REJECTED, type MissValue } from '../results/miss-values.ts';
 import { claimStops } from '../results/miss.ts';
 

@@ -14,6 +14,7 @@ import {
 } from '../../../heuristics/retry-idempotency.ts';
 import { chainOf, methodOf } from '../../../ir/chain.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { reachOfCall } from '../../../notions/calls/index.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineLocalQuery } from '../../../query/query.ts';
@@ -30,7 +31,6 @@ import { optionAt } from '../../../values/option-path.ts';
 import { preparingCall } from '../../../values/prepared-statements.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, callOf, namesInChain } from '../../../values/words.ts';
-import { reachOfCall } from '../../reach.ts';
 import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
 import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';

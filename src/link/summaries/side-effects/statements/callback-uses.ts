@@ -5,12 +5,12 @@ import { search } from '../../../dataflow/index.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { functionBody, enclosingTries } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
+import { isWaitedFor } from '../../../notions/calls/index.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import { frameOf } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { refKeys } from '../../../values/ref-keys.ts';
-import { isWaitedFor } from '../../waited.ts';
 
 /** The project functions that a call runs, with its arguments bound. Recursive calls are left out. */
 export function enteredFunctions(program: Program, ref: CallRef): readonly FunctionValue[] {

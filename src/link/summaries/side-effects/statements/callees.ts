@@ -2,6 +2,7 @@
 import { ADDING_METHOD, CREATE_PREFIX, LOOKUP_METHOD, REPOSITORY_NAME } from '../../../heuristics/lock-sections.ts';
 import { DOMAIN_WRITE_METHOD, LOCAL_SINK } from '../../../heuristics/side-effects.ts';
 import { CLIENT_READ_METHOD } from '../../../heuristics/unresolved-clients.ts';
+import { isTreatedAsPromise } from '../../../notions/calls/index.ts';
 import type { PlainEffect } from '../../../program-facts.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Callee, OperationCallee } from '../../../values/callee.ts';
@@ -9,7 +10,6 @@ import type { Program } from '../../../values/program.ts';
 import { calledName } from '../../../values/words.ts';
 import { presumedCallees } from '../../presumed.ts';
 import { isUnresolvedCallee, remoteByName, unseenStore } from '../../unresolved-clients.ts';
-import { isTreatedAsPromise } from '../../unresolved-waits.ts';
 import type { Access } from './operation.ts';
 import { queryHelperOperation } from './query-wrappers.ts';
 import { receiverName } from './store.ts';

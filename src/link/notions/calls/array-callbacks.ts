@@ -1,8 +1,8 @@
 /** The methods of arrays that call a function for each element. They finish at once, and wait for no promise that it returns. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { methodName } from '../ir/chain.ts';
-import type { FileUnit } from '../ir/unit.ts';
-import { receiverOf } from '../values/words.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import { methodName } from '../../ir/chain.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { receiverOf } from '../../values/words.ts';
 
 export interface ArrayCallback {
   readonly index: number;

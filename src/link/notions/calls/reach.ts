@@ -1,15 +1,15 @@
 /** The remote calls behind a function over resolved edges only, without paths. Deferred callbacks are included. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf, type FunctionRef } from '../callgraph/callers.ts';
-import { defineSummary } from '../callgraph/summary.ts';
-import { callsIncludingCallbacks, callsWithin } from '../ir/calls.ts';
-import { chainOf } from '../ir/chain.ts';
-import { limits } from '../query/limits.ts';
-import type { Abstract, CallRef, FunctionValue } from '../values/abstract.ts';
-import { argument } from '../values/arguments.ts';
-import type { Callee } from '../values/callee.ts';
-import type { Program } from '../values/program.ts';
-import { callOf, previousCallInChain } from '../values/words.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import { factsOf, type FunctionRef } from '../../callgraph/callers.ts';
+import { defineSummary } from '../../callgraph/summary.ts';
+import { callsIncludingCallbacks, callsWithin } from '../../ir/calls.ts';
+import { chainOf } from '../../ir/chain.ts';
+import { limits } from '../../query/limits.ts';
+import type { Abstract, CallRef, FunctionValue } from '../../values/abstract.ts';
+import { argument } from '../../values/arguments.ts';
+import type { Callee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { callOf, previousCallInChain } from '../../values/words.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { listensOnPort, opensLocalSocket } from './local-socket.ts';
 import { accessesLocalFile, continuesChain, localityOfCallee, type Locality } from './locality.ts';

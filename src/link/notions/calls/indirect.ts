@@ -1,16 +1,16 @@
 /** Project functions that a call runs indirectly: through the language, a package, an event bus or a table. */
-import { dispatchers, type Dispatcher } from '../../catalog/index.ts';
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { allUnits } from '../callgraph/callers.ts';
-import { INSTRUMENTATION_WRAPPER, WORK_WRAPPER } from '../heuristics/callbacks.ts';
-import type { FileUnit } from '../ir/unit.ts';
-import { wordIn } from '../ir/word.ts';
-import { defineQuery } from '../query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../values/abstract.ts';
-import { argument, argumentsFrom } from '../values/arguments.ts';
-import { exportNamed } from '../values/imported-name.ts';
-import type { Program } from '../values/program.ts';
-import { callOf } from '../values/words.ts';
+import { dispatchers, type Dispatcher } from '../../../catalog/index.ts';
+import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { allUnits } from '../../callgraph/callers.ts';
+import { INSTRUMENTATION_WRAPPER, WORK_WRAPPER } from '../../heuristics/callbacks.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { wordIn } from '../../ir/word.ts';
+import { defineQuery } from '../../query/query.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../values/abstract.ts';
+import { argument, argumentsFrom } from '../../values/arguments.ts';
+import { exportNamed } from '../../values/imported-name.ts';
+import type { Program } from '../../values/program.ts';
+import { callOf } from '../../values/words.ts';
 
 /** The functions behind an unresolved callee: the target of `.call`, the handlers of an in-process bus, or a traced function. */
 export function functionsBehindCallee(program: Program, ref: CallRef): readonly FunctionValue[] {

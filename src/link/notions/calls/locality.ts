@@ -1,15 +1,15 @@
 /** Whether one call may cross the network, judged by its callee alone. `reach.ts` adds all that the call runs. */
-import { localPackages, processPackages } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf } from '../callgraph/callers.ts';
-import { ERROR_FIRST_PARAMETER, TAKES_LISTENER } from '../heuristics/callbacks.ts';
-import { STORE_OR_COLLECTION_METHOD } from '../heuristics/unresolved-clients.ts';
-import { isUsedAsPromise } from '../ir/calls.ts';
-import { PROMISE_JOINS } from '../ir/promise.ts';
-import type { CallRef } from '../values/abstract.ts';
-import { callees, type Callee } from '../values/callee.ts';
-import type { Program } from '../values/program.ts';
-import { calledName, callOf } from '../values/words.ts';
+import { localPackages, processPackages } from '../../../catalog/index.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import { factsOf } from '../../callgraph/callers.ts';
+import { ERROR_FIRST_PARAMETER, TAKES_LISTENER } from '../../heuristics/callbacks.ts';
+import { STORE_OR_COLLECTION_METHOD } from '../../heuristics/unresolved-clients.ts';
+import { isUsedAsPromise } from '../../ir/calls.ts';
+import { PROMISE_JOINS } from '../../ir/promise.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { callees, type Callee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { calledName, callOf } from '../../values/words.ts';
 
 /** 'remote' is a network operation in the catalog. 'unknown' is an unresolved call that may be one. */
 export type Locality = 'remote' | 'unknown' | 'local';

@@ -1,12 +1,12 @@
 /** Recognises socket operations that stay on this machine. Repeating them puts no load on a remote service. */
-import { socketPackages } from '../../catalog/index.ts';
-import { SOCKET_PATH_NAME } from '../heuristics/retry-safe-operations.ts';
-import { callsWithin } from '../ir/calls.ts';
-import { wordIn } from '../ir/word.ts';
-import type { FunctionValue, Ref } from '../values/abstract.ts';
-import { callees, type Callee } from '../values/callee.ts';
-import type { Program } from '../values/program.ts';
-import { calledName, callOf } from '../values/words.ts';
+import { socketPackages } from '../../../catalog/index.ts';
+import { SOCKET_PATH_NAME } from '../../heuristics/retry-safe-operations.ts';
+import { callsWithin } from '../../ir/calls.ts';
+import { wordIn } from '../../ir/word.ts';
+import type { FunctionValue, Ref } from '../../values/abstract.ts';
+import { callees, type Callee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { calledName, callOf } from '../../values/words.ts';
 
 /** Whether the function connects to a Unix socket: `net.createConnection('/run/agent.sock')`. */
 export function opensLocalSocket(program: Program, { unit, function: id, frame }: FunctionValue): boolean {

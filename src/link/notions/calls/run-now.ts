@@ -1,12 +1,12 @@
 /** Separates the calls that run as part of a function from those in callbacks that run later. */
-import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
-import { DEFERS_CALLBACK, HANDLER_PARAMETERS, STORES_CALLBACK } from '../heuristics/callbacks.ts';
-import { callsInPlace } from '../ir/called-in-place.ts';
-import { callsIncludingCallbacks } from '../ir/calls.ts';
-import { returnsOf } from '../ir/exits.ts';
-import type { FileUnit } from '../ir/unit.ts';
-import { defineLocalQuery } from '../query/query.ts';
-import { calledName } from '../values/words.ts';
+import type { CallEvent, FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
+import { DEFERS_CALLBACK, HANDLER_PARAMETERS, STORES_CALLBACK } from '../../heuristics/callbacks.ts';
+import { callsInPlace } from '../../ir/called-in-place.ts';
+import { callsIncludingCallbacks } from '../../ir/calls.ts';
+import { returnsOf } from '../../ir/exits.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { defineLocalQuery } from '../../query/query.ts';
+import { calledName } from '../../values/words.ts';
 import { isInBackground } from './waited.ts';
 
 /** The calls of a function and its callbacks, except callbacks that are registered for later or run in the background. */

@@ -1,16 +1,16 @@
 /** Whether anything waits for the promise of a call. */
-import type { CallEvent, CallId, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { callsBehind } from '../dataflow/index.ts';
-import { Mentions } from '../dataflow/mentions.ts';
-import { ADDS_LISTENER, COLLECTS_TASKS } from '../heuristics/callbacks.ts';
-import { callsNamed, enclosingCallbackCalls } from '../ir/calls.ts';
-import { callsOnReceiver } from '../ir/lookups.ts';
-import { operands } from '../ir/operands.ts';
-import { isPromiseClass, PROMISE_JOINS } from '../ir/promise.ts';
-import type { FileUnit } from '../ir/unit.ts';
-import { defineLocalQuery } from '../query/query.ts';
-import type { CallRef } from '../values/abstract.ts';
-import { calledName } from '../values/words.ts';
+import type { CallEvent, CallId, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { callsBehind } from '../../dataflow/index.ts';
+import { Mentions } from '../../dataflow/mentions.ts';
+import { ADDS_LISTENER, COLLECTS_TASKS } from '../../heuristics/callbacks.ts';
+import { callsNamed, enclosingCallbackCalls } from '../../ir/calls.ts';
+import { callsOnReceiver } from '../../ir/lookups.ts';
+import { operands } from '../../ir/operands.ts';
+import { isPromiseClass, PROMISE_JOINS } from '../../ir/promise.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { defineLocalQuery } from '../../query/query.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { calledName } from '../../values/words.ts';
 
 type Waited = Pick<CallRef, 'unit' | 'call'>;
 

@@ -1,14 +1,14 @@
 /** Finds the functions that are passed to a call by reference and run before it completes: `withRetry(readStock)`. */
-import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
-import { factsOf } from '../callgraph/callers.ts';
-import { methodName } from '../ir/chain.ts';
-import { limits } from '../query/limits.ts';
-import { defineQuery } from '../query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../values/abstract.ts';
-import { argumentRef } from '../values/arguments.ts';
-import { callees, type Callee, type OperationCallee } from '../values/callee.ts';
-import type { Program } from '../values/program.ts';
-import { isOfLanguage } from '../values/builtin-methods.ts';
+import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
+import { factsOf } from '../../callgraph/callers.ts';
+import { methodName } from '../../ir/chain.ts';
+import { limits } from '../../query/limits.ts';
+import { defineQuery } from '../../query/query.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../../values/abstract.ts';
+import { argumentRef } from '../../values/arguments.ts';
+import { callees, type Callee, type OperationCallee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { isOfLanguage } from '../../values/builtin-methods.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { functionsBehindCallee } from './indirect.ts';
 import { callsRunNow } from './run-now.ts';

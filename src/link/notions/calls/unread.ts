@@ -1,13 +1,13 @@
 /** An empty search is no pass: a region is safe only if no call in it runs code that was not read. */
-import { TAKES_LISTENER } from '../heuristics/callbacks.ts';
-import { LOG_METHOD } from '../heuristics/error-handling.ts';
-import { PLAIN_WRITE_METHOD } from '../heuristics/side-effects.ts';
-import { hasCallback, isUsedAsPromise } from '../ir/calls.ts';
-import { possibleValuesOf, type CallRef } from '../values/abstract.ts';
-import { argumentsFrom } from '../values/arguments.ts';
-import type { Callee } from '../values/callee.ts';
-import type { Program } from '../values/program.ts';
-import { callName } from '../values/words.ts';
+import { TAKES_LISTENER } from '../../heuristics/callbacks.ts';
+import { LOG_METHOD } from '../../heuristics/error-handling.ts';
+import { PLAIN_WRITE_METHOD } from '../../heuristics/side-effects.ts';
+import { hasCallback, isUsedAsPromise } from '../../ir/calls.ts';
+import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
+import { argumentsFrom } from '../../values/arguments.ts';
+import type { Callee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { callName } from '../../values/words.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { isFromLocalPackage, isStandardMethod, PROMISE_METHODS } from './locality.ts';
 import { argumentsRun, functionsRunBy, isWrittenInto } from './passed-functions.ts';

@@ -1,0 +1,25 @@
+/** What a call runs, whether it is waited for, and whether all of it was read. */
+export { arrayCallbackOf } from './array-callbacks.ts';
+export { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper } from './indirect.ts';
+export {
+  argumentsRun,
+  functionsRunBy,
+  parametersRun,
+  parametersRunAt,
+  passedByNameFor,
+  passedOperations,
+  runsCallbacks,
+} from './passed-functions.ts';
+export { firstDistinctCalls, reachOfCall, reachOfFunction, type Reach, type ReachedCall } from './reach.ts';
+export { callsRunNow, registersCallback } from './run-now.ts';
+export { passesUnreadFunction, unreadWorkOf } from './unread.ts';
+export { awaitsUnresolved, hasUnresolvedCallee, isAwaitedMethod, isTreatedAsPromise } from './unresolved-waits.ts';
+export {
+  firstMethodCallOnResult,
+  isInBackground,
+  isLeftRunning,
+  isOutcomeConsumed,
+  isWaitedFor,
+  lastOfChain,
+  settlesAwaitedPromise,
+} from './waited.ts';
