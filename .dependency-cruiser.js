@@ -187,6 +187,7 @@ const LINK_FOLDERS = within('src/link', [
   'values',
   'callgraph',
   'dataflow',
+  'notions/clock',
   'notions/calls',
   ...within('summaries', ['.', ...within('side-effects', ['requests', 'statements', 'results', 'holds', 'idempotency', '.']), 'entries']),
   ...within('concepts', [

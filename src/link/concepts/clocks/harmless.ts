@@ -10,6 +10,16 @@ import { DATE_MUTATOR, EXPIRY, SCHEDULE } from '../../heuristics/time-names.ts';
 import { literalProperties } from '../../ir/literals.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import {
+  baseTimesOf,
+  clockReadingAt,
+  derivationOf,
+  isFieldRead,
+  isFromClock,
+  originOf,
+  type ClockReading,
+  type TimeOrigin,
+} from '../../notions/clock/index.ts';
 import type { ClockDecision } from '../../program-facts.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
@@ -22,10 +32,8 @@ import { onlySelectsMessage } from './effects/consequences.ts';
 import { controlledNodes } from './effects/control-flow.ts';
 import { payloadContains, payloadOf } from './effects/payloads.ts';
 import { valuesWrittenWithData } from './storage/column-writes.ts';
-import { baseTimesOf, derivationOf } from './times/conversions.ts';
 import { decisionAt } from './times/decision.ts';
 import { offsetsOf } from './times/offsets.ts';
-import { isFieldRead, isFromClock, originOf, clockReadingAt, type ClockReading, type TimeOrigin } from './times/origin.ts';
 
 type Purpose = NonNullable<ClockDecision['harmless']>;
 

@@ -13,6 +13,4 @@ export { clockOrderedAppends, senderOrderedAppends } from './ordering/event-logs
 export { isOrderingFunction, mayDecideOutcome, ordersEvents, sortCallsIn, sortsIn } from './ordering/sorts.ts';
 export { clocksOf } from './sites.ts';
 export { sqlFieldsIn } from './storage/sql-parameters.ts';
-export { originOf } from './times/origin.ts';
-export { readingHereOrInCallers } from './times/parameters.ts';
 export { timeCursorsIn } from './watermarks/cursors.ts';

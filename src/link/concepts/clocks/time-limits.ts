@@ -8,6 +8,7 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { ALIAS, operands } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { clockReadingAt, timeInputsOf, type ClockReading } from '../../notions/clock/index.ts';
 import type { TimeLimit } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import type { Program } from '../../values/program.ts';
@@ -15,8 +16,6 @@ import { callName } from '../../values/words.ts';
 import { hasMemberAccess, NO_VALUE, usesOfValue } from './code/values.ts';
 import { comparisonsIn, type Comparison } from './comparisons/in-code.ts';
 import { bothArms, derivedTests } from './effects/control-flow.ts';
-import { timeInputsOf } from './times/conversions.ts';
-import { clockReadingAt, type ClockReading } from './times/origin.ts';
 
 /** Matches `now - start > limit`, `now < deadline` and `deadline - now <= 0`, where the result ends a loop or fails an operation. */
 export function timeLimitsOf(program: Program, unit: FileUnit): readonly TimeLimit[] {

@@ -15,6 +15,7 @@ import { callsNamed } from '../../ir/calls.ts';
 import { ALIAS, OPERATOR } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { originOf } from '../../notions/clock/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
@@ -27,7 +28,6 @@ import {
   lastWriteWinsInCode,
   mayDecideOutcome,
   ordersEvents,
-  originOf,
   scriptedWritesIn,
   senderOrderedAppends,
   sortCallsIn,

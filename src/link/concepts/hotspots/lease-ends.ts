@@ -1,10 +1,11 @@
 /** A lease whose time the holder's clock writes, while another clock decides when it has expired. */
 import { EXPIRY_COLUMN } from '../../heuristics/lock-expiry.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { readingHereOrInCallers } from '../../notions/clock/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
 import type { Program } from '../../values/program.ts';
-import { clocksOf, readingHereOrInCallers, sqlFieldsIn } from '../clocks/index.ts';
+import { clocksOf, sqlFieldsIn } from '../clocks/index.ts';
 import { leaseAcquiredBy, rowStatementsIn } from '../locks/index.ts';
 import { siteAt } from './site.ts';
 

@@ -5,12 +5,12 @@ import { CONDITION_KEY, VALUE_PRESERVING_CALL } from '../../../heuristics/clock-
 import { argumentIds } from '../../../ir/calls.ts';
 import { ALIAS, CONTENTS } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { conversionOf } from '../../../notions/clock/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf } from '../../../values/words.ts';
 import { callbackParameters, resultsInCallers } from '../code/calls.ts';
 import { isSameExpression, usesOfValue } from '../code/values.ts';
-import { conversionOf } from '../times/conversions.ts';
 
 /** The arguments of a call, or the value that is assigned or returned. */
 export function payloadOf(node: Node): readonly ValueId[] {

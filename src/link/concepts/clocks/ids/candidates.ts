@@ -16,12 +16,12 @@ import { arrayElements, literalAt } from '../../../ir/literals.ts';
 import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Use } from '../../../ir/uses.ts';
+import { MS_PER_SECOND } from '../../../notions/clock/index.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, receiverOf } from '../../../values/words.ts';
 import { argumentId, receivingParameters } from '../code/calls.ts';
 import { nearestName, NO_VALUE, stringAt, usesOfValue, valueKind } from '../code/values.ts';
-import { MS_PER_SECOND } from '../times/origin.ts';
 import { addsNoUniqueness, entropyOf, maxEntropy, type Entropy } from './uniqueness.ts';
 
 /** A value that contains the reading. */

@@ -6,6 +6,7 @@ import { argumentIds } from '../../../ir/calls.ts';
 import { literalAt } from '../../../ir/literals.ts';
 import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isFromClock } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { exceeds } from '../../../query/truncation.ts';
@@ -15,7 +16,6 @@ import { callName, callOf, previousCallInChain, receiverOf } from '../../../valu
 import { argumentId } from '../code/calls.ts';
 import { nearestName, NO_VALUE } from '../code/values.ts';
 import { bothOrders } from '../comparisons/in-code.ts';
-import { isFromClock } from '../times/origin.ts';
 
 export type Entropy = NonNullable<ClockDecision['entropy']>;
 

@@ -4,6 +4,7 @@ import { TIMESTAMP } from '../../../heuristics/time-names.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { fieldReadAt } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { isSameFieldName } from '../code/fields.ts';
@@ -11,7 +12,6 @@ import { bothOrders, testsOrder, type Comparison } from '../comparisons/in-code.
 import { conditionUses } from '../effects/control-flow.ts';
 import { leavesProcess } from '../storage/sinks.ts';
 import { decisionAt } from '../times/decision.ts';
-import { fieldReadAt } from '../times/origin.ts';
 
 export function checkThenWrite(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
   if (!testsOrder(comparison)) return undefined;

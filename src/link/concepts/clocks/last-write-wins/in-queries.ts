@@ -6,6 +6,7 @@ import { isChangeTime, isEventTime } from '../../../heuristics/time-names.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { fieldReadAt, originOf, readingHereOrInCallers } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
@@ -18,8 +19,6 @@ import { queryConditionsIn } from '../comparisons/in-queries.ts';
 import { valuesWrittenWithData } from '../storage/column-writes.ts';
 import { isEverSetFromClock, isOnlySetFromClock } from '../storage/timestamp-fields.ts';
 import { decisionAt } from '../times/decision.ts';
-import { fieldReadAt, originOf } from '../times/origin.ts';
-import { readingHereOrInCallers } from '../times/parameters.ts';
 
 /** Matches `update({ where: { id, changedAt: { lt: at } }, data: { state, changedAt: at } })`, in any query notation. */
 export function updateIfOlder(program: Program, unit: FileUnit, condition: QueryCondition): ClockDecision | undefined {

@@ -6,6 +6,7 @@ import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import { arrayElements } from '../../../ir/literals.ts';
 import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { clockReadingAt } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { exceeds } from '../../../query/truncation.ts';
 import { storesEveryChange } from '../../../sql/newer-wins.ts';
@@ -15,7 +16,6 @@ import type { Program } from '../../../values/program.ts';
 import { argumentId } from '../code/calls.ts';
 import { statementText } from '../storage/sql-parameters.ts';
 import { decisionAt } from '../times/decision.ts';
-import { clockReadingAt } from '../times/origin.ts';
 
 /** Matches `query('UPDATE docs SET … WHERE id = $1 AND updated_at < $2', [id, Date.now()])`. The SQL may be defined in another file. */
 export function lastWriteWinsInSql(program: Program, unit: FileUnit): readonly ClockDecision[] {

@@ -7,6 +7,7 @@ import { KEY_OR_ROW_DELETE, STORE_WRITE } from '../../../heuristics/clock-storag
 import { argumentIds } from '../../../ir/calls.ts';
 import { ALIAS, rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { derivationOf } from '../../../notions/clock/index.ts';
 import { MODIFIES_ROWS } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
 import { sqlOf } from '../../../values/sql-text.ts';
@@ -17,7 +18,6 @@ import { hasWords, isSameExpression, valueKind } from '../code/values.ts';
 import { controlledNodes, conditionUses } from '../effects/control-flow.ts';
 import { listConsumers, payloadContains, payloadOf } from '../effects/payloads.ts';
 import { looksLikeMutation, sendsArguments } from '../storage/remote-calls.ts';
-import { derivationOf } from '../times/conversions.ts';
 import { comparesSameField, containersOf, controlsOtherEffects, replacementRecords, type Conflict, type Evidence } from './conflict.ts';
 
 /** A write of a single value has at most this many arguments: `hset(key, field, value)`. */

@@ -5,14 +5,13 @@ import { isWriteTime, LOGICAL_CLOCK } from '../../../heuristics/clock-conflicts.
 import { literalAt } from '../../../ir/literals.ts';
 import { ALIAS } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { derivationOf, isUnshiftedWallClock, originOf, type ClockReading } from '../../../notions/clock/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, variableNamesOf, wordOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { hasWords, NO_VALUE, stringAt, valueKind } from '../code/values.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
-import { derivationOf } from '../times/conversions.ts';
-import { isUnshiftedWallClock, originOf, type ClockReading } from '../times/origin.ts';
 
 export interface ComparedTime {
   /** The value without its conversions and defaults: `row.at` for `new Date(row.at ?? 0)`. */

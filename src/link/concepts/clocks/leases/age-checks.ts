@@ -12,6 +12,20 @@ import { literalProperty } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import {
+  baseTimesOf,
+  callerArguments,
+  clockReadingAt,
+  isFieldRead,
+  isFromClock,
+  originOf,
+  readingHereOrInCallers,
+  timeInputsOf,
+  timeParameterOf,
+  wallClockReading,
+  type FieldRead,
+  type PassedReading,
+} from '../../../notions/clock/index.ts';
 import { TABLE_NAMES } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, variableNamesOf, callOf, textOf, wordOf, namesInChain, wordsWithin } from '../../../values/words.ts';
@@ -21,9 +35,6 @@ import { literalText, valueKind, valueNames } from '../code/values.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
 import { queryCallsOf } from '../comparisons/in-queries.ts';
-import { baseTimesOf, timeInputsOf } from '../times/conversions.ts';
-import { isFieldRead, isFromClock, originOf, clockReadingAt, wallClockReading, type FieldRead } from '../times/origin.ts';
-import { callerArguments, readingHereOrInCallers, timeParameterOf, type PassedReading } from '../times/parameters.ts';
 
 interface StoredTime {
   readonly column: string;

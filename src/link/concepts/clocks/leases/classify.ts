@@ -32,10 +32,10 @@ import { spacedWords } from '../../../heuristics/tokenise.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { originOf } from '../../../notions/clock/index.ts';
 import { callName } from '../../../values/words.ts';
 import { hasWords } from '../code/values.ts';
 import { columnWritesIn, writesColumn } from '../storage/column-writes.ts';
-import { originOf } from '../times/origin.ts';
 import type { AgeCheck } from './age-checks.ts';
 import { assignsNewHolder, reclaimsStalledJob } from './takeovers.ts';
 

@@ -6,6 +6,7 @@ import { TO_SECONDS } from '../../../heuristics/time-names.ts';
 import { literalAt, literalProperties } from '../../../ir/literals.ts';
 import { ALIAS, OPERATOR } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { conversionOf, derivationOf, isFromClock } from '../../../notions/clock/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { msPerUnit, shortestAmount } from '../../../values/duration-amounts.ts';
 import type { Program } from '../../../values/program.ts';
@@ -13,8 +14,6 @@ import { callName, callOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { stringAt, valueKind } from '../code/values.ts';
-import { conversionOf, derivationOf } from '../times/conversions.ts';
-import { isFromClock } from '../times/origin.ts';
 import type { AgeCheck } from './age-checks.ts';
 
 /** The shortest `ttl` in `lockedAt < now - ttl`, or else in the file's writes of `lockedUntil: now + ttl`. It is 0 if one is unresolved. */

@@ -2,13 +2,13 @@
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { clockReadingAt } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { scriptAt } from '../../../summaries/scripts.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { decisionAt } from '../times/decision.ts';
-import { clockReadingAt } from '../times/origin.ts';
 import { isLockImplementation } from './classify.ts';
 
 /** `redis.call('time')` in a Lua script. All callers then share the server's clock. */

@@ -31,6 +31,7 @@ import { callsWithin } from '../../../ir/calls.ts';
 import { literalAt } from '../../../ir/literals.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isFromClock } from '../../../notions/clock/index.ts';
 import { assignments, whereClause } from '../../../sql/clauses.ts';
 import { PARAMETER_OR_NOW } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
@@ -40,7 +41,6 @@ import { owningFunctionAt } from '../code/scopes.ts';
 import { accessedProperty, findValues, hasWords, isValueWithin, stringAt, WHOLE_FILE } from '../code/values.ts';
 import { columnWritesIn, setClausesIn, writesColumn } from '../storage/column-writes.ts';
 import { HOUR_MS, longestDurationMs } from '../times/offsets.ts';
-import { isFromClock } from '../times/origin.ts';
 import type { AgeCheck } from './age-checks.ts';
 
 const TEN_MINUTES_MS = 600_000;

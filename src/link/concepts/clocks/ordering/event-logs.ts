@@ -8,6 +8,7 @@ import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import { literalProperties, literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, CONTENTS, OPERATOR } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { derivationOf, fieldReadAt, isUnshiftedWallClock, originOf } from '../../../notions/clock/index.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { firstTable } from '../../../sql/clauses.ts';
 import { boundColumns, placeholderIndexAt } from '../../../sql/placeholders.ts';
@@ -20,8 +21,6 @@ import { sortOrdersIn, type SortOrder } from '../comparisons/sort-orders.ts';
 import { isReceivedPayload } from '../storage/record-sources.ts';
 import { statementParameters } from '../storage/sql-parameters.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
-import { derivationOf } from '../times/conversions.ts';
-import { fieldReadAt, isUnshiftedWallClock, originOf } from '../times/origin.ts';
 
 interface LogAppend {
   readonly call: CallEvent;

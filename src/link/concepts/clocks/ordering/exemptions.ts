@@ -6,13 +6,13 @@ import { functionBody } from '../../../ir/enclosing.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import type { FieldRead } from '../../../notions/clock/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { previousCallInChain } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { nearestName, NO_VALUE, valueKind } from '../code/values.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { isEverSetFromClock, isSetByDatabase } from '../storage/timestamp-fields.ts';
-import type { FieldRead } from '../times/origin.ts';
 
 /** Matches `if (row.at < first.at) first.at = row.at` and `a.at > b.at ? a.at : b.at`, which only compute a minimum or maximum. */
 export function computesMinOrMax(unit: FileUnit, comparison: Comparison): boolean {

@@ -8,6 +8,7 @@ import { FRESHNESS_CHECK, MACHINE_TIME, RANGE_BOUND } from '../../../heuristics/
 import { isChangeTime, isEventTime } from '../../../heuristics/time-names.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { baseTimesOf, callerArguments, isFieldRead, originOf, timeParameterOf } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import type { Program } from '../../../values/program.ts';
@@ -20,10 +21,7 @@ import { conditionUses } from '../effects/control-flow.ts';
 import { isLocalData, isUpdateTimeOfDatabaseRow } from '../storage/record-sources.ts';
 import { changesExternalState, changesStateHereOrInCallers } from '../storage/remote-calls.ts';
 import { isEverSetFromClock } from '../storage/timestamp-fields.ts';
-import { baseTimesOf } from '../times/conversions.ts';
 import { confirmedBy, decisionAt } from '../times/decision.ts';
-import { isFieldRead, originOf } from '../times/origin.ts';
-import { callerArguments, timeParameterOf } from '../times/parameters.ts';
 import { computesMinOrMax, picksFromList } from './exemptions.ts';
 
 interface EventTime {

@@ -6,6 +6,7 @@ import { CREATION_TIME, isEventTime, READ_RECEIPT } from '../../../heuristics/ti
 import { argumentIds } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { callerArguments, readingHereOrInCallers } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
@@ -18,7 +19,6 @@ import { timestampAt } from '../storage/compared-fields.ts';
 import { isSortKeyOfFetch } from '../storage/record-sources.ts';
 import { isTimestampField } from '../storage/timestamp-fields.ts';
 import { decisionAt } from '../times/decision.ts';
-import { callerArguments, readingHereOrInCallers } from '../times/parameters.ts';
 import { isWatermarkName } from '../watermarks/reads.ts';
 import { isOwnStateOrCursor, isSetExternally } from './exemptions.ts';
 

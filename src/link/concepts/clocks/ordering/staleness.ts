@@ -9,6 +9,15 @@ import { END_OF_VALIDITY, LOAD_TIME, MUTATION_TIME, START_OF_WORK } from '../../
 import { ROW_DELETE } from '../../../heuristics/clock-storage.ts';
 import { DATE_MUTATOR, DATE_SETTER, isChangeTime, TIMESTAMP } from '../../../heuristics/time-names.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import {
+  baseTimesOf,
+  clockReadingAt,
+  fieldReadAt,
+  isFieldRead,
+  isUnshiftedWallClock,
+  originOf,
+  readingHereOrInCallers,
+} from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { DELETE_STATEMENT } from '../../../sql/verbs.ts';
 import type { Program } from '../../../values/program.ts';
@@ -23,10 +32,7 @@ import { controlsWriteHereOrInCallers, onlySelectsMessage } from '../effects/con
 import { conditionUses } from '../effects/control-flow.ts';
 import { columnWritesIn } from '../storage/column-writes.ts';
 import { isListElement, isLocalData } from '../storage/record-sources.ts';
-import { baseTimesOf } from '../times/conversions.ts';
 import { confirmedBy, decisionAt } from '../times/decision.ts';
-import { fieldReadAt, isFieldRead, isUnshiftedWallClock, originOf, clockReadingAt } from '../times/origin.ts';
-import { readingHereOrInCallers } from '../times/parameters.ts';
 
 /** Matches `const startedAt = Date.now(); …; if (row.updatedAt < startedAt) await cache.set(…)`. */
 export function changedSinceStart(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {

@@ -14,6 +14,7 @@ import { DOCUMENT_UPDATE } from '../../../heuristics/clock-storage.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { literalMembers, literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { clockReadingAt, derivationOf, fieldReadAt, type ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { isCustomCommand } from '../../../summaries/scripts.ts';
@@ -32,10 +33,8 @@ import { isFallbackForId } from '../ids/candidates.ts';
 import { isAssignmentPersisted } from '../storage/entities.ts';
 import { leavesProcess } from '../storage/sinks.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
-import { derivationOf } from '../times/conversions.ts';
 import { decisionAt, decisionAtReading } from '../times/decision.ts';
 import { latestReadingInFile } from '../times/latest-reading.ts';
-import { fieldReadAt, clockReadingAt, type ClockReading } from '../times/origin.ts';
 
 /** Matches `update({ version: Date.now() })` and other writes of a version, with one site for each clock reading. */
 export function clockVersionsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {

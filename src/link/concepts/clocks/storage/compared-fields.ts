@@ -1,10 +1,10 @@
 /** Which timestamp fields the operands of a comparison read. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { fieldReadAt, type FieldRead } from '../../../notions/clock/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { isSameFieldName } from '../code/fields.ts';
 import type { OperandPair } from '../comparisons/in-code.ts';
-import { fieldReadAt, type FieldRead } from '../times/origin.ts';
 import { isOnlySetFromClock, isTimestampField } from './timestamp-fields.ts';
 
 export type FieldPair = readonly [FieldRead, FieldRead];

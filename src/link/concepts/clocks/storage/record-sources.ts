@@ -8,13 +8,12 @@ import { literalProperties, literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { reachOfFunction, reachOfCall, type Reach } from '../../../notions/calls/index.ts';
+import { callerArguments, type FieldRead } from '../../../notions/clock/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, callName, callOf, receiverOf, wordsWithin } from '../../../values/words.ts';
 import { argumentId, throughWrapper } from '../code/calls.ts';
 import { accessedProperty, NO_VALUE, valueKind } from '../code/values.ts';
-import type { FieldRead } from '../times/origin.ts';
-import { callerArguments } from '../times/parameters.ts';
 
 /** Whether the value comes from this process's memory or a local file: `this.locks.get(id)`. Only one clock is then involved. */
 export function isLocalData(unit: FileUnit, start: ValueId): boolean {

@@ -11,11 +11,18 @@ import {
 import { spacedWords } from '../../../heuristics/tokenise.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import {
+  clockReadingAt,
+  isFieldRead,
+  isFromClock,
+  isUnshiftedWallClock,
+  originOf,
+  type ClockReading,
+} from '../../../notions/clock/index.ts';
 import { defineQuery } from '../../../query/query.ts';
 import type { Program } from '../../../values/program.ts';
 import { isSameFieldName, literalFieldsIn, valuesWrittenTo } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
-import { isFieldRead, isFromClock, isUnshiftedWallClock, originOf, clockReadingAt, type ClockReading } from '../times/origin.ts';
 import { leavesProcess } from './sinks.ts';
 
 /** Whether the name gives the time a purpose for which clock skew does not matter: `expiresAt`, `lastUsedAt`, `readAt`, `dueAt`. */

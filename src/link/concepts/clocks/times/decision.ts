@@ -2,8 +2,8 @@
 import type { Span } from '../../../../extract/file-facts.ts';
 import type { Answer } from '../../../callgraph/traverse.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
+import type { ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
-import type { ClockReading } from './origin.ts';
 
 type Details = Omit<ClockDecision, 'location' | 'clock' | 'readings'>;
 

@@ -6,14 +6,19 @@ import { callsNamed } from '../../../ir/calls.ts';
 import { literalProperty } from '../../../ir/literals.ts';
 import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import {
+  derivationOf,
+  isUnshiftedWallClock,
+  originOf,
+  timeInputsOf,
+  timeParameterOf,
+  type ClockReading,
+} from '../../../notions/clock/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
 import { argumentId } from '../code/calls.ts';
 import { nearestName, NO_VALUE } from '../code/values.ts';
-import { derivationOf, timeInputsOf } from './conversions.ts';
 import { isLargeShift } from './offsets.ts';
-import { isUnshiftedWallClock, originOf, type ClockReading } from './origin.ts';
-import { timeParameterOf } from './parameters.ts';
 
 /**
  * The last reading in source order that the value may hold. That is the second one in

@@ -4,10 +4,10 @@ import { LONG_TIME_UNIT } from '../../../heuristics/time-names.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { conversionOf, derivationOf } from '../../../notions/clock/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, wordsWithin } from '../../../values/words.ts';
 import { hasWords, literalText, valueKind } from '../code/values.ts';
-import { conversionOf, derivationOf } from './conversions.ts';
 
 export const HOUR_MS = 3_600_000;
 

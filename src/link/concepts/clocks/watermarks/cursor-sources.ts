@@ -5,16 +5,14 @@ import { functionBody } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
 import { literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, operands } from '../../../ir/operands.ts';
+import { baseTimesOf, callerArguments, derivationOf, isFromClock, timeInputsOf } from '../../../notions/clock/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { accessedProperty, hasMemberAccess, NO_VALUE, valueKind } from '../code/values.ts';
-import { baseTimesOf, derivationOf, timeInputsOf } from '../times/conversions.ts';
 import { isSetBack } from '../times/offsets.ts';
-import { isFromClock } from '../times/origin.ts';
-import { callerArguments } from '../times/parameters.ts';
 import { isWatermarkName } from './reads.ts';
 
 /** The values that a bound passes through. There are none if it has a margin, or comes only from the clock and constants. */

@@ -6,15 +6,14 @@ import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { search } from '../../../dataflow/index.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Use } from '../../../ir/uses.ts';
+import { conversionOf, isClockOperation, timeInputsOf } from '../../../notions/clock/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
 import { invocationsOf, receivingParameters, resultsInCallers } from '../code/calls.ts';
 import { usesOfValue } from '../code/values.ts';
-import { conversionOf, timeInputsOf } from '../times/conversions.ts';
 import { isLargeShift } from '../times/offsets.ts';
-import { isClockOperation } from '../times/origin.ts';
 import { isBoundOfListFilter, isLowerBoundOfRequest } from './lower-bounds.ts';
 
 interface TrackedTime extends Ref {

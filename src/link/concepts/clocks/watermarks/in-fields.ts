@@ -9,6 +9,7 @@ import { CHECKPOINT_ROW, GENERIC_TIME_FIELD } from '../../../heuristics/clock-wa
 import { callsWithin } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isFromClock, type ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { lastSegment } from '../../../values/name.ts';
@@ -23,7 +24,6 @@ import { leavesProcess } from '../storage/sinks.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading, latestReadingInFile } from '../times/latest-reading.ts';
-import { isFromClock, type ClockReading } from '../times/origin.ts';
 import { boundsRequest, boundsRequestOrFilter, passedDown } from './flow.ts';
 import { calleeFiles, isQueriedColumn, isWatermarkName, readsOfField, relatedFiles } from './reads.ts';
 import { isComparedWithDatabaseTime } from './compared-in-sql.ts';

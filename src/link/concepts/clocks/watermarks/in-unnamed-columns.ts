@@ -3,6 +3,7 @@ import { operationsIn } from '../../../callgraph/search.ts';
 import { USER_ACTIVITY } from '../../../heuristics/clock-watermarks.ts';
 import { TIMESTAMP } from '../../../heuristics/time-names.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { fieldReadAt, isFromClock, type ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
@@ -15,7 +16,6 @@ import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading } from '../times/latest-reading.ts';
-import { fieldReadAt, isFromClock, type ClockReading } from '../times/origin.ts';
 import { boundsRequest } from './flow.ts';
 import { isQueriedColumn, isWatermarkName, readsOfField } from './reads.ts';
 

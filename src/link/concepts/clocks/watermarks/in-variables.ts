@@ -2,6 +2,7 @@
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { TIMESTAMP } from '../../../heuristics/time-names.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { clockReadingAt, isFieldRead, isFromClock, originOf } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -10,7 +11,6 @@ import type { QueryCondition } from '../comparisons/in-filters.ts';
 import { sendsArguments } from '../storage/remote-calls.ts';
 import { decisionAt, decisionAtReading } from '../times/decision.ts';
 import { latestReading } from '../times/latest-reading.ts';
-import { isFieldRead, isFromClock, originOf, clockReadingAt } from '../times/origin.ts';
 import { boundsRequest } from './flow.ts';
 import { isWatermarkName } from './reads.ts';
 

@@ -13,6 +13,7 @@ import { arrayElements, literalAt } from '../../../ir/literals.ts';
 import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Use } from '../../../ir/uses.ts';
+import { fieldReadAt, isFromClock } from '../../../notions/clock/index.ts';
 import { LOWER_BOUND_AT_END, SCHEDULED_STATE } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, wordOf, namesInChain } from '../../../values/words.ts';
@@ -23,7 +24,6 @@ import { hasWords, literalText, usesOfValue, valueKind } from '../code/values.ts
 import { RELATIONAL_OPERATORS } from '../comparisons/in-code.ts';
 import { queryConditionsIn } from '../comparisons/in-queries.ts';
 import { isListElement } from '../storage/record-sources.ts';
-import { fieldReadAt, isFromClock } from '../times/origin.ts';
 
 /** How many characters before an interpolation are searched for a parameter or column name. */
 const PREFIX_LENGTH = 120;

@@ -10,6 +10,7 @@ import { functionName } from '../../../ir/functions.ts';
 import { conditionsUpTo } from '../../../ir/guards.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { originOf } from '../../../notions/clock/index.ts';
 import { defineLocalQuery, defineQuery } from '../../../query/query.ts';
 import { upperBoundedColumns, whereClause } from '../../../sql/clauses.ts';
 import { comparesAge, FOR_UPDATE } from '../../../sql/locks.ts';
@@ -19,7 +20,7 @@ import { normaliseColumnName } from '../../../summaries/side-effects/statements/
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { namesInChain } from '../../../values/words.ts';
-import { builderConditionsIn, comparisonsIn, filterConditionsIn, originOf } from '../../clocks/index.ts';
+import { builderConditionsIn, comparisonsIn, filterConditionsIn } from '../../clocks/index.ts';
 import { callsBefore, endsBefore } from '../model/position.ts';
 import { firstArgumentText } from '../model/syntax.ts';
 import { valuesSent } from '../stores/store-calls.ts';

@@ -10,13 +10,14 @@ import type { ObjectMember, Span, ValueId } from '../../../../extract/file-facts
 import { BUSY_COLUMN, ROW_UPDATE_METHOD, TIMESTAMP_COLUMN } from '../../../heuristics/lock-columns.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { originOf } from '../../../notions/clock/index.ts';
 import type { LockAcquisition } from '../../../program-facts.ts';
 import { AGE_COMPARISON } from '../../../sql/locks.ts';
 import { normaliseColumnName } from '../../../summaries/side-effects/statements/statement.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { libraryRef } from '../../../values/effect.ts';
 import type { Program } from '../../../values/program.ts';
-import { comparisonsIn, argumentContextOf, originOf, conditionUses, filterConditionsIn } from '../../clocks/index.ts';
+import { comparisonsIn, argumentContextOf, conditionUses, filterConditionsIn } from '../../clocks/index.ts';
 import { awaitingFunction, endsBefore } from '../model/position.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { leaseAcquiredBy } from './leases.ts';

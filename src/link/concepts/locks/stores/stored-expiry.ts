@@ -16,13 +16,14 @@ import { GET_COMMAND, OVERWRITE_COMMAND } from '../../../heuristics/lock-stores.
 import { callsIncludingCallbacks, directCalls } from '../../../ir/calls.ts';
 import { sameKey } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { originOf } from '../../../notions/clock/index.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
 import type { Abstract, CallRef } from '../../../values/abstract.ts';
 import { argumentsFrom } from '../../../values/arguments.ts';
 import { callees, libraryCallees, projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, wordOf } from '../../../values/words.ts';
-import { comparisonsIn, originOf } from '../../clocks/index.ts';
+import { comparisonsIn } from '../../clocks/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { endsBefore } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';

@@ -1,18 +1,16 @@
 /** Where a time comes from: a reading of this process's clock, or a field of a record. */
-import type { CallEvent, FunctionFacts, Value, ValueId } from '../../../../extract/file-facts.ts';
-import { CLOCK_METHOD, INJECTED_CLOCK, isDurationName } from '../../../heuristics/time-names.ts';
-import { returnsOf } from '../../../ir/exits.ts';
-import { literalAt } from '../../../ir/literals.ts';
-import { ALIAS, operands } from '../../../ir/operands.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
-import { limits } from '../../../query/limits.ts';
-import { defineQuery } from '../../../query/query.ts';
-import { exceeds, recall, traced, type Traced } from '../../../query/truncation.ts';
-import { callees, type Callee } from '../../../values/callee.ts';
-import type { Program } from '../../../values/program.ts';
-import { callName, receiverOf, wordOf } from '../../../values/words.ts';
-import { argumentId } from '../code/calls.ts';
-import { NO_VALUE } from '../code/values.ts';
+import type { CallEvent, FunctionFacts, Value, ValueId } from '../../../extract/file-facts.ts';
+import { CLOCK_METHOD, INJECTED_CLOCK, isDurationName } from '../../heuristics/time-names.ts';
+import { returnsOf } from '../../ir/exits.ts';
+import { literalAt } from '../../ir/literals.ts';
+import { ALIAS, operands } from '../../ir/operands.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { limits } from '../../query/limits.ts';
+import { defineQuery } from '../../query/query.ts';
+import { exceeds, recall, traced, type Traced } from '../../query/truncation.ts';
+import { callees, type Callee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { callName, receiverOf, wordOf } from '../../values/words.ts';
 import { conversionOf } from './conversions.ts';
 
 export type TimeOrigin = ClockReading | FieldRead;
@@ -147,7 +145,7 @@ function originOfField(unit: FileUnit, record: ValueId, name: string, resolve: R
   const object = unit.facts.values[record];
   const owner = object?.kind === 'this' ? unit.facts.classes[object.class ?? -1] : undefined;
   const field = owner?.fields.find((candidate) => candidate.name === name);
-  const assigned = field && originOfAlternatives([...field.writes.map(({ value }) => value), field.initialiser ?? NO_VALUE], resolve);
+  const assigned = field && originOfAlternatives([...field.writes.map(({ value }) => value), field.initialiser ?? -1], resolve);
   return assigned?.is === 'clock' ? { ...assigned, saved: true } : { is: 'stamp', name, record, shifted: false };
 }
 
@@ -158,7 +156,7 @@ function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve
     if (clock !== undefined) return { is: 'clock', ...clock, call, unit, saved: false };
   }
   // With an argument, a clock function only converts: `new Date(row.at)`.
-  if (targets.some(isClockOperation)) return call.arguments.length === 1 ? resolve(argumentId(call, 0)) : undefined;
+  if (targets.some(isClockOperation)) return call.arguments.length === 1 ? resolve(call.arguments[0]?.value ?? -1) : undefined;
   const conversion = conversionOf(unit, call);
   if (conversion === undefined) return undefined;
   if (!conversion.shifts) return originOfAlternatives(conversion.inputs, resolve);
@@ -192,7 +190,7 @@ function clockReadBy(program: Program, unit: FileUnit, call: CallEvent, callee: 
 /** Matches a function whose only `return` is a fresh reading: `const nowSeconds = () => Date.now() / 1000`. */
 const clockReturnedBy = defineQuery(
   (program: Program, fn: FunctionFacts, unit: FileUnit): ClockResult | undefined => {
-    const [reading, ...others] = returnsOf(fn.body).map(({ value = NO_VALUE }) => clockReadingAt(program, unit, value));
+    const [reading, ...others] = returnsOf(fn.body).map(({ value = -1 }) => clockReadingAt(program, unit, value));
     return reading === undefined || reading.saved || others.length > 0 ? undefined : { clock: reading.clock, shifted: reading.shifted };
   },
   { initial: undefined },
@@ -201,5 +199,5 @@ const clockReturnedBy = defineQuery(
 /** Matches `this.clock.now()` and `timer.getTimestamp()`. Such a clock is injected so that tests can replace it. */
 function readsInjectedClock(unit: FileUnit, call: CallEvent): boolean {
   if (call.arguments.length > 0 || !CLOCK_METHOD.test(callName(unit, call))) return false;
-  return INJECTED_CLOCK.test(wordOf(unit, receiverOf(unit, call) ?? NO_VALUE) ?? '');
+  return INJECTED_CLOCK.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
 }

@@ -1,12 +1,12 @@
 /** What callers pass for a time that a function receives as a parameter. */
-import type { FunctionId, ValueId } from '../../../../extract/file-facts.ts';
-import { callersByName } from '../../../callgraph/callers.ts';
-import { literalProperty } from '../../../ir/literals.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
-import { exceeds } from '../../../query/truncation.ts';
-import type { CallRef, Ref } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
-import type { Program } from '../../../values/program.ts';
+import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { callersByName } from '../../callgraph/callers.ts';
+import { literalProperty } from '../../ir/literals.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { exceeds } from '../../query/truncation.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
+import { callees } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
 import { baseTimesOf } from './conversions.ts';
 import { clockReadingAt, type ClockReading } from './origin.ts';
 

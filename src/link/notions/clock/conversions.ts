@@ -1,17 +1,17 @@
 /** Which values a time is computed from, through conversions such as `at.getTime()` and shifts such as `addHours(at, 2)`. */
-import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
-import { search } from '../../../dataflow/index.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { search } from '../../dataflow/index.ts';
 import {
   TIME_CONVERSION_FUNCTION,
   TIME_CONVERSION_METHOD,
   TIME_CONVERTER,
   TIME_SHIFT_METHOD,
   TIME_SHIFTER,
-} from '../../../heuristics/time-names.ts';
-import { argumentIds } from '../../../ir/calls.ts';
-import { operands } from '../../../ir/operands.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
-import { callName, callOf, receiverOf } from '../../../values/words.ts';
+} from '../../heuristics/time-names.ts';
+import { argumentIds } from '../../ir/calls.ts';
+import { operands } from '../../ir/operands.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { callName, callOf, receiverOf } from '../../values/words.ts';
 
 interface Conversion {
   /** The values that may be the input time, the most likely first. */
