@@ -3,7 +3,7 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { search, sourcesOf } from '../../dataflow/index.ts';
 import { ADDS, IS_GREATER, IS_LESS, KEEPS_AMOUNT, STATUS_WORD, SUBTRACTS } from '../../heuristics/races.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
-import { AMOUNT_WORD, valueHeldIn } from '../../heuristics/value-movement.ts';
+import { AMOUNT_WORD, valueHeldIn } from '../../heuristics/money.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { argumentIds } from '../../ir/calls.ts';
 import { functionBody } from '../../ir/enclosing.ts';

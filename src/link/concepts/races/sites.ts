@@ -1,7 +1,7 @@
 /** Finds checks of a stored status or quantity that two runs can pass before either acts. */
 import { callersOf } from '../../callgraph/callers.ts';
 import { USE_LIMIT } from '../../heuristics/races.ts';
-import { valueHeldIn } from '../../heuristics/value-movement.ts';
+import { valueHeldIn } from '../../heuristics/money.ts';
 import { directCalls } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
 import { isInCatch } from '../../ir/enclosing.ts';

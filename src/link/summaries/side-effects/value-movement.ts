@@ -2,7 +2,7 @@
 import { traits } from '../../../catalog/index.ts';
 import { CREATES_PAYMENT_INTENT, MOVES_MONEY } from '../../heuristics/side-effects.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
-import { LEDGER_TABLE, MOVING_FUNCTION, PAYMENT_PATH, valueHeldIn } from '../../heuristics/value-movement.ts';
+import { LEDGER_TABLE, MOVING_FUNCTION, PAYMENT_PATH, valueHeldIn } from '../../heuristics/money.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';

@@ -2,7 +2,7 @@
 import { forwardSlice } from '../../../dataflow/index.ts';
 import { mentionsLock } from '../../../heuristics/lock-names.ts';
 import { FENCING_COUNTER, isLogName } from '../../../heuristics/lock-sections.ts';
-import { valueHeldIn } from '../../../heuristics/value-movement.ts';
+import { valueHeldIn } from '../../../heuristics/money.ts';
 import { locate } from '../../../ir/unit.ts';
 import type { LateOutcome, PlainEffect, SectionEffect } from '../../../program-facts.ts';
 import { FOR_UPDATE } from '../../../sql/locks.ts';
