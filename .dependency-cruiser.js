@@ -188,6 +188,7 @@ const LINK_FOLDERS = within('src/link', [
   'callgraph',
   'dataflow',
   'notions/clock',
+  'notions/money',
   'notions/calls',
   ...within('summaries', ['.', ...within('side-effects', ['requests', 'statements', 'results', 'holds', 'idempotency', '.']), 'entries']),
   ...within('concepts', [

@@ -43,7 +43,7 @@ export const EVENT_TIME = heuristic(
   ['logicalTime', 'startTime'],
 );
 export const CREATING_CALL = heuristic(
-  /^(?:post|pay|payout|charge|refund|transfer|withdraw|deposit|debit|credit)$|^(?:create|place|submit|send|process|make|post)(?:Order|Payment|Invoice|Booking|Transfer|Shipment|Email|Sms)$/,
+  /^(?:post|payout)$|^(?:create|place|submit|send|process|make|post)(?:Order|Payment|Invoice|Booking|Transfer|Shipment|Email|Sms)$/,
   ['post', 'placeOrder'],
   ['createClient'],
 );

@@ -103,9 +103,3 @@ export const COMPENSATING_CALL = heuristic(
   ['refund', 'markFailed'],
   ['send', 'markdown'],
 );
-export const AMOUNT_OPTION = heuristic(/(?:^|\.)amount(?:_?(?:in_?)?cents)?=/i, ['amount=', 'body.amount_cents=50'], ['amountOfRows=']);
-export const PAYMENT_SEGMENT = heuristic(
-  /\/(?:pay|payment|payout|charge|refund|transfer|withdraw|withdrawal|disbursement|deposit|cash-?(?:in|out))s?(?:[/?]|$)/i,
-  ['/cashin/pay', '/payments/'],
-  ['/payload', 'https://payments.acme.dev/logs'],
-);

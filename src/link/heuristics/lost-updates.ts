@@ -2,8 +2,8 @@
 import { heuristic } from './define.ts';
 
 export const MUTATING_METHOD = heuristic(/^(?:push|unshift|splice|pop|shift|add|delete|set)$/, ['push'], ['slice']);
-/** Arithmetic of decimal libraries, and list methods that add or drop elements. */
-export const DERIVING_METHOD = heuristic(/^(?:plus|minus|add|sub|subtract|mul|times|concat|filter|max|min)$/, ['plus'], ['toString']);
+/** Methods that add, drop or choose elements. */
+export const DERIVING_METHOD = heuristic(/^(?:concat|filter|max|min)$/, ['concat'], ['toString']);
 export const SET_COMMAND = heuristic(/^(?:put|p?setex|(?:hm?)?set)$/i, ['setEx', 'hset'], ['setnx']);
 export const CREDENTIAL_FIELD = heuristic(/token|credential/i, ['refreshToken'], ['email']);
 /** These three test the words of a name, joined by spaces. */

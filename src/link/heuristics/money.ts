@@ -1,6 +1,5 @@
-// Names of money, balances and stock.
+// Names of money, balances and stock. Only `notions/money` reads them.
 import { heuristic } from './define.ts';
-import { tokenise } from './tokenise.ts';
 
 export const BALANCE_WORD = heuristic(
   /^(?:balance|credit|wallet|fund|coin|gem|cash|money|point|earning|debt|cent|saldo|budget|refunded|escrow)s?$/,
@@ -41,20 +40,33 @@ export const MOVING_FUNCTION = heuristic(
   ['add_credits'],
   ['get_balance'],
 );
-export const PAYMENT_PATH = heuristic(
-  /\/(?:charge|payment|payout|refund|transfer|withdrawal|withdraw|disbursement|debit|credit)s?\/?$/i,
-  ['/v1/payouts', '/transfer'],
-  ['/payments/search'],
+export const PAYMENT_VERB = heuristic(/^(?:pay|charge|refund|transfer|debit|credit|deposit|withdraw)$/, ['pay'], ['payment']);
+export const PAYMENT_NOUN = heuristic(
+  /^(?:payment|payout|charge|refund|transfer|debit|credit|deposit|withdrawal|disbursement|cash-?(?:in|out))s?$/,
+  ['payouts', 'cash-out'],
+  ['payload'],
 );
-
-/** What a column holds, by its name and that of its table: `balance`, `seatsTaken`, or `quantity` of `products`. */
-export function valueHeldIn(column: string, table = ''): 'balance' | 'stock' | undefined {
-  const words = tokenise(column);
-  if (BOOKKEEPING_WORD.test(words.at(-1) ?? '')) return undefined;
-  if (words.some((word) => BALANCE_WORD.test(word))) return 'balance';
-  if (words.some((word) => STOCK_WORD.test(word))) return 'stock';
-  const owners = words.some((word) => AMOUNT_WORD.test(word)) ? tokenise(table) : [];
-  if (owners.includes('cart')) return undefined;
-  if (owners.some((word) => BALANCE_WORD.test(word) || BALANCE_TABLE.test(word))) return 'balance';
-  return owners.some((word) => STOCK_WORD.test(word) || STOCK_TABLE.test(word)) ? 'stock' : undefined;
-}
+export const MONEY_WORD = heuristic(/^(?:invoice|balance|wallet|ledger|bill|billing|psp)s?$/, ['invoices'], ['balancer']);
+export const CREATING_SEGMENT = heuristic(/\/(?:create|new|send|submit|initiate|execute)$/, ['/payments/create'], ['/payments/search']);
+/** Captures what a method of an SDK creates. */
+export const SDK_CREATION = heuristic(/(\w+)\.create$|\.create(\w+)$|\.(payments|refund)$/, ['stripe.charges.create'], ['charges.list']);
+export const UNAMBIGUOUS_PAYMENT = heuristic(
+  /\bstripe(?:Client)?\.(?:charges|paymentIntents|refunds|transfers|payouts)\.create$|^(?:charge(?:Card|Customer|Payment|User|Account|Order)?|create(?:Charge|Payout|Refund)|refund(?:Payment|Charge|Order)?|transfer(?:Funds|Money))$/,
+  ['this.stripe.charges.create', 'chargeCard'],
+  ['db.charges.create', 'chargeLevel', 'transfer'],
+);
+/** An intent charges nothing until it is confirmed. */
+export const CREATES_PAYMENT_INTENT = heuristic(
+  /\bpaymentIntents\.create$/,
+  ['stripe.paymentIntents.create'],
+  ['stripe.paymentIntents.list'],
+);
+export const AMOUNT_FIELD = heuristic(/^(amount|(amount|total)?_?(in)?_?cents)$/i, ['amount', 'amountCents'], ['maxAmount']);
+export const PAYMENT_INSTRUMENT_FIELD = heuristic(
+  /^(card|payment_?method|iban|payee|beneficiary)_?(id|token|number)?$/i,
+  ['cardToken', 'payment_method'],
+  ['currency'],
+);
+export const ADDS = heuristic(/^(?:\+|plus|add)$/, ['+', 'plus'], ['address']);
+export const SUBTRACTS = heuristic(/^(?:-|minus|sub|subtract)$/, ['-', 'minus'], ['substring']);
+export const MULTIPLIES = heuristic(/^(?:mul|times)$/, ['times'], ['timestamp']);

@@ -10,8 +10,6 @@ export const ASSERTION = heuristic(/^(?:assert|invariant|ok)$/, ['assert', 'inva
 /** Operators, and the methods of decimal libraries. */
 export const IS_LESS = heuristic(/^(?:<=?|lte?|(?:is)?lessThan\w*)$/i, ['<', 'isLessThan'], ['<<']);
 export const IS_GREATER = heuristic(/^(?:>=?|gte?|(?:is)?greaterThan\w*)$/i, ['>=', 'gt'], ['>>']);
-export const SUBTRACTS = heuristic(/^(?:-|minus|sub|subtract)$/, ['-', 'minus'], ['substring']);
-export const ADDS = heuristic(/^(?:\+|plus|add)$/, ['+', 'plus'], ['address']);
 export const KEEPS_AMOUNT = heuristic(/^(?:Number|parseFloat|round|floor|ceil|max|toNumber|toFixed)$/, ['round'], ['abs']);
 /** A cap on the uses of an invitation, a code or a licence. */
 export const USE_LIMIT = heuristic(

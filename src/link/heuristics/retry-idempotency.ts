@@ -96,11 +96,6 @@ export const DONE_SUFFIX = heuristic(
 export const NOT_DONE_STATE = heuristic(/^(pending|unsent|unprocessed)$/i, ['pending', 'unsent'], ['sent']);
 export const CLAIM_COMMAND = heuristic(/^set(nx)?$/i, ['setnx', 'set'], ['setex']);
 export const CLAIM_RELEASE = heuristic(/^(del|unlink|eval|release|unlock)/i, ['del', 'releaseLock'], ['expire']);
-export const PAYMENT_WORD = heuristic(
-  /^(pay|payment|payout|charge|refund|transfer|debit|credit|deposit|withdraw|withdrawal)s?$/,
-  ['refunds'],
-  ['orders'],
-);
 /** Cache commands whose reply tells whether the entry is new. */
 export const ADD_ONCE_COMMAND = heuristic(/^(h?setnx|sadd)$/i, ['setNX', 'sadd'], ['set']);
 /** A table or key that records completed work. */
@@ -118,12 +113,6 @@ export const HEADER_ONLY_API = heuristic(
   /\bapi\.(stripe|resend|mollie)\.com/,
   ['https://api.stripe.com/v1'],
   ['https://connect.squareup.com'],
-);
-/** The last segment of a path at which a POST plainly creates something. */
-export const CREATING_RESOURCE = heuristic(
-  /^(?:orders|payments|charges|refunds|transfers|payouts|withdrawals|deposits|purchases|invoices|bookings|reservations|shipments)$/i,
-  ['orders', 'payments'],
-  ['events', 'search'],
 );
 export const KEY_MENTION = heuristic(
   /idempoten|dedup|^nonce$|^(?:request|external)_?id$|^client_?(?:token|order_?id|ref)/i,

@@ -7,11 +7,7 @@ export const BULK_PATH = heuristic(/\/(batch|bulk)\/?$/, ['/orders/batch'], ['/b
 export const GENERIC_REQUEST_METHOD = heuristic(/^(post|request)$/, ['post', 'request'], ['postMessage']);
 export const ADMIN_PREFIX = heuristic(/^admin/i, ['AdminCreateUser'], ['createAdmin']);
 export const SEND_METHOD = heuristic(/^(send|post)/i, ['sendEmail', 'postMessage'], ['create']);
-export const COSTLY_WORD = heuristic(
-  /^(?:pay|payment|payout|charge|refund|transfer|invoice|order|bill|billing|usage|credit|e?mail|sms)s?$/,
-  ['payment', 'emails'],
-  ['metrics'],
-);
+export const COSTLY_WORD = heuristic(/^(?:order|usage|e?mail|sms)s?$/, ['order', 'emails'], ['metrics']);
 export const ADDITIVE_NAME = heuristic(
   /^[_#$]*(add|append|push|insert|create|incr(ement|ease)?|decr(ement|ease)?|credit|debit|charge|deposit|withdraw|top_?up|inc)(?![a-z])/i,
   ['increment', '$push'],
@@ -27,7 +23,7 @@ export const MESSAGE_NOUN = heuristic(
   ['email', 'comments'],
   ['bid'],
 );
-export const PAYMENT_NOUN = heuristic(/^(payment|payout|charge|refund|transfer|order|invoice|booking)s?$/, ['payment', 'refunds'], ['fee']);
+export const ORDER_NOUN = heuristic(/^(?:order|purchase|invoice|booking|reservation|shipment)s?$/i, ['orders'], ['events']);
 export const DELIVERY_NOUN = heuristic(/^(webhooks?|hooks|notifications?|sms)$/, ['webhook', 'sms'], ['hook']);
 /** Words in the name of a function that sends whatever it is passed. */
 export const TRANSPORT_WORD = heuristic(
@@ -53,17 +49,6 @@ export const REFERENCE_FIELD = heuristic(
   /^(headers|where|filter|connect|select|include|author|owner|user|assignee|project|parent|channel|recipient|sender|from|to)$/,
   ['where', 'owner'],
   ['data'],
-);
-export const AMOUNT_FIELD = heuristic(/^(amount|(amount|total)?_?(in)?_?cents)$/i, ['amount', 'amountCents'], ['maxAmount']);
-export const PAYMENT_INSTRUMENT_FIELD = heuristic(
-  /^(card|payment_?method|iban|payee|beneficiary)_?(id|token|number)?$/i,
-  ['cardToken', 'payment_method'],
-  ['currency'],
-);
-export const PAYMENT_ENDPOINT_WORD = heuristic(
-  /^(pay|payment|payout|charge|refund|transfer|billing|psp)s?$/,
-  ['payments', 'psp'],
-  ['prices'],
 );
 export const RECIPIENT_FIELD = heuristic(/^(to|recipients?|phone(_?number)?)$/i, ['to', 'phoneNumber'], ['total']);
 /** Not `text`: a translation has `to` and `text` too. */

@@ -15,17 +15,6 @@ export const WAITS_WITHOUT_WORK = heuristic(
   ['waitlist.add'],
 );
 export const MAY_STORE_FAILURE = heuristic(/^(record|report|setStatus)/, ['record', 'reportFailure'], ['error']);
-export const MOVES_MONEY = heuristic(
-  /\b(charge|payment|payout|refund|transfer)s?\.create$|\.(create(Charge|Payment|Payout|Refund|Transfer)|payments|refund)$/i,
-  ['stripe.charges.create'],
-  ['stripe.customers.create'],
-);
-/** An intent charges nothing until it is confirmed. */
-export const CREATES_PAYMENT_INTENT = heuristic(
-  /\bpaymentIntents\.create$/,
-  ['stripe.paymentIntents.create'],
-  ['stripe.paymentIntents.list'],
-);
 
 export const OVERWRITE_METHOD = heuristic(
   /^(?:[hml]|p|get|hm)?set(?!nx|bit)|^(?:put|update|nativeUpdate|upsert|replace|modify|save|write|upload(?!Part)|find\w+And(?:Update|Replace))/i,
@@ -70,8 +59,3 @@ export const FINAL_FLAG = heuristic(
   ['enabled', 'pending'],
 );
 export const TIMESTAMP_COLUMN = heuristic(/(?:[a-z]At|_at|[a-z]On|_on)$/, ['updatedAt', 'sent_at'], ['format']);
-export const MONEY_WORD = heuristic(
-  /^(?:pay|payment|payout|charge|refund|transfer|invoice|balance|credit|debit|deposit|withdraw|withdrawal|wallet|ledger)s?$/,
-  ['payouts', 'balance'],
-  ['payload'],
-);

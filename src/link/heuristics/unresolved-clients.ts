@@ -41,16 +41,6 @@ export const NON_IDEMPOTENT_CLIENT_METHOD = heuristic(
   ['charge', 'createOrder'],
   ['created'],
 );
-export const PAYMENT_CHAIN = heuristic(
-  /\bstripe(?:Client)?\.(?:charges|paymentIntents|refunds|transfers|payouts)\.create$/,
-  ['this.stripe.charges.create'],
-  ['db.charges.create'],
-);
-export const PAYMENT_METHOD = heuristic(
-  /^(charge(Card|Customer|Payment|User|Account|Order)?|create(Charge|Payout|Refund)|refund(Payment|Charge|Order)?|transfer(Funds|Money))$/,
-  ['charge', 'chargeCard', 'createRefund'],
-  ['chargeLevel', 'transfer'],
-);
 /** Upserts, reads and model inference. */
 export const REPEATABLE_CLIENT_CALL = heuristic(
   /Or[A-Z]|IfNot|Stream|Query|Request|embedding|completion|transcription|moderation|response/,

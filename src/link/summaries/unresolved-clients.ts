@@ -14,8 +14,6 @@ import {
   DEFERRED_DELIVERY,
   LOCAL_CLIENT_METHOD,
   NESTED_CONFIGURATION,
-  PAYMENT_CHAIN,
-  PAYMENT_METHOD,
   SEND_MAIL_METHOD,
   SENDING_FUNCTION,
   SERVICE_CLIENT_NAME,
@@ -29,6 +27,7 @@ import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { wordIn } from '../ir/word.ts';
 import type { ReachedCall } from '../notions/calls/index.ts';
+import { isUnambiguousPayment } from '../notions/money/index.ts';
 import {
   possibleValuesOf,
   type Abstract,
@@ -249,7 +248,7 @@ export function remoteByName({ unit, call }: CallRef, callee: Callee): Operation
 export function presumedPaymentOperation({ unit, call }: CallRef, callee: Callee): OperationCallee | undefined {
   const name = calledName(unit, call) ?? '';
   const isWaited = !call.construct && call.used !== 'kept' && call.used !== 'dropped';
-  const isPayment = name === 'create' ? PAYMENT_CHAIN.test(calleeName(unit, call)) : PAYMENT_METHOD.test(name);
+  const isPayment = isUnambiguousPayment(name === 'create' ? calleeName(unit, call) : name);
   if (!isWaited || call.arguments.length === 0 || !isPayment || !isUnresolvedCallee(callee)) return undefined;
   const library = callee.is === 'external' ? undescribed(callee.package) : unseenClient;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write' }, library, name };

@@ -2,6 +2,7 @@
 import { CREATING_CALL, DEDUPLICATION_WORDS } from '../../heuristics/hotspots.ts';
 import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { isPaymentVerb } from '../../notions/money/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { isUnresolvedCallee } from '../../summaries/unresolved-clients.ts';
 import { callees } from '../../values/callee.ts';
@@ -14,7 +15,8 @@ import { anyMatches, argumentNames, siteAt } from './site.ts';
 /** `await placeOrder(order)` or `await client.post(path, order)`, in a loop with no known side effect to ask about. */
 export function retriedCreations(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return unit.facts.calls.flatMap((call) => {
-    if (call.used !== 'awaited' || !CREATING_CALL.test(callName(unit, call)) || isInCatch(unit, call)) return [];
+    const name = callName(unit, call);
+    if (call.used !== 'awaited' || !(CREATING_CALL.test(name) || isPaymentVerb(name)) || isInCatch(unit, call)) return [];
     const loop = enclosing(unit, call)
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');

@@ -1,9 +1,8 @@
 /** What a test requires of a status or a quantity. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { search, sourcesOf } from '../../dataflow/index.ts';
-import { ADDS, IS_GREATER, IS_LESS, KEEPS_AMOUNT, STATUS_WORD, SUBTRACTS } from '../../heuristics/races.ts';
+import { IS_GREATER, IS_LESS, KEEPS_AMOUNT, STATUS_WORD } from '../../heuristics/races.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
-import { AMOUNT_WORD, valueHeldIn } from '../../heuristics/money.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { argumentIds } from '../../ir/calls.ts';
 import { functionBody } from '../../ir/enclosing.ts';
@@ -13,6 +12,7 @@ import { isNegation } from '../../ir/negation.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
 import { withoutSqlComments } from '../../ir/templates.ts';
 import { withoutCommentsIfSql } from '../../sql/comments.ts';
+import { arithmeticOf, isQuantityName } from '../../notions/money/index.ts';
 import { passedValue } from '../../summaries/side-effects/statements/callback-uses.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { callees } from '../../values/callee.ts';
@@ -34,7 +34,6 @@ export type Requirement =
   | { readonly kind: 'limit'; readonly subject: Ref; readonly isMinimum: boolean; readonly names: readonly string[] };
 
 export const isStatusName = (name: string): boolean => tokenise(name).some((word) => STATUS_WORD.test(word));
-const isQuantityName = (name: string): boolean => valueHeldIn(name) !== undefined || tokenise(name).some((word) => AMOUNT_WORD.test(word));
 
 /** Looks through `&&`, `||`, `!` and predicates such as `isRefundable(order)`. */
 export function requirementsOf(program: Program, test: Test): readonly Requirement[] {
@@ -90,7 +89,7 @@ function operationAt(ref: Ref): { readonly operator: string; readonly left: Ref;
   if (call === undefined) return undefined;
   const operator = callName(unit, call);
   const given = argumentIds(call);
-  const isStatic = given.length === 2 && [ADDS, SUBTRACTS, IS_LESS, IS_GREATER].some((name) => name.test(operator));
+  const isStatic = given.length === 2 && (arithmeticOf(operator) !== undefined || IS_LESS.test(operator) || IS_GREATER.test(operator));
   const [left, right] = isStatic ? given : [receiverOf(unit, call), ...given];
   return left !== undefined && right !== undefined ? { operator, left: at(left), right: at(right) } : undefined;
 }
@@ -142,10 +141,11 @@ interface Term {
 function termsOf(program: Program, { subject, isMinimum }: Term): readonly Term[] {
   const sumAt = (ref: Ref): readonly Term[] => {
     const sum = operationAt(ref);
-    if (sum === undefined || !(ADDS.test(sum.operator) || SUBTRACTS.test(sum.operator))) return [];
+    const arithmetic = sum && arithmeticOf(sum.operator);
+    if (sum === undefined || (arithmetic !== 'add' && arithmetic !== 'subtract')) return [];
     return [
       { subject: sum.left, isMinimum },
-      { subject: sum.right, isMinimum: isMinimum === ADDS.test(sum.operator) },
+      { subject: sum.right, isMinimum: isMinimum === (arithmetic === 'add') },
     ];
   };
   const { visited } = search([subject], {

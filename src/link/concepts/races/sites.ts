@@ -1,13 +1,13 @@
 /** Finds checks of a stored status or quantity that two runs can pass before either acts. */
 import { callersOf } from '../../callgraph/callers.ts';
 import { USE_LIMIT } from '../../heuristics/races.ts';
-import { valueHeldIn } from '../../heuristics/money.ts';
 import { directCalls } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
 import { isInCatch } from '../../ir/enclosing.ts';
 import { rootOf } from '../../ir/operands.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { callsRunNow } from '../../notions/calls/index.ts';
+import { valueHeldIn } from '../../notions/money/index.ts';
 import type { CheckThenAct } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';

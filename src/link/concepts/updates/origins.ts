@@ -4,6 +4,7 @@ import { search } from '../../dataflow/index.ts';
 import { DERIVING_METHOD } from '../../heuristics/lost-updates.ts';
 import { CONNECTION_METHOD } from '../../heuristics/transactions.ts';
 import { ALIAS, operands, OPERATOR } from '../../ir/operands.ts';
+import { arithmeticOf, isMoneyMethod } from '../../notions/money/index.ts';
 import { sideEffectsAt } from '../../summaries/side-effects/side-effect.ts';
 import { effectCallees } from '../../summaries/side-effects/statements/callees.ts';
 import { callsProducing, parameterSources } from '../../summaries/side-effects/statements/earlier-read.ts';
@@ -158,7 +159,8 @@ function callSources(program: Program, step: Step, ref: CallRef): readonly Step[
   if (promised.length > 0) return promised.map((value) => ({ ...step, ref: value }));
   const called = effectCallees(program, ref);
   const functions = called.filter((callee) => callee.is === 'function');
-  if (functions.length > 0 && !call.construct) {
+  const isMoney = functions.some(({ fn }) => isMoneyMethod(program, fn));
+  if (functions.length > 0 && !call.construct && !isMoney) {
     return functions.flatMap(({ fn }) => {
       const facts = fn.unit.facts.functions[fn.function];
       const frame = program.frame(fn, ref);
@@ -177,6 +179,9 @@ function callSources(program: Program, step: Step, ref: CallRef): readonly Step[
   if (isOpaque || called.some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call')) {
     return inputs.map((id) => moveTo({ ...step, change: 'remote' }, id, []));
   }
-  const derives = step.path.length === 0 && DERIVING_METHOD.test(calledName(unit, call) ?? '');
-  return inputs.map((id) => moveTo(derives ? computed(step) : step, id));
+  const name = calledName(unit, call) ?? '';
+  // `total.plus(fee).cents` is the amount itself.
+  const path = isMoney ? [] : step.path;
+  const derives = path.length === 0 && (arithmeticOf(name) !== undefined || DERIVING_METHOD.test(name));
+  return inputs.map((id) => moveTo(derives ? computed(step) : step, id, path));
 }

@@ -1,6 +1,5 @@
 /** The summary of one remote call: its resource, operation and guard, and the read that its value comes from. */
-import { MONEY_WORD } from '../../heuristics/side-effects.ts';
-import { tokenise } from '../../heuristics/tokenise.ts';
+import { moneyInNames } from '../../notions/money/index.ts';
 import type { PlainEffect, WriteGuard } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
@@ -104,7 +103,5 @@ export function effectOfRepeating(effect: SideEffect): PlainEffect {
 export function involvesMoney(program: Program, { ref, callee, resource, assignments }: Access): boolean {
   const address = callee.library.category === 'http' ? addressText(program, ref) : '';
   const columns = assignments.filter(({ relative }) => relative).map(({ column }) => column);
-  return [calleeName(ref.unit, ref.call), address, resource.table ?? '', ...columns]
-    .flatMap(tokenise)
-    .some((word) => MONEY_WORD.test(word));
+  return moneyInNames(calleeName(ref.unit, ref.call), address, resource.table ?? '', ...columns) !== undefined;
 }

@@ -1,8 +1,6 @@
 /** Whether a side effect moves money, a balance or stock. */
 import { traits } from '../../../catalog/index.ts';
-import { CREATES_PAYMENT_INTENT, MOVES_MONEY } from '../../heuristics/side-effects.ts';
-import { tokenise } from '../../heuristics/tokenise.ts';
-import { LEDGER_TABLE, MOVING_FUNCTION, PAYMENT_PATH, valueHeldIn } from '../../heuristics/money.ts';
+import { moneyInSdkCall, moneyInUrl, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from '../../notions/money/index.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
@@ -23,9 +21,9 @@ export function valueMovedBy(program: Program, access: Access): MovedValue | und
   if (isPayment(program, access)) return 'money';
   if (callee.library.category === 'cache') return operation === 'increment' ? valueHeldIn(resource.key?.pattern ?? '') : undefined;
   const databaseFunction = databaseFunctionOf(program, access);
-  if (databaseFunction !== undefined) return MOVING_FUNCTION.test(databaseFunction) ? valueHeldIn(databaseFunction) : undefined;
+  if (databaseFunction !== undefined) return valueMovedByFunction(databaseFunction);
   const table = tableNameOf(access) ?? '';
-  if (operation === 'insert') return LEDGER_TABLE.test(tokenise(table).join(' ')) ? (valueHeldIn(table) ?? 'balance') : undefined;
+  if (operation === 'insert') return valueMovedByInsert(table);
   const computed = assignments.filter(({ constant }) => constant === undefined);
   return [...incrementsOf(program, access), ...computed].map(({ column }) => valueHeldIn(column, table)).find(Boolean);
 }
@@ -33,10 +31,10 @@ export function valueMovedBy(program: Program, access: Access): MovedValue | und
 /** `stripe.refunds.create(…)`, or a POST to `/payouts`. */
 export function isPayment(program: Program, { ref, callee, operation }: Access): boolean {
   const { category } = callee.library;
-  if (category === 'http') return operation === 'send' && PAYMENT_PATH.test(addressText(program, ref));
+  if (category === 'http') return operation === 'send' && moneyInUrl(addressText(program, ref)) === 'payment';
   if (category !== 'vendor' || operation === 'read') return false;
-  const name = calleeName(ref.unit, ref.call);
-  return MOVES_MONEY.test(name) || (CREATES_PAYMENT_INTENT.test(name) && isConfirmed(program, ref));
+  const money = moneyInSdkCall(calleeName(ref.unit, ref.call));
+  return money === 'payment' || (money === 'intent' && isConfirmed(program, ref));
 }
 
 /** `stripe.refunds.create({ payment_intent })` refunds all that is left, and Stripe rejects a second refund. */

@@ -1,7 +1,7 @@
 /** Recognises the calls that an ordinary timeout must not cover blindly: payments, streams and slow calls. */
 import { advisedMs } from '../../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../../catalog/schema.ts';
-import { AMOUNT_OPTION, PAYMENT_SEGMENT } from '../../../heuristics/long-calls.ts';
+import { isAmountField, moneyInUrl } from '../../../notions/money/index.ts';
 import type { SpecialCall } from '../../../program-facts.ts';
 import { operationsByCallers } from '../../../summaries/parameter-callees.ts';
 import { purposeOf } from '../../../summaries/side-effects/requests/purpose.ts';
@@ -48,5 +48,6 @@ function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
 }
 
 function mentionsPayment({ options, texts }: RequestTraits): boolean {
-  return options.some((option) => AMOUNT_OPTION.test(option)) || texts.some((text) => PAYMENT_SEGMENT.test(text));
+  const fields = options.map((option) => option.split('=')[0]?.split('.').at(-1) ?? '');
+  return fields.some(isAmountField) || texts.some((text) => text.includes('/') && moneyInUrl(text) !== undefined);
 }

@@ -2,8 +2,8 @@
 import { forwardSlice } from '../../../dataflow/index.ts';
 import { mentionsLock } from '../../../heuristics/lock-names.ts';
 import { FENCING_COUNTER, isLogName } from '../../../heuristics/lock-sections.ts';
-import { valueHeldIn } from '../../../heuristics/money.ts';
 import { locate } from '../../../ir/unit.ts';
+import { valueHeldIn } from '../../../notions/money/index.ts';
 import type { LateOutcome, PlainEffect, SectionEffect } from '../../../program-facts.ts';
 import { FOR_UPDATE } from '../../../sql/locks.ts';
 import { SESSION_CONTROL } from '../../../sql/verbs.ts';

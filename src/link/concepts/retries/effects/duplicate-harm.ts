@@ -7,6 +7,7 @@ import { tokenise } from '../../../heuristics/tokenise.ts';
 import { directCalls } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { guardsOf } from '../../../ir/guards.ts';
+import { moneyInUrl } from '../../../notions/money/index.ts';
 import type { RepeatedEffect } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { addsAmount, addsFixedStep } from '../../../summaries/side-effects/requests/additive-writes.ts';
@@ -16,7 +17,7 @@ import {
   namesCreation,
   namesDelivery,
   namesMessage,
-  namesPayment,
+  namesPaymentOrOrder,
 } from '../../../summaries/side-effects/requests/effect-names.ts';
 import {
   commandOf,
@@ -96,9 +97,9 @@ function requestDuplicates(program: Program, { ref, callee, callerNames }: Repea
   const callerName = firstNameShowingPurpose(callerNames) ?? '';
   // An RPC-style request names its procedure in the payload or the URL: `/api/chat.update`.
   const procedures = proceduresAt(program, ref, resource);
-  if ([callerName, resource, client, ...procedures].some((name) => namesMessage(name) || namesPayment(name))) return true;
+  if ([callerName, resource, client, ...procedures].some((name) => namesMessage(name) || namesPaymentOrOrder(name))) return true;
   const urlWords = [url, ...wordsOfAddress(ref)];
-  if (sendsPaymentOrMessage(program, ref, urlWords, callerName)) return true;
+  if (moneyInUrl(url) === 'payment' || sendsPaymentOrMessage(program, ref, urlWords, callerName)) return true;
   return urlWords.some(namesDelivery) || procedures.some(namesCreation) || addsToCollection(resource, callerName);
 }
 
@@ -127,5 +128,5 @@ function sdkCallDuplicates(program: Program, { ref, callee, callerNames }: Repea
   const action = (command ?? callerName ?? method).replace(ADMIN_PREFIX, '');
   // On a socket or a blockchain node, `send` can carry anything, including a handshake.
   const sendsMessage = (category === 'vendor' || category === 'cloud') && SEND_METHOD.test(action);
-  return sendsMessage || namesCreation(action) || namesMessage(action) || namesPayment(action);
+  return sendsMessage || namesCreation(action) || namesMessage(action) || namesPaymentOrOrder(action);
 }

@@ -1,7 +1,9 @@
 /** An unresolved body may hold an idempotency key. This file recognises the requests for which that is too unlikely to excuse a retry. */
 import { allUnits } from '../../../callgraph/callers.ts';
-import { CREATING_RESOURCE, ID_GENERATOR_NAME, KEY_MENTION } from '../../../heuristics/retry-idempotency.ts';
+import { ID_GENERATOR_NAME, KEY_MENTION } from '../../../heuristics/retry-idempotency.ts';
+import { ORDER_NOUN } from '../../../heuristics/retry-writes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { moneyInUrl } from '../../../notions/money/index.ts';
 import { defineLocalQuery } from '../../../query/query.ts';
 import { hasOnlyOpaqueBody } from '../../../summaries/side-effects/idempotency/idempotency.ts';
 import type { Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
@@ -15,7 +17,10 @@ import { callName } from '../../../values/words.ts';
 /** `fetch('/orders', { method: 'POST', body })` in a project that makes no key. That cannot be told from a single file. */
 export function isKeylessCreation(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): boolean {
   if (callee.library.category !== 'http' || program.files === undefined) return false;
-  if (!CREATING_RESOURCE.test(lastUrlSegment(addressText(program, ref))) || !hasOnlyOpaqueBody(program, ref, callee, attempt)) return false;
+  const url = addressText(program, ref);
+  const resource = lastUrlSegment(url);
+  const creates = moneyInUrl(url) === 'payment' || (ORDER_NOUN.test(resource) && resource.endsWith('s'));
+  if (!creates || !hasOnlyOpaqueBody(program, ref, callee, attempt)) return false;
   return !allUnits(program).some((unit) => mayMakeKey(unit));
 }
 

@@ -7,29 +7,21 @@ import {
   STATE_TRANSITION_PHRASE,
   UPSERT_PHRASE,
 } from '../../../heuristics/retry-safe-operations.ts';
-import { DELIVERY_NOUN, MESSAGE_NOUN, PAYMENT_NOUN, TRANSPORT_WORD, WORD_BEFORE_VERB } from '../../../heuristics/retry-writes.ts';
+import {
+  COSTLY_WORD,
+  DELIVERY_NOUN,
+  MESSAGE_NOUN,
+  ORDER_NOUN,
+  TRANSPORT_WORD,
+  WORD_BEFORE_VERB,
+} from '../../../heuristics/retry-writes.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
+import { isPaymentVerb, moneyInNames } from '../../../notions/money/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { calleeName } from '../../../values/name.ts';
 
 const creating = new Set(['create', 'insert', 'append']);
-const paying = new Set([
-  'charge',
-  'pay',
-  'bill',
-  'refund',
-  'transfer',
-  'credit',
-  'debit',
-  'deposit',
-  'withdraw',
-  'purchase',
-  'buy',
-  'order',
-  'book',
-  'reserve',
-  'mint',
-]);
+const ordering = new Set(['bill', 'purchase', 'buy', 'order', 'book', 'reserve', 'mint']);
 const telling = new Set([
   'publish',
   'broadcast',
@@ -47,7 +39,7 @@ const telling = new Set([
 
 const making = new Set([
   ...creating,
-  ...paying,
+  ...ordering,
   ...telling,
   'add',
   'new',
@@ -85,11 +77,12 @@ export const isTransport = (name: string): boolean => tokenise(name).every((word
  * Whether the name says that something is created, paid, sent or added: `createOrder`, `getOrCreateCustomer`; but not `transferFee`,
  * `createUploadSession` or `addLabels`.
  */
-export const namesSideEffect = (name: string): boolean => hasVerb(name, making) && !isKeptNowhere(name) && !ADD_TO_SET_METHOD.test(name);
+export const namesSideEffect = (name: string): boolean =>
+  (hasVerb(name, making) || verbsOf(name).some(isPaymentVerb)) && !isKeptNowhere(name) && !ADD_TO_SET_METHOD.test(name);
 
-function hasVerb(name: string, verbs: ReadonlySet<string>): boolean {
-  return tokenise(name).some((word, index, words) => verbs.has(word) && (index === 0 || WORD_BEFORE_VERB.test(words[index - 1] ?? '')));
-}
+const verbsOf = (name: string): readonly string[] =>
+  tokenise(name).filter((_word, index, words) => index === 0 || WORD_BEFORE_VERB.test(words[index - 1] ?? ''));
+const hasVerb = (name: string, verbs: ReadonlySet<string>): boolean => verbsOf(name).some((word) => verbs.has(word));
 
 /** Whether the name has the verb `create`, `insert` or `append`. */
 export const namesCreation = (name: string): boolean => hasVerb(name, creating);
@@ -98,8 +91,13 @@ export const namesCreation = (name: string): boolean => hasVerb(name, creating);
 export const namesMessage = (name: string): boolean =>
   hasVerb(name, telling) || namesDelivery(name) || tokenise(name).some((word) => MESSAGE_NOUN.test(word));
 
-/** Whether the name suggests a payment: `chargeCard`, `submitPayment`; but not `addPaymentMethod`. */
-export const namesPayment = (name: string): boolean => hasVerb(name, paying) || PAYMENT_NOUN.test(tokenise(name).at(-1) ?? '');
+/** Whether the name suggests a payment or an order: `chargeCard`, `submitPayment`; but not `addPaymentMethod`. */
+export function namesPaymentOrOrder(name: string): boolean {
+  const noun = tokenise(name).at(-1) ?? '';
+  return verbsOf(name).some(isPaymentVerb) || moneyInNames(noun) === 'payment' || hasVerb(name, ordering) || ORDER_NOUN.test(noun);
+}
+
+export const isCostly = (word: string): boolean => COSTLY_WORD.test(word) || moneyInNames(word) !== undefined;
 
 export const isKeptNowhere = (name: string): boolean => EPHEMERAL_NOUN.test(tokenise(name).at(-1) ?? '');
 

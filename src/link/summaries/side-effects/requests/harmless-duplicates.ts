@@ -1,13 +1,12 @@
 /** Writes whose duplicate is only noise: telemetry, logs, alerts, counters and pops from a work list. */
 import { ALERT_WORD, COUNTER_COMMAND, COUNTER_WITH_STEP, POP_COMMAND, TELEMETRY_WORD } from '../../../heuristics/retry-safe-operations.ts';
-import { COSTLY_WORD } from '../../../heuristics/retry-writes.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName } from '../../../values/words.ts';
-import { namesCreation } from './effect-names.ts';
+import { namesCreation, isCostly } from './effect-names.ts';
 import { firstNameShowingPurpose, wordsOfAddress } from './non-idempotent.ts';
 import { addressText } from './safe-posts.ts';
 
@@ -19,7 +18,7 @@ export function isHarmlessDuplicate(program: Program, ref: CallRef, names: reado
   const callee = calleeName(ref.unit, ref.call);
   const purpose = firstNameShowingPurpose(names) ?? '';
   const words = [callee, purpose, addressText(program, ref), ...wordsOfAddress(ref)].flatMap(tokenise);
-  if (words.some((word) => COSTLY_WORD.test(word))) return false;
+  if (words.some(isCostly)) return false;
   if (tokenise(purpose).at(-1) === 'log') return true;
   // `createAlert` and `slack.conversations.create` leave a second object behind, not just a second message.
   if ([purpose, callee.split('.').at(-1) ?? ''].some(namesCreation)) return false;

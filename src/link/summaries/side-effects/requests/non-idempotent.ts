@@ -12,8 +12,7 @@ import {
   LAUNCH_METHOD,
   RPC_PATH_SEGMENT,
 } from '../../../heuristics/retry-writes.ts';
-import { PAYMENT_WORD } from '../../../heuristics/retry-idempotency.ts';
-import { tokenise } from '../../../heuristics/tokenise.ts';
+import { moneyInNames, moneyInUrl } from '../../../notions/money/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import { commandName } from '../../../values/effect.ts';
@@ -52,9 +51,10 @@ export function isNonIdempotent(program: Program, ref: CallRef, callee: Operatio
 export function isPaymentOrMessage(program: Program, ref: CallRef, { library, operation }: OperationCallee, names: Names): boolean {
   if (operation.is !== 'remote-call' || library.category === 'database') return false;
   if (operation.delivers !== undefined || ['mail', 'broker', 'queue'].includes(library.category)) return true;
+  if (library.category === 'http' && moneyInUrl(addressText(program, ref)) === 'payment') return true;
   const resource = library.category === 'http' ? lastUrlSegment(addressText(program, ref)) : commandOf(program, ref, operation.effect);
   const labels = [resource ?? '', ...calleeName(ref.unit, ref.call).split('.').slice(-2), firstNameShowingPurpose(names) ?? ''];
-  return labels.some((label) => namesMessage(label) || tokenise(label).some((word) => PAYMENT_WORD.test(word)));
+  return labels.some(namesMessage) || moneyInNames(...labels) === 'payment';
 }
 
 /** In a database, `sessions.create` is a row like any other. */
@@ -95,7 +95,10 @@ function isNonIdempotentRequest(program: Program, ref: CallRef, names: Names): b
   if (procedures.length > 0) return procedures.some(namesSideEffect);
   const purpose = firstNameShowingPurpose(names) ?? '';
   if (namesSideEffect(purpose) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery)) return true;
-  const showsEffect = isNonIdempotentPath(place) || sendsPaymentOrMessage(program, ref, [address, ...wordsOfAddress(ref)], purpose);
+  const showsEffect =
+    moneyInUrl(address) === 'payment' ||
+    isNonIdempotentPath(place) ||
+    sendsPaymentOrMessage(program, ref, [address, ...wordsOfAddress(ref)], purpose);
   return showsEffect && !isKeptNowhere(purpose) && ![place, ...names].some((name) => READING_FUNCTION.test(name ?? ''));
 }
 

@@ -1,13 +1,7 @@
 /** Requests whose payload shows a payment or a message, whatever the functions around them are called. */
-import {
-  AMOUNT_FIELD,
-  ASSESSMENT_WORD,
-  MESSAGE_CONTENT_FIELD,
-  PAYMENT_ENDPOINT_WORD,
-  PAYMENT_INSTRUMENT_FIELD,
-  RECIPIENT_FIELD,
-} from '../../../heuristics/retry-writes.ts';
+import { ASSESSMENT_WORD, MESSAGE_CONTENT_FIELD, RECIPIENT_FIELD } from '../../../heuristics/retry-writes.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
+import { isAmountField, isInstrumentField, moneyInNames } from '../../../notions/money/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { bodiesOf, memberRef } from './payload.ts';
@@ -16,12 +10,12 @@ import { bodiesOf, memberRef } from './payload.ts';
 export function sendsPaymentOrMessage(program: Program, ref: CallRef, address: readonly string[], purpose: string): boolean {
   const words = address.flatMap((text) => tokenise(text));
   if ([...words, ...tokenise(purpose)].some((word) => ASSESSMENT_WORD.test(word))) return false;
-  const isPaymentEndpoint = words.some((word) => PAYMENT_ENDPOINT_WORD.test(word));
+  const mentionsMoney = moneyInNames(...words) !== undefined;
   return ref.call.arguments
     .flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }))
     .some((body) => {
-      const has = (field: RegExp): boolean => memberRef(program, body, (key) => field.test(key)) !== undefined;
-      if (has(AMOUNT_FIELD) && (isPaymentEndpoint || has(PAYMENT_INSTRUMENT_FIELD))) return true;
-      return has(RECIPIENT_FIELD) && has(MESSAGE_CONTENT_FIELD);
+      const has = (isField: (key: string) => boolean): boolean => memberRef(program, body, isField) !== undefined;
+      if (has(isAmountField) && (mentionsMoney || has(isInstrumentField))) return true;
+      return has((key) => RECIPIENT_FIELD.test(key)) && has((key) => MESSAGE_CONTENT_FIELD.test(key));
     });
 }

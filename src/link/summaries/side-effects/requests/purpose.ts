@@ -1,7 +1,6 @@
 /** What a remote call is for: payments, mail, telemetry, a cache or ordinary work. */
 import type { Product } from '../../../../catalog/index.ts';
 import { TELEMETRY_WORD } from '../../../heuristics/retry-safe-operations.ts';
-import { COSTLY_WORD } from '../../../heuristics/retry-writes.ts';
 import { CACHE_WORD } from '../../../heuristics/side-effects.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
 import { nearestFunctionName } from '../../../ir/functions.ts';
@@ -13,6 +12,7 @@ import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { productAtHost, productOfModule } from '../../products.ts';
 import { wordsOfAddress } from './non-idempotent.ts';
+import { isCostly } from './effect-names.ts';
 import { addressText } from './safe-posts.ts';
 import type { Store } from '../statements/store.ts';
 
@@ -37,7 +37,7 @@ export function purposeOf(program: Program, ref: CallRef, callee: OperationCalle
 
 /** `sendMetrics`, but not `sendBillingMetrics`. */
 function namesTelemetry(words: readonly string[]): boolean {
-  return words.some((word) => TELEMETRY_WORD.test(word)) && !words.some((word) => COSTLY_WORD.test(word));
+  return words.some((word) => TELEMETRY_WORD.test(word)) && !words.some(isCostly);
 }
 
 export function productOf(program: Program, ref: CallRef, { library, on }: OperationCallee, address: string): Product | undefined {

@@ -1,0 +1,12 @@
+/** What is a payment, what only mentions money, what holds a balance, and what computes an amount. */
+export { arithmeticOf, isMoneyMethod } from './arithmetic.ts';
+export { isQuantityName, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from './balances.ts';
+export {
+  isAmountField,
+  isInstrumentField,
+  isPaymentVerb,
+  isUnambiguousPayment,
+  moneyInNames,
+  moneyInSdkCall,
+  moneyInUrl,
+} from './payments.ts';
