@@ -1,5 +1,6 @@
 /** Whether a value is a clock reading, and what a time is computed from. */
 export { baseTimesOf, conversionOf, derivationOf, timeInputsOf } from './conversions.ts';
+export { entropyOf, maxEntropy, type Entropy } from './entropy.ts';
 export {
   clockReadingAt,
   fieldReadAt,

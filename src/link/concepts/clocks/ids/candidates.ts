@@ -16,13 +16,13 @@ import { arrayElements, literalAt } from '../../../ir/literals.ts';
 import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Use } from '../../../ir/uses.ts';
-import { MS_PER_SECOND } from '../../../notions/clock/index.ts';
+import { entropyOf, maxEntropy, MS_PER_SECOND, type Entropy } from '../../../notions/clock/index.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, receiverOf } from '../../../values/words.ts';
 import { argumentId, receivingParameters } from '../code/calls.ts';
 import { nearestName, NO_VALUE, stringAt, usesOfValue, valueKind } from '../code/values.ts';
-import { addsNoUniqueness, entropyOf, maxEntropy, type Entropy } from './uniqueness.ts';
+import { addsNoUniqueness } from './uniqueness.ts';
 
 /** A value that contains the reading. */
 export interface IdCandidate extends Ref {

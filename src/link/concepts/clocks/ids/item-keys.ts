@@ -4,11 +4,11 @@ import { ITEM_KEY_OPTION, ITEM_OPTION, KEY_ATTRIBUTE, TABLE_OPTION } from '../..
 import { literalProperties } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { entropyOf } from '../../../notions/clock/index.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 import { NO_VALUE } from '../code/values.ts';
-import { entropyOf } from './uniqueness.ts';
 
 /**
  * Matches `sk` in `put({ TableName, Item: { pk, sk } })`, unless another part of the key is random.
