@@ -11,7 +11,6 @@ export const EXPIRE_COMMAND = heuristic(/^p?expire/i, ['expire', 'pexpireat'], [
 export const EXPIRING_CALL = heuristic(/expire|setex|stale/i, ['setex', 'removeStale'], ['set']);
 export const TTL_INDEX_OPTION = heuristic(/^(expireAfterSeconds|expires)$/, ['expireAfterSeconds'], ['expiresAt']);
 export const LOCK_SWEEPER = heuristic(/(Expired|Stale)\w*(Lock|Lease)/, ['deleteExpiredLocks'], ['deleteExpiredSessions']);
-export const CURRENT_TIME_WORD = heuristic(/now|time|^Date$/i, ['now', 'Date'], ['update']);
 /** Captures the `p` that means milliseconds. */
 export const SETEX_COMMAND = heuristic(/^(p?)setex$/i, ['setex', 'psetex'], ['setnx']);
 export const MILLISECONDS_SUFFIX = heuristic(/(Ms|_MS|_ms|illis(econds)?|ILLIS(ECONDS)?)$/, ['ttlMs', 'TTL_MILLIS'], ['items']);

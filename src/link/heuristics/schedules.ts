@@ -40,11 +40,7 @@ export const DEDUPLICATION_OPTION = heuristic(
 );
 
 /** A call without arguments whose result no other replica gets. */
-export const UNREPEATABLE_VALUE = heuristic(
-  /^ (now|date|random|random uuid|uuid|uuidv ?4|nanoid) $/,
-  [' now ', ' random uuid '],
-  [' today '],
-);
+export const UNREPEATABLE_VALUE = heuristic(/^ (random|random uuid|uuid|uuidv ?4|nanoid) $/, [' random uuid '], [' today ']);
 
 /** A method or command, as written, that takes the next items of a queue. */
 export const QUEUE_RECEIVE = heuristic(

@@ -10,6 +10,7 @@ import { returnsOf } from '../ir/exits.ts';
 import { arrayElements, literalProperties } from '../ir/literals.ts';
 import { callsOnReceiver } from '../ir/lookups.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { conversionOf, convertedValue, readingTakenBy } from '../notions/clock/index.ts';
 import { defineQuery } from '../query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../values/abstract.ts';
 import { projectCallees } from '../values/callee.ts';
@@ -19,7 +20,7 @@ import { calleeName } from '../values/name.ts';
 import { passedValues } from '../values/passed-values.ts';
 import type { Program } from '../values/program.ts';
 import { refKeys } from '../values/ref-keys.ts';
-import { callName, callOf, receiverOf, textOf } from '../values/words.ts';
+import { callName, callOf, textOf } from '../values/words.ts';
 
 export interface NumberInputs {
   /** The value of a field, such as the attempt count of a row. */
@@ -63,7 +64,7 @@ const OPERATIONS = new Map<string, (...operands: number[]) => number | boolean>(
   ['>=', (a, b) => a >= b],
   ['===', (a, b) => a === b],
   ...(['min', 'max', 'pow', 'floor', 'ceil', 'round', 'trunc'] as const).map((name) => [`Math.${name}`, Math[name].bind(Math)] as const),
-  ...['Number', 'parseInt', 'Number.parseInt', 'parseFloat', 'Date', 'Date.now'].map((name) => [name, (a = 0): number => a] as const),
+  ...['Number', 'parseInt', 'Number.parseInt', 'parseFloat', 'Date'].map((name) => [name, (a = 0): number => a] as const),
 ]);
 
 const apply = (name: string, operands: readonly number[]): number =>
@@ -147,16 +148,20 @@ class Calculator {
     const { unit, call } = ref;
     const at = (id = -1): number => this.compute({ unit, id, frame: ref.frame });
     const name = calleeName(unit, call).replace(/^new /, '');
-    const method = callName(unit, call);
     // `due.setMinutes(…)` changes the date in place.
-    if (callsOnReceiver(unit, call.result).some((later) => callName(unit, later).startsWith('set'))) return NaN;
+    if (callsOnReceiver(unit, call.result).some((later) => conversionOf(unit, later)?.shifts === true)) return NaN;
     if (name === 'Math.random') return this.#inputs.random ?? NaN;
     if (OPERATIONS.has(name))
       return apply(
         name,
         call.arguments.map(({ value }) => at(value)),
       );
-    if (method === 'getTime' || method === 'toISOString') return at(receiverOf(unit, call));
+    const reading = readingTakenBy(this.#program, ref);
+    if (call.arguments.length === 0 && reading?.wraps === undefined) {
+      const converted = convertedValue(unit, call);
+      if (reading?.shifted === false) return 0;
+      if (converted !== undefined) return at(converted);
+    }
     const setting = settingReadBy(ref);
     if (setting !== undefined) return this.#setting(unit, setting) || at(call.arguments[1]?.value);
     return agreed(

@@ -3,6 +3,7 @@ import { flowsFromRef } from '../dataflow/index.ts';
 import { FRESH_VALUE_CALL, SURROGATE_KEY } from '../heuristics/schema-files.ts';
 import { chainOf } from '../ir/chain.ts';
 import { ALIAS, OPERATOR } from '../ir/operands.ts';
+import { isGenerator } from '../notions/clock/index.ts';
 import { insertedValues } from '../sql/clauses.ts';
 import { schemaName } from '../sql/migrations.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../values/abstract.ts';
@@ -83,8 +84,6 @@ function isFreshValue(program: Program, { unit, id, frame }: Ref): boolean {
   if (call === undefined) return false;
   return (
     FRESH_VALUE_CALL.test(calledName(unit, call) ?? '') ||
-    callees(program, { unit, call, frame }).some(
-      (callee) => callee.is === 'operation' && (callee.operation.is === 'random' || callee.operation.is === 'clock'),
-    )
+    callees(program, { unit, call, frame }).some((callee) => isGenerator(callee, call))
   );
 }

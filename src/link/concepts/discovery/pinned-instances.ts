@@ -13,6 +13,7 @@ import { EXPRESSION, rootOf } from '../../ir/operands.ts';
 import { readsWriteTarget } from '../../ir/same-value.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { mayBeCurrentTime } from '../../notions/clock/index.ts';
 import type { DnsLookup } from '../../program-facts.ts';
 import { suspected, undecided, usageAt } from '../../summaries/api-calls.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
@@ -157,7 +158,8 @@ function cacheTests({ unit, call }: CallRef, answer: Spread): readonly Ref[] {
 /** The call, or each of its callers, is skipped by a bare test such as `if (cache.has(name))` or `peer ??= …`. */
 function isAlwaysCached(program: Program, ref: CallRef, answer: Spread): boolean {
   const isSkipped = (at: CallRef): boolean =>
-    callsNamed(at.unit, ['delete', 'clear', 'splice', 'shift', 'pop', 'now', 'Date', 'setInterval']).length === 0 &&
+    callsNamed(at.unit, ['delete', 'clear', 'splice', 'shift', 'pop', 'setInterval']).length === 0 &&
+    !at.unit.facts.calls.some(({ result }) => mayBeCurrentTime(program, at.unit, result)) &&
     cacheTests(at, answer).some(({ unit, id }) => {
       const tested = rootOf(unit.facts, id, ['unary']);
       return answer.has(unit, tested) && readsLastingStore(unit, tested);

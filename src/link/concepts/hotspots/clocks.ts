@@ -15,7 +15,7 @@ import { callsNamed } from '../../ir/calls.ts';
 import { ALIAS, OPERATOR } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { originOf } from '../../notions/clock/index.ts';
+import { entropyOf, isUnshiftedWallClock, originOf } from '../../notions/clock/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
@@ -53,6 +53,7 @@ export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSit
   return [...named, ...passed].flatMap(({ key, value }) => {
     const span = unit.facts.values[value]?.span;
     if (span === undefined || !containsReading(program, unit, value) || anyMatches(RANDOM_WORDS, namesIn(unit, [value]))) return [];
+    if (entropyOf(program, unit, value) === 'enough') return [];
     return [
       {
         ...siteAt(unit, 'clock-key', key, span),
@@ -69,10 +70,7 @@ function containsReading(program: Program, unit: FileUnit, start: ValueId): bool
     edges: [...ALIAS, ...OPERATOR],
     barrier: (value) => value.kind === 'binary' && value.operator !== '+',
   });
-  return ids.some((id) => {
-    const origin = originOf(program, unit, id);
-    return origin?.is === 'clock' && origin.clock === 'wall' && !origin.shifted;
-  });
+  return ids.some((id) => isUnshiftedWallClock(originOf(program, unit, id)));
 }
 
 const ORDERINGS = new Set(['<', '<=', '>', '>=']);

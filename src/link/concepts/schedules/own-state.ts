@@ -8,6 +8,7 @@ import { methodName } from '../../ir/chain.ts';
 import { callsOnReceiver } from '../../ir/lookups.ts';
 import { operands } from '../../ir/operands.ts';
 import { isSameSyntax } from '../../ir/same.ts';
+import { readingTakenBy } from '../../notions/clock/index.ts';
 import { insertedValues } from '../../sql/clauses.ts';
 import { boundSql } from '../../summaries/bound-sql.ts';
 import type { SideEffect } from '../../summaries/side-effects/side-effect.ts';
@@ -70,7 +71,7 @@ export function differsPerReplica(program: Program, key: Ref | undefined): boole
     if (call === undefined || call.arguments.length > 0 || projectCallees(program, { unit, call }).length > 0) return false;
     // `today.setHours(0, 0, 0, 0)` rounds a date in place.
     const isRounded = callsOnReceiver(unit, id).some((later) => methodName(unit, later).startsWith('set'));
-    return UNREPEATABLE_VALUE.test(spacedWords(name)) && !isRounded;
+    return (UNREPEATABLE_VALUE.test(spacedWords(name)) || readingTakenBy(program, { unit, call })?.shifted === false) && !isRounded;
   });
 }
 
@@ -79,6 +80,8 @@ function valuesBehind(program: Program, ref: Ref): readonly Ref[] {
   const { unit, id } = ref;
   const call = callOf(unit, id);
   if (call !== undefined) {
+    const wrapped = readingTakenBy(program, { unit, call })?.wraps;
+    if (wrapped !== undefined) return [{ unit: wrapped.reading.unit, id: wrapped.returned }];
     const name = callName(unit, call);
     const source = name === 'join' ? receiverOf(unit, call) : call.arguments[0]?.value;
     return source !== undefined && ['join', 'String'].includes(name) ? [{ ...ref, id: source }] : [];

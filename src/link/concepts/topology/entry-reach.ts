@@ -7,6 +7,7 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { callsRunNow } from '../../notions/calls/index.ts';
+import { isClockOperation } from '../../notions/clock/index.ts';
 import type { Entry } from '../../summaries/entries/entries.ts';
 import { pathSays } from '../../summaries/entries/route-purpose.ts';
 import { nameOfEntry } from '../../summaries/entries/name-of-entry.ts';
@@ -134,7 +135,7 @@ function computesStatus(program: Program, ref: CallRef): boolean {
 function cannotFail(program: Program, ref: CallRef): boolean {
   if (BUILDS_RESPONSE.test(calledName(ref.unit, ref.call) ?? '')) return true;
   return callees(program, ref).every((callee) => {
-    if (callee.is === 'operation') return callee.library.category === 'logging' || callee.operation.is === 'clock';
+    if (callee.is === 'operation') return callee.library.category === 'logging' || isClockOperation(callee);
     return callee.is === 'builtin' && !callee.name.startsWith('.');
   });
 }

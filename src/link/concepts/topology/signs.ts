@@ -1,5 +1,6 @@
 /** Syntax and names that code has if it deals with a subject, whether or not a recogniser understands that code. */
 import type { CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
+import { flowsFrom } from '../../dataflow/index.ts';
 import { WRITE_STAMP } from '../../heuristics/hotspots.ts';
 import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
 import {
@@ -16,11 +17,12 @@ import { spacedWords } from '../../heuristics/tokenise.ts';
 import { WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
+import { mayBeCurrentTime } from '../../notions/clock/index.ts';
 import { isSqlStatement } from '../../sql/statement-start.ts';
 import { webhooksIn } from '../../summaries/entries/webhooks.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName, callOf, receiverOf, stringsIn, textOf, wordOf, wordsWithin } from '../../values/words.ts';
+import { calledName, stringsIn, textOf, wordOf, wordsWithin } from '../../values/words.ts';
 import { callsOfRun, repeatersIn, type Repeater } from '../background/index.ts';
 import type { EntryReach, Sign } from './facts.ts';
 
@@ -30,7 +32,6 @@ interface Spanned {
 type Name = Spanned & { readonly text: string };
 
 const ITERATORS = ['map', 'flatMap', 'forEach', 'reduce'];
-const CLOCK_READINGS = ['now', 'getTime', 'unix'];
 
 /** The signs of a file with these entry points: every timer and webhook, and the first of each other kind. */
 export function signsIn(program: Program, unit: FileUnit, entries: readonly EntryReach[]): readonly Sign[] {
@@ -61,7 +62,7 @@ export function signsIn(program: Program, unit: FileUnit, entries: readonly Entr
     ['event handler', calls.find((call) => handlesEvent(unit, call))],
     ['waiting loop', calls.find((call) => waitsForEach(unit, call))],
     ['compared update times', values.find((value) => comparesUpdateTimes(unit, value))],
-    ['clock in a name', values.find((value) => namePartsOf(unit, value).some((part) => readsClock(unit, part)))],
+    ['clock in a name', values.find((value) => namePartsOf(unit, value).some((part) => startsWithTime(program, unit, part)))],
   ];
   const timers = repeatersIn(program, unit).filter((one) => mayCallOut(program, one));
   return [
@@ -127,11 +128,11 @@ function namePartsOf(unit: FileUnit, value: Value): readonly ValueId[] {
 }
 
 /** `Date.now()`, also at the start of a chain such as `.toString(36).slice(2)`. */
-function readsClock(unit: FileUnit, id: ValueId): boolean {
-  for (let call = callOf(unit, id); call !== undefined; call = callOf(unit, receiverOf(unit, call) ?? -1)) {
-    if (CLOCK_READINGS.includes(calledName(unit, call) ?? '')) return true;
-  }
-  return false;
+function startsWithTime(program: Program, unit: FileUnit, part: ValueId): boolean {
+  return flowsFrom(unit, part, {
+    edges: ['receiver', 'unary'],
+    matches: ({ kind }, id) => kind === 'result' && mayBeCurrentTime(program, unit, id),
+  }).found;
 }
 
 /** A router is often mounted under `/webhooks` elsewhere, so the name of its file counts too. */

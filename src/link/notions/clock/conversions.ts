@@ -7,6 +7,7 @@ import {
   TIME_CONVERTER,
   TIME_SHIFT_METHOD,
   TIME_SHIFTER,
+  TO_SECONDS,
 } from '../../heuristics/time-names.ts';
 import { argumentIds } from '../../ir/calls.ts';
 import { operands } from '../../ir/operands.ts';
@@ -33,6 +34,12 @@ export function conversionOf(unit: FileUnit, call: CallEvent): Conversion | unde
   if (!TIME_SHIFTER.test(name)) return undefined;
   // The time is the receiver in `time.add(amount)`, but the argument in `dates.addHours(time, 2)`.
   return { inputs: TIME_SHIFT_METHOD.test(name) ? [...receiver, ...firstArgument] : [...firstArgument, ...receiver], shifts: true };
+}
+
+/** The input of a conversion that keeps both the instant and the unit: `at` in `at.getTime()` and `Number(at)`, but not in `at.unix()`. */
+export function convertedValue(unit: FileUnit, call: CallEvent): ValueId | undefined {
+  const conversion = TO_SECONDS.test(callName(unit, call)) ? undefined : conversionOf(unit, call);
+  return conversion?.shifts === false && conversion.inputs.length === 1 ? conversion.inputs[0] : undefined;
 }
 
 /** The direct operands that carry the time: `at` in `at + ttl` and in `at.getTime()`. */

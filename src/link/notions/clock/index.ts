@@ -1,5 +1,5 @@
 /** Whether a value is a clock reading, and what a time is computed from. */
-export { baseTimesOf, conversionOf, derivationOf, timeInputsOf } from './conversions.ts';
+export { baseTimesOf, conversionOf, convertedValue, derivationOf, timeInputsOf } from './conversions.ts';
 export { entropyOf, maxEntropy, type Entropy } from './entropy.ts';
 export {
   clockReadingAt,
@@ -7,12 +7,15 @@ export {
   isClockOperation,
   isFieldRead,
   isFromClock,
+  isGenerator,
   isUnshiftedWallClock,
   MS_PER_SECOND,
   originOf,
+  readingTakenBy,
   wallClockReading,
   type ClockReading,
   type FieldRead,
   type TimeOrigin,
 } from './origin.ts';
-export { callerArguments, readingHereOrInCallers, timeParameterOf, type PassedReading } from './parameters.ts';
+export { callerArguments, matchesHereOrInCallers, readingHereOrInCallers, timeParameterOf, type PassedReading } from './parameters.ts';
+export { currentTimeCall, mayBeCurrentTime, readingsIn, readsClock, resolutionMs } from './readings.ts';

@@ -8,6 +8,7 @@ import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
 import { exceeds, recall, traced, type Traced } from '../../query/truncation.ts';
+import type { CallRef } from '../../values/abstract.ts';
 import { callees, type Callee } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, receiverOf, wordOf } from '../../values/words.ts';
@@ -25,6 +26,10 @@ export interface ClockReading {
   readonly shifted: boolean;
   /** Whether it was saved in a mutable variable or a class field, and so may be from an earlier call. */
   readonly saved: boolean;
+  /** Milliseconds per unit of the call's result. Undefined for a wrapper and for an injected clock. */
+  readonly resolutionMs?: number;
+  /** Set if the call is to a project function, which returns that reading as that value. */
+  readonly wraps?: { readonly reading: ClockReading; readonly returned: ValueId };
 }
 
 /** `row.updatedAt`. Any property read qualifies; the caller decides whether the field holds a timestamp. */
@@ -41,6 +46,7 @@ export interface FieldRead {
 type Resolve = (id: ValueId) => TimeOrigin | undefined;
 
 export const MS_PER_SECOND = 1000;
+const MS_PER_NANOSECOND = 1e-6;
 
 const originCache = defineQuery<[FileUnit], Map<ValueId, Traced<TimeOrigin | undefined>>>(() => new Map());
 
@@ -149,14 +155,21 @@ function originOfField(unit: FileUnit, record: ValueId, name: string, resolve: R
   return assigned?.is === 'clock' ? { ...assigned, saved: true } : { is: 'stamp', name, record, shifted: false };
 }
 
-function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve: Resolve): TimeOrigin | undefined {
-  const targets = callees(program, { unit, call });
-  for (const callee of targets) {
+/** The reading that this call itself takes: `new Date()` and `nowMs()`, but not `new Date(row.at)` or `now.getTime()`. */
+export function readingTakenBy(program: Program, { unit, call }: CallRef): ClockReading | undefined {
+  for (const callee of callees(program, { unit, call })) {
     const clock = clockReadBy(program, unit, call, callee);
     if (clock !== undefined) return { is: 'clock', ...clock, call, unit, saved: false };
   }
+  return undefined;
+}
+
+function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve: Resolve): TimeOrigin | undefined {
+  const reading = readingTakenBy(program, { unit, call });
+  if (reading !== undefined) return reading;
   // With an argument, a clock function only converts: `new Date(row.at)`.
-  if (targets.some(isClockOperation)) return call.arguments.length === 1 ? resolve(call.arguments[0]?.value ?? -1) : undefined;
+  if (callees(program, { unit, call }).some(isClockOperation))
+    return call.arguments.length === 1 ? resolve(call.arguments[0]?.value ?? -1) : undefined;
   const conversion = conversionOf(unit, call);
   if (conversion === undefined) return undefined;
   if (!conversion.shifts) return originOfAlternatives(conversion.inputs, resolve);
@@ -169,15 +182,25 @@ export function isClockOperation(callee: Callee): boolean {
   return callee.is === 'operation' && callee.operation.is === 'clock';
 }
 
-type ClockResult = Pick<ClockReading, 'clock' | 'shifted'>;
+/** Whether a library call gives a new value each time, from the clock or at random. `dayjs(row.at)` and `new ObjectId(id)` only convert. */
+export function isGenerator(callee: Callee, call: CallEvent): boolean {
+  if (callee.is !== 'operation') return false;
+  const { operation } = callee;
+  if (operation.is !== 'clock') return operation.is === 'random';
+  // `ulid(time)` still adds a random part.
+  return operation.withoutArguments !== true || call.arguments.length === 0 || (operation.gives === 'id' && !call.construct);
+}
+
+type ClockResult = Pick<ClockReading, 'clock' | 'shifted' | 'resolutionMs' | 'wraps'>;
 
 /** A call reads the clock through a catalogued operation, a short project wrapper, or an injected clock. */
 function clockReadBy(program: Program, unit: FileUnit, call: CallEvent, callee: Callee): ClockResult | undefined {
   if (callee.is === 'operation') {
     const { operation } = callee;
-    if (operation.is !== 'clock' || operation.gives === 'id') return undefined;
-    const onlyConvertsArgument = operation.withoutArguments === true && call.arguments.length > 0;
-    return onlyConvertsArgument ? undefined : { clock: operation.clock, shifted: false };
+    if (operation.is !== 'clock' || operation.gives === 'id' || !isGenerator(callee, call)) return undefined;
+    const resolutionMs = callName(unit, call) === 'bigint' ? MS_PER_NANOSECOND : operation.gives === 's' ? MS_PER_SECOND : 1;
+    // `startOfToday()` reads the clock, but gives another instant.
+    return { clock: operation.clock, shifted: conversionOf(unit, call)?.shifts === true, resolutionMs };
   }
   if (callee.is === 'function') {
     const fn = callee.fn.unit.facts.functions[callee.fn.function];
@@ -190,8 +213,9 @@ function clockReadBy(program: Program, unit: FileUnit, call: CallEvent, callee: 
 /** Matches a function whose only `return` is a fresh reading: `const nowSeconds = () => Date.now() / 1000`. */
 const clockReturnedBy = defineQuery(
   (program: Program, fn: FunctionFacts, unit: FileUnit): ClockResult | undefined => {
-    const [reading, ...others] = returnsOf(fn.body).map(({ value = -1 }) => clockReadingAt(program, unit, value));
-    return reading === undefined || reading.saved || others.length > 0 ? undefined : { clock: reading.clock, shifted: reading.shifted };
+    const [returned = -1, ...others] = returnsOf(fn.body).map(({ value }) => value);
+    const reading = others.length === 0 ? clockReadingAt(program, unit, returned) : undefined;
+    return reading?.saved === false ? { clock: reading.clock, shifted: reading.shifted, wraps: { reading, returned } } : undefined;
   },
   { initial: undefined },
 );

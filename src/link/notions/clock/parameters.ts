@@ -1,6 +1,7 @@
 /** What callers pass for a time that a function receives as a parameter. */
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { callersByName } from '../../callgraph/callers.ts';
+import { search } from '../../dataflow/index.ts';
 import { literalProperty } from '../../ir/literals.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { exceeds } from '../../query/truncation.ts';
@@ -38,6 +39,18 @@ export function callerArguments(program: Program, unit: FileUnit, id: ValueId): 
     const passed = argument === undefined || parameter.key === undefined ? argument : literalProperty(caller.unit, argument, parameter.key);
     return passed === undefined ? [] : [{ unit: caller.unit, call: caller.call, id: passed }];
   });
+}
+
+/** Whether the time, or what a caller passes for it, satisfies the test. */
+export function matchesHereOrInCallers(program: Program, time: Ref, matches: (time: Ref) => boolean): boolean {
+  const { match } = search([time], {
+    order: 'breadth-first',
+    key: ({ unit, id }) => unit.facts.values[id],
+    matches,
+    next: ({ unit, id }) => callerArguments(program, unit, id),
+    maxDepth: 'clocks.argumentCallers',
+  });
+  return match !== undefined;
 }
 
 export interface PassedReading extends ClockReading {

@@ -2,6 +2,8 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { callersByName, type FunctionRef } from '../../../callgraph/callers.ts';
 import { argumentIds } from '../../../ir/calls.ts';
+import { chainOf } from '../../../ir/chain.ts';
+import { arrayElements } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { callees, projectCallees } from '../../../values/callee.ts';
@@ -68,4 +70,12 @@ export function sendsCacheCommand(program: Program, unit: FileUnit, call: CallEv
   return callees(program, { unit, call }).some(
     (callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category === 'cache',
   );
+}
+
+/** Returns `[a, b]` for `query(sql, [a, b])`, `run(sql, a, b)` and `prepare(sql).run(a, b)`, on any client. */
+export function statementParameters(program: Program, unit: FileUnit, call: CallEvent | undefined): readonly ValueId[] {
+  if (call === undefined) return [];
+  const chain = chainOf(program, unit, call);
+  const afterSql = chain.slice(chain.indexOf(call)).flatMap(argumentIds).slice(1);
+  return arrayElements(unit, afterSql[0]) ?? afterSql;
 }

@@ -10,7 +10,7 @@ import { placeholderIndexAt } from '../../../sql/placeholders.ts';
 import { COLUMN_COMPARISONS, HAS_COMPARISON } from '../../../sql/time-conditions.ts';
 import type { Program } from '../../../values/program.ts';
 import { stringsIn, textOf, wordOf } from '../../../values/words.ts';
-import { argumentId } from '../code/calls.ts';
+import { argumentId, statementParameters } from '../code/calls.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { NO_VALUE, stringAt, valueKind } from '../code/values.ts';
@@ -71,7 +71,8 @@ function boundValue(program: Program, unit: FileUnit, query: ValueId, placeholde
   const isNamed = /^[:@{]/.test(placeholder);
   if (!isNamed) {
     const list = argsAndOptions.find((id) => valueKind(unit, id) === 'array');
-    return arrayElements(unit, list)?.[placeholderIndexAt(stringAt(unit, query) ?? '', offset)];
+    const parameters = list === undefined ? statementParameters(program, unit, call) : arrayElements(unit, list);
+    return parameters?.[placeholderIndexAt(stringAt(unit, query) ?? '', offset)];
   }
   const hasName = ({ key }: Property): boolean => key === placeholder || key === placeholder.slice(1);
   const bindings = [...argsAndOptions.flatMap((id) => literalProperties(unit, id)), ...bindingCalls(program, unit, call?.function)];

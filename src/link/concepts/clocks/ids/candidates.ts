@@ -1,7 +1,7 @@
 /** Follows a clock reading forwards into the strings that are built from it, such as `'order-' + Date.now()`. Each may be used as an id. */
 import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-facts.ts';
 import { callersByName } from '../../../callgraph/callers.ts';
-import { flowsFrom } from '../../../dataflow/index.ts';
+import { flowsFrom, search } from '../../../dataflow/index.ts';
 import {
   BUSINESS_NUMBER,
   CATEGORY,
@@ -16,7 +16,7 @@ import { arrayElements, literalAt } from '../../../ir/literals.ts';
 import { operands } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Use } from '../../../ir/uses.ts';
-import { entropyOf, maxEntropy, MS_PER_SECOND, type Entropy } from '../../../notions/clock/index.ts';
+import { entropyOf, maxEntropy, MS_PER_SECOND, type ClockReading, type Entropy } from '../../../notions/clock/index.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, receiverOf } from '../../../values/words.ts';
@@ -44,6 +44,25 @@ export interface IdCandidate extends Ref {
 
 const MAX_CALL_DEPTH = 2;
 const ISO_MINUTE_LENGTH = '2024-05-31T12:00'.length;
+
+/** The result of a clock call. Undefined for a wrapper that returns a time bucket, or an id: that is followed from inside the wrapper. */
+export function firstCandidate(program: Program, { unit, call, wraps }: ClockReading): IdCandidate | undefined {
+  const id = call.result;
+  if (wraps === undefined) return { unit, id, isComposite: false, isHashed: false, entropy: 'none', hasUniquePart: false, callStack: [] };
+  const inner = firstCandidate(program, wraps.reading);
+  if (inner === undefined) return undefined;
+  const { match } = search([inner], {
+    key: (candidate) => candidate.id,
+    matches: (candidate) => candidate.id === wraps.returned,
+    next: (candidate) => nextCandidates(program, candidate).filter((next) => next.unit === inner.unit),
+  });
+  return match === undefined || returnsId(match, wraps.reading.call.function) ? undefined : { ...match, unit, id };
+}
+
+/** A function that returns the plain time is a clock, unless it is named like `newOrderId`. */
+function returnsId({ unit, isComposite }: IdCandidate, fn: FunctionId): boolean {
+  return isComposite || ID_GENERATOR.test(unit.facts.functions[fn]?.name ?? '');
+}
 
 /** The values that are built directly from the candidate. */
 export function nextCandidates(program: Program, candidate: IdCandidate): readonly IdCandidate[] {
@@ -150,8 +169,7 @@ function intoCallee(program: Program, candidate: IdCandidate, call: CallEvent): 
 
 /** Returns to the call that passed the candidate in, or to every caller if the function built it. */
 function toCallers(program: Program, candidate: IdCandidate, fn: FunctionId): readonly IdCandidate[] {
-  // A function that returns the plain time is a clock, unless it is named like `newOrderId`.
-  if (!candidate.isComposite && !ID_GENERATOR.test(candidate.unit.facts.functions[fn]?.name ?? '')) return [];
+  if (!returnsId(candidate, fn)) return [];
   const [entry, ...callStack] = candidate.callStack;
   const callers = entry === undefined ? callersByName(program, candidate.unit, fn) : [entry];
   return callers.map(({ unit, call }) => ({ ...candidate, unit, id: call.result, callStack }));

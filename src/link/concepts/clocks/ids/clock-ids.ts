@@ -1,11 +1,10 @@
 /** Finds identifiers that are built from the clock. Two processes that read the clock in the same millisecond get the same one. */
 import type { CallEvent, Span } from '../../../../extract/file-facts.ts';
-import { operationsIn } from '../../../callgraph/search.ts';
 import { search } from '../../../dataflow/index.ts';
 import { TIMESTAMP } from '../../../heuristics/time-names.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { isFieldRead, originOf, wallClockReading } from '../../../notions/clock/index.ts';
+import { isFieldRead, originOf, readingsIn, wallClockReading, type ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { sitesAt } from '../../../query/truncation.ts';
@@ -15,33 +14,25 @@ import { variableNamesOf } from '../../../values/words.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { sinksOf } from '../storage/sinks.ts';
 import { decisionAt } from '../times/decision.ts';
-import { nextCandidates, type IdCandidate } from './candidates.ts';
+import { firstCandidate, nextCandidates, type IdCandidate } from './candidates.ts';
 import { isRetriedOnCollision } from './collisions.ts';
 import { idRoleOf } from './roles.ts';
 
 /** Matches `create({ id: 'order-' + Date.now() })`, with at most one site for each clock call. */
 export function clockIdsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  return sitesAt(unit, operationsIn(program, unit, 'clock'), ({ call, callee: { operation } }) => {
-    // An id library adds its own randomness, and `new Date(text)` does not read the clock.
-    if (operation.gives === 'id' || (operation.withoutArguments === true && call.arguments.length > 0)) return [];
-    const decision = firstUseAsId(program, unit, call);
+  return sitesAt(unit, readingsIn(program, unit), (reading) => {
+    const decision = firstUseAsId(program, reading);
     if (decision === undefined) return [];
     // `redrawn` marks an id that is generated again after a collision. That does not help a deduplication key, which must stay the same.
     const isDeduplicationKey = decision.ofRepetition === true;
-    return [!isDeduplicationKey && isRetriedOnCollision(unit, call) ? { ...decision, redrawn: true } : decision];
+    return [!isDeduplicationKey && isRetriedOnCollision(unit, reading.call) ? { ...decision, redrawn: true } : decision];
   });
 }
 
-function firstUseAsId(program: Program, unit: FileUnit, call: CallEvent): ClockDecision | undefined {
-  const start: IdCandidate = {
-    unit,
-    id: call.result,
-    isComposite: false,
-    isHashed: false,
-    entropy: 'none',
-    hasUniquePart: false,
-    callStack: [],
-  };
+function firstUseAsId(program: Program, reading: ClockReading): ClockDecision | undefined {
+  const { unit, call } = reading;
+  const start = firstCandidate(program, reading);
+  if (start === undefined) return undefined;
   const { match, truncated } = search([start], {
     order: 'breadth-first',
     key: (candidate) => candidate.unit.facts.values[candidate.id],

@@ -2,11 +2,10 @@
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { framesBinding } from '../../../callgraph/caller-frames.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { TO_SECONDS } from '../../../heuristics/time-names.ts';
-import { literalAt, literalProperties } from '../../../ir/literals.ts';
+import { literalProperties } from '../../../ir/literals.ts';
 import { ALIAS, OPERATOR } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { conversionOf, derivationOf, isFromClock } from '../../../notions/clock/index.ts';
+import { conversionOf, derivationOf, isFromClock, resolutionMs } from '../../../notions/clock/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { msPerUnit, shortestAmount } from '../../../values/duration-amounts.ts';
 import type { Program } from '../../../values/program.ts';
@@ -21,7 +20,7 @@ export function leaseLengthMs({ program, unit, sides, column }: AgeCheck): numbe
   const offsetsMs = (times: readonly ValueId[]): readonly number[] =>
     derivationOf(unit, times).flatMap((id) => offsetMs(program, unit, id) ?? []);
   const times = sides.slice(0, 2);
-  const ageLimits = sides.slice(2).map((limit) => amountInCallers(program, unit, limit) * resolutionMs(unit, times));
+  const ageLimits = sides.slice(2).map((limit) => amountInCallers(program, unit, limit) * resolutionMs(program, unit, times));
   const thresholds = [...ageLimits, ...offsetsMs(sides)];
   const expiries = valuesWrittenTo(unit, column).filter((id) => isFromClock(program, unit, id));
   const lengths = thresholds.length > 0 ? thresholds : offsetsMs(expiries);
@@ -32,7 +31,7 @@ export function leaseLengthMs({ program, unit, sides, column }: AgeCheck): numbe
 function offsetMs(program: Program, unit: FileUnit, id: ValueId): number | undefined {
   const value = unit.facts.values[id];
   if (value?.kind === 'binary' && ['+', '-'].includes(value.operator)) {
-    return amountInCallers(program, unit, value.right) * resolutionMs(unit, [value.left]);
+    return amountInCallers(program, unit, value.right) * resolutionMs(program, unit, [value.left]);
   }
   const call = callOf(unit, id);
   return call !== undefined && conversionOf(unit, call)?.shifts === true ? libraryOffsetMs(program, unit, call) : undefined;
@@ -47,18 +46,6 @@ function libraryOffsetMs(program: Program, unit: FileUnit, call: CallEvent): num
   if (unitInName !== '') return toMs(last, unitInName.toLowerCase());
   if (valueKind(unit, last) === 'object') return literalProperties(unit, last).reduce((sum, { key, value }) => sum + toMs(value, key), 0);
   return call.arguments.length === 1 ? toMs(last, 'ms') : toMs(argumentId(call, -2), stringAt(unit, last) ?? '');
-}
-
-/** 1000 for times in seconds, such as `Date.now() / 1000` and `dayjs().unix()`. The outermost change of unit decides. */
-function resolutionMs(unit: FileUnit, times: readonly ValueId[]): number {
-  for (const id of derivationOf(unit, times)) {
-    const value = unit.facts.values[id];
-    if (TO_SECONDS.test(callName(unit, callOf(unit, id)))) return 1000;
-    if (value?.kind !== 'binary') continue;
-    if (value.operator === '*') return 1;
-    if (value.operator === '/') return literalAt(unit, value.right) === 1000 ? 1000 : 1;
-  }
-  return 1;
 }
 
 /** The smallest value of `ttl` or `options.ttl ?? DEFAULT_TTL` over all callers. */

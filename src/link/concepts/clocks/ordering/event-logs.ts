@@ -3,23 +3,25 @@ import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { allUnits } from '../../../callgraph/callers.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
 import { APPEND, AUDIT_LOG, DECIDING_LOG, EVENT_LOG, REPLAYED_LOG, SENDER_TIME } from '../../../heuristics/clock-conflicts.ts';
+import { isTimeColumn } from '../../../heuristics/time-names.ts';
 import { tokenise } from '../../../heuristics/tokenise.ts';
 import { argumentIds, callsNamed } from '../../../ir/calls.ts';
 import { literalProperties, literalProperty } from '../../../ir/literals.ts';
 import { ALIAS, CONTENTS, OPERATOR } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { derivationOf, fieldReadAt, isUnshiftedWallClock, originOf } from '../../../notions/clock/index.ts';
+import { derivationOf, fieldReadAt, isUnshiftedWallClock, matchesHereOrInCallers, originOf } from '../../../notions/clock/index.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { firstTable } from '../../../sql/clauses.ts';
 import { boundColumns, placeholderIndexAt } from '../../../sql/placeholders.ts';
+import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, previousCallInChain, receiverOf, stringsIn } from '../../../values/words.ts';
+import { statementParameters } from '../code/calls.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { someFile } from '../code/scopes.ts';
 import { accessedProperty, hasWords, NO_VALUE, stringAt, valueNames } from '../code/values.ts';
 import { sortOrdersIn, type SortOrder } from '../comparisons/sort-orders.ts';
 import { isReceivedPayload } from '../storage/record-sources.ts';
-import { statementParameters } from '../storage/sql-parameters.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
 
 interface LogAppend {
@@ -81,6 +83,12 @@ function isCurrentTime(program: Program, unit: FileUnit, id = NO_VALUE): boolean
   return isUnshiftedWallClock(originOf(program, unit, initialValue ?? id));
 }
 
+/** Callers are searched only for a log's column that is named like a time. */
+function storesTime(program: Program, { tables, column }: TimestampedInsert, value: Ref, test: typeof isCurrentTime): boolean {
+  const matches = ({ unit, id }: Ref): boolean => test(program, unit, id);
+  return isTimeColumn(column) && logColumnIds(tables, column).length > 0 ? matchesHereOrInCallers(program, value, matches) : matches(value);
+}
+
 /** Normalises `order_events.created_at` and `OrderEventModel.createdAt` to the same id. Tables not named like a log are dropped. */
 function logColumnIds(tables: readonly string[], column: string): readonly string[] {
   return tables
@@ -98,10 +106,13 @@ function sqlInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): r
   return stringsIn(unit).flatMap(({ id, text: sql }) => {
     const call = /^\s*insert\s/i.test(sql) ? receivingCall(program, unit, id) : undefined;
     if (call === undefined) return [];
+    const tables = [firstTable(sql) ?? ''];
     const parameters = statementParameters(program, unit, call);
     return boundColumns(sql)
-      .filter(({ at: offset }) => isTime(program, unit, parameters[placeholderIndexAt(sql, offset)]))
-      .map(({ column }) => ({ call, column, tables: [firstTable(sql) ?? ''] }));
+      .filter(({ column, at: offset }) =>
+        storesTime(program, { call, column, tables }, { unit, id: parameters[placeholderIndexAt(sql, offset)] ?? NO_VALUE }, isTime),
+      )
+      .map(({ column }) => ({ call, column, tables }));
   });
 }
 
@@ -112,7 +123,9 @@ function ormInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): r
     .flatMap((call) =>
       insertedValues(unit, call)
         .flatMap((id) => literalProperties(unit, id))
-        .filter(({ value }) => isTime(program, unit, value))
+        .filter(({ key, value }) =>
+          storesTime(program, { call, column: key, tables: receiverNames(unit, call) }, { unit, id: value }, isTime),
+        )
         .map(({ key }) => ({ call, column: key, tables: receiverNames(unit, call) })),
     );
 }

@@ -1,9 +1,6 @@
 /** Which values a call binds to the placeholders of its SQL statement. */
 import type { CallEvent, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { operationsIn } from '../../../callgraph/search.ts';
-import { argumentIds } from '../../../ir/calls.ts';
-import { chainOf } from '../../../ir/chain.ts';
-import { arrayElements } from '../../../ir/literals.ts';
 import { withoutSqlComments } from '../../../ir/templates.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
@@ -20,14 +17,6 @@ export function statementText(program: Program, unit: FileUnit, call: CallEvent)
   return argumentsFrom(program, { unit, call }, 0)
     .map(sqlText)
     .find((text) => text !== undefined);
-}
-
-/** Returns `[a, b]` for `query(sql, [a, b])`, `run(sql, a, b)` and `prepare(sql).run(a, b)`, on any client. */
-export function statementParameters(program: Program, unit: FileUnit, call: CallEvent | undefined): readonly ValueId[] {
-  if (call === undefined) return [];
-  const chain = chainOf(program, unit, call);
-  const afterSql = chain.slice(chain.indexOf(call)).flatMap(argumentIds).slice(1);
-  return arrayElements(unit, afterSql[0]) ?? afterSql;
 }
 
 /** The columns that catalogued clients set to a parameter: `since` in `pool.query('UPDATE sync SET since = $1', [now])`. */

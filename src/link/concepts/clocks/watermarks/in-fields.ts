@@ -3,13 +3,12 @@
  * A row whose timestamp comes from a slower clock falls behind such a watermark and is never fetched.
  */
 import type { ValueId } from '../../../../extract/file-facts.ts';
-import { operationsIn } from '../../../callgraph/search.ts';
 import { PERSISTING_CALL } from '../../../heuristics/clock-storage.ts';
 import { CHECKPOINT_ROW, GENERIC_TIME_FIELD } from '../../../heuristics/clock-watermarks.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { isFromClock, type ClockReading } from '../../../notions/clock/index.ts';
+import { isFromClock, readingsIn, type ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { lastSegment } from '../../../values/name.ts';
@@ -136,7 +135,7 @@ function inSql(program: Program, unit: FileUnit): readonly Candidate[] {
 
 /** Matches `repository.saveState(id, new Date())`, where another file stores the argument. */
 function inArguments(program: Program, unit: FileUnit): readonly Candidate[] {
-  const functions = new Set(operationsIn(program, unit, 'clock').map(({ call }) => call.function));
+  const functions = new Set(readingsIn(program, unit).map(({ call }) => call.function));
   const calls = [...functions].flatMap((id) => callsWithin(unit, id)).filter(({ used }) => used === 'awaited' || used === 'returned');
   return [...new Set(calls)].flatMap((call) =>
     call.arguments.flatMap(({ value }, index) => {

@@ -1,9 +1,8 @@
 /** Finds watermarks by data flow alone: a clock reading is stored in a column of any name, and that column bounds the next query. */
-import { operationsIn } from '../../../callgraph/search.ts';
 import { USER_ACTIVITY } from '../../../heuristics/clock-watermarks.ts';
 import { TIMESTAMP } from '../../../heuristics/time-names.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { fieldReadAt, isFromClock, type ClockReading } from '../../../notions/clock/index.ts';
+import { fieldReadAt, isFromClock, readingsIn, type ClockReading } from '../../../notions/clock/index.ts';
 import type { ClockDecision } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
@@ -21,7 +20,7 @@ import { isQueriedColumn, isWatermarkName, readsOfField } from './reads.ts';
 
 /** Matches `await fetchAfter(feed.mark); await feeds.update({ mark: new Date() })`. Each column is reported at its last reading. */
 export function unnamedWatermarksIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  if (operationsIn(program, unit, 'clock').length === 0) return [];
+  if (readingsIn(program, unit).length === 0) return [];
   const byColumn = new Map<string, ClockDecision>();
   for (const write of [...literalFieldsIn(unit), ...assignedFieldsIn(unit), ...sqlFieldsIn(program, unit)]) {
     const { key: column, value } = write;

@@ -3,11 +3,10 @@
  * with a timestamp.
  */
 import type { DeadlineOption } from '../../../../catalog/schema.ts';
+import { currentTimeCall, resolutionMs } from '../../../notions/clock/index.ts';
 import type { IneffectiveOption } from '../../../program-facts.ts';
 import type { Abstract, Ref } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
-import { callOf } from '../../../values/words.ts';
 
 export interface WrongValue {
   readonly why: string;
@@ -78,13 +77,7 @@ function timestampAsDuration(program: Program, value: Abstract): WrongValue | un
 export function addsToClock(program: Program, { unit, id }: Ref): boolean {
   const value = unit.facts.values[id];
   if (value?.kind !== 'binary' || value.operator !== '+') return false;
-  return [value.left, value.right].some((side) => {
-    const call = callOf(unit, side);
-    return (
-      call !== undefined &&
-      callees(program, { unit, call }).some(
-        (callee) => callee.is === 'operation' && callee.operation.is === 'clock' && callee.operation.gives === 'ms',
-      )
-    );
-  });
+  return [value.left, value.right].some(
+    (side) => currentTimeCall(program, unit, side) !== undefined && resolutionMs(program, unit, [side]) === 1,
+  );
 }

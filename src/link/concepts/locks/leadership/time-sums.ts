@@ -1,14 +1,14 @@
 /** Reads time arithmetic as a linear sum, so that `now < sentAt + ttl * 2 / 3` and `now - sentAt < limit` can be compared with a TTL. */
 import type { CallEvent, Value, WriteTarget } from '../../../../extract/file-facts.ts';
-import { argumentIds } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { convertedValue, readingTakenBy, resolutionMs } from '../../../notions/clock/index.ts';
 import { limits } from '../../../query/limits.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
-import { libraryCalleeOf, projectCallees } from '../../../values/callee.ts';
+import { projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
-import { callName, callOf } from '../../../values/words.ts';
+import { callOf } from '../../../values/words.ts';
 
 /** A clock reading in milliseconds. */
 export interface Reading {
@@ -29,8 +29,6 @@ export interface SumContext {
   readonly grantedUnit: (ref: Ref) => number | undefined;
 }
 
-const CONVERSIONS = new Set(['Number', 'BigInt', 'parseInt', 'parseFloat', 'floor', 'round', 'trunc']);
-const NANOSECONDS_PER_MS = 1e6;
 const ROUNDING_ERROR = 1e-9;
 
 export function term(key: Reading | string, factor = 1): Sum {
@@ -102,16 +100,13 @@ function combine(operator: string, left: Sum, right: Sum): Sum | undefined {
 function sumOfCall(context: SumContext, ref: CallRef, depth: number): Sum | undefined {
   const { program } = context;
   const { unit, call, frame } = ref;
-  const name = callName(unit, call);
-  const operation = libraryCalleeOf(program, ref)?.operation;
-  if (operation?.is === 'clock') {
-    const unitsPerMs = operation.gives === 's' ? 1 / 1000 : 1;
-    return term({ call, isMonotonic: operation.clock === 'monotonic' }, name === 'bigint' ? NANOSECONDS_PER_MS : unitsPerMs);
-  }
-  const [first] = argumentIds(call);
-  if (CONVERSIONS.has(name) && first !== undefined) return sumOf(context, { unit, id: first, frame }, depth);
+  const reading = readingTakenBy(program, ref);
+  if (reading?.resolutionMs !== undefined) return term({ call, isMonotonic: reading.clock === 'monotonic' }, 1 / reading.resolutionMs);
   const returned = returnedBy(program, ref);
-  if (returned === undefined) return undefined;
+  if (returned === undefined) {
+    const id = convertedValue(unit, call);
+    return id === undefined ? undefined : sumOf(context, { unit, id, frame }, depth);
+  }
   // A helper such as `const now = () => performance.now()` reads the clock when it is called.
   const own = new Set(returned.unit.index.callsOf.get(returned.frame?.function ?? -1));
   const terms = [...sumOf(context, returned, depth)];

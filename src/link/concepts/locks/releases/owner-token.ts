@@ -2,6 +2,7 @@
 import { GET_COMMAND, TOKEN_GENERATOR } from '../../../heuristics/lock-stores.ts';
 import { sameKey } from '../../../ir/same.ts';
 import { contains } from '../../../ir/span.ts';
+import { currentTimeCall } from '../../../notions/clock/index.ts';
 import { scriptAt } from '../../../summaries/scripts.ts';
 import { keyText } from '../../../summaries/side-effects/statements/key-text.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
@@ -59,7 +60,9 @@ export function passesOtherToken(program: Program, release: CallRef, primitive: 
     const name = callName(unit, call);
     if (GET_COMMAND.test(name)) return call.used === 'awaited' && script.keys.some((key) => sameKey(unit, key.id, firstArgumentId(call)));
     // A token that is generated elsewhere may reach the acquisition as an argument.
-    const isGeneratedForRelease = contains(release.call.span, call.span);
-    return isGeneratedForRelease && TOKEN_GENERATOR.test(name) && projectCallees(program, { unit, call }).length === 0;
+    if (!contains(release.call.span, call.span)) return false;
+    return (
+      currentTimeCall(program, unit, id) === call || (TOKEN_GENERATOR.test(name) && projectCallees(program, { unit, call }).length === 0)
+    );
   });
 }

@@ -3,7 +3,6 @@ import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-fa
 import { comesFrom } from '../../../dataflow/index.ts';
 import { madeOf } from '../../../dataflow/made-of.ts';
 import {
-  CURRENT_TIME_WORD,
   EXPIRE_CALL,
   EXPIRING_CALL,
   EXPIRY_WORD,
@@ -13,10 +12,11 @@ import {
   SETEX_COMMAND,
 } from '../../../heuristics/lock-expiry.ts';
 import { GET_COMMAND, OVERWRITE_COMMAND } from '../../../heuristics/lock-stores.ts';
+import { isTime } from '../../../heuristics/time-names.ts';
 import { callsIncludingCallbacks, directCalls } from '../../../ir/calls.ts';
 import { sameKey } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { originOf } from '../../../notions/clock/index.ts';
+import { isFromClock, mayBeCurrentTime, resolutionMs } from '../../../notions/clock/index.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
 import type { Abstract, CallRef } from '../../../values/abstract.ts';
 import { argumentsFrom } from '../../../values/arguments.ts';
@@ -46,7 +46,7 @@ export function arrangesExpiry(program: Program, write: CallRef, id: FunctionId)
     .filter((call) => !isOnOtherTable(program, { unit, call }, write));
   return (
     storeCalls.some((call) => sendsExpiry(program, { unit, call })) ||
-    comparesResultWithNow(unit, storeCalls) ||
+    comparesResultWithNow(program, unit, storeCalls) ||
     hasTtlIndex(program, unit, write)
   );
 }
@@ -56,7 +56,7 @@ export function sendsExpiry(program: Program, { unit, call }: CallRef): boolean 
   const name = callName(unit, call);
   if (EXPIRING_CALL.test(name) || (name === 'set' && call.arguments.length > 2 && !endsInCallback(unit, call))) return true;
   return valuesSent(program, unit, call).some(
-    (id) => valueWords(unit, id).some((word) => EXPIRY_WORD.test(word)) || offsetFromNow(unit, id) !== undefined,
+    (id) => valueWords(unit, id).some((word) => EXPIRY_WORD.test(word)) || offsetFromNow(program, unit, id) !== undefined,
   );
 }
 
@@ -66,22 +66,23 @@ export function namesSweeper(unit: FileUnit): boolean {
 }
 
 /** `if ((await store.get(key)).until > Date.now())`. */
-function comparesResultWithNow(unit: FileUnit, storeCalls: readonly CallEvent[]): boolean {
+function comparesResultWithNow(program: Program, unit: FileUnit, storeCalls: readonly CallEvent[]): boolean {
   return comparisonsIn(unit).some(({ function: id, equality, value }) => {
     if (equality || !storeCalls.some((call) => call.function === id)) return false;
     const parts = madeOf(unit, [value]);
     return (
-      storeCalls.some(({ result }) => parts.includes(result)) && parts.some((part) => CURRENT_TIME_WORD.test(wordOf(unit, part) ?? ''))
+      storeCalls.some(({ result }) => parts.includes(result)) &&
+      parts.some((part) => mayBeCurrentTime(program, unit, part) || isTime(wordOf(unit, part) ?? ''))
     );
   });
 }
 
-/** The milliseconds `x` in `Date.now() + x` or `now.getTime() - x`. */
-function offsetFromNow(unit: FileUnit, id: ValueId): ValueId | undefined {
+/** `x` in `Date.now() + x` or `now.getTime() - x`. A parameter that is only named `now` has no known unit. */
+function offsetFromNow(program: Program, unit: FileUnit, id: ValueId): { id: ValueId; timeUnit?: 'ms' | 's' } | undefined {
   const value = unit.facts.values[id];
-  if (value?.kind !== 'binary' || (value.operator !== '+' && value.operator !== '-')) return undefined;
-  const clock = callOf(unit, value.left);
-  return clock !== undefined && ['now', 'getTime'].includes(callName(unit, clock)) ? value.right : undefined;
+  if (value?.kind !== 'binary' || !['+', '-'].includes(value.operator) || !mayBeCurrentTime(program, unit, value.left)) return undefined;
+  if (callOf(unit, value.left) === undefined && !isFromClock(program, unit, value.left)) return { id: value.right };
+  return { id: value.right, timeUnit: resolutionMs(program, unit, [value.left]) === 1 ? 'ms' : 's' };
 }
 
 /** The TTL of a write that is known to expire. It has a length only if all durations that are sent agree. */
@@ -107,11 +108,11 @@ function durationsSent(program: Program, { unit, call: write, frame }: CallRef):
     (call) => call === write || storeAccessOf(program, { unit, call }) === 'delete',
   );
   const sent = [...new Set(calls.flatMap((call) => valuesSent(program, unit, call)))];
-  const offsets = sent.flatMap((id) => offsetFromNow(unit, id) ?? []);
-  return (offsets.length > 0 ? offsets : namedAsExpiry(unit, sent)).flatMap((id) => {
+  const offsets = sent.flatMap((id) => offsetFromNow(program, unit, id) ?? []);
+  return (offsets.length > 0 ? offsets.map(({ id }) => id) : namedAsExpiry(unit, sent)).flatMap((id, index) => {
     const value = program.evaluate({ unit, id, frame });
     if (isOptionsObject(value)) return [];
-    const timeUnit = offsets.length > 0 ? 'ms' : guessTimeUnit(nameAndAliases(unit, id), value);
+    const timeUnit = offsets[index]?.timeUnit ?? guessTimeUnit(nameAndAliases(unit, id), value);
     const ttl = timeUnit && ttlFromValue(value, timeUnit);
     return [ttl?.kind === 'finite' ? ttl.ms : undefined];
   });
@@ -143,8 +144,7 @@ export function staleKeyTakeovers(program: Program, { ref: { unit, call: acquire
 
 function isComparedWithClock(program: Program, unit: FileUnit, read: CallEvent): boolean {
   const results = resultValues(unit, read);
-  const matches = (stored: ValueId, now: ValueId): boolean =>
-    comesFrom(unit, stored, results) && originOf(program, unit, now)?.is === 'clock';
+  const matches = (stored: ValueId, now: ValueId): boolean => comesFrom(unit, stored, results) && isFromClock(program, unit, now);
   return comparisonsIn(unit).some(
     ({ function: id, equality, left, right }) => id === read.function && !equality && (matches(left, right) || matches(right, left)),
   );

@@ -10,6 +10,7 @@ import { functionBody } from '../../../ir/enclosing.ts';
 import { exitsOf } from '../../../ir/exits.ts';
 import { guardsOf } from '../../../ir/guards.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { readsClock } from '../../../notions/clock/index.ts';
 import type { FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
@@ -17,7 +18,6 @@ import { awaitedCall, calledName, callOf } from '../../../values/words.ts';
 import { asPropertyRead, awaitOperandsIn } from '../conditions/expressions.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
-import { readsClock } from '../iterations/elapsed.ts';
 import { hasThrowStatement } from './failure-propagation.ts';
 import { outcomeOfTest } from './failure-test.ts';
 
@@ -73,7 +73,8 @@ function comparesQuantity(program: Program, unit: FileUnit, { value: id, truth }
   const isSizeEquality = /^===?$/.test(test.operator) && /^(length|size)$/.test(asPropertyRead(unit, test.left)?.property ?? '');
   if ((!isOrdering && !isSizeEquality) || outcomeOfTest(program, unit, id, truth) !== undefined) return false;
   if (keywordsIn(program, unit, id).some((keyword) => STATUS_OR_ATTEMPT.test(keyword))) return false;
-  return [test.left, test.right].some((side) => comesFromCall(unit, side) && !readsClock(program, { unit, id: side }));
+  const sides = [test.left, test.right];
+  return sides.some((side) => comesFromCall(unit, side)) && !sides.some((side) => readsClock(program, { unit, id: side }));
 }
 
 function comesFromCall(unit: FileUnit, id: ValueId): boolean {

@@ -1,6 +1,7 @@
 /** The shape of a delay that a call returns: `Math.min(delay, cap)`, `backoff(attempt)`, `config.get('retry.delay')`. */
 import { factsOf } from '../../../callgraph/callers.ts';
 import { SETTING_GETTER } from '../../../heuristics/retry-delays.ts';
+import { isClockOperation } from '../../../notions/clock/index.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
 import { calleeName } from '../../../values/name.ts';
@@ -64,7 +65,7 @@ function calleeShape(context: ShapeContext, ref: CallRef, callee: Callee): Shape
   switch (callee.is) {
     case 'operation':
       if (callee.operation.is === 'random') return randomShape;
-      if (callee.operation.is === 'clock') return unknownShape(DELAY_READS_CLOCK);
+      if (isClockOperation(callee)) return unknownShape(DELAY_READS_CLOCK);
       return unresolvedCallShape(context, ref, callee.library.title);
     case 'builtin':
       return builtinShape(context, ref, callee.name);

@@ -1,13 +1,13 @@
 /** Computes the shape of a delay expression: `100 * 2 ** attempt` is exponential, `1000 + Math.random()` is fixed and random. */
 import type { Value } from '../../../../extract/file-facts.ts';
 import { isNegation } from '../../../ir/negation.ts';
+import { readsClock } from '../../../notions/clock/index.ts';
 import { limits } from '../../../query/limits.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import { destructuredElement } from '../iterations/updates.ts';
-import { readsClock } from '../iterations/elapsed.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { callShape } from './call-shape.ts';
 import { choiceShape } from './choice-shape.ts';

@@ -3,6 +3,7 @@ import type { BindingId, Value, ValueId } from '../../../../extract/file-facts.t
 import { sourcesOf } from '../../../dataflow/index.ts';
 import { atomsOf } from '../../../ir/atoms.ts';
 import { isNegation } from '../../../ir/negation.ts';
+import { readsClock } from '../../../notions/clock/index.ts';
 import { limits } from '../../../query/limits.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
@@ -21,7 +22,7 @@ import { nextCallFlipsComparison, nextCallFlipsFlag } from './argument-bounds.ts
 import { assignmentFlipsComparison, assignmentFlipsFlag } from './assigned-guards.ts';
 import { changeOf } from './changes.ts';
 import { attemptsAllowedBy, initialValueOf, repeatedPushes, type CounterTest } from './count.ts';
-import { holdsOnceLate, missesTotalTime, readsClock } from './elapsed.ts';
+import { holdsOnceLate, missesTotalTime } from './elapsed.ts';
 import type { Iteration } from './iteration.ts';
 import { comparesLifecycleState, isNeverAborted, stopReasonOfFlag } from './lifecycle.ts';
 import { isEffectivelyUnlimited } from './numbers.ts';

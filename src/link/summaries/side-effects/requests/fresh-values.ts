@@ -7,6 +7,7 @@ import { ATTEMPT_FIELD, ATTEMPT_PARAMETER, ID_GENERATOR, JOB_PAYLOAD } from '../
 import { ALIAS, EXPRESSION, OBJECT, operands, OPERATOR, type Edges } from '../../../ir/operands.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isGenerator } from '../../../notions/clock/index.ts';
 import { exceeds } from '../../../query/truncation.ts';
 import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
@@ -93,7 +94,7 @@ export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 
       const call = facts.calls[value.call];
       if (call === undefined || !runsInAttempt(ref.unit, call, attempt)) return 'no';
       return someAnswer(callees(program, { ...ref, call }), (callee) => {
-        if (isGenerator(callee, call)) return 'yes';
+        if (givesFreshValue(callee, call)) return 'yes';
         if (callee.is === 'function') return freshnessOfReturns(program, { ...ref, call }, callee.fn, attempt, depth + 1);
         // A hash or text varies with its input. What a remote call returns need not.
         const isComputed =
@@ -187,8 +188,7 @@ export function runsInAttempt(unit: FileUnit, code: Pick<CallEvent, 'span' | 'fu
   return false;
 }
 
-const generators =
-  /^(Math\.random|Date\.now|performance\.now|process\.hrtime(\.bigint)?|Date|crypto\.(randomUUID|randomBytes|randomInt)|\.(randomUUID|randomBytes))$/;
+const generators = /^(Math\.random|crypto\.(randomUUID|randomBytes|randomInt)|\.(randomUUID|randomBytes))$/;
 
 /** Whether the value comes from a generator such as `randomUUID()`, wherever that is called. */
 export function isGenerated(program: Program, start: Ref): boolean {
@@ -197,7 +197,7 @@ export function isGenerated(program: Program, start: Ref): boolean {
     follow: passedArgument,
     matches: (value, ref) => {
       const call = value.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
-      return call !== undefined && callees(program, { ...ref, call }).some((callee) => isGenerator(callee, call));
+      return call !== undefined && callees(program, { ...ref, call }).some((callee) => givesFreshValue(callee, call));
     },
   }).found;
 }
@@ -208,10 +208,10 @@ export function passedArgument(value: Value, { unit, frame }: Ref): readonly Ref
   return passed && [passed.ref];
 }
 
-function isGenerator(callee: Callee, call: CallEvent): boolean {
-  // `new Date(order.createdAt)` does not read the clock.
+function givesFreshValue(callee: Callee, call: CallEvent): boolean {
+  // `new UUID(text)` only parses.
   if (call.construct && call.arguments.length > 0) return false;
-  if (callee.is === 'operation') return callee.operation.is === 'random' || callee.operation.is === 'clock';
+  if (callee.is === 'operation') return isGenerator(callee, call);
   if (callee.is === 'builtin') return generators.test(callee.name);
   return callee.is === 'external' && ID_GENERATOR.test(callee.name.split('.').at(-1) ?? '');
 }
