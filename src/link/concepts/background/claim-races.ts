@@ -8,6 +8,7 @@ import { conditionsUpTo } from '../../ir/guards.ts';
 import { lastOfChain } from '../../notions/calls/index.ts';
 import type { ClaimSite } from '../../program-facts.ts';
 import { recheckedNames } from '../../sql/clauses.ts';
+import { mayTakeLock } from '../../sql/statement-shape.ts';
 import { databaseNamed, impliedDatabase } from '../../summaries/databases.ts';
 import { productOfModule } from '../../summaries/products.ts';
 import { heldProtectionOf } from '../../summaries/side-effects/holds/protection.ts';
@@ -46,7 +47,7 @@ function picksWithoutLock(program: Program, statement: TableStatement): boolean 
   const { ref, sql = '', effect } = statement;
   if (recheckedNames(sql)?.some((name) => assignmentTo(statement, normaliseColumnName(name)) !== undefined) !== false) return false;
   // An SQL function may take a lock in another statement, and an interpolated clause may be one.
-  if (sql !== effect.statement.sql || /advisory|\block\b|[\w')?](?<!\b(?:limit|offset|from|update))\s+\?/i.test(sql)) return false;
+  if (sql !== effect.statement.sql || mayTakeLock(sql)) return false;
   const { id, packages } = effect.callee.library;
   const postgres = databaseNamed('postgres');
   return (

@@ -10,6 +10,7 @@ import { isInCatchOrFinally } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
 import { whereClause } from '../../sql/clauses.ts';
 import { comparesAge } from '../../sql/locks.ts';
+import { definesSchedule, updateConditions } from '../../sql/statement-shape.ts';
 import { mayRun } from '../../summaries/may-run.ts';
 import type { Assignment } from '../../summaries/side-effects/statements/assignments.ts';
 import { normaliseColumnName } from '../../summaries/side-effects/statements/statement.ts';
@@ -143,20 +144,7 @@ function hasDetachedFilter(program: Program, claim: Claim): boolean {
 /** A schedule in the database, a prepared statement with no resolved use, or a reaper by name with no resolved statement. */
 function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
   const migrations = migrationsAround(program, claim.statement.ref.unit);
-  const testsState = (sql: string): boolean =>
-    /\bupdate\b/i.test(sql) &&
-    namesState(
-      claim,
-      sql
-        .split(/\bwhere\b/i)
-        .slice(1)
-        .join(),
-    );
-  if (
-    migrations.some((text) => /cron\.schedule|\bon schedule\b/i.test(text)) &&
-    migrations.flatMap((text) => text.split(';')).some(testsState)
-  )
-    return true;
+  if (migrations.some(definesSchedule) && migrations.flatMap(updateConditions).some((text) => namesState(claim, text))) return true;
   return allUnits(program).some((unit) => {
     const prepared = callsNamed(unit, ['prepare']).flatMap((call) => sqlOf(program, { unit, call }) ?? []);
     if (prepared.some((sql) => namesState(claim, whereClause(sql)) && !allStatements(program).some((one) => one.sql === sql))) return true;

@@ -7,6 +7,7 @@ import { literalProperties } from '../../ir/literals.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import { setClauses } from '../../sql/clauses.ts';
+import { constantResults } from '../../sql/expressions.ts';
 import { argumentsFor } from '../../summaries/configured-number.ts';
 import type { ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { savedEntities, type Assignment } from '../../summaries/side-effects/statements/assignments.ts';
@@ -82,9 +83,8 @@ export function assignedText({ sql = '' }: TableStatement, { column }: Assignmen
 
 /** Undefined stands for a value that is no constant. */
 export function assignedValues(program: Program, write: TableStatement, assignment: Assignment): readonly unknown[] {
-  const text = assignedText(write, assignment);
-  if (/^\(?case\b/i.test(text)) return [...text.matchAll(/\b(?:then|else)\s+(?:'(\w+)')?/gi)].map(([, value]) => value);
-  if (/^(?:null|false|\d+)$/i.test(text)) return [JSON.parse(text.toLowerCase())];
+  const constants = constantResults(assignedText(write, assignment));
+  if (constants.length > 0) return constants;
   if (assignment.values.length === 0) return [assignment.constant];
   // Before `save()`, each branch may assign its own status.
   const expressions = write.effect.assignments.filter(({ column }) => column === assignment.column).flatMap(({ values }) => values);

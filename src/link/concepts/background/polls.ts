@@ -9,6 +9,8 @@ import {
 } from '../../heuristics/job-tables.ts';
 import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
 import { methodName } from '../../ir/chain.ts';
+import { refersToRows } from '../../sql/expressions.ts';
+import { hasSubqueryOrJoin, selectsCount } from '../../sql/statement-shape.ts';
 import { argumentsAt } from '../../summaries/side-effects/statements/callback-uses.ts';
 import type { FilterTest } from '../../summaries/side-effects/statements/filter.ts';
 import { fieldsOf } from '../../values/fields.ts';
@@ -31,20 +33,19 @@ function selectsWaiting({ column, operator, constants = [] }: FilterTest): boole
 /** `id = $1`, but not `id IN (SELECT …)` or the join `jobs.id = picked.id`. */
 export function selectsByIdentity({ filter, sql = '', effect }: TableStatement): boolean {
   if (/By(?:Id|Pk)/.test(effect.callee.name)) return true;
-  const hasSubquery = /\(\s*select\b|\bjoin\b/i.test(sql);
   return filter.some(
     ({ column, operator, operands, constants }) =>
       operator === '=' &&
       constants === undefined &&
       IDENTITY_COLUMN.test(column) &&
       !PARTITION_COLUMN.test(column) &&
-      !(hasSubquery && operands.some((operand) => typeof operand === 'string' && /^(?:select\b|any$|\w+\.)/i.test(operand))),
+      !(operands.some((operand) => typeof operand === 'string' && refersToRows(operand)) && hasSubqueryOrJoin(sql)),
   );
 }
 
 export function isCount(program: Program, { ref, sql, effect, operation }: TableStatement): boolean {
   if (operation !== 'read') return false;
-  if (sql !== undefined) return /\bcount\s*\(/i.test(sql.split(/\bfrom\b/i)[0] ?? '');
+  if (sql !== undefined) return selectsCount(sql);
   return effect.statement.chain.some((call) => {
     const method = methodName(ref.unit, call);
     const selected = method === 'select' ? argumentsAt({ ...ref, call }).flatMap((one) => fieldsOf(program, one)) : [];

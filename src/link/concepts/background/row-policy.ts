@@ -9,6 +9,7 @@ import { ALIAS } from '../../ir/operands.ts';
 import { locate } from '../../ir/unit.ts';
 import type { Location } from '../../program-facts.ts';
 import { whereClause } from '../../sql/clauses.ts';
+import { isComputed, mayComputeTime, thresholdsIn } from '../../sql/expressions.ts';
 import { leaseInterval } from '../../sql/intervals.ts';
 import { boundSql } from '../../summaries/bound-sql.ts';
 import { numberOf } from '../../summaries/configured-number.ts';
@@ -86,7 +87,7 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
       ({ reached, assignments }) => pausesIn(program, pathTo(reached)) || assignments.some(({ column }) => DUE_TIME.test(column)),
     ) ||
     poll.filter.some(({ column, operator }) => operator !== '=' && operator !== '!=' && mayPostpone(column, poll, writes, statements)) ||
-    /\+|\b(?:date_add|extract|coalesce|timestampdiff)\b/i.test(whereClause(poll.sql ?? '')) ||
+    mayComputeTime(whereClause(poll.sql ?? '')) ||
     comparisonsInCode(functions).some((ref) => readsField(program, ref, TIME_FIELD));
   const otherDelay = due !== undefined || mayWaitOtherwise() ? undefined : 0;
   const isLimitedElsewhere = (): boolean =>
@@ -149,12 +150,9 @@ function limitsInStatement(program: Program, statement: TableStatement): readonl
     text: statement.sql,
     values: [],
   };
-  const text = sql.text.replaceAll(/["`()]|, ?0(?=\))/g, ' ').replaceAll(/\s+/g, ' ');
-  return [...text.matchAll(/\b(\w+)( ?\+ ?1)? ?([<>]=?) ?([\w?$:]+)/g)]
-    .filter(([, column = '', , , operand]) => ATTEMPT_COUNTER.test(column) && operand !== '0')
-    .map(([, , plusOne, operator = '', operand = '']) =>
-      limit(operator, sqlOperand(sql, operand), Number(plusOne === undefined && raisesCounter(statement))),
-    );
+  return thresholdsIn(sql.text)
+    .filter(({ column, operand }) => ATTEMPT_COUNTER.test(column) && operand !== '0')
+    .map(({ addsOne, operator, operand }) => limit(operator, sqlOperand(sql, operand), Number(!addsOne && raisesCounter(statement))));
 }
 
 /** A due time counts only in a column that the poll compares. */
@@ -171,7 +169,7 @@ function storedDelay(
     if (due === undefined) continue;
     const [value] = due.values;
     const text = assignedText(write, due);
-    const isComputedInCode = value !== undefined && !/[(+]/.test(text);
+    const isComputedInCode = value !== undefined && !isComputed(text);
     return {
       at: placeOf(write),
       delay: isComputedInCode ? byFailures(program, value) : () => leaseInterval(`due = ${text}`, (name) => name === 'due'),

@@ -14,6 +14,7 @@ import { sitesAt } from '../../query/truncation.ts';
 import { firstTable } from '../../sql/clauses.ts';
 import { functionCalledBy, statementsOfFunction } from '../../sql/functions.ts';
 import { FOR_UPDATE } from '../../sql/locks.ts';
+import { clausesOf, queriesIn } from '../../sql/queries.ts';
 import { DATA_STATEMENT } from '../../sql/verbs.ts';
 import { schemaFilesAround } from '../../summaries/schema-files.ts';
 import { sideEffectsOfCalls } from '../../summaries/side-effects/reached.ts';
@@ -145,7 +146,7 @@ function inFunction(program: Program, effect: SideEffect, sql: string): TableSta
   const bound = { text: sql, values: [] };
   const assignments = sqlAssignments(program, bound);
   const update = assignments.some(({ relative }) => relative) ? 'increment' : 'overwrite';
-  const verb = (['insert', 'delete'] as const).find((one) => sql.toLowerCase().startsWith(one));
+  const verb = (['insert', 'delete'] as const).find((one) => clausesOf(queriesIn(sql)[0], one).length > 0);
   return {
     ref: effect.ref,
     effect,
