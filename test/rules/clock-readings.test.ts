@@ -14,10 +14,13 @@ export const today = () => require('dayjs')().format('YYYY-MM-DD');`;
 
 /** The rule's verdicts, and `hotspot` for each of its hotspots. */
 function resultsOf(id: string, source: string): Promise<readonly string[]> {
-  return inDirectory({ 'package.json': '{}', 'src/main.ts': HEADER + source, 'src/time.ts': TIME }, async (root) => {
-    const { judgements, hotspots = [] } = await analyse({ root, rules: [id], hotspots: true });
-    return [...judgements.map(({ verdict }) => verdict), ...hotspots.map(() => 'hotspot')];
-  });
+  return inDirectory(
+    new Map(Object.entries({ 'package.json': '{}', 'src/main.ts': HEADER + source, 'src/time.ts': TIME })),
+    async (root) => {
+      const { judgements, hotspots = [] } = await analyse({ root, contexts: ['server'], rules: [id], hotspots: true });
+      return [...judgements.map(({ verdict }) => verdict), ...hotspots.map(() => 'hotspot')];
+    },
+  );
 }
 
 const insert = (id: string): string =>

@@ -39,9 +39,14 @@ export function definesSchedule(migration: string): boolean {
   );
 }
 
+function contentOf(literal: string): string {
+  const quoteLength = literal.startsWith('$') ? literal.indexOf('$', 1) + 1 : 1;
+  return literal.slice(quoteLength, -quoteLength).replaceAll("''", "'");
+}
+
 /** The conditions of updates and CTEs, including those of a command that is passed as a string. */
 export function updateConditions(migration: string): readonly string[] {
-  const commands = tokensOf(migration).flatMap(({ kind, text }) => (kind === 'string' ? text.slice(1, -1).replaceAll("''", "'") : []));
+  const commands = tokensOf(migration).flatMap(({ kind, text }) => (kind === 'string' ? contentOf(text) : []));
   return [migration, ...commands].flatMap((sql) =>
     queriesIn(sql)
       .filter((query) => query.name !== undefined || hasClause(query, 'update', 'set'))
