@@ -190,6 +190,8 @@ const LINK_FOLDERS = within('src/link', [
   'notions/clock',
   'notions/money',
   'notions/calls',
+  'notions/sleep',
+  'notions/start-up',
   ...within('summaries', ['.', ...within('side-effects', ['requests', 'statements', 'results', 'holds', 'idempotency', '.']), 'entries']),
   ...within('concepts', [
     'changes',

@@ -150,3 +150,9 @@ const nothingOf: ReadonlySet<Abstract['is']> = new Set([
 function mayHoldOptions(program: Program, value: Abstract): boolean {
   return !nothingOf.has(value.is) && !(value.is === 'parameter' && isPlainParameter(program, value));
 }
+
+/** The argument as it is written at a position. Undefined if it is missing or a spread. */
+export function argumentAt({ unit, call, frame }: CallRef, position: number): Ref | undefined {
+  const written = call.arguments[position];
+  return written === undefined || written.spread ? undefined : { unit, id: written.value, frame };
+}

@@ -9,12 +9,12 @@ import { enclosing, isCatchClause } from '../../ir/enclosing.ts';
 import { guardOfArm } from '../../ir/guards.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { hasWait } from '../../notions/sleep/index.ts';
 import { sideEffectsOfCalls, type ReachedEffect, type ReachedEffects } from '../../summaries/side-effects/reached.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { projectCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, textOf, variableNamesOf, wordOf } from '../../values/words.ts';
-import { hasWait } from '../retries/index.ts';
 import { statementsAt } from './table-index.ts';
 
 export interface FailureHandler {

@@ -8,6 +8,7 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { callsRunNow } from '../../notions/calls/index.ts';
+import { hasWait, waitsOf } from '../../notions/sleep/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import { schedulesIn } from '../../summaries/entries/schedules.ts';
 import { hasOutgoing } from '../../summaries/outgoing.ts';
@@ -16,7 +17,6 @@ import { argument } from '../../values/arguments.ts';
 import { projectCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, callOf } from '../../values/words.ts';
-import { hasWait, waitsOf } from '../retries/index.ts';
 import { callClosure, callsOfFunction, functionsIn, withCallbacks } from './call-closure.ts';
 
 /** `call` is the registration, or the first call of a loop. */

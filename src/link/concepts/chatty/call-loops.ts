@@ -8,6 +8,7 @@ import { isLiteral } from '../../ir/literals.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { waitsOf } from '../../notions/sleep/index.ts';
 import type { CallLoop, LeavingCall } from '../../program-facts.ts';
 import { withLimitsAttributedTo } from '../../query/truncation.ts';
 import { outgoingOfCall, type Outgoing } from '../../summaries/outgoing.ts';
@@ -18,7 +19,6 @@ import { valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { variableNamesOf, calledName, callOf, receiverOf } from '../../values/words.ts';
 import { Sizes } from '../fanouts/index.ts';
-import { waitsOf } from '../retries/index.ts';
 
 /** Behind more calls than these, an iteration is a whole task and not one round trip that could be batched. */
 const MAX_DEPTH = 2;

@@ -6,12 +6,13 @@ import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import { exitsOf } from '../../ir/exits.ts';
 import { testOfRegion } from '../../ir/guards.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { hasWait } from '../../notions/sleep/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { argument } from '../../values/arguments.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
-import { hasWait, unresolvedHelperRetries } from '../retries/index.ts';
+import { unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';
 
 /** Each is placed at the loop around it, if there is one. */

@@ -1,7 +1,6 @@
 /** The parts of the retry analysis that other concepts may import. */
 export { isErrorClass } from './attempts/failure-values.ts';
 export { StatusEvaluator } from './conditions/status-evaluator.ts';
-export { hasWait, waitsOf } from './delays/wait.ts';
 export { classifyIdempotencyKey } from '../../summaries/side-effects/idempotency/idempotency.ts';
 export { enclosingWrapper } from './effects/request-wrappers.ts';
 export { attemptsAllowedBy } from './iterations/count.ts';

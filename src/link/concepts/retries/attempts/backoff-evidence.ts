@@ -6,14 +6,13 @@ import { callsWithin } from '../../../ir/calls.ts';
 import { enclosing, enclosingTries } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { reachOfCall } from '../../../notions/calls/index.ts';
+import { isExponential, waitsOf } from '../../../notions/sleep/index.ts';
 import { callees } from '../../../values/callee.ts';
+import { argumentInFrame } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
 import { awaitOperandsIn, calleeReturnValues } from '../conditions/expressions.ts';
 import type { Path } from '../conditions/path.ts';
-import { isExponential } from '../delays/exponential.ts';
-import { waitsOf } from '../delays/wait.ts';
-import { argumentInFrame } from '../iterations/changes.ts';
 
 /** Whether each of these paths catches an error and has an exponential delay. */
 export function allPathsBackOff(program: Program, unit: FileUnit, failing: readonly Path[]): boolean {

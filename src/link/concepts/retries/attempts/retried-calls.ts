@@ -8,6 +8,7 @@ import { variableReadBy } from '../../../ir/same-value.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
 import { reachOfCall, reachOfFunction } from '../../../notions/calls/index.ts';
+import { awaitedIn, hasWait, wrapsWait } from '../../../notions/sleep/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
@@ -15,8 +16,6 @@ import { callOf, receiverOf } from '../../../values/words.ts';
 import { callDeliveringTo, callIgnoringAwait } from '../conditions/call-results.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
 import type { Failure, Path } from '../conditions/path.ts';
-import { awaitedIn } from '../delays/promises.ts';
-import { hasWait, wrapsWait } from '../delays/wait.ts';
 import { isLocalCallWithBackoff } from './backoff-evidence.ts';
 
 /** The possibly remote calls whose failure leads to these paths. */

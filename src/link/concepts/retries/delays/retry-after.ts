@@ -6,9 +6,9 @@ import { argumentIds } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
+import { argumentInFrame } from '../../../values/frames.ts';
 import { callName, callOf, textOf } from '../../../values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
-import { argumentInFrame } from '../iterations/changes.ts';
 import type { ShapeContext } from './context.ts';
 
 /** `error.retryAfter`, `response.headers['x-ratelimit-reset']` */

@@ -7,6 +7,7 @@ import { directCalls } from '../../../ir/calls.ts';
 import { isInCatch } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { unreadWorkOf } from '../../../notions/calls/index.ts';
+import { hasWait } from '../../../notions/sleep/index.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { defineFunctionQuery } from '../../../query/query.ts';
@@ -15,7 +16,6 @@ import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';
-import { hasWait } from '../delays/wait.ts';
 import { EffectSearch, functionKey } from './effect-search.ts';
 import { HARM_RANK, harmRank, soleRetriedCall } from './repeated-call.ts';
 

@@ -4,10 +4,11 @@
  */
 import { sameValue } from '../../../ir/same-value.ts';
 import type { Ref } from '../../../values/abstract.ts';
+import { argumentInFrame } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { asPrimitive, isEqualityOperator, type Primitive } from '../conditions/expressions.ts';
-import { argumentInFrame, optionInNextCall } from './changes.ts';
+import { optionInNextCall } from './changes.ts';
 import { nextArgument, parameterKey, type Iteration } from './iteration.ts';
 import { compareNumbers } from './numbers.ts';
 

@@ -8,7 +8,7 @@ import { sameValue, variableReadBy } from '../../../ir/same-value.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Ref } from '../../../values/abstract.ts';
-import { frameOf } from '../../../values/frames.ts';
+import { argumentInFrame } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { asPropertyRead, type Expression } from '../conditions/expressions.ts';
 import { isRepeated, nextArgument, type Iteration } from './iteration.ts';
@@ -98,12 +98,6 @@ export function isSameObject(unit: FileUnit, a: ValueId, b: ValueId): boolean {
 }
 
 type Parameter = Expression<'parameter'>;
-
-/** The argument for the parameter in the call that the frame of `ref` describes. */
-export function argumentInFrame(ref: Ref, parameter: Parameter): Ref | undefined {
-  const argument = frameOf(ref.frame, ref.unit, parameter.function)?.arguments[parameter.index];
-  return argument === undefined || argument.spread ? undefined : argument.ref;
-}
 
 /** Matches `function load(attempt) { … load(attempt + 1) }`, and the attempt number that a library passes to a callback. */
 export function parameterChange(program: Program, unit: FileUnit, parameter: Parameter, iteration: Iteration): Change | undefined {

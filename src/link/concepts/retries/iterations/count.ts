@@ -5,9 +5,10 @@ import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
 import type { Ref } from '../../../values/abstract.ts';
+import { argumentInFrame } from '../../../values/frames.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf } from '../../../values/words.ts';
-import { changeOf, argumentInFrame, parameterChange } from './changes.ts';
+import { changeOf, parameterChange } from './changes.ts';
 import { isRepeated, type Iteration } from './iteration.ts';
 import { asNumber, compareNumbers } from './numbers.ts';
 

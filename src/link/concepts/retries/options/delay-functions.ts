@@ -2,6 +2,7 @@
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
 import { guardsOf } from '../../../ir/guards.ts';
+import { awaitedIn, waitsOf } from '../../../notions/sleep/index.ts';
 import type { FunctionValue, Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
@@ -12,9 +13,7 @@ import { isNewError } from '../attempts/failure-values.ts';
 import { withIndirectGrowth } from '../delays/indirect-growth.ts';
 import { shapeOf } from '../delays/shape-of.ts';
 import { constantShape, combineShapes, unknownShape, type Shape } from '../delays/shape.ts';
-import { awaitedIn } from '../delays/promises.ts';
 import { steppedShape } from '../delays/stepped-shape.ts';
-import { waitsOf } from '../delays/wait.ts';
 import { parameterKey, type Iteration } from '../iterations/iteration.ts';
 import { optionValues, unsplitOptionValues, type RetryConfig } from './config.ts';
 

@@ -1,6 +1,7 @@
 /** The delay and jitter of a retry. The waits on each failure path are added up, and the path with the least backoff or jitter decides. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
+import { isNamedAsSeconds, waitsOf } from '../../../notions/sleep/index.ts';
 import type { Delay, Location, RetryConstruct } from '../../../program-facts.ts';
 import { possibleValuesOf, type Ref } from '../../../values/abstract.ts';
 import { callees } from '../../../values/callee.ts';
@@ -22,8 +23,6 @@ import {
   type Shape,
 } from '../delays/shape.ts';
 import { shapeOf } from '../delays/shape-of.ts';
-import { isNamedAsSeconds } from '../delays/timers.ts';
-import { waitsOf } from '../delays/wait.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import type { RetryScope, RetryPaths } from './failure-paths.ts';
 import { callerOmitsDelay, skipsWaitInitially, withoutZeroDelayPaths } from './skipped-waits.ts';

@@ -1,16 +1,16 @@
 /** Plans the edit that adds jitter to a hand-written delay. It changes arguments in the retry, and never the body of a sleep helper. */
 import type { CallEvent, Span, Value } from '../../../../extract/file-facts.ts';
 import { contains } from '../../../ir/span.ts';
+import { waitsOf } from '../../../notions/sleep/index.ts';
 import type { DelayChange, RetryConstruct } from '../../../program-facts.ts';
 import { possibleValuesOf, type Ref } from '../../../values/abstract.ts';
+import { argumentInFrame } from '../../../values/frames.ts';
 import { calleeName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { awaitedCall, callName, callOf } from '../../../values/words.ts';
 import type { Path } from '../conditions/path.ts';
 import { mayBeExactDelay } from '../delays/exact-delay.ts';
 import { MAX_TIMER_MS } from '../delays/shape.ts';
-import { waitsOf } from '../delays/wait.ts';
-import { argumentInFrame } from '../iterations/changes.ts';
 import { delayOf, type Timer } from './delay.ts';
 import type { RetryPaths } from './failure-paths.ts';
 

@@ -4,9 +4,9 @@ import { sourcesOf } from '../../../dataflow/index.ts';
 import type { Atom } from '../../../ir/atoms.ts';
 import { EXPRESSION } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { waitsOf } from '../../../notions/sleep/index.ts';
 import type { Ref } from '../../../values/abstract.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
-import { waitsOf } from '../delays/wait.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { RetryPaths } from './failure-paths.ts';
 

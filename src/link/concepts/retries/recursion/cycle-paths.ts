@@ -3,12 +3,12 @@ import type { CallEvent, FunctionId, ValueId } from '../../../../extract/file-fa
 import { functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { reachOfCall } from '../../../notions/calls/index.ts';
+import { hasWait } from '../../../notions/sleep/index.ts';
 import { getOrCreate } from '../../../query/get-or-create.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { mergePaths, FAILED_ENTRY_PATH, ENTRY_PATH, type Path } from '../conditions/path.ts';
-import { hasWait } from '../delays/wait.ts';
 import { isFailurePath, withoutConditions } from '../loops/path-predicates.ts';
 import { withDeclaredFlags } from '../paths/assume.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';

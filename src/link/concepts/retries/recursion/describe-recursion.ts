@@ -2,9 +2,9 @@
 import { locate, type FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import type { Frame } from '../../../values/abstract.ts';
+import { argumentAt } from '../../../values/arguments.ts';
 import type { Program } from '../../../values/program.ts';
 import { isConnectFunction, isRestartFunction } from '../conditions/names.ts';
-import { argumentAt } from '../delays/promises.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
 import { operationsOf } from '../loops/call-facts.ts';
 import { retriedHereNotes } from '../loops/describe-loop.ts';

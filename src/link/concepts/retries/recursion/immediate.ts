@@ -1,10 +1,10 @@
 /** Checks whether a cycle without a visible delay really retries immediately. If that is in doubt, its delay is unknown. */
 import { functionArguments } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { hasWait } from '../../../notions/sleep/index.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import type { Program } from '../../../values/program.ts';
 import { isConnectCall, isRestartFunction } from '../conditions/names.ts';
-import { hasWait } from '../delays/wait.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 import { reconnectsOnStatus } from './reconnects.ts';

@@ -17,11 +17,11 @@ import { enclosing, isCatchClause } from '../../../ir/enclosing.ts';
 import { sameValue } from '../../../ir/same-value.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { hasWait } from '../../../notions/sleep/index.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import { callees } from '../../../values/callee.ts';
 import { valueName } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
-import { hasWait } from '../delays/wait.ts';
 import { describeRequeue } from './describe-requeue.ts';
 import { publishesToSourceQueue } from './same-queue.ts';
 

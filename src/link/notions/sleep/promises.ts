@@ -1,11 +1,12 @@
 /** What a function awaits, and what resolves a promise. The searches for timed waits and for event waits share these queries. */
-import type { FunctionId, ValueId } from '../../../../extract/file-facts.ts';
-import { factsOf } from '../../../callgraph/callers.ts';
-import { callsWithin } from '../../../ir/calls.ts';
-import { nodesIn } from '../../../ir/nodes.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
-import type { Program } from '../../../values/program.ts';
-import { returnsOf } from '../../../values/result.ts';
+import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { factsOf } from '../../callgraph/callers.ts';
+import { callsWithin } from '../../ir/calls.ts';
+import { nodesIn } from '../../ir/nodes.ts';
+import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import { argumentAt } from '../../values/arguments.ts';
+import type { Program } from '../../values/program.ts';
+import { returnsOf } from '../../values/result.ts';
 
 /** The values that a function returns, awaits or yields. A caller that awaits the function waits for them too. */
 export function awaitedIn(program: Program, fn: FunctionValue): readonly ValueId[] {
@@ -20,11 +21,6 @@ export function awaitedIn(program: Program, fn: FunctionValue): readonly ValueId
 export function chainedPromise({ unit, call }: CallRef): ValueId | undefined {
   const callee = unit.facts.values[call.callee];
   return callee?.kind === 'member' && /^(then|catch|finally)$/.test(String(callee.property)) ? callee.object : undefined;
-}
-
-export function argumentAt({ unit, call, frame }: CallRef, position: number): Ref | undefined {
-  const argument = call.arguments[position];
-  return argument === undefined || argument.spread ? undefined : { unit, id: argument.value, frame };
 }
 
 /** The function that is passed at a position, if it is defined in the file of the call. */

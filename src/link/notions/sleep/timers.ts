@@ -1,17 +1,18 @@
 /** Recognises the calls that pause directly: a library's sleep, a promise around a timer, and an unresolved function named `sleep`. */
-import { ATTEMPT_NUMBER, SECONDS_SUFFIX, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../../heuristics/retry-delays.ts';
-import { callsWithin } from '../../../ir/calls.ts';
-import { isInCatch } from '../../../ir/enclosing.ts';
-import { wordIn } from '../../../ir/word.ts';
-import type { CallRef, Ref } from '../../../values/abstract.ts';
-import { callees, type Callee } from '../../../values/callee.ts';
-import { calleeName } from '../../../values/name.ts';
-import type { Program } from '../../../values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../values/words.ts';
-import { argumentInFrame } from '../iterations/changes.ts';
-import { clockPollDuration } from '../iterations/elapsed.ts';
+import { ATTEMPT_NUMBER, SECONDS_SUFFIX, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../heuristics/retry-delays.ts';
+import { callsWithin } from '../../ir/calls.ts';
+import { isInCatch } from '../../ir/enclosing.ts';
+import { wordIn } from '../../ir/word.ts';
+import type { CallRef, Ref } from '../../values/abstract.ts';
+import { argumentAt } from '../../values/arguments.ts';
+import { callees, type Callee } from '../../values/callee.ts';
+import { argumentInFrame } from '../../values/frames.ts';
+import { calleeName } from '../../values/name.ts';
+import type { Program } from '../../values/program.ts';
+import { calledName, callOf, receiverOf } from '../../values/words.ts';
+import { clockPollDuration } from '../../concepts/retries/iterations/elapsed.ts';
 import { isExponential } from './exponential.ts';
-import { argumentAt, localCallbackAt, passesResolve } from './promises.ts';
+import { localCallbackAt, passesResolve } from './promises.ts';
 
 export interface Wait {
   /** The expression for the duration, if it is resolved. */

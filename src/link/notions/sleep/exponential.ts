@@ -1,8 +1,8 @@
 /** Whether an expression looks like exponential backoff. Unlike `shapeOf`, this check works before a retry has been recognised. */
-import type { Value, ValueId } from '../../../../extract/file-facts.ts';
-import { flowsFrom } from '../../../dataflow/index.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
-import { calleeName } from '../../../values/name.ts';
+import type { Value, ValueId } from '../../../extract/file-facts.ts';
+import { flowsFrom } from '../../dataflow/index.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { calleeName } from '../../values/name.ts';
 
 /** `100 * 2 ** attempt`, `Math.pow(2, attempt)`, `100 << attempt`, or `delay` after `delay *= 2`. */
 export function isExponential(unit: FileUnit, id: ValueId): boolean {

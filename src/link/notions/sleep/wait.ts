@@ -1,18 +1,19 @@
 /** Whether awaiting a value pauses, and for how long. The search follows promises and project functions down to a timer. */
-import type { ValueId } from '../../../../extract/file-facts.ts';
-import { flowsFromRef } from '../../../dataflow/index.ts';
-import { functionBody } from '../../../ir/enclosing.ts';
-import { nodesIn } from '../../../ir/nodes.ts';
-import { contains } from '../../../ir/span.ts';
-import { reachOfFunction } from '../../../notions/calls/index.ts';
-import { limits } from '../../../query/limits.ts';
-import { defineFunctionQuery, defineQuery } from '../../../query/query.ts';
-import { exceeds } from '../../../query/truncation.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
-import { callees, type Callee } from '../../../values/callee.ts';
-import type { Program } from '../../../values/program.ts';
-import { callOf } from '../../../values/words.ts';
-import { argumentAt, awaitedIn, chainedPromise } from './promises.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { flowsFromRef } from '../../dataflow/index.ts';
+import { functionBody } from '../../ir/enclosing.ts';
+import { nodesIn } from '../../ir/nodes.ts';
+import { contains } from '../../ir/span.ts';
+import { argumentAt } from '../../values/arguments.ts';
+import { reachOfFunction } from '../calls/index.ts';
+import { limits } from '../../query/limits.ts';
+import { defineFunctionQuery, defineQuery } from '../../query/query.ts';
+import { exceeds } from '../../query/truncation.ts';
+import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
+import { callees, type Callee } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { callOf } from '../../values/words.ts';
+import { awaitedIn, chainedPromise } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits, type Wait } from './timers.ts';
 
 interface Search {

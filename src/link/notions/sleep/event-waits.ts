@@ -1,15 +1,15 @@
 /** Whether an awaited value waits for an event. Such a wait delays the next attempt for an unknown time. */
-import type { ValueId } from '../../../../extract/file-facts.ts';
-import { EVENT_WAIT_FUNCTION } from '../../../heuristics/retry-delays.ts';
-import { callsWithin } from '../../../ir/calls.ts';
-import { rootOf } from '../../../ir/operands.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
-import { reachOfFunction } from '../../../notions/calls/index.ts';
-import { defineFunctionQuery } from '../../../query/query.ts';
-import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
-import type { Program } from '../../../values/program.ts';
-import { calledName, callOf } from '../../../values/words.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { EVENT_WAIT_FUNCTION } from '../../heuristics/retry-delays.ts';
+import { callsWithin } from '../../ir/calls.ts';
+import { rootOf } from '../../ir/operands.ts';
+import type { FileUnit } from '../../ir/unit.ts';
+import { reachOfFunction } from '../calls/index.ts';
+import { defineFunctionQuery } from '../../query/query.ts';
+import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import { callees } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { calledName, callOf } from '../../values/words.ts';
 import { awaitedIn, chainedPromise, localCallbackAt, passesResolve } from './promises.ts';
 
 /** `page.waitForNavigation()`, `once(server, 'listening')`, or a project function that awaits one of them. */

@@ -1,0 +1,6 @@
+/** Whether code sleeps, and for how long. */
+export { waitsForEvent } from './event-waits.ts';
+export { isExponential } from './exponential.ts';
+export { awaitedIn } from './promises.ts';
+export { isNamedAsSeconds } from './timers.ts';
+export { hasWait, reachesWait, waitsOf, wrapsWait } from './wait.ts';
