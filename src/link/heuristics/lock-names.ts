@@ -64,8 +64,8 @@ export const LOCK_KEY = heuristic(/lock|mutex|lease/i, ['lockKey'], ['cacheKey']
 export const LOCK_IN_TEXT = heuristic(/(?<![bc])lock|(?<!re)lease|claim/i, ['SET locked_at'], ['SET blocked']);
 export const ACQUIRE_CALL = heuristic(/^p?set|lock|acquire|claim/i, ['acquire', 'setnx'], ['reset']);
 export const ACQUIRE_STEP = heuristic(
-  /sleep|delay|wait|timeout|expire|^(p?ttl|get|Promise|resolve)$|lock|acquire/i,
-  ['sleep', 'pexpire'],
+  /wait|timeout|expire|^(p?ttl|get|Promise|resolve)$|lock|acquire/i,
+  ['waitForRelease', 'pexpire'],
   ['getOrder'],
 );
 export const LOCK_SETUP_CALL = heuristic(/expire|lock|acquire/i, ['expire', 'acquire'], ['charge']);

@@ -59,7 +59,6 @@ export const OWNER_VALUE = heuristic(/owner|token|holder|lock_?(id|value)/i, ['o
 export const ROW_ID = heuristic(/^_?u?id/, ['id', '_id'], ['orderId']);
 export const LOCK_UPDATE_WORD = heuristic(/where|^\$set$|running|locked|^is_?lock$/i, ['locked', '$set'], ['name']);
 export const CANCELLATION_ARGUMENT = heuristic(/signal|cancel|abort/i, ['signal'], ['key']);
-export const PAUSE_CALL = heuristic(/^(sleep|delay|setTimeout)$/, ['sleep'], ['delayOrder']);
 
 /** Whether a function is named for deleting: `del`, `removeItem`. */
 export const isDeleteName = (name: string): boolean => DELETE_PREFIX.test(name);

@@ -9,11 +9,7 @@ export const EXPENDABLE_MESSAGE = heuristic(
 export const LOG_MESSAGE = heuristic(/(?:\blog|Log)(?:s|ger)?(?![a-z])/, ['publishAuditLog', 'logger.send'], ['publishLogin']);
 export const CACHE_WORD = heuristic(/^cache[ds]?$/, ['cache', 'cached'], ['cachet']);
 export const OUTBOX_WORD = heuristic(/outbox/i, ['outbox.insert'], ['inbox.insert']);
-export const WAITS_WITHOUT_WORK = heuristic(
-  /(^|\.|new )(Promise|sleep|delay|wait|then|catch|finally)\b/,
-  ['sleep', 'Promise.all'],
-  ['waitlist.add'],
-);
+export const WAITS_WITHOUT_WORK = heuristic(/(^|\.|new )(Promise|then|catch|finally)\b/, ['Promise.all'], ['catchUp']);
 export const MAY_STORE_FAILURE = heuristic(/^(record|report|setStatus)/, ['record', 'reportFailure'], ['error']);
 
 export const OVERWRITE_METHOD = heuristic(

@@ -8,10 +8,9 @@ import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { callsRunNow } from '../../notions/calls/index.ts';
-import { hasWait, waitsOf } from '../../notions/sleep/index.ts';
+import { pausesLocally, waitsOf } from '../../notions/sleep/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import { schedulesIn } from '../../summaries/entries/schedules.ts';
-import { hasOutgoing } from '../../summaries/outgoing.ts';
 import type { CallRef, FunctionValue, Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { projectCallees } from '../../values/callee.ts';
@@ -137,8 +136,7 @@ function pausesAmong(program: Program, unit: FileUnit, calls: readonly CallEvent
       call.used === 'awaited' &&
       !isInCatch(unit, call) &&
       !enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.over !== undefined) &&
-      hasWait(program, { unit, id: call.result }) &&
-      !projectCallees(program, { unit, call }).some((fn) => hasOutgoing(program, fn.unit, fn.function)),
+      pausesLocally(program, { unit, call }),
   );
   const regular = pauses.filter((call) => enclosing(unit, call).every(({ region }) => region.kind !== 'branch'));
   return (regular.length > 0 ? regular : pauses)

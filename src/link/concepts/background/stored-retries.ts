@@ -1,23 +1,21 @@
 /** Collects the retries of a file whose state is kept in a row or a job. */
-import { callsNamed } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
 import type { Program } from '../../values/program.ts';
 import { failureHandlersIn } from './failure-handlers.ts';
 import { jobRetry } from './job-retries.ts';
+import { repeatersIn } from './repeaters.ts';
 import { describeStoredRetry } from './retry-policy.ts';
 import { rowRetries, unfinishedRowRetry } from './row-retries.ts';
 import { statementsIn } from './table-index.ts';
-
-const TIMERS = ['setInterval', 'setTimeout', 'sleep', 'schedule', 'scheduleJob', 'Cron', 'CronJob', 'Interval'];
 
 export const storedRetriesIn = defineQuery((program: Program, unit: FileUnit): readonly RetryConstruct[] => {
   const handled = failureHandlersIn(program, unit).flatMap((handler) => {
     const jobs = handler.effects.flatMap((reached) => jobRetry(program, handler, reached) ?? []);
     return jobs.length > 0 ? jobs.slice(-1) : rowRetries(program, handler);
   });
-  const statements = callsNamed(unit, TIMERS).length > 0 ? statementsIn(program, unit) : [];
+  const statements = repeatersIn(program, unit).length > 0 ? statementsIn(program, unit) : [];
   const unfinished = statements.flatMap((statement) => unfinishedRowRetry(program, statement) ?? []);
   // Several handlers may return rows to one poll.
   const distinct = new Map(

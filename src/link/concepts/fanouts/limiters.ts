@@ -2,11 +2,12 @@
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { LIMITER_METHOD, LIMITER_NAME } from '../../heuristics/limiters.ts';
 import { callsInPlace } from '../../ir/called-in-place.ts';
-import { callsWithin, functionsWithin } from '../../ir/calls.ts';
+import { functionsWithin } from '../../ir/calls.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { isPromiseClass } from '../../ir/promise.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { hasWait } from '../../notions/sleep/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import { hasOutgoing, type Outgoing } from '../../summaries/outgoing.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -124,25 +125,9 @@ function isExecutorThatQueues(unit: FileUnit, id: FunctionId): boolean {
 function waitsInLoop(program: Program, unit: FileUnit, id: FunctionId): boolean {
   const calls = unit.index.callsOf.get(id) ?? [];
   const inLoops = calls.filter((call) => enclosing(unit, call).some(({ region }) => region.kind === 'loop'));
-  if (!inLoops.some((call) => waits(program, unit, call))) return false;
+  if (!inLoops.some((call) => hasWait(program, { unit, id: call.result }))) return false;
   // What waits between attempts is no limiter.
   return (
     !hasOutgoing(program, unit, id) && !calls.some((call) => callees(program, { unit, call }).some((callee) => callee.is === 'parameter'))
   );
-}
-
-/** `sleep(100)`, `new Promise((done) => setTimeout(done, 100))`. */
-function waits(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  if (isDelay(program, unit, call)) return true;
-  const executor = unit.facts.values[call.arguments[0]?.value ?? -1];
-  const inside = executor?.kind === 'function' ? (unit.index.callsOf.get(executor.function) ?? []) : [];
-  if (inside.some((one) => isDelay(program, unit, one))) return true;
-  return callees(program, { unit, call }).some(
-    (callee) =>
-      callee.is === 'function' && callsWithin(callee.fn.unit, callee.fn.function).some((one) => isDelay(program, callee.fn.unit, one)),
-  );
-}
-
-function isDelay(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'delay');
 }

@@ -6,9 +6,8 @@ import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import { exitsOf } from '../../ir/exits.ts';
 import { testOfRegion } from '../../ir/guards.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { hasWait } from '../../notions/sleep/index.ts';
+import { pausesLocally } from '../../notions/sleep/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
-import { argument } from '../../values/arguments.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
@@ -19,12 +18,12 @@ import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './s
 export function failurePauses(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return unit.facts.calls.flatMap((call) => {
     const isTimer = calledName(unit, call) === 'setTimeout' && schedulesWork(unit, call);
-    if (!isTimer && (call.used !== 'awaited' || !looksLikePause(program, unit, call))) return [];
+    if (!isTimer && call.used !== 'awaited') return [];
     const loop = enclosing(unit, call)
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
-    if (!isTimer && !hasWait(program, { unit, id: call.result })) return [];
+    if (!isTimer && !pausesLocally(program, { unit, call })) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
     return [siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call))];
   });
@@ -38,13 +37,6 @@ export function unresolvedDelays(program: Program, unit: FileUnit): readonly Hot
     const names = [what, ...argumentNames({ unit, call })];
     return anyMatches(PAUSE_WORDS, names) && !anyMatches(JITTER_WORDS, names) ? [siteAt(unit, 'failure-pause', what, call.span)] : [];
   });
-}
-
-/** `new Promise(…)`, `sleep(ms)`, `hold(500)`. Work that happens to pause somewhere inside is no pause. */
-function looksLikePause(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  if (call.construct || anyMatches(PAUSE_WORDS, [calledName(unit, call) ?? ''])) return true;
-  const time = argument(program, { unit, call }, 0);
-  return time?.is === 'constant' && typeof time.value === 'number';
 }
 
 const ENDS_WORK = new Set(['exit', 'kill', 'abort', 'resolve', 'reject']);

@@ -1,14 +1,14 @@
 /** How long it takes to wait for a call. */
-import type { DelayOperation } from '../../../catalog/schema.ts';
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { functionEntered, withoutContext } from '../../callgraph/summary.ts';
 import { hasCallback } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { functionsRunBy, registersCallback, isTreatedAsPromise, hasUnresolvedCallee, isAwaitedMethod } from '../../notions/calls/index.ts';
+import { isSleep, waitsOf } from '../../notions/sleep/index.ts';
 import { limits } from '../../query/limits.ts';
 import { isOfLanguage } from '../../values/builtin-methods.ts';
 import { entriesIn } from '../../summaries/entries/entries.ts';
-import type { CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../../values/abstract.ts';
+import type { Abstract, CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees, type Callee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
@@ -149,7 +149,7 @@ function operationTime(timing: Timing, ref: CallRef, callee: Extract<Callee, { i
     case 'remote-call':
       return remoteTime(timing.program, ref, callee as RemoteCallee, timing.isShown);
     case 'delay':
-      return operation.runs === undefined ? delayTime(timing.program, ref, operation) : noTime;
+      return operation.runs === undefined ? delayTime(argument(timing.program, ref, operation.duration.argument), operation.unit) : noTime;
     case 'retry':
       return unknownTime('the retried code could not be resolved');
     default: {
@@ -235,8 +235,7 @@ export function operandTime(timing: Timing, ref: Ref, depth: number): Time {
 
 // How long a pause takes.
 
-function delayTime(program: Program, ref: CallRef, { duration, unit }: DelayOperation): Time {
-  const given = argument(program, ref, duration.argument);
+function delayTime(given: Abstract | undefined, unit: 'ms' | 's'): Time {
   if (given?.is !== 'constant' || typeof given.value !== 'number')
     return { ...unknownTime('a delay could not be resolved'), ...(given?.is === 'parameter' && { byCaller: true }) };
   const ms = given.value * (unit === 's' ? 1000 : 1);
@@ -245,11 +244,9 @@ function delayTime(program: Program, ref: CallRef, { duration, unit }: DelayOper
 
 /** `new Promise((resolve) => setTimeout(resolve, ms))` is a pause; of any other promise that is made by hand nothing is known. */
 function promiseTime(program: Program, { unit, call, frame }: CallRef): Time {
-  const [only, ...more] = unit.index.callsOf.get(executorOf(program, unit, call) ?? -1) ?? [];
-  const timer = only !== undefined && more.length === 0 ? { unit, call: only, frame } : undefined;
-  const [callee] = timer === undefined ? [] : callees(program, timer);
-  const settles = unit.facts.values[only?.arguments[0]?.value ?? -1]?.kind === 'parameter';
-  return timer !== undefined && settles && callee?.is === 'operation' && callee.operation.is === 'delay'
-    ? delayTime(program, timer, callee.operation)
-    : unknownTime('it waits for a manually settled promise');
+  const isOnlyTimer = unit.index.callsOf.get(executorOf(program, unit, call) ?? -1)?.length === 1;
+  const [wait] = isOnlyTimer && isSleep(program, { unit, call, frame }) ? waitsOf(program, { unit, id: call.result, frame }) : [];
+  return wait?.duration === undefined
+    ? unknownTime('it waits for a manually settled promise')
+    : delayTime(program.evaluate(wait.duration), wait.unit);
 }

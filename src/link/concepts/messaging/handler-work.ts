@@ -11,6 +11,7 @@ import { alwaysLeaves } from '../../ir/exits.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { callsRunNow, settlesAwaitedPromise } from '../../notions/calls/index.ts';
+import { isSleep } from '../../notions/sleep/index.ts';
 import { outgoingOfCall, type Outgoing } from '../../summaries/outgoing.ts';
 import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
@@ -40,7 +41,7 @@ export function workIn(program: Program, { unit, function: id, frame }: Function
 export function mayBeUnresolvedWork(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   if (call.used !== 'awaited' || isLog(program, unit, call) || calleeOf(program, ref).is === 'operation') return false;
-  return !WAITS_WITHOUT_WORK.test(calleeName(unit, call)) && !REPORTS_PROGRESS.test(calledName(unit, call) ?? '');
+  return !isSleep(program, ref) && !WAITS_WITHOUT_WORK.test(calleeName(unit, call)) && !REPORTS_PROGRESS.test(calledName(unit, call) ?? '');
 }
 
 export function hasSideEffect(program: Program, { ref, callee }: Outgoing): boolean {

@@ -8,6 +8,7 @@ import { returnsOf } from '../../../ir/exits.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
 import { callsRunNow } from '../../../notions/calls/index.ts';
+import { isSleep } from '../../../notions/sleep/index.ts';
 import type { DeadlineHandOff } from '../../../program-facts.ts';
 import { sitesAt } from '../../../query/truncation.ts';
 import { hasOutgoing } from '../../../summaries/outgoing.ts';
@@ -105,9 +106,9 @@ function isReturnedAsTimeout(unit: FileUnit, { body }: FunctionFacts, mentions: 
 
 /** Passing the deadline to a request or a sleep limits that call only, and does not excuse the others. */
 function isRequestOrSleep(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  if (call.used === 'awaited' && isSleep(program, { unit, call })) return true;
   return callees(program, { unit, call }).some((callee) => {
-    if (callee.is === 'operation')
-      return callee.operation.is === 'remote-call' || (callee.operation.is === 'delay' && callee.operation.runs === undefined);
+    if (callee.is === 'operation') return callee.operation.is === 'remote-call';
     return callee.is === 'function' && hasOutgoing(program, callee.fn.unit, callee.fn.function);
   });
 }

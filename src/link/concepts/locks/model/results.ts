@@ -7,6 +7,7 @@ import { exitsOf } from '../../../ir/exits.ts';
 import { isLiteral } from '../../../ir/literals.ts';
 import { awaitsOf } from '../../../ir/lookups.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
+import { isSleep } from '../../../notions/sleep/index.ts';
 import { endsInCallback } from '../../../summaries/continuation.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
@@ -40,19 +41,21 @@ export function returnedValues(unit: FileUnit, id: FunctionId): readonly ValueId
 }
 
 /** Whether the function returns the lock, or whether it got the lock: `return lock`, `return reply === 'OK'`. */
-export function returnsOutcome(unit: FileUnit, acquire: CallEvent): boolean {
+export function returnsOutcome(program: Program, unit: FileUnit, acquire: CallEvent): boolean {
   if (acquire.used === 'returned') return true;
-  return returnedValues(unit, acquire.function).some((id) => dependsOnResult(unit, id, acquire)) || returnsTrueOrFalse(unit, acquire);
+  return (
+    returnedValues(unit, acquire.function).some((id) => dependsOnResult(unit, id, acquire)) || returnsTrueOrFalse(program, unit, acquire)
+  );
 }
 
 /** `if (!acquired) return false; return true;`, with no other work while the lock is held. */
-function returnsTrueOrFalse(unit: FileUnit, acquire: CallEvent): boolean {
+function returnsTrueOrFalse(program: Program, unit: FileUnit, acquire: CallEvent): boolean {
   const [branch, next] = functionBody(unit, acquire.function).filter(
     (node) => (node.kind === 'return' || (node.kind === 'branch' && node.form === 'if')) && node.span[1] > acquire.span[1],
   );
   if (branch?.kind !== 'branch' || !dependsOnResult(unit, branch.test, acquire)) return false;
   const refusal = [branch.then, branch.else].find((block) => returnsLiteral(unit, block.at(-1), false));
-  if (awaitsWorkAfter(unit, acquire, refusal)) return false;
+  if (awaitsWorkAfter(program, unit, acquire, refusal)) return false;
   const exits = [branch.then.at(-1), branch.else.at(-1) ?? next];
   return [true, false].every((truth) => exits.some((exit) => returnsLiteral(unit, exit, truth)));
 }
@@ -62,11 +65,13 @@ function returnsLiteral(unit: FileUnit, node: Block[number] | undefined, value: 
 }
 
 /** Whether the function goes on to wait for a call that, unlike `sleep` or `expire`, is no part of acquiring the lock. */
-export function awaitsWorkAfter(unit: FileUnit, acquire: CallEvent, ignored?: Block): boolean {
+export function awaitsWorkAfter(program: Program, unit: FileUnit, acquire: CallEvent, ignored?: Block): boolean {
   return callsAfter(unit, acquire).some((call) => {
     if (ignored !== undefined && enclosing(unit, call).some(({ block }) => block === ignored)) return false;
     const mayBeAwaited = call.used !== 'kept' && call.used !== 'dropped' && !call.construct;
-    return call.function === acquire.function && mayBeAwaited && !ACQUIRE_STEP.test(callName(unit, call));
+    return (
+      call.function === acquire.function && mayBeAwaited && !ACQUIRE_STEP.test(callName(unit, call)) && !isSleep(program, { unit, call })
+    );
   });
 }
 

@@ -95,7 +95,7 @@ function pathsWithoutFinally(program: Program, lock: HeldLock, ttl: Ttl): Releas
   const isPlainStoreCommand = primitive.operation.is === 'remote-call';
   if (onlyOnFailure && ttl.kind === 'finite' && isPlainStoreCommand) return { kind: 'never' };
   if (inCatch.length > 0 && !onlyOnFailure) return pathsWithSuccessAndFailureReleases(program, lock);
-  if (returnsOutcome(unit, call)) return RELEASED_BY_CALLER;
+  if (returnsOutcome(program, unit, call)) return RELEASED_BY_CALLER;
   if (ttl.kind === 'finite' && isReleasedOnlyOnCancellation(program, lock)) return RELEASED_ON_CANCELLATION;
   const leak = failureSkippingRelease(program, lock) ?? exitSkippingRelease(lock);
   return leak === undefined ? { kind: 'every-path' } : { kind: 'some-paths', leak: locate(unit, leak.span) };
@@ -105,7 +105,7 @@ function pathsWithoutFinally(program: Program, lock: HeldLock, ttl: Ttl): Releas
 function pathsWithSuccessAndFailureReleases(program: Program, lock: HeldLock): ReleasePaths {
   const { unit, call } = lock.acquire;
   const onFailure = pathsWithReleaseInCatch(program, lock);
-  if (returnsOutcome(unit, call)) return onFailure.kind === 'every-path' ? onFailure : RELEASED_BY_CALLER;
+  if (returnsOutcome(program, unit, call)) return onFailure.kind === 'every-path' ? onFailure : RELEASED_BY_CALLER;
   const exit = exitSkippingRelease(lock);
   return exit === undefined ? onFailure : { kind: 'some-paths', leak: locate(unit, exit.span) };
 }

@@ -1,12 +1,12 @@
 /** Without a `finally`, which call can throw and skip the release? In `acquire(); await charge(); release();` it is `charge`. */
 import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { LOCK_SETUP_CALL } from '../../../heuristics/lock-names.ts';
-import { PAUSE_CALL } from '../../../heuristics/lock-releases.ts';
 import { chainOf, methodOf } from '../../../ir/chain.ts';
 import { enclosing, functionBody, isCatchClause, isFinallyBlock } from '../../../ir/enclosing.ts';
 import { exitsOf, endsInReturnOrThrow } from '../../../ir/exits.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
 import { reachOfCall } from '../../../notions/calls/index.ts';
+import { isSleep } from '../../../notions/sleep/index.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
@@ -65,7 +65,7 @@ function unprotectedCalls(program: Program, { acquire, releases, via, isHeldAt }
 function likeliestFailure(program: Program, unit: FileUnit, calls: readonly CallEvent[]): CallEvent | undefined {
   return (
     calls.find((call) => mayThrow(program, { unit, call })) ??
-    calls.find((call) => call.used === 'awaited' && !PAUSE_CALL.test(callName(unit, call)))
+    calls.find((call) => call.used === 'awaited' && !isSleep(program, { unit, call }))
   );
 }
 
@@ -91,5 +91,5 @@ function hasSafeCatchCallback(program: Program, unit: FileUnit, call: CallEvent,
 function mayThrow(program: Program, ref: CallRef): boolean {
   const { calls: remoteFailures, hasDomainErrors } = failuresOfCall(program, ref);
   const { complete: isFullyResolved } = reachOfCall(program, ref);
-  return hasDomainErrors || remoteFailures.length > 0 || (ref.call.used === 'awaited' && !isFullyResolved);
+  return hasDomainErrors || remoteFailures.length > 0 || (ref.call.used === 'awaited' && !isFullyResolved && !isSleep(program, ref));
 }

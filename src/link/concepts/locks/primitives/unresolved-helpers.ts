@@ -70,7 +70,7 @@ export function mayAcquireLock(program: Program, ref: CallRef): boolean {
   if (!hasLockName(ref) || !callees(program, ref).every(isUnresolvedCallee) || unresolvedHelperAt(program, ref) !== undefined) return false;
   // Without a key it is usually an in-process mutex, whose release is synchronous.
   if (key === undefined) return callsAfter(unit, call).some((later) => later.used === 'awaited' && isReleaseName(callName(unit, later)));
-  if (EXPLICIT_ACQUIRE.test(callName(unit, call)) && awaitsWorkAfter(unit, call)) return true;
+  if (EXPLICIT_ACQUIRE.test(callName(unit, call)) && awaitsWorkAfter(program, unit, call)) return true;
   return isFollowedByRelease(ref) || argumentIds(call).some((id) => isSectionArgument(program, { unit, id }));
 }
 

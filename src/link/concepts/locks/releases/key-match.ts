@@ -92,7 +92,7 @@ export function isInCounterpartMethod(program: Program, { unit, call }: CallRef,
   if (shareTopLevelFunction(unit, acquire, call) || !isUnconditionalRelease(unit, acquire, call)) return false;
   const lockKey = keyText(program, { unit, id: key.id });
   const deletedKey = keyText(program, { unit, id: firstArgumentId(call) });
-  return lockKey.exact === deletedKey.exact && !mentionsDoneMarker(lockKey.words) && returnsOutcome(unit, acquire);
+  return lockKey.exact === deletedKey.exact && !mentionsDoneMarker(lockKey.words) && returnsOutcome(program, unit, acquire);
 }
 
 /** `del(key) { return this.client.del(key); }` beside `acquireLock(key)`. Only its callers know whether the key is a lock. */

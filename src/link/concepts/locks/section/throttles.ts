@@ -23,7 +23,7 @@ export function mayBeThrottle(program: Program, ref: CallRef, acquisition: Acqui
   const wrapper = calledWrapper(acquisition);
   if (wrapper === undefined || primitive.facts.scope !== 'lease' || primitive.row !== undefined) return false;
   const getsNoHandle = returnsBoolean(program, wrapper) || readsOnlySuccess(program, ref);
-  if (!getsNoHandle || returnsOutcome(ref.unit, ref.call)) return false;
+  if (!getsNoHandle || returnsOutcome(program, ref.unit, ref.call)) return false;
   return !hasPossibleRelease(program, ref.unit, primitive) && releasesInFile(program, ref, acquisition).length === 0;
 }
 

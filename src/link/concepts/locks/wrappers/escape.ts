@@ -24,19 +24,19 @@ export function escapesToCaller(program: Program, ref: CallRef, primitive: Primi
   if (isDirect && primitive.namedWrite !== undefined) return !isCallback(unit, id) || functionName(unit, id) !== '';
   // A node is created with a callback, so `acquireLock` usually nests the call in a promise and in further callbacks.
   if (isDirect && primitive.isEphemeralNode === true && isAcquireName(functionName(unit, id))) return true;
-  if (call.function !== id || (!isDirect && !forwardsLock(ref, primitive))) return false;
+  if (call.function !== id || (!isDirect && !forwardsLock(program, ref, primitive))) return false;
   if (primitive.facts.scope === 'transaction') return usesCallersTransaction(program, ref) && isLastSignificantCall(program, ref);
-  return returnsOutcome(unit, call) || returnsConnection(ref, primitive) || existsToAcquire(program, ref);
+  return returnsOutcome(program, unit, call) || returnsConnection(ref, primitive) || existsToAcquire(program, ref);
 }
 
 /** Whether the caller of a wrapper may be a wrapper too. A service method that merely uses a lock is not. */
-function forwardsLock({ unit, call }: CallRef, { ref: inner, facts }: Primitive): boolean {
+function forwardsLock(program: Program, { unit, call }: CallRef, { ref: inner, facts }: Primitive): boolean {
   if (isCallback(unit, call.function) || isNamedForLocking(unit, call.function)) return true;
   // `(key) => pool.run((client) => client.set(key, owner, 'NX'))`
   const containsPrimitive = inner.unit === unit && functionChain(unit, inner.call.function).includes(call.function);
   // `begin(id) { return locks.acquire(id); }`
-  const onlyAcquires = facts.scope === 'lease' && ACQUIRE_CALL.test(callName(unit, call)) && !awaitsWorkAfter(unit, call);
-  return (containsPrimitive || onlyAcquires) && returnsOutcome(unit, call);
+  const onlyAcquires = facts.scope === 'lease' && ACQUIRE_CALL.test(callName(unit, call)) && !awaitsWorkAfter(program, unit, call);
+  return (containsPrimitive || onlyAcquires) && returnsOutcome(program, unit, call);
 }
 
 /** `lockOrder(tx, id)`, or any callback except that of `db.transaction(…)`, whose lock ends with it. */
@@ -59,7 +59,7 @@ function existsToAcquire(program: Program, ref: CallRef): boolean {
   if (isCallback(unit, call.function)) return isInClass || isLastSignificantCall(program, ref);
   if (isAcquireName(functionName(unit, call.function))) return true;
   const isNamed = isNamedForLocking(unit, call.function);
-  const doesNothingElse = !awaitsWorkAfter(unit, call);
+  const doesNothingElse = !awaitsWorkAfter(program, unit, call);
   // A class can keep the lock for another of its methods, so one sign is enough there.
   return isInClass ? isNamed || doesNothingElse : isNamed && doesNothingElse;
 }
