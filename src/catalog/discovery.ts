@@ -91,6 +91,15 @@ export const shutdownHooks = {
 /** Framework hooks that run once, when the process starts. */
 export const startupHooks = ['onModuleInit', 'onApplicationBootstrap'];
 
+/** Methods whose callback runs once, when a server or a connection is ready. With `events`, only for those first arguments. */
+export const startupCallbacks: readonly { readonly method: string; readonly events?: readonly string[] }[] = [
+  { method: 'listen' },
+  { method: 'ready' },
+  { method: 'once', events: ['open', 'ready', 'listening', 'connect', 'connected'] },
+  { method: 'on', events: ['listening'] },
+  { method: 'addHook', events: ['onReady', 'onListen'] },
+];
+
 export type WatchFacts = ApiFact &
   /** The argument `handler` runs when the watch is over. With fewer than `arity` arguments, the call sets none. */
   (

@@ -14,12 +14,12 @@ export const RESTART_FUNCTION = heuristic(
 export const RECONNECT_FUNCTION = heuristic(/reconnect/i, ['reconnect'], ['connect']);
 export const RECONNECT_SETTING = heuristic(/re-?_?(connect|subscri)/i, ['reconnectDelay', 'resubscribeMs'], ['connectTimeout']);
 export const PROCESS_LIFETIME_FUNCTION = heuristic(
-  /^(start|boot|init|initiali[sz]e|main|run|launch|listen|connect|reconnect)$|^(bootstrap|keep|maintain|supervise|onModuleInit|onApplicationBootstrap|start(Up|up|Server|App|Worker|Consumer|Listener|Service)|ensureConnect|establishConnection|(re)?connectTo)/,
+  /^(start|boot|init|initiali[sz]e|main|run|launch|listen|connect|reconnect)$|^(bootstrap|keep|maintain|supervise|start(Up|up|Server|App|Worker|Consumer|Listener|Service)|ensureConnect|establishConnection|(re)?connectTo)/,
   ['main', 'keepAlive'],
   ['startCheckout'],
 );
 export const START_UP_FUNCTION = heuristic(
-  /^#?\$?(main|boot|bootstrap\w*|launch\w*|onModuleInit|onApplicationBootstrap|start|(\w*S|s)tart(Up|up)|start(The)?(Server|App|Application|Service|Services|Worker|Workers|Process|Consumer|Consumers)|(init|initiali[sz]e|set[uU]p)(Server|App|Application|Services|D[bB]|Database)?)$/,
+  /^#?\$?(main|boot|bootstrap\w*|launch\w*|start|(\w*S|s)tart(Up|up)|start(The)?(Server|App|Application|Service|Services|Worker|Workers|Process|Consumer|Consumers)|(init|initiali[sz]e|set[uU]p)(Server|App|Application|Services|D[bB]|Database)?)$/,
   ['bootstrap', 'initDb'],
   ['initPayment'],
 );

@@ -28,11 +28,6 @@ export const PROCESS_IDENTITY = heuristic(
   [' order id '],
 );
 
-export const STARTUP_HOOK = heuristic(/^ on (module init|application bootstrap) $/, [' on module init '], [' on connection ']);
-
-/** A call whose callback runs once, as the process starts. */
-export const STARTUP_CALLBACK = heuristic(/^ (listen|then|ready|once|for each|map|set timeout) $/, [' listen '], [' post ', ' on ']);
-
 export const DEDUPLICATION_OPTION = heuristic(
   /^ (job id|singleton key|job key|deduplication|message deduplication id|idempotency key) $/,
   [' job id '],

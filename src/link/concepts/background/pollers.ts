@@ -1,15 +1,14 @@
 /** The repeaters that poll a table or a queue. */
 import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, callersByName, callersOf, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../callgraph/callers.ts';
+import { callbackEdgeOf, callersByName, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../callgraph/callers.ts';
 import { search } from '../../dataflow/index.ts';
 import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
-import { PER_CLIENT_EVENT, QUEUE_RANGE, QUEUE_RECEIVE, QUEUE_REMOVE, STARTUP_HOOK } from '../../heuristics/schedules.ts';
-import { spacedWords } from '../../heuristics/tokenise.ts';
+import { PER_CLIENT_EVENT, QUEUE_RANGE, QUEUE_RECEIVE, QUEUE_REMOVE } from '../../heuristics/schedules.ts';
 import { isTestOrMockPath } from '../../heuristics/unresolved-clients.ts';
-import { callsInPlace } from '../../ir/called-in-place.ts';
 import { literalAt } from '../../ir/literals.ts';
 import { sameValue } from '../../ir/same-value.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { mayBeStartUpRoot, triggersOf } from '../../notions/start-up/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import { firstTable } from '../../sql/clauses.ts';
 import { entriesIn, type Entry } from '../../summaries/entries/entries.ts';
@@ -122,7 +121,7 @@ function startOf(program: Program, ref: CallRef): 'start-up' | 'handler' | 'unkn
   };
   const { found, visited } = search<FunctionRef>([functionOf(ref)], {
     key: factsOf,
-    matches: runsAtStartUp,
+    matches: mayBeStartUpRoot,
     next: (fn) => (isHandler(fn) ? [] : startersOf(program, fn)),
   });
   if (found) return 'start-up';
@@ -131,18 +130,10 @@ function startOf(program: Program, ref: CallRef): 'start-up' | 'handler' | 'unkn
 
 function startersOf(program: Program, fn: FunctionRef): readonly FunctionRef[] {
   const { unit, function: id } = fn;
-  const inPlace = callsInPlace(unit, id).map((call) => ({ unit, call }));
-  const resolved = [...callersOf(program, fn), ...inPlace, callbackEdgeOf(fn) ?? []].flat();
+  const resolved = triggersOf(program, fn);
   return (resolved.length > 0 ? resolved : callersByName(program, unit, id))
     .filter((caller) => caller.unit === unit || !isTestOrMockPath(caller.unit.path))
     .map(functionOf);
-}
-
-/** A module body, a constructor, a NestJS hook, or `register` in the instrumentation file of Next.js. */
-function runsAtStartUp(fn: FunctionRef): boolean {
-  const { kind, name = '' } = factsOf(fn) ?? {};
-  if (name === 'register') return /(?:^|\/)instrumentation\.\w+$/.test(fn.unit.path);
-  return kind === 'module' || kind === 'constructor' || STARTUP_HOOK.test(spacedWords(name));
 }
 
 const handlersAround = defineQuery(

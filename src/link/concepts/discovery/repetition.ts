@@ -1,21 +1,19 @@
 /** Whether a call is made once, or again and again. */
-import { registries, startupHooks } from '../../../catalog/index.ts';
+import { registries } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf, functionOf, type CallEdge, type FunctionRef } from '../../callgraph/callers.ts';
+import { functionOf, type CallEdge } from '../../callgraph/callers.ts';
 import { everyCaller, someCaller } from '../../callgraph/traverse.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { mayBeStartUpRoot, timingOf, triggersOf } from '../../notions/start-up/index.ts';
 import { limits } from '../../query/limits.ts';
 import { isApiCall } from '../../summaries/api-calls.ts';
 import type { CallRef } from '../../values/abstract.ts';
-import { argumentsFrom } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
-
-const RUNS_CALLBACK_ONCE = new Set(['then', 'Promise', 'map', 'forEach', 'listen']);
 
 /** Whether every chain of callers starts in a module body, a constructor or a start-up hook, and none repeats. */
 export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {
@@ -24,12 +22,13 @@ export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {
 
 /** The same for the function around the call, which may itself have a loop. */
 export function isInStartupFunction(program: Program, ref: CallRef): boolean {
-  const mayRepeat = (edge: CallEdge): boolean => isInLastingLoop(edge) || (edge.label === 'callback' && !runsCallbackOnce(program, edge));
+  const mayRepeat = (edge: CallEdge): boolean =>
+    isInLastingLoop(edge) || (timingOf(program, edge) !== 'same-phase' && !registries.some((facts) => isApiCall(program, edge, facts)));
   return (
-    isInStartupCode(ref) ||
+    mayBeStartUpRoot(functionOf(ref)) ||
     everyCaller(program, functionOf(ref), {
-      edges: (fn) => edgesInto(program, fn),
-      matches: (edge) => !mayRepeat(edge) && isInStartupCode(edge),
+      edges: (fn) => triggersOf(program, fn),
+      matches: (edge) => !mayRepeat(edge) && mayBeStartUpRoot(functionOf(edge)),
       barrier: mayRepeat,
       maxFunctions: limits.shortLived.callers,
     }) === 'yes'
@@ -41,7 +40,7 @@ export function isRepeated(program: Program, ref: CallRef): boolean {
   return (
     isInLoop(ref) ||
     someCaller(program, functionOf(ref), {
-      edges: (fn) => edgesInto(program, fn),
+      edges: (fn) => triggersOf(program, fn),
       matches: (edge) => isInLoop(edge) || calledName(edge.unit, edge.call) === 'setInterval',
       cycles: 'yes',
       maxFunctions: limits.shortLived.callers,
@@ -53,7 +52,7 @@ export function isRepeated(program: Program, ref: CallRef): boolean {
 export function runsOnInterval(program: Program, ref: CallRef): boolean {
   return (
     someCaller(program, functionOf(ref), {
-      edges: (fn) => edgesInto(program, fn),
+      edges: (fn) => triggersOf(program, fn),
       matches: ({ unit, call }) => calledName(unit, call) === 'setInterval' && !clearsItself(unit, call),
       maxFunctions: limits.shortLived.callers,
     }) === 'yes'
@@ -62,23 +61,6 @@ export function runsOnInterval(program: Program, ref: CallRef): boolean {
 
 function clearsItself(unit: FileUnit, interval: CallEvent): boolean {
   return callsNamed(unit, ['clearInterval']).some(({ span }) => contains(interval.span, span));
-}
-
-function runsCallbackOnce(program: Program, ref: CallRef): boolean {
-  return RUNS_CALLBACK_ONCE.has(calledName(ref.unit, ref.call) ?? '') || registries.some((facts) => isApiCall(program, ref, facts));
-}
-
-/** The calls of a function, and the calls that receive it in its own file or in that of a caller. */
-function edgesInto(program: Program, fn: FunctionRef): readonly CallEdge[] {
-  const callers = callersOf(program, fn);
-  const units = new Set([fn, ...callers].map(({ unit }) => unit));
-  const calls = [...units].flatMap((unit) => unit.facts.calls.map((call) => ({ unit, call })));
-  const passed = calls.flatMap(({ unit, call }) =>
-    argumentsFrom(program, { unit, call }, 0).flatMap((target): CallEdge[] =>
-      target.is === 'function' && factsOf(target) === factsOf(fn) ? [{ unit, call, target, label: 'callback' }] : [],
-    ),
-  );
-  return [...callers, ...passed];
 }
 
 /** A loop over a collection does not repeat the call for any one element. */
@@ -94,9 +76,4 @@ function isInLastingLoop({ unit, call }: CallRef): boolean {
     const isCounted = test?.kind === 'binary' && ['<', '<=', '>', '>='].includes(test.operator);
     return !(isCounted && nodesIn(block).some(({ kind }) => kind === 'return' || kind === 'break'));
   });
-}
-
-function isInStartupCode(ref: CallRef): boolean {
-  const fn = factsOf(functionOf(ref));
-  return fn?.kind === 'module' || fn?.kind === 'constructor' || startupHooks.includes(fn?.name ?? '');
 }

@@ -1,6 +1,6 @@
 /** Decides whether a retry runs only while the process starts. No request waits for it then, so the rules are more lenient. */
 import type { FunctionId, LoopRegion, Span } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../callgraph/callers.ts';
+import { callersOf, type CallEdge } from '../../callgraph/callers.ts';
 import { SHUTDOWN_FLAG, START_UP_FUNCTION } from '../../heuristics/retry-lifecycle.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { callsNamed, isUsedAsPromise } from '../../ir/calls.ts';
@@ -8,17 +8,18 @@ import { enclosing, functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { variableReadBy } from '../../ir/same-value.ts';
 import type { FileUnit } from '../../ir/unit.ts';
+import { isStartUpRoot, timingOf, triggersOf } from '../../notions/start-up/index.ts';
 import type { RetryConstruct } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
-import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
+import { returnsOf } from '../../values/result.ts';
 import { sourceCallsOf } from './attempts/retried-calls.ts';
 import { asPropertyRead } from './conditions/expressions.ts';
 import { isRestartFunction } from './conditions/names.ts';
 import { loopsIn, loopPathsOf } from './loops/loop.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
-import { functionAtOffset, owningFunction, isInEventListener, isWithin } from './policy/nested-functions.ts';
+import { functionAtOffset, isInEventListener, isWithin } from './policy/nested-functions.ts';
 
 /** 'later' means for a request, an event or a message, or repeatedly. 'truncated' means that there are too many callers to follow. */
 type Phase = 'start' | 'later' | 'unknown' | 'truncated';
@@ -102,27 +103,34 @@ function runsWhereWritten(unit: FileUnit, { form, location }: RetryConstruct): b
   return form === 'loop' || form === 'recursion' || form === 'timer';
 }
 
-/** Follows the callers up to module level. If they decide nothing, a name like `bootstrap` counts as start-up. */
-function phaseOfFunction(program: Program, unit: FileUnit, inner: FunctionId, seen: Map<string, Phase>): Phase {
-  const fn = unit.facts.functions[owningFunction(program, unit, inner) ?? -1];
-  // No function owns a callback that may run later, such as an event listener.
-  if (fn === undefined) return 'later';
+/** Follows the triggers up to a start-up root. If they decide nothing, a name like `bootstrap` counts as start-up. */
+function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen: Map<string, Phase>): Phase {
+  const fn = unit.facts.functions[id];
+  if (fn === undefined) return 'unknown';
+  const parent = unit.facts.functions[fn.parent ?? -1];
   if (fn.kind === 'module') return 'start';
+  if (parent !== undefined && fn.name === undefined && !unit.index.passedTo.has(id)) {
+    // A returned closure, as in `(options) => async (request) => …`, runs after its parent has finished.
+    return returnsOf(program, parent).some(({ value }) => value === fn.value) ? 'later' : phaseOfFunction(program, unit, parent.id, seen);
+  }
   const key = `${unit.path}#${String(fn.id)}`;
   const cached = seen.get(key);
   if (cached !== undefined || seen.size >= limits.retryPaths.transitiveCallers) return cached ?? 'truncated';
   seen.set(key, 'unknown'); // Ends the search if the callers form a cycle.
-  const callers =
-    fn.kind === 'constructor' ? constructionsOf(program, unit, fn.class) : callersOf(program, { is: 'function', unit, function: fn.id });
-  const isCalledByOwnListener = callers.some((ref) => isWithin(ref, unit, fn.id) && isInEventListener(ref));
+  const callers = triggersOf(program, { unit, function: id });
+  const schedulesItself = callers.some(
+    (ref) => isWithin(ref, unit, fn.id) && (isInEventListener(ref) || timingOf(program, ref) !== 'same-phase'),
+  );
   const outsideCallers = callers.filter((ref) => !isWithin(ref, unit, fn.id));
-  let phase = isCalledByOwnListener ? 'later' : combinePhases(outsideCallers.map((ref) => phaseOfCall(program, ref, seen)));
-  if (phase === 'unknown' && START_UP_FUNCTION.test(fn.name ?? '')) phase = 'start';
+  let phase = schedulesItself ? 'later' : combinePhases(outsideCallers.map((ref) => phaseOfCall(program, ref, seen)));
+  if (phase === 'unknown' && (isStartUpRoot({ unit, function: id }) || START_UP_FUNCTION.test(fn.name ?? ''))) phase = 'start';
   seen.set(key, phase);
   return phase;
 }
 
-function phaseOfCall(program: Program, { unit, call }: CallRef, seen: Map<string, Phase>): Phase {
+function phaseOfCall(program: Program, edge: CallEdge, seen: Map<string, Phase>): Phase {
+  const { unit, call } = edge;
+  if (timingOf(program, edge) !== 'same-phase') return 'later';
   const isInWorkerLoop = enclosing(unit, call).some(
     ({ region }) => region.kind === 'loop' && !loopsUntilReady(unit, region) && !repeatsOnlyOnFailure(program, region, unit),
   );
@@ -156,15 +164,4 @@ function combinePhases(phases: readonly Phase[]): Phase {
   if (phases.includes('later')) return 'later';
   if (phases.includes('truncated')) return 'truncated';
   return phases.includes('start') ? 'start' : 'unknown';
-}
-
-/** The calls `new Server()` of a class. Only its own file is searched, since an entry point usually creates its server there. */
-function constructionsOf(program: Program, unit: FileUnit, classId: number | undefined): readonly CallRef[] {
-  return unit.facts.calls
-    .filter((call) => call.construct)
-    .filter((call) => {
-      const callee = program.evaluate({ unit, id: call.callee });
-      return callee.is === 'class' && callee.unit === unit && callee.class === classId;
-    })
-    .map((call) => ({ unit, call }));
 }

@@ -1,11 +1,9 @@
 /** Whether every replica starts a schedule. */
-import { callbackEdgeOf, callersOf, factsOf, functionOf } from '../../callgraph/callers.ts';
-import { STARTUP_CALLBACK, STARTUP_HOOK } from '../../heuristics/schedules.ts';
-import { spacedWords } from '../../heuristics/tokenise.ts';
+import { functionOf } from '../../callgraph/callers.ts';
+import { isStartUpRoot, timingOf, triggersOf } from '../../notions/start-up/index.ts';
 import { exceeds } from '../../query/truncation.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName } from '../../values/words.ts';
 import { dependsOnSetting } from './exclusion.ts';
 
 export interface Registration {
@@ -21,22 +19,14 @@ export function registrationOf(program: Program, start: CallRef): Registration {
   const pending = new Map([[start.call, start]]);
   for (const ref of pending.values()) {
     if (exceeds(pending.size, 'schedules.startupFunctions')) return { startedBy, perEvent: false };
-    const callback = callbackEdgeOf(functionOf(ref));
-    if (callback !== undefined && !STARTUP_CALLBACK.test(spacedWords(calledName(callback.unit, callback.call) ?? ''))) ends.add('event');
+    const isRoot = isStartUpRoot(functionOf(ref));
+    const triggers = isRoot ? [] : triggersOf(program, functionOf(ref));
+    const once = triggers.filter((edge) => timingOf(program, edge) !== 'per-event');
+    if (triggers.length > 0 && once.length === 0) ends.add('event');
     else if (dependsOnSetting(ref)) ends.add('other');
-    else if (runsAtStartup(ref)) startedBy.push(ref.unit.path);
-    else {
-      const callers = callback === undefined ? callersOf(program, functionOf(ref)) : [callback];
-      if (callers.length === 0) ends.add('other');
-      for (const caller of callers) pending.set(caller.call, caller);
-    }
+    else if (isRoot) startedBy.push(ref.unit.path);
+    else if (once.length === 0) ends.add('other');
+    else for (const edge of once) pending.set(edge.call, edge);
   }
   return { startedBy, perEvent: startedBy.length === 0 && ends.has('event') && !ends.has('other') };
-}
-
-/** The module body, `onModuleInit`, or the constructor of a class that a container creates. */
-function runsAtStartup(ref: CallRef): boolean {
-  const fn = factsOf(functionOf(ref));
-  if (fn?.kind === 'constructor') return (ref.unit.facts.classes[fn.class ?? -1]?.decorators.length ?? 0) > 0;
-  return fn?.kind === 'module' || STARTUP_HOOK.test(spacedWords(fn?.name ?? ''));
 }

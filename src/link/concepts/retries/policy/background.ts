@@ -11,13 +11,14 @@ import { nodesIn } from '../../../ir/nodes.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { isWaitedFor } from '../../../notions/calls/index.ts';
+import { isReadyCallback, isStartUpRoot, runsCallbackInline } from '../../../notions/start-up/index.ts';
 import type { Location, RetryConstruct } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName } from '../../../values/words.ts';
 import { usesError } from '../../errors/index.ts';
-import { functionAtOffset, isWithin, outsideCallersOf, receivingCalls, runsCallbackInline } from './nested-functions.ts';
+import { functionAtOffset, isWithin, outsideCallersOf, receivingCalls } from './nested-functions.ts';
 
 interface LifetimeEvidence {
   readonly purpose: RetryConstruct['purpose'];
@@ -33,10 +34,12 @@ export function lifetimeOf(unit: FileUnit, fn: FunctionId, evidence: LifetimeEvi
   return evidence.exitsOnSuccess ? 'request' : 'unknown';
 }
 
-/** Top-level code, or code whose nearest named function has a name such as `main`. */
+/** Top-level code, or code whose nearest named function is a start-up hook or has a name such as `main`. */
 function isProcessLevel(unit: FileUnit, fn: FunctionId): boolean {
   const owner = functionAndParents(unit, fn).find(({ kind, name }) => kind === 'module' || name !== undefined);
-  return owner?.kind === 'module' ? owner.id === fn : PROCESS_LIFETIME_FUNCTION.test(owner?.name ?? '');
+  if (owner === undefined || owner.kind === 'module' || owner.kind === 'constructor')
+    return owner?.id === fn && isStartUpRoot({ unit, function: fn });
+  return isStartUpRoot({ unit, function: owner.id }) || PROCESS_LIFETIME_FUNCTION.test(owner.name ?? '');
 }
 
 /** Sets `leftToItself` if no caller waits for the retry. With too many callers to search, the lifetime becomes unknown. */
@@ -74,6 +77,7 @@ function allCallersDetached(program: Program, start: FunctionRef): Answer {
     },
     matches: (edge) => {
       if (edge.label === 'callback' && SCHEDULES_CALLBACK.test(calledName(edge.unit, edge.call) ?? '')) return true;
+      if (isReadyCallback(program, edge)) return true;
       return !isDeferred(edge) && (!isWaitedFor(edge) || isModule(functionOf(edge)));
     },
     // Any other deferred callback may be awaited by whatever calls it, so the search cannot continue there.

@@ -1,13 +1,11 @@
-/** Which functions enclose a piece of code, and whether a nested function runs as part of its parent or at a later time. */
+/** Which functions enclose a piece of code. */
 import type { CallEvent, FunctionId } from '../../../../extract/file-facts.ts';
 import { callersOf, type CallEdge, type FunctionRef } from '../../../callgraph/callers.ts';
 import { LISTENER_REGISTRATION } from '../../../heuristics/retry-lifecycle.ts';
 import { functionAndParents } from '../../../ir/functions.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { CallRef } from '../../../values/abstract.ts';
-import { callees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
-import { returnsOf } from '../../../values/result.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
 
 /** The innermost function that contains a source offset. Function 0 is the module body. */
@@ -36,32 +34,4 @@ export function isInEventListener({ unit, call }: CallRef): boolean {
   return receivingCalls(unit, call.function).some(
     (outer) => receiverOf(unit, outer) !== undefined && LISTENER_REGISTRATION.test(calledName(unit, outer) ?? ''),
   );
-}
-
-/** The nearest named function or module body whose execution includes `start`. Returns undefined if `start` may run later. */
-export function owningFunction(program: Program, unit: FileUnit, start: FunctionId): FunctionId | undefined {
-  for (const fn of functionAndParents(unit, start)) {
-    const parent = unit.facts.functions[fn.parent ?? -1];
-    const receivingCall = unit.index.passedTo.get(fn.id)?.call;
-    if (parent === undefined || (receivingCall === undefined && fn.name !== undefined)) return fn.id;
-    // A returned closure, as in `(options) => async (request) => …`, runs after its parent has finished.
-    const runsLater =
-      receivingCall === undefined
-        ? returnsOf(program, parent).some(({ value }) => value === fn.value)
-        : !runsCallbackInline(program, { unit, call: receivingCall });
-    if (runsLater) break;
-  }
-  return undefined;
-}
-
-const INLINE_BUILTINS = /^Promise$|^\.(then|catch|finally|map|forEach|call|apply)$/;
-/** Kinds of catalog operation. 'bound' is a timeout wrapper, 'limit' a concurrency limiter, and 'runs' only calls its callback. */
-const INLINE_OPERATIONS: ReadonlySet<string> = new Set(['retry', 'bound', 'runs', 'transaction', 'limit']);
-
-/** `promise.then(callback)`, `items.map(callback)` and `pRetry(callback)` run the callback as part of the current task. */
-export function runsCallbackInline(program: Program, ref: CallRef): boolean {
-  return callees(program, ref).every((callee) => {
-    if (callee.is === 'operation') return INLINE_OPERATIONS.has(callee.operation.is);
-    return callee.is === 'builtin' && INLINE_BUILTINS.test(callee.name);
-  });
 }

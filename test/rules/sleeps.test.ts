@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { reported } from '../support/reported.ts';
+
+const PRELUDE = `import axios from 'axios'; import Redis from 'ioredis'; import { render } from '@acme/thing';
+  const redis = new Redis();`;
+const TIMER = 'new Promise((resolve) => setTimeout(resolve, ms))';
+const SLEEPS = [
+  ['idle', `const idle = (ms) => ${TIMER};`],
+  ['idle', `async function idle(ms) { console.log(ms); await ${TIMER}; }`],
+  ['idle', `const idle = (ms) => ms > 0 ? ${TIMER} : Promise.resolve();`],
+  [
+    'idle',
+    `const idle = (ms, signal) => new Promise((done) => { const t = setTimeout(done, ms); signal?.addEventListener('abort', () => { clearTimeout(t); done(); }); });`,
+  ],
+  ['idle', `import { setTimeout as idle } from 'node:timers/promises';`],
+  ['idle', `import { promisify } from 'node:util'; const idle = promisify(setTimeout);`],
+  ['pause', `import { pause } from '@acme/time';`],
+];
+
+const underLock = (name: string, declaration: string) =>
+  reported(
+    'require-lock-release',
+    `${PRELUDE} ${declaration}
+    export async function hold(me) { if (!(await redis.set('lock:a', me, 'PX', 60000, 'NX'))) return; await ${name}(100); await redis.del('lock:a'); }`,
+  );
+
+it.each(SLEEPS)('%s cannot skip a release: %s', async (name, declaration) => {
+  expect(await underLock(name, declaration)).not.toBe('finding');
+});
+
+it.each([
+  `await ${TIMER}; await axios.post('https://api.acme.dev/jobs');`,
+  `await ${TIMER}; await render();`,
+  `await new Promise((_, reject) => setTimeout(reject, ms));`,
+])('a function named sleep can skip a release with %s', async (body) => {
+  expect(await underLock('sleep', `async function sleep(ms) { ${body} }`)).toBe('finding');
+});
