@@ -31,6 +31,7 @@ it.each(SLEEPS)('%s cannot skip a release: %s', async (name, declaration) => {
 it.each([
   `await ${TIMER}; await axios.post('https://api.acme.dev/jobs');`,
   `await ${TIMER}; await render();`,
+  `await new Promise((resolve, reject) => { setTimeout(resolve, ms); render().then(resolve, reject); });`,
   `await new Promise((_, reject) => setTimeout(reject, ms));`,
 ])('a function named sleep can skip a release with %s', async (body) => {
   expect(await underLock('sleep', `async function sleep(ms) { ${body} }`)).toBe('finding');

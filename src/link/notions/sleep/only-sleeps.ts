@@ -1,6 +1,8 @@
 /** Separates a sleep from work that pauses somewhere inside. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
+import { callsWithin } from '../../ir/calls.ts';
+import { literalAt } from '../../ir/literals.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineFunctionQuery } from '../../query/query.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
@@ -9,7 +11,7 @@ import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { callOf } from '../../values/words.ts';
 import { reachOfCall, reachOfFunction } from '../calls/index.ts';
-import { awaitedIn } from './promises.ts';
+import { awaitedIn, localCallbackAt, passesResolve } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits } from './timers.ts';
 import { hasWait } from './wait.ts';
 
@@ -20,7 +22,7 @@ export function pausesLocally(program: Program, ref: CallRef): boolean {
 
 /** Whether the call waits for a timer and nothing else. Its name counts only if the callee is unresolved. */
 export function isSleep(program: Program, ref: CallRef): boolean {
-  if (ref.call.construct) return executorWaits(program, ref).length > 0 && reachOfCall(program, ref).locality === 'local';
+  if (ref.call.construct) return executorWaits(program, ref).length > 0 && !executorStartsWork(program, ref);
   const resolved = callees(program, ref).filter((callee) => callee.is === 'function' || callee.is === 'operation');
   // `queue.pause()` and `transaction.wait()` have no duration.
   if (resolved.length === 0) return ref.call.arguments.length > 0 && presumedWaits(program, ref).length > 0;
@@ -29,6 +31,18 @@ export function isSleep(program: Program, ref: CallRef): boolean {
       ? onlySleeps(program, callee.fn)
       : callee.operation.is === 'delay' && libraryWaits(program, ref, callee.operation).length > 0,
   );
+}
+
+/** Whether the executor makes a remote call, or lets something other than a timer or an abort signal settle the promise. */
+function executorStartsWork(program: Program, promise: CallRef): boolean {
+  const { unit } = promise;
+  const executor = localCallbackAt(program, promise, 0) ?? -1;
+  const settlers = callsWithin(unit, executor).filter(
+    (call) =>
+      literalAt(unit, call.arguments[0]?.value) !== 'abort' &&
+      call.arguments.some((_, position) => passesResolve(program, { unit, call }, position, executor)),
+  );
+  return settlers.length > 1 || reachOfCall(program, promise).locality === 'remote';
 }
 
 const onlySleeps = defineFunctionQuery(
