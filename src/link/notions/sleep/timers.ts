@@ -1,7 +1,8 @@
 /** Recognises the calls that pause directly: a library's sleep, a promise around a timer, and an unresolved function named `sleep`. */
 import { ATTEMPT_NUMBER, SECONDS_SUFFIX, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../heuristics/retry-delays.ts';
-import { callsWithin } from '../../ir/calls.ts';
-import { isInCatch } from '../../ir/enclosing.ts';
+import { callsWithin, functionsWithin } from '../../ir/calls.ts';
+import { functionBody, isInCatch } from '../../ir/enclosing.ts';
+import { nodesIn } from '../../ir/nodes.ts';
 import { wordIn } from '../../ir/word.ts';
 import type { CallRef, Ref } from '../../values/abstract.ts';
 import { argumentAt } from '../../values/arguments.ts';
@@ -10,7 +11,7 @@ import { argumentInFrame } from '../../values/frames.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../values/words.ts';
-import { clockPollDuration } from '../../concepts/retries/iterations/elapsed.ts';
+import { readsClock } from '../clock/index.ts';
 import { isExponential } from './exponential.ts';
 import { localCallbackAt, passesResolve } from './promises.ts';
 
@@ -53,6 +54,19 @@ export function executorWaits(program: Program, promise: CallRef): readonly Wait
     }
     return isFrameworkTimer(timer) && passesResolve(program, timer, 0, executor) ? [{ duration: argumentAt(timer, 1), unit: 'ms' }] : [];
   });
+}
+
+/** `ms` in `setInterval(() => { if (Date.now() - startedAt >= ms) done(); }, 100)`. That, and not the interval, is the delay. */
+function clockPollDuration(program: Program, { unit, call: timer, frame }: CallRef): Ref | undefined {
+  const [argument] = timer.arguments;
+  const callback = argument && program.evaluate({ unit, id: argument.value, frame });
+  if (callback?.is !== 'function' || callback.unit !== unit) return undefined;
+  const nodes = functionsWithin(unit, callback.function).flatMap((id) => nodesIn(functionBody(unit, id)));
+  for (const { left, right } of nodes.filter((node) => node.kind === 'compare')) {
+    const sidesWithoutClock = [left, right].map((id) => ({ unit, id, frame })).filter((side) => !readsClock(program, side));
+    if (sidesWithoutClock.length === 1) return sidesWithoutClock[0];
+  }
+  return undefined;
 }
 
 /** `Meteor.setTimeout(callback, ms)` is not in the catalog, but has the standard signature. */

@@ -1,13 +1,10 @@
 /** How retries use the clock: for deadlines, and in hand-written delays that poll it. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { functionsWithin } from '../../../ir/calls.ts';
-import { functionBody } from '../../../ir/enclosing.ts';
-import { nodesIn } from '../../../ir/nodes.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { currentTimeCall, readsClock } from '../../../notions/clock/index.ts';
-import type { CallRef, Ref } from '../../../values/abstract.ts';
+import type { Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import type { Iteration } from './iteration.ts';
 
@@ -39,17 +36,4 @@ export function holdsOnceLate(program: Program, { unit, id }: Ref, truth: boolea
 /** A variable that is assigned again in the loop holds no single reading. */
 function readingAt(program: Program, unit: FileUnit, id: ValueId): CallEvent | undefined {
   return unit.facts.values[id]?.kind === 'merge' ? undefined : currentTimeCall(program, unit, id);
-}
-
-/** `ms` in `setInterval(() => { if (Date.now() - startedAt >= ms) done(); }, 100)`. That, and not the interval, is the delay. */
-export function clockPollDuration(program: Program, { unit, call: timer, frame }: CallRef): Ref | undefined {
-  const [argument] = timer.arguments;
-  const callback = argument && program.evaluate({ unit, id: argument.value, frame });
-  if (callback?.is !== 'function' || callback.unit !== unit) return undefined;
-  const nodes = functionsWithin(unit, callback.function).flatMap((id) => nodesIn(functionBody(unit, id)));
-  for (const { left, right } of nodes.filter((node) => node.kind === 'compare')) {
-    const sidesWithoutClock = [left, right].map((id) => ({ unit, id, frame })).filter((side) => !readsClock(program, side));
-    if (sidesWithoutClock.length === 1) return sidesWithoutClock[0];
-  }
-  return undefined;
 }
