@@ -5,9 +5,24 @@ import { scratch } from '../support/scratch.ts';
 const PRISMA = `import { PrismaClient } from '@prisma/client';
 const prisma = new PrismaClient({ datasourceUrl: 'postgres://db/shop?socket_timeout=5' });`;
 const TIMED = 'signal: AbortSignal.timeout(900)';
+const CLAIM = `export async function run(cache, key, me, work) {
+  const won = await cache.occupy(key, me, 30); if (!won) return;
+  try { await work(); } finally { await cache.drop(key, me); }
+}`;
+const WRAPPED_CLAIM = `async function enter(cache, key, me) { return { won: await cache.occupy(key, me, 30) }; }
+async function leave(cache, key, me) { await cache.drop(key, me); }
+export async function run(cache, id, me, work) {
+  if (!(await enter(cache, id, me)).won) return;
+  try { await work(); } finally { await leave(cache, id, me); }
+}`;
 
 /** The source, code that has it, and a replacement that clears it. */
 const CASES = [
+  ['lock-write', CLAIM, 'drop(key, me)', 'drop(key, 0)'],
+  ['lock-write', CLAIM, ', 30', ''],
+  ['lock-write', CLAIM, 'cache.drop', 'work.drop'],
+  ['lock-write', CLAIM, 'if (!won) return;', ''],
+  ['lock-write', WRAPPED_CLAIM, 'drop(key, me)', 'drop(me, key)'],
   ['failure-pause', "export function watch(feed) { feed.on('error', () => { setTimeout(() => feed.open(), 500); }); }", 'error', 'idle'],
   [
     'endless-default',

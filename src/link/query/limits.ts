@@ -260,6 +260,8 @@ export const limits = {
   },
 
   locks: {
+    /** Further wrappers around a claim on an unresolved object, or around its release. */
+    holderClaimDepth: 1,
     /** Nested operators in a test of whether a lock was acquired. */
     truthDepth: 8,
     /** Functions between a lock holder and the delete command: a service, its lock, a cache, a client. */

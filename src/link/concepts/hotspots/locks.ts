@@ -11,14 +11,15 @@ import { libraryCallees } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
-import { mayAcquireLock } from '../locks/index.ts';
+import { claimsForHolder, mayAcquireLock } from '../locks/index.ts';
 import { clearsClaim, mentionsLockIncidentally } from './lock-mentions.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
 /** Store writes with lock or lease vocabulary and no condition on a version. */
 export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return unit.facts.calls.flatMap((call) => {
-    if (mayAcquireLock(program, { unit, call })) return [siteAt(unit, 'lock-write', calleeName(unit, call), call.span)];
+    if (mayAcquireLock(program, { unit, call }) || claimsForHolder(program, { unit, call }))
+      return [siteAt(unit, 'lock-write', calleeName(unit, call), call.span)];
     if (!mayCallStore(program, { unit, call })) return [];
     const callee = calleeName(unit, call);
     const names = [callee, ...argumentNames({ unit, call })];

@@ -1,5 +1,6 @@
 /** The functions of this concept that other concepts may use. */
 export { primitiveAt } from './primitives/primitive.ts';
+export { claimsForHolder } from './primitives/holder-claims.ts';
 export { mayAcquireLock } from './primitives/unresolved-helpers.ts';
 export { releasesDirectly } from './releases/direct-release.ts';
 export { usesOutcome } from './model/results.ts';
