@@ -21,7 +21,28 @@ async function isReported(root: string): Promise<boolean> {
 }
 
 describe('a retried POST with an unresolved body', () => {
-  const makesKey = { 'b.ts': 'export const encode = (cart) => JSON.stringify({ idempotencyKey: cart.id });' };
+  const encode = 'export const encode = (cart) => JSON.stringify({ idempotencyKey: cart.id });';
+  const makesKey = { 'b.ts': `import { run } from './a'; ${encode} export const buy = (cart) => run(encode(cart));` };
+
+  it.each([
+    ['', true],
+    ['export const buy = (sku) => run(JSON.stringify({ sku }));', true],
+    ["import { encode } from './b'; export const buy = (cart) => run(encode(cart));", false],
+    ['export const handle = (request) => run(request.body);', false],
+    ['export const listen = (queue) => queue.consume((message) => run(message));', false],
+    [`${STORES} export const flush = async () => run((await db.outbox.findFirst()).body);`, false],
+  ])('beside a file that makes a key, with the caller "%s", is reported: %s', async (caller, expected) => {
+    expect(await isReported(project(post('/orders'), { 'b.ts': encode, 'c.ts': `import { run } from './a'; ${caller}` }))).toBe(expected);
+  });
+
+  it.each([
+    ['', true],
+    ['hooks: { beforeRequest: [encode] }', false],
+  ])('on a client with "%s" is reported: %s', async (hooks, expected) => {
+    const client = `import ky from 'ky'; ${hooks && "import { encode } from './b';"} export const api = ky.create({ ${hooks} });`;
+    const code = `import { api } from './c'; ${retried("api.post('https://shop.example/orders', { body })")}`;
+    expect(await isReported(project(code, { 'b.ts': encode, 'c.ts': client }))).toBe(expected);
+  });
 
   it.each([
     ['/orders', 'body', true],
@@ -33,7 +54,7 @@ describe('a retried POST with an unresolved body', () => {
     expect(await isReported(project(post(path, options)))).toBe(expected);
   });
 
-  it('is a hotspot if the project makes a key, and the answer to it still opens once it is a finding', async () => {
+  it('is a hotspot if a caller makes a key, and the answer to it still opens once it is a finding', async () => {
     const argv = ['check', '--rule', RULE, '--show', 'hotspots', '--format', 'json'];
     const before = await runCli(argv, { cwd: project(post('/orders'), makesKey), analyse });
     const { findings, hotspots } = JSON.parse(before.stdout) as Record<'findings' | 'hotspots', { fingerprint: string }[]>;

@@ -204,6 +204,8 @@ export const limits = {
   },
 
   retries: {
+    /** Values that are searched for the origin of a request's body. */
+    bodyNodes: 300,
     /** Data-flow steps that are searched for a server's delay before jitter is added. */
     delaySources: 24,
     /** Definition: further wrappers around a prompt or a child process. */

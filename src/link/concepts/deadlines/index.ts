@@ -6,6 +6,7 @@ export { deadlineFacts, isRemote, type RemoteCallee } from './model/callees.ts';
 export { clientOf, transportClientOf } from './model/client.ts';
 export { CALLER_DECIDES, isByCaller, toDeadline } from './model/deadline.ts';
 export { durationOutcome } from './model/duration.ts';
+export { settersOn } from './options/defaults.ts';
 export { areOptionsFilled, setIndirectly } from './options/indirect-options.ts';
 export { deadlinesOf } from './sites/file-sites.ts';
 export { unseenClientsOf } from './sites/unseen-clients.ts';

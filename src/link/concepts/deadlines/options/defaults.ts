@@ -234,7 +234,7 @@ export function hasInterceptor(program: Program, target: LibraryValue, call: Cal
   return settersOn(program, target, call).some(({ callee }) => callee.operation.transforms === true);
 }
 
-function settersOn(program: Program, target: LibraryValue, call: CallRef): readonly FoundSetter[] {
+export function settersOn(program: Program, target: LibraryValue, call: CallRef): readonly FoundSetter[] {
   if (!hasSetters(target.library)) return [];
   // The search resolves every call of the program, which would otherwise be the cost of each file that uses `fetch`.
   if (program.files !== undefined && target.library.id === fetchDispatcher.package && !maySetDispatcher(program, call.unit)) return [];

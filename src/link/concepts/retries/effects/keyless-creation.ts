@@ -13,15 +13,18 @@ import type { CallRef } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName } from '../../../values/words.ts';
+import { filesShapingRequest } from './request-files.ts';
 
-/** `fetch('/orders', { method: 'POST', body })` in a project that makes no key. That cannot be told from a single file. */
+/** `fetch('/orders', { method: 'POST', body })` where no file that shapes it makes a key. That cannot be told from a single file. */
 export function isKeylessCreation(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): boolean {
   if (callee.library.category !== 'http' || program.files === undefined) return false;
   const url = addressText(program, ref);
   const resource = lastUrlSegment(url);
   const creates = moneyInUrl(url) === 'payment' || (ORDER_NOUN.test(resource) && resource.endsWith('s'));
   if (!creates || !hasOnlyOpaqueBody(program, ref, callee, attempt)) return false;
-  return !allUnits(program).some((unit) => mayMakeKey(unit));
+  // Any file may have written a body that comes from elsewhere.
+  const files = filesShapingRequest(program, ref, callee) ?? allUnits(program);
+  return ![attempt.unit, ...files].some((unit) => mayMakeKey(unit));
 }
 
 /** Whether the file generates an id, or names a key in a variable, property or header. */
