@@ -36,3 +36,12 @@ it.each([
 ])('a function named sleep can skip a release with %s', async (body) => {
   expect(await underLock('sleep', `async function sleep(ms) { ${body} }`)).toBe('finding');
 });
+
+it.each([
+  ['hotspot', `await ${TIMER};`],
+  ['nothing', `await render(); await ${TIMER};`],
+])('gives %s for a failure path that runs %s', async (result, body) => {
+  const source = `${PRELUDE} async function settle(ms) { ${body} }
+    export async function load(ms) { try { return await axios.get('https://api.acme.dev/jobs'); } catch { await settle(ms); } }`;
+  expect(await reported('require-backoff', source)).toBe(result);
+});

@@ -6,7 +6,7 @@ import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import { exitsOf } from '../../ir/exits.ts';
 import { testOfRegion } from '../../ir/guards.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { pausesLocally } from '../../notions/sleep/index.ts';
+import { isSleep, pausesLocally } from '../../notions/sleep/index.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
@@ -23,7 +23,9 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
-    if (!isTimer && !pausesLocally(program, { unit, call })) return [];
+    // A backoff that also waits for something else counts, unlike work that pauses somewhere inside.
+    const pauses = call.construct || anyMatches(PAUSE_WORDS, [calledName(unit, call) ?? '']) ? pausesLocally : isSleep;
+    if (!isTimer && !pauses(program, { unit, call })) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
     return [siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call))];
   });
