@@ -3,7 +3,7 @@ import type { CallEvent, Value, WriteTarget } from '../../../../extract/file-fac
 import { functionBody } from '../../../ir/enclosing.ts';
 import { returnsOf } from '../../../ir/exits.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { convertedValue, readingTakenBy, resolutionMs } from '../../../notions/clock/index.ts';
+import { convertedValue, readingTakenBy } from '../../../notions/clock/index.ts';
 import { limits } from '../../../query/limits.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { projectCallees } from '../../../values/callee.ts';
