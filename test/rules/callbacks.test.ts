@@ -66,6 +66,7 @@ it('finds the critical section between closures that acquire and release', async
 it.each([
   ['nothing', 'ids.reduce((sum, one) => sum.plus(one))'],
   ['nothing', 'ids.map((id) => send(id))'],
+  ['nothing', "await Promise.all(send(ids).map((id) => trx('lines').insert({ id })))"],
   ['hotspot', 'await Promise.all(ids.map((id) => send(id)))'],
 ])('gives %s in a transaction for %s', async (result, total) => {
   const body = `await db.transaction(async (trx) => { const total = ${total}; await trx('bills').insert({ total }); });`;

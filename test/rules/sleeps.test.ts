@@ -45,3 +45,13 @@ it.each([
     export async function load(ms) { try { return await axios.get('https://api.acme.dev/jobs'); } catch { await settle(ms); } }`;
   expect(await reported('require-backoff', source)).toBe(result);
 });
+
+it('takes no loop that races its work with a timer for a limiter', async () => {
+  const source = `${PRELUDE}
+    const idle = (ms) => ${TIMER};
+    const bounded = (page) => Promise.race([render(page), idle(500)]);
+    async function renderAll(pages) { for (const page of pages) await bounded(page); }
+    export const notify = (subscribers) =>
+      Promise.all(subscribers.map(async (one) => { await renderAll(one.pages); await axios.post('https://a.acme.dev/mails', one); }));`;
+  expect(await reported('no-unbounded-fanout', source)).toBe('finding');
+});

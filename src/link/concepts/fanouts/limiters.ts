@@ -7,7 +7,7 @@ import { enclosing } from '../../ir/enclosing.ts';
 import { isPromiseClass } from '../../ir/promise.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import { hasWait } from '../../notions/sleep/index.ts';
+import { isSleep } from '../../notions/sleep/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import { hasOutgoing, type Outgoing } from '../../summaries/outgoing.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -125,7 +125,7 @@ function isExecutorThatQueues(unit: FileUnit, id: FunctionId): boolean {
 function waitsInLoop(program: Program, unit: FileUnit, id: FunctionId): boolean {
   const calls = unit.index.callsOf.get(id) ?? [];
   const inLoops = calls.filter((call) => enclosing(unit, call).some(({ region }) => region.kind === 'loop'));
-  if (!inLoops.some((call) => hasWait(program, { unit, id: call.result }))) return false;
+  if (!inLoops.some((call) => isSleep(program, { unit, call }))) return false;
   // What waits between attempts is no limiter.
   return (
     !hasOutgoing(program, unit, id) && !calls.some((call) => callees(program, { unit, call }).some((callee) => callee.is === 'parameter'))

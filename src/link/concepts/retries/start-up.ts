@@ -1,6 +1,6 @@
 /** Decides whether a retry runs only while the process starts. No request waits for it then, so the rules are more lenient. */
 import type { FunctionId, LoopRegion, Span } from '../../../extract/file-facts.ts';
-import { callersOf, type CallEdge } from '../../callgraph/callers.ts';
+import { callbackEdgeOf, callersOf, type CallEdge } from '../../callgraph/callers.ts';
 import { SHUTDOWN_FLAG, START_UP_FUNCTION } from '../../heuristics/retry-lifecycle.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { callsNamed, isUsedAsPromise } from '../../ir/calls.ts';
@@ -109,7 +109,10 @@ function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen:
   if (fn === undefined) return 'unknown';
   const parent = unit.facts.functions[fn.parent ?? -1];
   if (fn.kind === 'module') return 'start';
-  if (parent !== undefined && fn.name === undefined && !unit.index.passedTo.has(id)) {
+  // An anonymous function is part of its parent, and does not count towards the limit.
+  if (parent !== undefined && fn.name === undefined) {
+    const edge = callbackEdgeOf({ unit, function: id });
+    if (edge?.call.function === parent.id) return phaseOfCall(program, edge, seen);
     // A returned closure, as in `(options) => async (request) => …`, runs after its parent has finished.
     return returnsOf(program, parent).some(({ value }) => value === fn.value) ? 'later' : phaseOfFunction(program, unit, parent.id, seen);
   }

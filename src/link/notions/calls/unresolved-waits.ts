@@ -151,6 +151,8 @@ export function waitsForElements(program: Program, ref: CallRef): boolean {
 function beginsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
   if (!callees(program, ref).some(({ is }) => is === 'external')) return false;
   const last = lastOfChain(ref.unit, ref.call);
+  // In `chunk(rows).map(save)` the promises come from the callback.
+  if (last.used === 'kept' && arrayCallbackOf(ref.unit, last)?.results === 'listed') return false;
   return last.used !== 'chained' && isTreatedAsPromise(program, { ...ref, call: last }, atOnce);
 }
 
