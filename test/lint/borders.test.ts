@@ -31,6 +31,11 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
     code: "import { t } from '../retries/loops/inner.ts';",
     may: ['src/link/concepts/locks/b.ts', "import { t } from '../retries/index.ts';"],
   },
+  'notions-have-one-entry': {
+    from: 'src/link/notions/sleep/a.ts',
+    code: "import { t } from '../calls/inner.ts';",
+    may: ['src/link/notions/sleep/b.ts', "import { t } from '../calls/index.ts';"],
+  },
   'contexts-see-one-file': {
     from: 'src/contexts/a.ts',
     code: "import { t } from '../link/index.ts';",
@@ -164,6 +169,7 @@ beforeAll(() => {
   for (const folder of targets) write(`${folder}/index.ts`, empty);
   for (const file of ['rules/finding.ts', 'lab/harness/proof.ts', 'src/report/inner.ts', 'src/extract/file-facts.ts']) write(file, empty);
   for (const file of ['query/inner', 'values/inner', 'concepts/retries/index', 'concepts/retries/loops/inner']) write(`src/link/${file}.ts`, empty);
+  for (const file of ['index', 'inner']) write(`src/link/notions/calls/${file}.ts`, empty);
   for (const [from, to] of upwardImports) write(from, `import { t } from '${to}';`);
   write('checklist/model/cycle.ts', "import type { own as other } from './c.ts';\nexport type T = typeof other;");
   write('src/link/cycle.ts', "import { own as other } from './c.ts';\nexport const t = other;");
