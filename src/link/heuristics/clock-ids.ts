@@ -44,8 +44,6 @@ export const OBJECT_STORE = heuristic(/bucket|storage|s3|minio|blob|gcs|r2|oss|c
 export const UPLOADER = heuristic(/^uploader$/, ['uploader'], ['uploaderId']);
 export const OBJECT_NAME_OPTION = heuristic(/^(destination|path|key|publicId|object_?name|blob_?name)$/i, ['destination'], ['contentType']);
 export const PUT_COMMAND = heuristic(/^put/i, ['PutObjectCommand'], ['GetObjectCommand']);
-/** Part of a table's primary key. The keys of a secondary index need not be unique. */
-export const KEY_ATTRIBUTE = heuristic(/^[ps]k$/i, ['PK', 'sk'], ['GSI1SK']);
 export const TABLE_OPTION = heuristic(/^TableName$/, ['TableName'], ['IndexName']);
 export const ITEM_OPTION = heuristic(/^Item$/, ['Item'], ['Items']);
 export const ITEM_KEY_OPTION = heuristic(/^Key$/, ['Key'], ['ExclusiveStartKey']);

@@ -27,7 +27,6 @@ export const WAITING_STATE = heuristic(
 export const STATE_FIELD = heuristic(/(status|state)$/i, ['status'], ['statusCode']);
 export const FLAG_PREFIX = heuristic(/^(is|currently)_?/, ['isRunning'], ['running']);
 export const SETTINGS_OBJECT = heuristic(/^(config|options|opts|env)$/i, ['config'], ['row']);
-export const LOCK_TABLE = heuristic(/^(\w+_)?(locks?|leases?)$/i, ['job_locks'], ['blocks']);
 export const LOCKING = heuristic(/ (locks?|locked|leases?|leased|leader(ship)?|mutex) /, [' locked until '], [' blocked until ']);
 export const LOCK_IMPLEMENTATION = heuristic(
   /(?<! with| under| in| without) (locks?|leases?|leader(ship)?|mutex|semaphore) /,

@@ -2,11 +2,9 @@
 import { heuristic } from './define.ts';
 
 export const GET_OR_PARSE = heuristic(/^(h?get\w*|parse)$/, ['get', 'parse'], ['set']);
-export const KEY_GET = heuristic(/^h?get$/i, ['get', 'hGet'], ['getAll']);
 export const KEY_SET = heuristic(/^(h?set|put)$/i, ['set'], ['setup']);
 export const HASH_SET = heuristic(/^hset$/i, ['hSet'], ['set']);
 export const COLUMN_CLAUSE = heuristic(/where|select|order|^[gl]te?$|^eq$/i, ['where'], ['from']);
-export const WHERE_METHOD = heuristic(/where$/i, ['andWhere'], ['whereIn']);
 /** Conditions put together: `and(…)`, `Or(…)`. */
 export const LOGICAL_COMBINATOR = heuristic(/^(and|or|not)$/i, ['and'], ['eq']);
 export const COMPARISON_SUFFIX = heuristic(/^(\w*[^\W_])_+([gl])te?$/, ['createdAt_gt'], ['created_at']);

@@ -27,7 +27,6 @@ export const HOLDER_FIELD = heuristic(
 export const BUSINESS_LOCK = heuristic(/ ((door|smart|login|price|rate) locks?|team leader) /, [' smart locks '], [' job locks ']);
 export const NOTIFIES_LISTENERS = heuristic(/^(emit|next|dispatch\w*|publish)$/, ['emit'], ['toString']);
 export const DESTINATION_OPTION = heuristic(/^(target|router|base_?url|prefixUrl)$/i, ['target', 'baseURL'], ['body']);
-export const PAYLOAD_OPTION = heuristic(/^(body|data|json|form|headers|params)$/, ['body'], ['url']);
 export const PROBE_PATH = heuristic(/\/(health(z|check)?|ready|readyz|ping|metrics)$/, ['/actuator/health'], ['/health/records']);
 /** Takes the package and the callee, for packages that the catalog does not describe. */
 export const ROUTING_CALL = heuristic(

@@ -1,8 +1,6 @@
 // Errors, how they are reported, and the fallbacks that replace them.
 import { heuristic } from './define.ts';
 
-/** The first parameter of a Node-style callback. */
-export const ERROR_FIRST_PARAMETER = heuristic(/^_?(e|err|error)$/, ['err'], ['event']);
 /** A stored state that records a failure. */
 export const FAILURE_STATE = heuristic(/^(error(ed)?|fail(ed|ure)?)$/i, ['failed'], ['done']);
 /** A function that reports another failure. */

@@ -21,8 +21,6 @@ export const SELECTIVE_COLUMN = heuristic(
 export const NON_FILTER_METHOD = heuristic(/^(select\w*|returning|orderBy|sort|\w*[jJ]oin\w*|populate)$/, ['leftJoin'], ['where']);
 /** Builds an equality or a conjunction. */
 export const EQUALITY_BUILDER = heuristic(/^(and|eq)$/, ['eq'], ['or']);
-/** The id of a record. */
-export const RECORD_ID_FIELD = heuristic(/^_?id$/, ['id'], ['teamId']);
 /** A primary or foreign key. */
 export const ID_COLUMN = heuristic(/(^|[._"`])id["`]?$|(Id|ID)["`]?$|_id\b/, ['customer_id'], ['currency']);
 /** The option that groups rows. */
@@ -111,8 +109,6 @@ export const PAGING_METHOD = heuristic(/^(range|page|paginate|single|maybeSingle
 export const SELECT_METHOD = heuristic(/^(select|find$)/, ['selectFrom', 'find'], ['findOne']);
 /** The request option that holds the query string. */
 export const QUERY_STRING_OPTION = heuristic(/^(params|query|searchParams)$/, ['searchParams'], ['headers']);
-/** Holds the state of a row. */
-export const STATE_COLUMN = heuristic(/^(status|state)$|[a-z](Status|State)$|_(status|state)$/, ['paymentStatus'], ['statement']);
 /** A state in which many rows stay or wait. */
 export const ACCUMULATING_STATE = heuristic(
   /^(active|enabled|subscribed|confirmed|verified|published|open|new|pending|due|queued|scheduled|waiting|unsent|unpaid|overdue|expired)$/i,

@@ -63,7 +63,6 @@ export const AGE_COLUMN = heuristic(
   ['createdat', 'lastseen'],
   ['attempts'],
 );
-export const WAITING_STATE = heuristic(/^(?:waiting|queued|pending|new|ready|idle|scheduled)$/i, ['QUEUED'], ['busy']);
 export const WORKING_STATE = heuristic(
   /^(processing|running|in[_ -]?(progress|flight)|claimed|locked|sending|syncing|executing|working)$/i,
   ['PROCESSING'],

@@ -14,7 +14,6 @@ export const RUN_WITH_LOCK = heuristic(
   ['acquireLock'],
 );
 export const ERROR_FIRST_PARAMETER = heuristic(/^(e|err\w*|\w+Err(or)?)$/, ['err', 'lockError'], ['event']);
-export const COMPLETION_CALLBACK = heuristic(/^(cb|callback|done|next)$/, ['callback', 'done'], ['work']);
 export const ACQUIRE_PREFIX = heuristic(
   /^[_#]*(try|attempt|wait|do)?_?(to|for)?_?(acquire|obtain|take|grab|claim|get|set|create|add|request|lock)/i,
   ['acquireSyncLock', 'waitForLock'],

@@ -9,7 +9,6 @@ export const RETRY_AFTER_HEADER = heuristic(
 );
 export const EVENT_WAIT_FUNCTION = heuristic(/^waitFor[A-Z]/, ['waitForNavigation'], ['waitFor']);
 export const HEADERS_NAME = heuristic(/^(response|res)?_?headers$/i, ['headers', 'responseHeaders'], ['requestHeaders']);
-export const SECONDS_SUFFIX = heuristic(/(^|[a-z_])(Seconds|seconds|SECONDS|Secs|secs|SECS)$/, ['intervalSeconds'], ['secondsToMs']);
 export const RETRY_AFTER_NAME = heuristic(/retry[-_]?after|rate[-_]?limit[-_]?reset/i, ['retryAfter', 'rate_limit_reset'], ['retryDelay']);
 export const ATTEMPT_FIELD = heuristic(/count|attempt|retr(y|ies)|times|tries|number/i, ['attemptNumber', 'retries'], ['delay']);
 export const SETTINGS_SOURCE = heuristic(

@@ -6,7 +6,6 @@ export const RETRY_PREDICATE = heuristic(
   ['shouldRetry', 'isTransient'],
   ['retryCount'],
 );
-export const ERROR_PARAMETER = heuristic(/^(e|err|error)$/i, ['err', 'e'], ['event']);
 export const FAILURE_FIELD = heuristic(
   /^(errors?|failed|is(Error|Failure)|(is|should|can)?_?[rR]etry(able)?|(is)?[rR]etriable|Failed(\w+Count)?)$/,
   ['error', 'isRetryable'],

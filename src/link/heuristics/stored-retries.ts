@@ -26,7 +26,6 @@ export const DUE_TIME = heuristic(
 );
 /** A time by which a retry may give up. */
 export const AGE_FIELD = heuristic(/^(?:created|enqueued|first|expir|deadline)/i, ['createdAt', 'expires_at'], ['updatedAt']);
-export const ENVIRONMENT_NAME = heuristic(/^[A-Z][A-Z\d]*_[A-Z\d_]+$/, ['MAX_RETRIES'], ['maxRetries']);
 /** A time of a row by which code may postpone its next attempt. */
 export const TIME_FIELD = heuristic(
   /(?:At|_at|[Aa]fter|[Uu]ntil)$|^(?:last|next)_?(?:[Aa]ttempt|[Rr]etry)$/,

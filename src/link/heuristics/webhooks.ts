@@ -57,8 +57,6 @@ export const RESPONSE_CALL = heuristic(
   ['sendStatus'],
   ['sendMail'],
 );
-/** Those whose first argument is the status. */
-export const STATUS_CALL = heuristic(/^(?:status|sendStatus|code|writeHead)$/, ['status'], ['json']);
 /** `HttpStatus.OK`. */
 export const SUCCESS_STATUS = heuristic(/^(?:OK|CREATED|ACCEPTED|NO_CONTENT)$/, ['OK'], ['BAD_REQUEST']);
 /** Calls in a catch clause that describe the error and keep no event. */

@@ -1,10 +1,10 @@
 /** Computes a number or time from the source, assuming that environment variables keep their defaults. */
 import type { Value } from '../../extract/file-facts.ts';
+import { VARIABLE_NAME } from '../heuristics/environment-files.ts';
 import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
 import { callersOf, unitsMentioning } from '../callgraph/callers.ts';
 import { callsBehind } from '../dataflow/index.ts';
 import { SETTING_GETTER } from '../heuristics/retry-requeue.ts';
-import { ENVIRONMENT_NAME } from '../heuristics/stored-retries.ts';
 import { functionBody } from '../ir/enclosing.ts';
 import { returnsOf } from '../ir/exits.ts';
 import { arrayElements, literalProperties } from '../ir/literals.ts';
@@ -121,7 +121,7 @@ class Calculator {
       return this.compute({ ...list.ref, id: ids[typeof value.property === 'number' ? at(value.property) : NaN] ?? -1 });
     }
     const name = String(value.property);
-    if (ENVIRONMENT_NAME.test(name)) return this.#setting(ref.unit, name);
+    if (VARIABLE_NAME.test(name)) return this.#setting(ref.unit, name);
     return this.#inputs.field?.(name) ?? agreed(this.#definitions(ref, value.object, name).map(this.compute));
   }
 
@@ -189,7 +189,7 @@ class Calculator {
 /** The variable in `config.get('MAX_RETRIES')` and `envInt('MAX_RETRIES', 5)`. */
 function settingReadBy({ unit, call }: CallRef): string | undefined {
   const name = textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '';
-  return ENVIRONMENT_NAME.test(name) && (call.arguments.length === 2 || SETTING_GETTER.test(callName(unit, call))) ? name : undefined;
+  return VARIABLE_NAME.test(name) && (call.arguments.length === 2 || SETTING_GETTER.test(callName(unit, call))) ? name : undefined;
 }
 
 /** The `5` of `MAX_RETRIES: z.coerce.number().default(5)`. */

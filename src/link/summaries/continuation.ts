@@ -1,6 +1,7 @@
 /** Callback-style code, in which the last argument of a call holds the code that runs after it. */
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
-import { COMPLETION_CALLBACK, ERROR_FIRST_PARAMETER } from '../heuristics/lock-helpers.ts';
+import { CALLBACK_PARAMETER } from '../heuristics/callbacks.ts';
+import { ERROR_FIRST_PARAMETER } from '../heuristics/lock-helpers.ts';
 import { callsWithin } from '../ir/calls.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { wordOf } from '../values/words.ts';
@@ -23,7 +24,7 @@ export function resumeOffset(unit: FileUnit, call: CallEvent): number {
 }
 
 /** Whether the name is usual for a completion callback, such as `done`. */
-export const isCallbackName = (name: string | undefined): boolean => COMPLETION_CALLBACK.test(name ?? '');
+export const isCallbackName = (name: string | undefined): boolean => CALLBACK_PARAMETER.test(name ?? '');
 
 /** Whether the last argument is a function of this file or is named like a callback: `del(key, () => …)`, `del(key, done)`. */
 export function endsInCallback(unit: FileUnit, call: CallEvent): boolean {

@@ -2,7 +2,8 @@
 import type { InstanceFields } from '../../../catalog/index.ts';
 import type { Span } from '../../../extract/file-facts.ts';
 import { spreadFrom, usesAt, type Spread, type UseBarrier } from '../../dataflow/across-files.ts';
-import { DESTINATION_OPTION, PAYLOAD_OPTION, PROBE_PATH, ROUTING_CALL } from '../../heuristics/discovery.ts';
+import { PAYLOAD_OPTION } from '../../heuristics/addresses.ts';
+import { DESTINATION_OPTION, PROBE_PATH, ROUTING_CALL } from '../../heuristics/discovery.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { literalAt } from '../../ir/literals.ts';
 import { contains } from '../../ir/span.ts';

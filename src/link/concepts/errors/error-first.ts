@@ -1,7 +1,7 @@
 /** Finds Node-style callbacks: `store.get(key, (error, rows) => { if (error) return resolve([]); … })`. */
 import type { Block, CallEvent, FunctionFacts, Span } from '../../../extract/file-facts.ts';
 import { mentions } from '../../dataflow/index.ts';
-import { ERROR_FIRST_PARAMETER } from '../../heuristics/error-handling.ts';
+import { ERROR_FIRST_PARAMETER } from '../../heuristics/callbacks.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 
 interface CallbackPaths {

@@ -1,6 +1,6 @@
 /** Where the elements of a list come from: insertions, and callbacks whose result a wrapper returns. */
 import type { CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { RECORD_ID_FIELD } from '../../heuristics/fanout-queries.ts';
+import { ID_FIELD } from '../../heuristics/retry-idempotency.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { isInstrumentationCall, isNamedAsWrapper } from '../../notions/calls/index.ts';
@@ -12,7 +12,7 @@ import { wordOf } from '../../values/words.ts';
 /** `byId.set(row.id, row)`, and not under a condition that may pick few. */
 function setsEach(unit: FileUnit, call: CallEvent): boolean {
   return (
-    RECORD_ID_FIELD.test(wordOf(unit, call.arguments[0]?.value ?? -1) ?? '') &&
+    ID_FIELD.test(wordOf(unit, call.arguments[0]?.value ?? -1) ?? '') &&
     !enclosing(unit, call).some(({ region }) => region.kind === 'branch')
   );
 }

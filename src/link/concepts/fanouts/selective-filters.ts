@@ -1,8 +1,9 @@
 /** Filters that leave few rows: those of one owner, of administrators, or in a transient state. */
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../dataflow/index.ts';
+import { STATE_FIELD } from '../../heuristics/clock-leases.ts';
 import { ADMINISTRATOR_WORD } from '../../heuristics/fanout-lists.ts';
-import { ACCUMULATING_STATE, ID_COLUMN, STATE_COLUMN } from '../../heuristics/fanout-queries.ts';
+import { ACCUMULATING_STATE, ID_COLUMN } from '../../heuristics/fanout-queries.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { rootOf } from '../../ir/operands.ts';
 import { returnsOf } from '../../ir/exits.ts';
@@ -72,7 +73,7 @@ export function asksForStep(unit: FileUnit, { span }: CallEvent): boolean {
   const written = within.flatMap(([id, value]) => (value.kind === 'object' && !listed.has(id) ? value.members : []));
   return areSteps(
     unit,
-    written.flatMap((member) => (member.kind === 'property' && STATE_COLUMN.test(member.key) ? [member.value] : [])),
+    written.flatMap((member) => (member.kind === 'property' && STATE_FIELD.test(member.key) ? [member.value] : [])),
   );
 }
 
@@ -83,7 +84,7 @@ export function keepsStep(unit: FileUnit, call: CallEvent): boolean {
   return areSteps(
     unit,
     tests.flatMap(({ event: { operator, left, right } }) =>
-      /^===?$/.test(operator) && STATE_COLUMN.test(wordOf(unit, left) ?? '') ? [right] : [],
+      /^===?$/.test(operator) && STATE_FIELD.test(wordOf(unit, left) ?? '') ? [right] : [],
     ),
   );
 }

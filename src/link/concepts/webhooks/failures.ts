@@ -1,9 +1,10 @@
 /** Webhook handlers that answer 2xx after their work has failed. */
 import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../dataflow/mentions.ts';
+import { TAKES_STATUS_FIRST } from '../../heuristics/entry-points.ts';
 import { LOG_METHOD } from '../../heuristics/error-handling.ts';
 import { ONLY_FORMATS } from '../../heuristics/job-failures.ts';
-import { ERROR_DESCRIPTION, RESPONSE_CALL, STATUS_CALL, SUCCESS_STATUS } from '../../heuristics/webhooks.ts';
+import { ERROR_DESCRIPTION, RESPONSE_CALL, SUCCESS_STATUS } from '../../heuristics/webhooks.ts';
 import { enclosing, isInCatch } from '../../ir/enclosing.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
@@ -169,7 +170,7 @@ function answersSuccess(program: Program, unit: FileUnit, call: CallEvent): bool
   if (!RESPONSE_CALL.test(name)) return true;
   // Fastify turns `reply.send(error)` into a 500.
   if (unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'caught') return false;
-  const id = call.arguments[STATUS_CALL.test(name) ? 0 : 1]?.value;
+  const id = call.arguments[TAKES_STATUS_FIRST.test(name) ? 0 : 1]?.value;
   if (id === undefined) return true;
   if (unit.facts.values[id]?.kind !== 'object') return isSuccess(program, unit, id);
   const status = fieldIn(fieldsOf(program, { unit, id }), 'status')?.ref;

@@ -1,5 +1,6 @@
 /** Recognises the calls that pause directly: a library's sleep, a promise around a timer, and an unresolved function named `sleep`. */
-import { ATTEMPT_NUMBER, SECONDS_SUFFIX, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../heuristics/retry-delays.ts';
+import { SECONDS_SUFFIX } from '../../heuristics/lock-expiry.ts';
+import { ATTEMPT_NUMBER, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../heuristics/retry-delays.ts';
 import { callsWithin, functionsWithin } from '../../ir/calls.ts';
 import { functionBody, isInCatch } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';

@@ -1,6 +1,6 @@
 /** Collects the range conditions of a file's queries, in every notation, and finds the query that each belongs to. */
 import type { CallEvent } from '../../../../extract/file-facts.ts';
-import { WHERE_METHOD } from '../../../heuristics/clock-storage.ts';
+import { WHERE_METHOD } from '../../../heuristics/lock-queries.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';

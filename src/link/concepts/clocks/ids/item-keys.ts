@@ -1,6 +1,7 @@
 /** Whether an attribute is part of the primary key of a DynamoDB item, so that two items with equal values replace each other. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
-import { ITEM_KEY_OPTION, ITEM_OPTION, KEY_ATTRIBUTE, TABLE_OPTION } from '../../../heuristics/clock-ids.ts';
+import { ITEM_KEY_OPTION, ITEM_OPTION, TABLE_OPTION } from '../../../heuristics/clock-ids.ts';
+import { ITEM_KEY } from '../../../heuristics/retry-idempotency.ts';
 import { literalProperties } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -18,7 +19,7 @@ export function isPrimaryKeyOfItem(program: Program, unit: FileUnit, attribute: 
   const put = literalFieldsIn(unit).find(({ key, value }) => ITEM_OPTION.test(key) && withoutMarshalling(unit, value) === item);
   if (put === undefined) return false;
   const keyAttributes = keyAttributesOf(unit, tableOf(unit, put.container));
-  const isKeyPart = (name: string): boolean => (keyAttributes.length > 0 ? keyAttributes.includes(name) : KEY_ATTRIBUTE.test(name));
+  const isKeyPart = (name: string): boolean => (keyAttributes.length > 0 ? keyAttributes.includes(name) : ITEM_KEY.test(name));
   // A value may be wrapped in its type: `{ S: randomUUID() }`.
   const isRandom = ({ value }: Property): boolean =>
     entropyOf(program, unit, literalProperties(unit, value)[0]?.value ?? value) === 'enough';

@@ -1,7 +1,7 @@
 /** Whether a value represents a lock, judging by the call that produced it. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { callsBehind } from '../../../dataflow/index.ts';
-import { LOCK_TABLE } from '../../../heuristics/clock-leases.ts';
+import { LOCK_TABLE } from '../../../heuristics/lock-columns.ts';
 import { ALIAS, rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { FROM_LOCK_TABLE } from '../../../sql/time-conditions.ts';

@@ -1,8 +1,9 @@
 /** Finds watermarks that are set from the local clock and kept under a key, or behind a getter and a setter. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsTo } from '../../../dataflow/index.ts';
-import { HASH_SET, KEY_GET, KEY_SET } from '../../../heuristics/clock-storage.ts';
+import { HASH_SET, KEY_SET } from '../../../heuristics/clock-storage.ts';
 import { CURSOR_SETTER, GETTER_PREFIX } from '../../../heuristics/clock-watermarks.ts';
+import { GET_OR_HGET } from '../../../heuristics/lock-stores.ts';
 import { argumentIds } from '../../../ir/calls.ts';
 import { sameKey } from '../../../ir/same.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -58,7 +59,7 @@ function readsKey(program: Program, unit: FileUnit, call: CallEvent, key: ValueI
   const name = callName(unit, call);
   // The key is first in `get(key)`, and second in `hget(hash, key)`.
   const argument = call.arguments[name === 'get' ? 0 : 1];
-  return KEY_GET.test(name) && argument !== undefined && sameKey(unit, argument.value, key) && isRemoteStoreCall(program, unit, call);
+  return GET_OR_HGET.test(name) && argument !== undefined && sameKey(unit, argument.value, key) && isRemoteStoreCall(program, unit, call);
 }
 
 /** A `get` or `set` that is awaited does not belong to an in-memory Map. */

@@ -1,7 +1,7 @@
 /** Decides whether a condition on a call's result shows that the call failed: `!response.ok`, `result instanceof Error`, `!lock`. */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
+import { ERROR_FIRST_PARAMETER } from '../../../heuristics/callbacks.ts';
 import {
-  ERROR_PARAMETER,
   ERROR_TUPLE_HELPER,
   ERROR_VARIABLE,
   FAILURE_FIELD,
@@ -87,7 +87,7 @@ function receivesResult(unit: FileUnit, call: CallEvent): boolean {
 function isCallbackError(unit: FileUnit, parameter: Expression<'parameter'>): boolean {
   const fn = unit.facts.functions[parameter.function];
   const isCallback = fn?.name === undefined || unit.index.passedTo.has(parameter.function);
-  return isCallback && parameter.index === 0 && ERROR_PARAMETER.test(fn?.parameters[0]?.name ?? '');
+  return isCallback && parameter.index === 0 && ERROR_FIRST_PARAMETER.test(fn?.parameters[0]?.name ?? '');
 }
 
 /** Matches `status === 429 || status >= 500`. Either operand may be the true one, so both must show a failure. */

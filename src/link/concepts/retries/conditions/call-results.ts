@@ -1,7 +1,7 @@
 /** Finds the call that produced a value, whether its result is awaited or passed to a callback. */
 import type { CallEvent, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../dataflow/index.ts';
-import { ERROR_PARAMETER } from '../../../heuristics/retry-failures.ts';
+import { ERROR_FIRST_PARAMETER } from '../../../heuristics/callbacks.ts';
 import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
@@ -48,7 +48,7 @@ export function callDeliveringTo({ facts, index }: FileUnit, parameter: Value): 
   if (passedTo === undefined) return undefined;
   // Only the first callback of `.then()` receives the result. The second receives the error.
   if (wordIn(facts, passedTo.call.callee) === 'then') return passedTo.position === 0 ? passedTo.call : undefined;
-  const isErrorFirst = ERROR_PARAMETER.test(facts.functions[parameter.function]?.parameters[0]?.name ?? '');
+  const isErrorFirst = ERROR_FIRST_PARAMETER.test(facts.functions[parameter.function]?.parameters[0]?.name ?? '');
   return isErrorFirst && parameter.index === 1 ? passedTo.call : undefined;
 }
 

@@ -1,6 +1,7 @@
 /** Finds claims that no second process can repeat, because they move a row out of a state to which nothing returns it. */
 import { unitsInScope } from '../../../callgraph/callers.ts';
-import { STATE_SUFFIX, WAITING_STATE, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
+import { WAITING_STATE } from '../../../heuristics/clock-leases.ts';
+import { STATE_SUFFIX, WORKING_STATE } from '../../../heuristics/lock-columns.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { assignedString, requiredString } from '../../../sql/string-constants.ts';
