@@ -10,7 +10,7 @@ export const STAGE_VARIABLE = heuristic(
 /** The production stage. */
 export const PRODUCTION_STAGE = heuristic(/^prod/i, ['production'], ['staging']);
 /** An option that may hold an address. */
-export const ADDRESS_OPTION = heuristic(/url|host|address|endpoint|node|broker|server|connection/i, ['brokers'], ['timeout']);
+export const POSSIBLE_ADDRESS_OPTION = heuristic(/url|host|address|endpoint|node|broker|server|connection/i, ['brokers'], ['timeout']);
 /** A setting that turns certificate checks off on purpose. */
 export const INSECURE_OPT_IN = heuristic(
   /insecure|unsafe|self_?signed|unauthori[sz]ed|verif|strict|trust|(skip|ignore|allow|accept)\w{0,20}(tls|ssl|cert)/i,
@@ -18,7 +18,7 @@ export const INSECURE_OPT_IN = heuristic(
   ['useProxy'],
 );
 /** True outside production. */
-export const DEVELOPMENT_FLAG = heuristic(/^_*(is_?)?(dev|development|local|localhost|test)(_?(env|mode))?_*$/i, ['isDev'], ['device']);
+export const NON_PRODUCTION_FLAG = heuristic(/^_*(is_?)?(dev|development|local|localhost|test)(_?(env|mode))?_*$/i, ['isDev'], ['device']);
 /** The option that holds the host. */
 export const HOST_OPTION = heuristic(/^host(name)?$/, ['hostname'], ['port']);
 /** An option whose URL is connected to. */

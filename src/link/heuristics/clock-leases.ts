@@ -6,7 +6,7 @@ export const LOCK_WORD = heuristic(
   ['lockedUntil', 'lease'],
   ['releasedAt', 'blockedAt'],
 );
-export const LEASE_COLUMN = heuristic(/expir|until|locked|lease|heart_?beat|renew|taken|acquired/i, ['expiresAt'], ['createdAt']);
+export const LEASE_TIME_COLUMN = heuristic(/expir|until|locked|lease|heart_?beat|renew|taken|acquired/i, ['expiresAt'], ['createdAt']);
 export const ABANDONED = heuristic(/stale|stuck|abandon|orphan|zombie|dead(?!line)/i, ['staleAfter'], ['deadline']);
 /** Locking one of these is a lockout, not a lease. */
 export const PERSON = heuristic(
@@ -26,7 +26,7 @@ export const WAITING_STATE = heuristic(
 );
 export const STATE_FIELD = heuristic(/(status|state)$/i, ['status'], ['statusCode']);
 export const FLAG_PREFIX = heuristic(/^(is|currently)_?/, ['isRunning'], ['running']);
-export const SETTINGS_OBJECT = heuristic(/^(config|options|opts|env)$/i, ['config'], ['row']);
+export const OPTIONS_OR_ENVIRONMENT = heuristic(/^(config|options|opts|env)$/i, ['config'], ['row']);
 export const LOCKING = heuristic(/ (locks?|locked|leases?|leased|leader(ship)?|mutex) /, [' locked until '], [' blocked until ']);
 export const LOCK_IMPLEMENTATION = heuristic(
   /(?<! with| under| in| without) (locks?|leases?|leader(ship)?|mutex|semaphore) /,
@@ -74,7 +74,7 @@ export const NOT_A_LEASE = heuristic(
   [' lockout until ', ' price lock '],
   [' job lock '],
 );
-export const DUE_TIME = heuristic(
+export const SCHEDULED_TIME_WORDS = heuristic(
   / (due|schedul\w+|run at|run after|next|publish\w*|send at|remind\w*|available|retry|wait|not before|process (at|after)|execute at|start at) /,
   [' run at '],
   [' locked at '],
@@ -109,6 +109,6 @@ export const STALENESS_CHECK = heuristic(
 /** Accepts `jobLock` and `syncLock`, but not `block` or `clock`. */
 export const hasLockWord = (name: string): boolean => LOCK_WORD.test(name.replace(/(?<=[bc])(?=Lock)/, '_'));
 /** A column that records when a lease began or ends. */
-export const isLeaseColumn = (name: string): boolean => LEASE_COLUMN.test(name);
+export const isLeaseColumn = (name: string): boolean => LEASE_TIME_COLUMN.test(name);
 /** A row that stands for a person or a login. */
 export const isPersonName = (name: string): boolean => PERSON.test(name);

@@ -19,14 +19,14 @@ export const COORDINATION_KEY = heuristic(
 );
 /** Also business terms, so they need a coordination store or a holder. */
 export const AMBIGUOUS_COORDINATION_KEY = heuristic(/ (leases?|members|membership|election) /, [' shard leases '], [' releases ']);
-export const HOLDER_FIELD = heuristic(
+export const OWNING_INSTANCE_FIELD = heuristic(
   /^(lease_?owner|(lease_?)?holder(_?id)?|owner|(instance|node|worker)_?id)$/i,
   ['leaseOwner', 'holder'],
   ['rent'],
 );
 export const BUSINESS_LOCK = heuristic(/ ((door|smart|login|price|rate) locks?|team leader) /, [' smart locks '], [' job locks ']);
 export const NOTIFIES_LISTENERS = heuristic(/^(emit|next|dispatch\w*|publish)$/, ['emit'], ['toString']);
-export const DESTINATION_OPTION = heuristic(/^(target|router|base_?url|prefixUrl)$/i, ['target', 'baseURL'], ['body']);
+export const TARGET_URL_OPTION = heuristic(/^(target|router|base_?url|prefixUrl)$/i, ['target', 'baseURL'], ['body']);
 export const PROBE_PATH = heuristic(/\/(health(z|check)?|ready|readyz|ping|metrics)$/, ['/actuator/health'], ['/health/records']);
 /** Takes the package and the callee, for packages that the catalog does not describe. */
 export const ROUTING_CALL = heuristic(

@@ -30,7 +30,7 @@ export const CACHE_FILL = heuristic(
   ['this.readCache'],
 );
 /** Mentions a cache. */
-export const CACHE_WORD = heuristic(/cach/i, ['cachingKey'], ['sessionKey']);
+export const CACHE_MENTION = heuristic(/cach/i, ['cachingKey'], ['sessionKey']);
 /** A verb that leaves it to the file name to say what is stored. */
 export const BARE_STORE_VERB = heuristic(/^(read|write|set|put|store|save)$/, ['write'], ['writeOrder']);
 /** A function or file that reads a cache. */

@@ -26,4 +26,4 @@ export const ARRAY_CAP_VALIDATOR = heuristic(/^(max[LI]|Array)/, ['ArrayMaxSize'
 /** Returns the value that it validates. */
 export const VALIDATION_METHOD = heuristic(/^(parse|safeParse|validate|decode)(Async|Sync|Unknown(Sync)?)?$/, ['safeParse'], ['parseInt']);
 /** Registers a callback for events. */
-export const LISTENER_REGISTRATION = heuristic(/^(on|once|process|subscribe|addListener|addEventListener)$/, ['subscribe'], ['map']);
+export const EVENT_OR_JOB_REGISTRATION = heuristic(/^(on|once|process|subscribe|addListener|addEventListener)$/, ['subscribe'], ['map']);

@@ -22,13 +22,13 @@ export const NON_FILTER_METHOD = heuristic(/^(select\w*|returning|orderBy|sort|\
 /** Builds an equality or a conjunction. */
 export const EQUALITY_BUILDER = heuristic(/^(and|eq)$/, ['eq'], ['or']);
 /** A primary or foreign key. */
-export const ID_COLUMN = heuristic(/(^|[._"`])id["`]?$|(Id|ID)["`]?$|_id\b/, ['customer_id'], ['currency']);
+export const PRIMARY_OR_FOREIGN_KEY = heuristic(/(^|[._"`])id["`]?$|(Id|ID)["`]?$|_id\b/, ['customer_id'], ['currency']);
 /** The option that groups rows. */
 export const GROUPING_OPTION = heuristic(/^group(By)?$/, ['groupBy'], ['orderBy']);
 /** A builder method that names the table. */
-export const TABLE_METHOD = heuristic(/^(selectFrom|from|table|getRepository|collection)$/, ['selectFrom'], ['select']);
+export const QUERY_SOURCE_METHOD = heuristic(/^(selectFrom|from|table|getRepository|collection)$/, ['selectFrom'], ['select']);
 /** A builder method that takes a filter. */
-export const FILTER_METHOD = heuristic(
+export const TAKES_FILTER = heuristic(
   /^((and|or)?where\w*|eq|match|equals|filter|find\w*|query|raw|aggregate)$/i,
   ['andWhere'],
   ['orderBy'],
@@ -72,7 +72,7 @@ export const CONNECTION_PARAMETER = heuristic(
 /** Gathers many lookups into one query. */
 export const BATCH_LOADER = heuristic(/loader|(^|\.)load(Many|NonNull)?$/i, ['userLoader.load'], ['users.find']);
 /** Opens or commits a transaction. */
-export const TRANSACTION_CALL = heuristic(/transaction|^(commit|tx)$/i, ['withTransaction'], ['query']);
+export const TRANSACTION_OR_COMMIT = heuristic(/transaction|^(commit|tx)$/i, ['withTransaction'], ['query']);
 /** Limits the number of results. */
 export const LIMIT_OPTION = heuristic(
   /^(limit|take|first|top|last|count|size|pageSize|page_size|perPage|per_page|batchSize|batch_size|batchLimit|maxResults|max_results|maxItems|maxKeys|MaxKeys|MaxResults|MaxItems|MaxNumberOfMessages|Limit|top|rows|chunkSize)$/,

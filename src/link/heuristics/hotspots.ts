@@ -37,7 +37,7 @@ export const DIAGNOSTIC_NAME = heuristic(/ (request|req|trace|span|correlation|l
 export const WRITE_STAMP = heuristic(/updated|modified|changed|timestamp|^ts$|mtime/i, ['updatedAt'], ['expiresAt']);
 export const RANDOM_WORDS = heuristic(/random|uuid|nanoid| v4 /, [' random uuid '], [' user id ']);
 /** Too common to count outside a function that orders events. */
-export const EVENT_TIME = heuristic(
+export const COMMON_EVENT_TIME = heuristic(
   /^(?:at|(?:event|local|client|server|wall)?_?time|wall_?clock(?:_?time)?|(?:created|sent|occurred)_?at)(?:_?ms)?$/i,
   ['time', 'wallClockMs'],
   ['logicalTime', 'startTime'],
@@ -54,7 +54,7 @@ export const PAUSE_WORDS = heuristic(/ (sleep|delay|wait|pause|backoff|timeout) 
 export const QUERY_CACHE_PACKAGE = heuristic(/^(?:@tanstack\/.*query|react-query)/, ['@tanstack/react-query'], ['@acme/query']);
 export const TELEMETRY_PACKAGE = heuristic(/telemetry|metric|tracing|statsd|logg/, ['@acme/telemetry'], ['ledger-sdk']);
 /** A column of a lock or claim. */
-export const LOCK_COLUMN = heuristic(/ (lock(ed)?|leased?|claim(ed)?|leader|mutex) /, [' claim expires at '], [' blocked at ']);
+export const LOCK_OR_CLAIM_WORDS = heuristic(/ (lock(ed)?|leased?|claim(ed)?|leader|mutex) /, [' claim expires at '], [' blocked at ']);
 /** People, rentals and reserved funds. */
 export const BUSINESS_LOCK_PHRASE = heuristic(
   / ((team|group|project|squad|crew|guild|clan|party|club|tour|shift|department) leader|leader (board|email|phone)|lease (agreement|contract|rent|amount|(start|end) date)|(un)?lock (funds|amount|achievement|badge)) /,

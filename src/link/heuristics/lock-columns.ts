@@ -6,7 +6,7 @@ export const BUSY_COLUMN = heuristic(
   ['islocked', 'lockedat'],
   ['blocked'],
 );
-export const TIMESTAMP_COLUMN = heuristic(/(at|time|date|since|until|on)$|expir|heartbeat/, ['startedat', 'heartbeat'], ['status']);
+export const NORMALISED_TIME_COLUMN = heuristic(/(at|time|date|since|until|on)$|expir|heartbeat/, ['startedat', 'heartbeat'], ['status']);
 export const TIME_COLUMN = heuristic(/at$|time|date|since|until|expir/, ['lockedat', 'expiry'], ['locked']);
 export const ROW_UPDATE_METHOD = heuristic(/^(update|save|patch|set)/i, ['update'], ['create']);
 export const WORK_STARTED_COLUMN = heuristic(
@@ -23,7 +23,7 @@ export const HOLDER_COLUMN = heuristic(
   ['lockedat'],
 );
 export const COLUMN_LOCK_OWNER = heuristic(/owner|holder|by$|token|worker|(lock|lease|claim)id|instance/, ['lockedby', 'workerid'], ['id']);
-export const ID_COLUMN = heuristic(/id$/i, ['leaseId'], ['idle']);
+export const ENDS_IN_ID = heuristic(/id$/i, ['leaseId'], ['idle']);
 export const STATE_COLUMN = heuristic(/^stat(e|us)$/i, ['status'], ['syncStatus']);
 export const STATE_SUFFIX = heuristic(/stat(e|us)$/i, ['status', 'syncState'], ['statement']);
 export const LOCK_COLUMN = heuristic(
@@ -36,7 +36,7 @@ export const OWNER_OR_TIME_COLUMN = heuristic(
   ['owner', 'lockedat'],
   ['id'],
 );
-export const FAILURE_COUNTER = heuristic(/attempt|fail|wrong/i, ['failedAttempts'], ['lockedAt']);
+export const FAILED_ATTEMPTS_COLUMN = heuristic(/attempt|fail|wrong/i, ['failedAttempts'], ['lockedAt']);
 export const LOCK_BOOKKEEPING_COLUMN = heuristic(/lock|lease|claim|^updatedat$/, ['lockedat', 'updatedat'], ['status']);
 export const MODEL_SUFFIX = heuristic(/(Model|Repository|Repo|Collection|Table|Entity)$/, ['lockRepository'], ['lockService']);
 export const TABLE_SUFFIX = heuristic(/_?table_?(name)?$/i, ['LOCK_TABLE_NAME'], ['tableLock']);

@@ -13,7 +13,7 @@ export const RUN_WITH_LOCK = heuristic(
   ['withLock', 'runUnderJobLock'],
   ['acquireLock'],
 );
-export const ERROR_FIRST_PARAMETER = heuristic(/^(e|err\w*|\w+Err(or)?)$/, ['err', 'lockError'], ['event']);
+export const ERROR_LIKE_PARAMETER = heuristic(/^(e|err\w*|\w+Err(or)?)$/, ['err', 'lockError'], ['event']);
 export const ACQUIRE_PREFIX = heuristic(
   /^[_#]*(try|attempt|wait|do)?_?(to|for)?_?(acquire|obtain|take|grab|claim|get|set|create|add|request|lock)/i,
   ['acquireSyncLock', 'waitForLock'],

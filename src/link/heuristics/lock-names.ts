@@ -38,7 +38,7 @@ export const IN_PROGRESS_WORD = heuristic(
   ['preprocessing'],
 );
 export const LOCKED_FLAG = heuristic(/(^|^is|_)locked$|[a-z]Locked$/, ['locked', 'payoutsLocked'], ['blocked']);
-export const DONE_MARKER = heuristic(
+export const DONE_MARKER_KEY = heuristic(
   /(^|[^a-z])(delivered|processed|handled|seen|sent|notified|announced|received|consumed|visited|reported|dedup(e|ed|lication)?|idempoten(t|cy)|done|(?<!in[_-]?)progress|nonces?|otp|one_time|single_use|throttled?|cool_?down|rate_limit(ed)?)([^a-z]|$)/,
   ['processed:42', 'dedupe_key'],
   ['in_progress'],
@@ -121,5 +121,5 @@ export const isLockFlag = (column: string): boolean => isInProgressFlag(column) 
 
 /** Whether the name suggests a deduplication marker: `claimIdempotencyKey`. */
 export function mentionsDoneMarker(name: string): boolean {
-  return DONE_MARKER.test(snakeCase(name));
+  return DONE_MARKER_KEY.test(snakeCase(name));
 }

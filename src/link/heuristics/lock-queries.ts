@@ -6,7 +6,7 @@ export const SQL_SENDER = heuristic(
   ['query', 'oneOrNone'],
   ['log'],
 );
-export const RAW_QUERY_METHOD = heuristic(/^(query|execute|raw|run)$/, ['query', 'raw'], ['queryBuilder']);
+export const STATEMENT_RUNNER = heuristic(/^(query|execute|raw|run)$/, ['query', 'raw'], ['queryBuilder']);
 export const FILTER_METHOD = heuristic(/^(and|or)?where|^(match|filter|eq|is|in|andWhere|orWhere)$/i, ['where', 'eq'], ['orderBy']);
 /** PostgREST filters that take a column and a value. */
 export const COMPARISON_METHOD = heuristic(/^(?:neq|not|[gl]te?)$/, ['neq', 'gte'], ['limit']);

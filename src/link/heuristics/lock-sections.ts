@@ -30,7 +30,7 @@ export const LOG_NAME = heuristic(
   ['log', 'writeAuditLog'],
   ['login'],
 );
-export const LOOKUP_FUNCTION = heuristic(
+export const READ_ONLY_FUNCTION = heuristic(
   /^[_#]*(get|list|find|fetch|load|read|look_?up)(?![a-z])(?!\w*(Lock|Create))/,
   ['getToken'],
   ['getOrCreate'],
@@ -68,7 +68,7 @@ export const LOCK_HANDLE = heuristic(
   ['lock', 'signal'],
   ['seq'],
 );
-export const COUNTER_COMMAND = heuristic(/^h?incr(?:by)?$/i, ['incr', 'hIncrBy'], ['increase']);
+export const INTEGER_INCREMENT_COMMAND = heuristic(/^h?incr(?:by)?$/i, ['incr', 'hIncrBy'], ['increase']);
 export const NUMBER_CONVERSION = heuristic(/^(?:Number|BigInt|String|parseInt|toString)$/, ['Number'], ['parse']);
 /** It receives a token without writing anything that the token protects. */
 export const LOCK_CHECK_METHOD = heuristic(

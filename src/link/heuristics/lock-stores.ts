@@ -23,7 +23,7 @@ export const COUNTER_KEY = heuristic(
 export const GET_COMMAND = heuristic(/^get$/i, ['get'], ['getset']);
 export const GET_OR_HGET = heuristic(/^h?get$/i, ['get', 'hget'], ['hgetall']);
 export const OVERWRITE_COMMAND = heuristic(/^(del|unlink|getset|set)$/i, ['getset', 'del'], ['get']);
-export const DEL_METHOD = heuristic(/^(del|unlink)$/, ['del', 'unlink'], ['delete', 'DEL']);
+export const DELETE_KEY_COMMAND = heuristic(/^(del|unlink)$/, ['del', 'unlink'], ['delete', 'DEL']);
 export const DEL_COMMAND = heuristic(/^(del|unlink)$/i, ['del', 'UNLINK'], ['hdel']);
 export const DEL_OR_HDEL = heuristic(/^(h?del|unlink)$/i, ['del', 'hdel'], ['delete']);
 export const DELETING_COMMAND = heuristic(/^(del|delete|unlink|hdel|getdel)$/i, ['del', 'getdel'], ['get']);
@@ -57,6 +57,6 @@ export const NOT_A_STORE = heuristic(
 );
 export const MUTEX_METHOD = heuristic(/^(acquire|release|unlock)/, ['acquire'], ['set']);
 export const COLLECTION_PUT = heuristic(/^(set|add)$/, ['set', 'add'], ['setex']);
-export const TRANSACTION_RUNNER = heuristic(/transaction$/i, ['runTransaction'], ['transactionId']);
+export const ENDS_IN_TRANSACTION = heuristic(/transaction$/i, ['runTransaction'], ['transactionId']);
 export const POOL_SIZE_OPTION = heuristic(/^(max|connectionLimit|poolSize)$/, ['max', 'poolSize'], ['min']);
 export const TOKEN_GENERATOR = heuristic(/^(random(UUID)?|uuid(v4)?|v4|nanoid|ulid)$/i, ['randomUUID'], ['toString']);

@@ -35,12 +35,12 @@ export const BINARY_BODY = heuristic(
   [' file id '],
 );
 export const MIGRATION_WORDS = heuristic(/ (?:migrat(?:e|or|ions?)|backfill|reindex|vacuum) /, [' run migrations '], [' find user ']);
-export const BULK_METHOD = heuristic(
+export const LONG_BULK_OPERATION = heuristic(
   / (?:(?:create|ensure|sync) index(?:es)?|(?:update|delete) by query|forcemerge|map reduce|bulk) $/,
   [' create index '],
   [' index '],
 );
-export const QUEUE_PACKAGE = heuristic(/queue|bull|resque|stream|worker|job/, [' bee queue '], [' connect redis ']);
+export const QUEUE_OR_STREAM_PACKAGE = heuristic(/queue|bull|resque|stream|worker|job/, [' bee queue '], [' connect redis ']);
 
 /** The constant text of a URL. */
 export const JOB_PATH = heuristic(

@@ -10,7 +10,7 @@ export const ITERATING_METHOD = heuristic(/^(?:map|flatMap|forEach|filter|reduce
 /** The database or the ORM changes it with every write. */
 export const AUTOMATIC_REVISION = heuristic(/^(?:xmin|rowversion|etag|ifmatch|updatedat)$/, ['xmin', 'updatedat'], ['version']);
 /** Other code may set it for each new holder of a lock. */
-export const HOLDER_COLUMN = heuristic(/^(?:epoch|term|generation|token|(?:last)?fenc\w*)$/, ['epoch', 'lastfence'], ['status']);
+export const EPOCH_COLUMN = heuristic(/^(?:epoch|term|generation|token|(?:last)?fenc\w*)$/, ['epoch', 'lastfence'], ['status']);
 export const OWNER_WORD = heuristic(
   /owner|holder|worker|token|(?:locked|claimed|leased)by|(?:lock|lease|claim)id/,
   ['workerid'],

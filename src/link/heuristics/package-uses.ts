@@ -79,7 +79,11 @@ export const STORE_METHOD = heuristic(
   [' find ', ' sign transaction '],
 );
 
-export const LOCK_NOUN = heuristic(/ (?:locks?|locker|locked|locking|redlock|leases?|leader|leadership) /, [' with lock '], [' block ']);
+export const LOCK_OR_LEADER_WORDS = heuristic(
+  / (?:locks?|locker|locked|locking|redlock|leases?|leader|leadership) /,
+  [' with lock '],
+  [' block '],
+);
 export const LOCK_VERB = heuristic(/ (?:acquire|exclusive|exclusively|mutex|semaphore) /, [' run exclusive '], [' require ']);
 export const OTHER_LOCK = heuristic(
   / (?:un)?lock (?:account|user|card|file) | (?:file|async) lock /,
@@ -118,7 +122,7 @@ export const FACTORY_VERB = heuristic(/^ (?:create|make|new|init|open|connect|bu
 /** Whether a method says enough to be worth a search for the origin of a parameter. */
 export function isDistinctiveMethod(name: string): boolean {
   const words = spacedWords(name);
-  return [MESSAGING_METHOD, DELIVERY_VERB, STORE_METHOD, LOCK_NOUN].some((pattern) => pattern.test(words));
+  return [MESSAGING_METHOD, DELIVERY_VERB, STORE_METHOD, LOCK_OR_LEADER_WORDS].some((pattern) => pattern.test(words));
 }
 
 /** A use with its names split into words. */
@@ -169,8 +173,8 @@ function isLock({ name, owner, form, isNoun, isAsync, argumentCount, callback, t
   if (OTHER_LOCK.test(owner + name) || (!isNoun && !isAsync)) return false;
   // A lock between processes needs a key or a connection, and `mutex.lock()` has neither.
   const hasSubject = argumentCount > (callback === undefined ? 0 : 1);
-  if (LOCK_NOUN.test(name)) return hasSubject || form === 'decorator' || name.trim().includes(' ');
-  if (LOCK_NOUN.test(owner)) return hasSubject;
+  if (LOCK_OR_LEADER_WORDS.test(name)) return hasSubject || form === 'decorator' || name.trim().includes(' ');
+  if (LOCK_OR_LEADER_WORDS.test(owner)) return hasSubject;
   return LOCK_VERB.test(name) && (text !== undefined || hasKey(EXPIRY_KEY));
 }
 

@@ -1,7 +1,7 @@
 // Names that tell what an untyped parameter holds.
 import { heuristic } from './define.ts';
 
-export const CALLBACK_PARAMETER = heuristic(
+export const FUNCTION_PARAMETER = heuristic(
   /^(?:cb|done|callback|then|next|fn|\w+(?:Callback|Cb))$/,
   ['callback', 'done', 'onEndCb'],
   ['options'],

@@ -7,7 +7,7 @@ export const CLIENT_CLASS = heuristic(
   ['ClientError', 'ObjectId'],
 );
 
-export const CLIENT_FACTORY = heuristic(
+export const CLIENT_SETUP_METHOD = heuristic(
   /^(connect|create|init|initialize|initializeApp|configure|(forRoot|forFeature|register)(Async)?)$/,
   ['connect', 'forRootAsync'],
   ['createHash'],

@@ -18,5 +18,9 @@ export const THROWING_CHECK = heuristic(/throw|^(assert|ensure|check|consume|spe
 /** Any other value that must stay below a limit may be a counter. */
 export const NON_COUNTER = heuristic(/status|code|after|delay|wait|headers|random/i, ['status', 'delay'], ['failures']);
 export const COUNTDOWN_NAME = heuristic(/attempts|tries|budget/i, ['attemptsLeft', 'budget'], ['size']);
-export const RANGE_BOUND = heuristic(/^(from|to|start|end|first|last|low?|hi(gh)?|left|right)(?![a-z])/, ['from', 'endBlock'], ['total']);
+export const RANGE_END_VARIABLE = heuristic(
+  /^(from|to|start|end|first|last|low?|hi(gh)?|left|right)(?![a-z])/,
+  ['from', 'endBlock'],
+  ['total'],
+);
 export const TIMED_OUT_FLAG = heuristic(/deadline|timed?_?out|too_?late/i, ['timedOut'], ['timer']);

@@ -1,7 +1,7 @@
 // Error names, codes and messages that tell why an attempt failed.
 import { heuristic } from './define.ts';
 
-export const ERROR_PARAMETER = heuristic(/^(e|ex|err|error|reason|exception)$/i, ['error', 'e'], ['errors']);
+export const REJECTION_PARAMETER = heuristic(/^(e|ex|err|error|reason|exception)$/i, ['error', 'e'], ['errors']);
 export const CONFLICT_ERROR = heuristic(
   /^(409|412)$|deadlock|conflict|lock_?wait|serializ|^40001$|^40P01$|unique|duplicate|^23505$|^11000$|^P2034$|^P2002$|VersionError|optimistic|WriteConflict|TransientTransaction|SQLITE_BUSY|ER_LOCK|StaleObject|StaleState|TransactionAlreadyStarted|ConditionalCheckFailed|ConcurrencyError|Concurrent\w*(Error|Exception)$|ConcurrentModification|out_?dated/i,
   ['deadlock', '409'],
@@ -21,7 +21,7 @@ export const LOCAL_ERROR_CODE = heuristic(
 /** The code at the head of a message, or of a pattern that has no alternatives. */
 export const SQLITE_CODE_PREFIX = heuristic(/^\/?\^?(SQLITE_[A-Z]+)(?![A-Z])[^|]*$/, ['SQLITE_BUSY: locked'], ['not SQLITE_BUSY']);
 export const SQLITE_BUSY_MESSAGE = heuristic(/^\/?database (table )?is locked(\/i?)?$/, ['database is locked'], ['account is locked']);
-export const DUPLICATE_KEY_ERROR = heuristic(
+export const UNIQUENESS_MENTION = heuristic(
   /unique|duplicate|^23505$|^11000$|^P2002$|ER_DUP/i,
   ['UniqueConstraintError', 'P2002'],
   ['P2034'],

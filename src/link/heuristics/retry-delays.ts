@@ -1,7 +1,11 @@
 // Names of sleeps, and of the values that a delay is computed from.
 import { heuristic } from './define.ts';
 
-export const SETTING_GETTER = heuristic(/^ms$|(config|settings|env)\w*\.get(OrThrow|Number|Int)?$/i, ['config.get', 'ms'], ['cache.get']);
+export const DURATION_SETTING_GETTER = heuristic(
+  /^ms$|(config|settings|env)\w*\.get(OrThrow|Number|Int)?$/i,
+  ['config.get', 'ms'],
+  ['cache.get'],
+);
 export const RETRY_AFTER_HEADER = heuristic(
   /^(x-)?(retry-after|rate-?limit-reset)/i,
   ['Retry-After', 'x-ratelimit-reset'],

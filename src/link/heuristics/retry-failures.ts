@@ -32,7 +32,7 @@ export const FAILED_STATE = heuristic(
 );
 export const SUCCEEDED_STATE = heuristic(/^(fulfilled|ok)$/, ['ok', 'fulfilled'], ['done']);
 export const DISCONNECTED_STATE = heuristic(/^(closed?|disconnected)$/i, ['closed', 'disconnected'], ['closing']);
-export const STATE_FIELD = heuristic(/^(status|state|kind|type|outcome|result)$/, ['status', 'outcome'], ['statusText']);
+export const RESULT_KIND_FIELD = heuristic(/^(status|state|kind|type|outcome|result)$/, ['status', 'outcome'], ['statusText']);
 /** The part of a batch that has to be sent again. */
 export const UNPROCESSED_FIELD = heuristic(/^unprocessed(Items|Keys)?$/i, ['UnprocessedItems'], ['processedItems']);
 export const RETRY_LOG_TEXT = heuristic(

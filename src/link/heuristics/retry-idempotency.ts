@@ -52,7 +52,7 @@ export const TRACING_HEADER = heuristic(/^x-request-id$/i, ['X-Request-Id'], ['P
 /** Methods of an HTTP client that may take the body as their second argument. */
 export const BODY_METHOD = heuristic(/^(post|patch)$/, ['post'], ['request']);
 /** What a library tells a handler about the current attempt. */
-export const ATTEMPT_FIELD = heuristic(
+export const PER_DELIVERY_FIELD = heuristic(
   /^(attempts?(Made|Started|Number)?|retry_?count|retries(Left|Consumed)|(re)?delivery(Count|Attempt|Tag)|ApproximateReceiveCount|receiptHandle|ackId|awsRequestId|processedOn|stripe-signature|(svix|webhook)-(timestamp|signature))$/i,
   ['attemptsMade', 'ReceiptHandle'],
   ['attemptId'],
@@ -70,7 +70,7 @@ export const ATTEMPT_PARAMETER = heuristic(
   ['attempt', 'i'],
   ['job', 'account', 'entry'],
 );
-export const ID_GENERATOR = heuristic(
+export const RANDOM_ID_FUNCTION = heuristic(
   /^(v[1467]|uuid(v[1467])?|uuidV[1467]|nanoid|ulid|cuid|createId|randomUUID|randomBytes|customAlphabet)$/,
   ['uuid', 'v4', 'nanoid'],
   ['v5'],

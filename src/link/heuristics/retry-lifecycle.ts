@@ -11,7 +11,7 @@ export const RESTART_FUNCTION = heuristic(
   ['scheduleRestart'],
   ['restarted'],
 );
-export const RECONNECT_FUNCTION = heuristic(/reconnect/i, ['reconnect'], ['connect']);
+export const RECONNECT_MENTION = heuristic(/reconnect/i, ['reconnect'], ['connect']);
 export const RECONNECT_SETTING = heuristic(/re-?_?(connect|subscri)/i, ['reconnectDelay', 'resubscribeMs'], ['connectTimeout']);
 export const PROCESS_LIFETIME_FUNCTION = heuristic(
   /^(start|boot|init|initiali[sz]e|main|run|launch|listen|connect|reconnect)$|^(bootstrap|keep|maintain|supervise|start(Up|up|Server|App|Worker|Consumer|Listener|Service)|ensureConnect|establishConnection|(re)?connectTo)/,

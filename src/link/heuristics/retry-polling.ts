@@ -3,7 +3,7 @@ import { heuristic } from './define.ts';
 
 export const STATUS_OR_ATTEMPT = heuristic(/status|code|attempt/i, ['statusCode', 'attempt'], ['length']);
 export const BOOLEAN_QUERY = heuristic(/^(is|has|exists)(?![a-z])|Exists$/, ['isConfirmed', 'bucketExists'], ['issueTicket']);
-export const STORE_VERB = heuristic(/^[_#]*(update|upload|save|store|write|persist)(?![a-z])/, ['saveOrder', 'upload'], ['storedOrder']);
+export const SAVING_VERB = heuristic(/^[_#]*(update|upload|save|store|write|persist)(?![a-z])/, ['saveOrder', 'upload'], ['storedOrder']);
 export const ACQUIRE_METHOD = heuristic(
   /^(try)?_?(acquire|lock|obtainLock|getLock|takeLock|setnx|setIf(Absent|NotExists?))(Lock|_)?$/i,
   ['acquire', 'setnx'],

@@ -40,7 +40,7 @@ export const PROBE_URL = heuristic(
   ['/health', '/_status/'],
   ['/health/records'],
 );
-export const PROBE_FUNCTION = heuristic(
+export const CONNECTIVITY_CHECK = heuristic(
   /^(ping([A-Z]\w*)?|health[cC]heck|(check|test|verify)(Health|Server|Connection|Connectivity|Database|D[bB]))$/,
   ['ping', 'checkConnection'],
   ['checkBalance'],

@@ -5,7 +5,7 @@ export const SOURCE_OPTION = heuristic(/^(queue|queueUrl|topics?|routingKey)$/i,
 export const CONSUME_METHOD = heuristic(/^(consume|subscribe|run)$/, ['consume', 'subscribe'], ['publish']);
 export const MICROSERVICE_FACTORY = heuristic(/^(connect|create)Microservice$/, ['connectMicroservice'], ['startAllMicroservices']);
 export const SETTING_GETTER = heuristic(/^get(OrThrow)?$/, ['get', 'getOrThrow'], ['getQueue']);
-export const ATTEMPT_FIELD = heuristic(/attempt|retr/i, ['attempt', 'retries'], ['delay']);
+export const ATTEMPT_MENTION = heuristic(/attempt|retr/i, ['attempt', 'retries'], ['delay']);
 export const PUBLISH_METHOD = heuristic(
   /^(publish|sendToQueue|send|sendMessage|produce|[lr]push|add|enqueue)$/,
   ['publish', 'sendToQueue'],

@@ -2,7 +2,7 @@
 import { heuristic } from './define.ts';
 
 export const SET_TYPE = heuristic(/Set$|^set$/, ['createSet', 'set'], ['offset']);
-export const LOGGING_FUNCTION = heuristic(
+export const LOG_RECORD_WRITER = heuristic(
   /^(log(Debug|Info|Warn(ing)?|Error)|trace\w*(Start|End)|\w*([Aa]udit|[Aa]ctivity)Logs?)$/,
   ['logError', 'writeAuditLog'],
   ['login'],

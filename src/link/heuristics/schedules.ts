@@ -3,7 +3,7 @@ import { heuristic } from './define.ts';
 
 export const LEADER_TEST = heuristic(/ (is|am|has) (i )?leader(ship)? $/, [' is leader ', ' has leadership '], [' leader board ']);
 
-export const EXCLUSION_NAME = heuristic(
+export const SINGLE_RUNNER_WORDS = heuristic(
   / (lock|redlock|lease|leader|leadership|claim|exclusive|singleton|dedupe?) /,
   [' with lock ', ' claim due '],
   [' block ', ' clock '],

@@ -13,7 +13,7 @@ export const PROXY_PACKAGE = heuristic(
   ['http-proxy-middleware', 'express-http-proxy', '@fastify/http-proxy'],
   ['http-proxy-agent', 'proxy-addr'],
 );
-export const CLIENT_FACTORY = heuristic(
+export const API_CLIENT_FACTORY = heuristic(
   /^(?:create|[A-Z])\w*(?:Client|Api|Sdk|SDK)$|^(?:createClient|initClient|hc|treaty|Configuration|RemoteGraphQLDataSource)$/,
   ['OrdersClient', 'createApiClient'],
   ['getClient', 'URL'],
@@ -29,7 +29,7 @@ export const URL_BUILDER = heuristic(
   ['urlJoin', 'httpBatchLink'],
   ['findUser'],
 );
-export const SETTING_GETTER = heuristic(
+export const ADDRESS_SETTING_GETTER = heuristic(
   /(?:conf|env|setting|container|registry|discover|consul)[\w.()]{0,40}$|service(?:Url|Address)$/i,
   ['this.configService.get', 'requireEnv', 'getServiceUrl'],
   ['req.get', 'cache.get'],

@@ -2,7 +2,7 @@
 import { heuristic } from './define.ts';
 
 /** A column or field that counts attempts. */
-export const ATTEMPT_COUNTER = heuristic(
+export const ATTEMPT_COLUMN = heuristic(
   /^(?!.*(?:max|limit|allowed|remaining|login|last|next))(?:\w*(?:attempts?|retries|retry_?count)|tries|try_?count|fail(?:ure)?_?count)(?:_?(?:count|made|number|no))?$/i,
   ['attempts', 'retry_count', 'deliveryAttempts', 'attemptsMade', 'tries'],
   ['maxAttempts', 'nextAttempt', 'entries', 'failedLoginAttempts'],

@@ -41,7 +41,7 @@ export const POINT_IN_TIME = heuristic(
   [' locked until '],
   [' locked by '],
 );
-export const EXPIRY_COLUMN = heuristic(/^(ttl|exp)$/i, ['ttl'], ['ttlMs']);
+export const ABBREVIATED_EXPIRY = heuristic(/^(ttl|exp)$/i, ['ttl'], ['ttlMs']);
 export const LONG_TIME_UNIT = heuristic(/ (hours?|days?|weeks?|months?|years?|start of|end of|h|d) /, [' sub days '], [' sub minutes ']);
 export const NOW_OR_CUTOFF = heuristic(/^now|cutoff|(stale|stuck|expired)_?(before|threshold)/i, ['now', 'staleBefore'], ['known']);
 export const CLOCK_SKEW = heuristic(/skew|drift/i, ['MAX_SKEW'], ['MAX_AGE']);
@@ -91,6 +91,6 @@ export const isChangeTime = (name: string): boolean => CHANGE_WORD.test(name) &&
 /** Any point in time. */
 export const isTime = (name: string): boolean => POINT_IN_TIME.test(spacedWords(name));
 /** As columns, `ttl` and `exp` are points in time too. */
-export const isTimeColumn = (name: string): boolean => isTime(name) || EXPIRY_COLUMN.test(name);
+export const isTimeColumn = (name: string): boolean => isTime(name) || ABBREVIATED_EXPIRY.test(name);
 /** A length of time. */
 export const isDurationName = (name: string): boolean => DURATION.test(name);

@@ -73,7 +73,7 @@ export const TRANSPORT_METHOD = heuristic(
 export const SEND_MAIL_METHOD = heuristic(/^send_?(e_?mail|mail|sms)$/i, ['sendEmail', 'send_sms'], ['sendEmailLater']);
 /** The message is recorded now and sent after the commit. */
 export const DEFERRED_DELIVERY = heuristic(/outbox|queue|jobs?\b|schedul/i, ['outbox.sendEmail'], ['mailer.sendEmail']);
-export const CLIENT_CLASS = heuristic(/(Client|Api|API|Sdk|SDK|Service)$/, ['LedgerClient', 'UsersApi'], ['ClientError']);
+export const SERVICE_CLIENT_CLASS = heuristic(/(Client|Api|API|Sdk|SDK|Service)$/, ['LedgerClient', 'UsersApi'], ['ClientError']);
 export const CONNECTION_OPTION = heuristic(
   /^(base_?(ur[li]|path)|(server|service|api)_?url|endpoint|api_?(key|token|secret)|access_?token|auth_?token|bearer_?token|secret_?key|client_?secret)$/i,
   ['baseUrl', 'accessToken'],
@@ -89,7 +89,7 @@ export const STORE_OR_TELEMETRY_CLIENT = heuristic(
 export const NESTED_CONFIGURATION = heuristic(/^(config(uration)?|options|auth|credentials)$/, ['config', 'auth'], ['configured']);
 /** Stores share these with lists and maps, whose methods nobody awaits. */
 export const STORE_OR_COLLECTION_METHOD = heuristic(/^(?:set|find|push|has|keys|call)$/, ['set', 'find'], ['map']);
-export const CACHE_LOOKUP = heuristic(/cache|memo(?!ry)/i, ['getCached', 'memoized'], ['memoryUsage']);
+export const CACHE_OR_MEMO = heuristic(/cache|memo(?!ry)/i, ['getCached', 'memoized'], ['memoryUsage']);
 export const TEST_DOUBLE_PATH = heuristic(
   /(^|\/)(__\w+__|tests?|mocks?|fixtures?|stubs?|fakes?|e2e|spec)\/|\.(test|spec|mock|stories)\.|(^|[/.-])(mock|fake|stub|in-?memory)/i,
   ['test/orders.ts', 'src/fake-mailer.ts'],

@@ -28,7 +28,7 @@ export const HMAC_CALLEE = heuristic(
 /** `x-signature`, `x-acme-hmac`. */
 export const SIGNATURE_HEADER = heuristic(/^(?=[\w-]+$).*-(?:signature|hmac|sig\b)/, ['x-signature'], ['x-signal']);
 /** What is signed. */
-export const REQUEST_BODY = heuristic(/body|payload|^raw|^text$/i, ['rawBody'], ['context']);
+export const SIGNED_CONTENT = heuristic(/body|payload|^raw|^text$/i, ['rawBody'], ['context']);
 /** Awaited calls that read or verify the request, and know nothing of earlier deliveries. */
 export const REQUEST_READER = heuristic(
   /^(?:json|text|headers|arrayBuffer|buffer|formData|sign|importKey)$|body|parse|verif|valid/i,

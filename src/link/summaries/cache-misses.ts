@@ -2,7 +2,7 @@
 import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { Mentions, readingsOf } from '../dataflow/mentions.ts';
 import { search } from '../dataflow/search.ts';
-import { CACHE_LOOKUP } from '../heuristics/unresolved-clients.ts';
+import { CACHE_OR_MEMO } from '../heuristics/unresolved-clients.ts';
 import { methodCalls } from '../ir/calls.ts';
 import { guardsUpTo } from '../ir/guards.ts';
 import { nodesIn } from '../ir/nodes.ts';
@@ -43,7 +43,7 @@ function isRemembered(unit: FileUnit, id: ValueId, within: FunctionId): boolean 
   const name = wordOf(unit, call.callee) ?? '';
   const map = name === 'get' ? receiverOf(unit, call) : undefined;
   return map === undefined
-    ? CACHE_LOOKUP.test(name)
+    ? CACHE_OR_MEMO.test(name)
     : methodCalls(unit, 'set').some(({ object }) => valueName(unit, object) === valueName(unit, map));
 }
 

@@ -1,7 +1,7 @@
 /** Callback-style code, in which the last argument of a call holds the code that runs after it. */
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { CALLBACK_PARAMETER } from '../heuristics/callbacks.ts';
-import { ERROR_FIRST_PARAMETER } from '../heuristics/lock-helpers.ts';
+import { ERROR_LIKE_PARAMETER } from '../heuristics/lock-helpers.ts';
 import { callsWithin } from '../ir/calls.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { wordOf } from '../values/words.ts';
@@ -13,7 +13,7 @@ export function continuationOf(unit: FileUnit, call: CallEvent): FunctionFacts |
   return fn !== undefined &&
     fn.span[0] > call.span[0] &&
     fn.span[1] <= call.span[1] &&
-    ERROR_FIRST_PARAMETER.test(fn.parameters[0]?.name ?? '')
+    ERROR_LIKE_PARAMETER.test(fn.parameters[0]?.name ?? '')
     ? fn
     : undefined;
 }

@@ -6,7 +6,7 @@ import type { ValueId } from '../../extract/file-facts.ts';
 import {
   ADDRESS_ARGUMENT,
   API_KEY_OPTION,
-  CLIENT_CLASS,
+  SERVICE_CLIENT_CLASS,
   CLIENT_CREATE_METHOD,
   CLIENT_READ_METHOD,
   CLIENT_UPDATE_METHOD,
@@ -144,7 +144,7 @@ function byItsConfiguration(program: Program, { unit, call, frame }: CallRef): O
   const from = specifierOf(unit, call.callee);
   if (!call.construct || from === undefined || STORE_OR_TELEMETRY_CLIENT.test(name) || STORE_OR_TELEMETRY_CLIENT.test(from))
     return undefined;
-  const telling = CLIENT_CLASS.test(name) ? CONNECTION_OPTION : API_KEY_OPTION;
+  const telling = SERVICE_CLIENT_CLASS.test(name) ? CONNECTION_OPTION : API_KEY_OPTION;
   const given = call.arguments.flatMap(({ value }) => possibleValuesOf(program.evaluate({ unit, id: value, frame })));
   const isAddressed = given.some((one) => {
     const options = one.is === 'object' ? one.ref.unit.facts.values[one.ref.id] : undefined;

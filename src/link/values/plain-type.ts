@@ -1,6 +1,6 @@
 /** Recognises values that cannot be options objects by their annotations: strings, numbers, URLs and functions. */
 import type { TypeFacts } from '../../extract/file-facts.ts';
-import { CALLBACK_PARAMETER } from '../heuristics/parameter-roles.ts';
+import { FUNCTION_PARAMETER } from '../heuristics/parameter-roles.ts';
 import { isPromiseClass } from '../ir/promise.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import type { ParameterValue } from './abstract.ts';
@@ -33,7 +33,7 @@ export function isPlainParameter(program: Program, value: ParameterValue): boole
   if (
     type === undefined &&
     value.path.length === 0 &&
-    (CALLBACK_PARAMETER.test(parameter?.name ?? '') || isPromiseExecutorParameter(value))
+    (FUNCTION_PARAMETER.test(parameter?.name ?? '') || isPromiseExecutorParameter(value))
   )
     return true;
   let at = unit;

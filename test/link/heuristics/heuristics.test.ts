@@ -22,6 +22,13 @@ describe('heuristics', () => {
       expect.soft(pattern.flags, id).not.toMatch(/[gy]/);
     }
   });
+
+  it('have unique names and patterns', async () => {
+    const all = [...(await loadHeuristics())];
+    const repeated = (texts: unknown[]) => texts.filter((text, index) => texts.indexOf(text) !== index);
+    expect(repeated(all.map(([id]) => id.split('/').at(-1)))).toEqual([]);
+    expect(repeated(all.map(([, pattern]) => String(pattern)))).toEqual([]);
+  });
 });
 
 describe('the tokeniser', () => {

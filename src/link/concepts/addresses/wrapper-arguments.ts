@@ -1,7 +1,7 @@
 /** Arguments of project functions that become the address of a remote call: `createClient({ baseUrl })`. */
 import type { FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
-import { ADDRESS_OPTION } from '../../heuristics/addresses.ts';
+import { POSSIBLE_ADDRESS_OPTION } from '../../heuristics/addresses.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
@@ -75,7 +75,7 @@ function hostParts(value: Value): readonly ValueId[] | undefined {
     case 'binary':
       return value.operator === '+' ? [value.left] : [];
     case 'object':
-      return value.members.flatMap((one) => (one.kind === 'property' && ADDRESS_OPTION.test(one.key) ? [one.value] : []));
+      return value.members.flatMap((one) => (one.kind === 'property' && POSSIBLE_ADDRESS_OPTION.test(one.key) ? [one.value] : []));
     default:
       return undefined;
   }

@@ -2,7 +2,7 @@
 import type { CallEvent, Value } from '../../../extract/file-facts.ts';
 import { factsOf, type FunctionRef } from '../../callgraph/callers.ts';
 import { flowsFromRef } from '../../dataflow/index.ts';
-import { AGE_FIELD, ATTEMPT_COUNTER } from '../../heuristics/stored-retries.ts';
+import { AGE_FIELD, ATTEMPT_COLUMN } from '../../heuristics/stored-retries.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
@@ -43,7 +43,7 @@ const FAILURES = Array.from({ length: 101 }, (_, count) => count);
 
 /** The value of an expression as a function of the stored attempt count. */
 export function byFailures(program: Program, ref: Ref): DelayFunction {
-  return (failures, random) => numberOf(program, ref, { random, field: (name) => (ATTEMPT_COUNTER.test(name) ? failures : undefined) });
+  return (failures, random) => numberOf(program, ref, { random, field: (name) => (ATTEMPT_COLUMN.test(name) ? failures : undefined) });
 }
 
 /** Such a variable may be the counter of a loop within one attempt, so its name says nothing. */
@@ -66,7 +66,7 @@ export function limitsInCode(
 ): readonly Limit[] {
   return comparisonsInCode(functions).flatMap(({ unit, id, value }): readonly Limit[] => {
     const at = locate(unit, value.span);
-    if (!readsField(program, { unit, id }, ATTEMPT_COUNTER))
+    if (!readsField(program, { unit, id }, ATTEMPT_COLUMN))
       return /[<>]/.test(value.operator) && readsField(program, { unit, id }, AGE_FIELD) ? [{ by: 'time', at }] : [];
     // `attempts > 0` tells a retry from the first attempt, and `typeof attempts === 'number'` validates it.
     const bound = unit.facts.values[value.right];

@@ -4,7 +4,7 @@ import { functionOf } from '../../callgraph/callers.ts';
 import { callsBehind } from '../../dataflow/index.ts';
 import { madeOf } from '../../dataflow/made-of.ts';
 import { STATE_SUFFIX } from '../../heuristics/lock-columns.ts';
-import { AGE_FIELD, ATTEMPT_COUNTER, DUE_TIME, TIME_FIELD } from '../../heuristics/stored-retries.ts';
+import { AGE_FIELD, ATTEMPT_COLUMN, DUE_TIME, TIME_FIELD } from '../../heuristics/stored-retries.ts';
 import { ALIAS } from '../../ir/operands.ts';
 import { locate } from '../../ir/unit.ts';
 import type { Location } from '../../program-facts.ts';
@@ -42,7 +42,7 @@ export function statementsAround(program: Program, { table, ref }: TableStatemen
 export function raisesCounter({ operation, assignments }: TableStatement): boolean {
   return (
     operation !== 'insert' &&
-    assignments.some(({ column, constant, relative }) => ATTEMPT_COUNTER.test(column) && (relative || constant === undefined))
+    assignments.some(({ column, constant, relative }) => ATTEMPT_COLUMN.test(column) && (relative || constant === undefined))
   );
 }
 
@@ -50,7 +50,7 @@ function countersOf(statements: readonly TableStatement[]): readonly string[] {
   return statements
     .filter(raisesCounter)
     .flatMap(({ assignments }) => assignments.map(({ column }) => normaliseColumnName(column)))
-    .filter((column) => ATTEMPT_COUNTER.test(column));
+    .filter((column) => ATTEMPT_COLUMN.test(column));
 }
 
 /** The shortest period of the timers that run the statement. */
@@ -113,7 +113,7 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
 
 /** Whether a column that the poll compares with a time may change with each attempt. */
 function mayPostpone(name: string, poll: TableStatement, onFailure: readonly TableStatement[], all: readonly TableStatement[]): boolean {
-  if (ATTEMPT_COUNTER.test(name)) return false;
+  if (ATTEMPT_COLUMN.test(name)) return false;
   const sets = ({ operation, assignments }: TableStatement): boolean =>
     operation !== 'insert' && assignments.some(({ column, constant }) => normaliseColumnName(column) === name && constant !== null);
   if (/updated|modified/.test(name) || onFailure.some(sets)) return true;
@@ -125,7 +125,7 @@ function mayPostpone(name: string, poll: TableStatement, onFailure: readonly Tab
 
 /** `const claimed = await claim(row); … claimed.attempts >= 5`. The row that was polled still has the old count. */
 function readsRaisedCounter(program: Program, { unit, id }: Ref): boolean {
-  const counters = madeOf(unit, [id]).filter((one) => ATTEMPT_COUNTER.test(wordOf(unit, one) ?? ''));
+  const counters = madeOf(unit, [id]).filter((one) => ATTEMPT_COLUMN.test(wordOf(unit, one) ?? ''));
   return callsBehind(unit, counters, { edges: [...ALIAS, 'member', 'element'] })
     .calls.flatMap((call) => statementsReached(program, { unit, call }, 1))
     .some(raisesCounter);
@@ -143,7 +143,7 @@ function limitsInStatement(program: Program, statement: TableStatement): readonl
     return { by: 'count', count: bound + extra + Number(operator === '<=' || operator === '>') || undefined, at: placeOf(statement) };
   };
   const tests = statement.filter.filter(
-    ({ column, operator, constants }) => ATTEMPT_COUNTER.test(column) && operator !== '=' && constants?.[0] !== 0,
+    ({ column, operator, constants }) => ATTEMPT_COLUMN.test(column) && operator !== '=' && constants?.[0] !== 0,
   );
   if (tests.length > 0 || statement.sql === undefined) return tests.map(({ operator, operands }) => limit(operator, operands[0]));
   const sql = (statement.effect.statement.sql === undefined ? undefined : boundSql(program, statement.ref)) ?? {
@@ -151,7 +151,7 @@ function limitsInStatement(program: Program, statement: TableStatement): readonl
     values: [],
   };
   return thresholdsIn(sql.text)
-    .filter(({ column, operand }) => ATTEMPT_COUNTER.test(column) && operand !== '0')
+    .filter(({ column, operand }) => ATTEMPT_COLUMN.test(column) && operand !== '0')
     .map(({ addsOne, operator, operand }) => limit(operator, sqlOperand(sql, operand), Number(!addsOne && raisesCounter(statement))));
 }
 

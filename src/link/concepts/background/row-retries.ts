@@ -2,7 +2,7 @@
 import { factsOf, type FunctionRef } from '../../callgraph/callers.ts';
 import { search } from '../../dataflow/index.ts';
 import { CLAIMED_STATE } from '../../heuristics/job-tables.ts';
-import { ATTEMPT_COUNTER, DUE_TIME, RETRY_STATE } from '../../heuristics/stored-retries.ts';
+import { ATTEMPT_COLUMN, DUE_TIME, RETRY_STATE } from '../../heuristics/stored-retries.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import { enclosingTries } from '../../ir/enclosing.ts';
 import { callsRunNow } from '../../notions/calls/index.ts';
@@ -64,7 +64,7 @@ function picksWork(program: Program, statement: TableStatement): boolean {
   const isWaiting = statement.filter.some(({ column, operator, constants }) =>
     operator === '='
       ? constants?.[0] === false && !/delet|archiv|disabl/.test(column)
-      : operator.startsWith('<') && ATTEMPT_COUNTER.test(column),
+      : operator.startsWith('<') && ATTEMPT_COLUMN.test(column),
   );
   return isWaiting && statement.operation === 'read' && !selectsByIdentity(statement) && !isCount(program, statement);
 }

@@ -3,7 +3,7 @@ import { readConsistency, watches, type ConsistencyFacts } from '../../../catalo
 import { callbackEdgeOf, callersOf, functionOf } from '../../callgraph/callers.ts';
 import { someCall } from '../../callgraph/traverse.ts';
 import { derivedFrom, isTested, outcomesOf } from '../../dataflow/results.ts';
-import { AMBIGUOUS_COORDINATION_KEY, BUSINESS_LOCK, COORDINATION_KEY, HOLDER_FIELD } from '../../heuristics/discovery.ts';
+import { AMBIGUOUS_COORDINATION_KEY, BUSINESS_LOCK, COORDINATION_KEY, OWNING_INSTANCE_FIELD } from '../../heuristics/discovery.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { chainOf } from '../../ir/chain.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -48,7 +48,7 @@ function decidesCoordination(program: Program, ref: CallRef, { requires }: Consi
   return (
     isNamed ||
     receiversOf(program, ref).some((one) => one.is === 'library' && one.library.category === 'coordination') ||
-    [...derived.ids].some((id) => HOLDER_FIELD.test(wordOf(unit, id) ?? ''))
+    [...derived.ids].some((id) => OWNING_INSTANCE_FIELD.test(wordOf(unit, id) ?? ''))
   );
 }
 

@@ -3,7 +3,7 @@ import type { InstanceFields } from '../../../catalog/index.ts';
 import type { Span } from '../../../extract/file-facts.ts';
 import { spreadFrom, usesAt, type Spread, type UseBarrier } from '../../dataflow/across-files.ts';
 import { PAYLOAD_OPTION } from '../../heuristics/addresses.ts';
-import { DESTINATION_OPTION, PROBE_PATH, ROUTING_CALL } from '../../heuristics/discovery.ts';
+import { TARGET_URL_OPTION, PROBE_PATH, ROUTING_CALL } from '../../heuristics/discovery.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import { literalAt } from '../../ir/literals.ts';
 import { contains } from '../../ir/span.ts';
@@ -82,7 +82,7 @@ function routesAt(program: Program, { unit }: Ref, use: Use): readonly Route[] {
     return connects(program, ref) ? [{ ...ref, kind: 'client' }] : [];
   }
   // `proxy.web(request, response, { target })`. The second argument of `post` and `put` may be a body.
-  if (use.as === 'property' && DESTINATION_OPTION.test(use.key)) {
+  if (use.as === 'property' && TARGET_URL_OPTION.test(use.key)) {
     return usesAt({ unit, id: use.by })
       .flatMap((outer) => (outer.as === 'argument' && (outer.index > 1 || callName(unit, outer.call) === 'get') ? outer.call : []))
       .filter((call) => isHttpRequest(program, { unit, call }))
@@ -92,7 +92,7 @@ function routesAt(program: Program, { unit }: Ref, use: Use): readonly Route[] {
   if (use.as !== 'return') return [];
   const fn = unit.facts.values.findIndex((value) => value.kind === 'function' && value.function === use.function);
   return usesAt({ unit, id: fn })
-    .flatMap((one) => (one.as === 'property' && DESTINATION_OPTION.test(one.key) ? usesAt({ unit, id: one.by }) : one))
+    .flatMap((one) => (one.as === 'property' && TARGET_URL_OPTION.test(one.key) ? usesAt({ unit, id: one.by }) : one))
     .flatMap((one) =>
       one.as === 'argument' && connects(program, { unit, call: one.call }) ? { unit, call: one.call, kind: 'request' } : [],
     );

@@ -1,7 +1,7 @@
 /** Whether the code bounds the number of elements of a collection. */
 import type { CallEvent, FunctionFacts, LoopRegion, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callersByName, isNameTooCommon } from '../../callgraph/callers.ts';
-import { LISTENER_REGISTRATION } from '../../heuristics/fanout-payloads.ts';
+import { EVENT_OR_JOB_REGISTRATION } from '../../heuristics/fanout-payloads.ts';
 import { LIMITER_NAME } from '../../heuristics/limiters.ts';
 import { enclosing } from '../../ir/enclosing.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -249,7 +249,7 @@ export class Sizes {
     const queried = queriedSize(this.program, place.unit, call, others);
     if (queried?.kind === 'bounded') return queried;
     if (callee?.kind === 'member' && callee.property === 'then') return this.of(place, callee.object);
-    if (callee?.kind === 'member' && LISTENER_REGISTRATION.test(String(callee.property)))
+    if (callee?.kind === 'member' && EVENT_OR_JOB_REGISTRATION.test(String(callee.property)))
       return perhapsLong('an event can carry any number of items');
     return callee?.kind === 'member' ? this.ofElement(place, callee.object) : unknownSize("the callback's arguments could not be resolved");
   }

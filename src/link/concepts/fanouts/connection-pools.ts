@@ -1,7 +1,7 @@
 /** Concurrent queries, each of which takes a connection of the pool. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { CONFIGURATION_TABLE } from '../../heuristics/fanout-lists.ts';
-import { BATCH_LOADER, CONNECTION_PARAMETER, TRANSACTION_CALL } from '../../heuristics/fanout-queries.ts';
+import { BATCH_LOADER, CONNECTION_PARAMETER, TRANSACTION_OR_COMMIT } from '../../heuristics/fanout-queries.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { Outgoing } from '../../summaries/outgoing.ts';
 import { calleeName } from '../../values/name.ts';
@@ -25,7 +25,7 @@ export function hasOneConnection(unit: FileUnit, call: CallEvent): boolean {
       ...(host === undefined ? [] : [host]),
       ...(unit.index.callsOf.get(at.id) ?? []),
       ...at.decorators.flatMap((one) => callOf(unit, one) ?? []),
-    ].some((one) => TRANSACTION_CALL.test(wordOf(unit, one.callee) ?? ''));
+    ].some((one) => TRANSACTION_OR_COMMIT.test(wordOf(unit, one.callee) ?? ''));
     if (opens || at.parameters.some(({ name }) => CONNECTION_PARAMETER.test(name ?? ''))) return true;
   }
   return false;

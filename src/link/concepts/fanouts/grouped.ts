@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
 import { GROUPED_LIST } from '../../heuristics/fanout-lists.ts';
-import { GROUPING_OPTION, ID_COLUMN } from '../../heuristics/fanout-queries.ts';
+import { GROUPING_OPTION, PRIMARY_OR_FOREIGN_KEY } from '../../heuristics/fanout-queries.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { GROUP_BY_COLUMN } from '../../sql/row-counts.ts';
@@ -45,7 +45,7 @@ export function isNamedAsGroups(name: string): boolean {
   return GROUPED_LIST.test(name) && !isId(name);
 }
 
-const isId = (name: string) => ID_COLUMN.test(name);
+const isId = (name: string) => PRIMARY_OR_FOREIGN_KEY.test(name);
 
 function inOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
   const options = unit.facts.values[id];

@@ -1,7 +1,7 @@
 /** Whether a query asks for all that there is or that is due. That has to be seen: whatever else goes into its filter may leave few. */
 import type { CallEvent, ObjectMember, Value, ValueId } from '../../../extract/file-facts.ts';
 import {
-  FILTER_METHOD,
+  TAKES_FILTER,
   FOREIGN_KEY_COLUMN,
   KIND_COLUMN,
   NON_FILTER_OPTION,
@@ -26,7 +26,7 @@ export function isNarrowed(program: Program, unit: FileUnit, call: CallEvent, gi
   const own = isForwarded || NON_FILTER_OPTION.test(wordOf(unit, call.callee) ?? '') ? [] : given;
   return (
     filter.inCall(call, own, 0) ||
-    linksBefore(unit, call).some((link) => FILTER_METHOD.test(wordOf(unit, link.callee) ?? '') && filter.inCall(link, valuesOf(link), 0))
+    linksBefore(unit, call).some((link) => TAKES_FILTER.test(wordOf(unit, link.callee) ?? '') && filter.inCall(link, valuesOf(link), 0))
   );
 }
 

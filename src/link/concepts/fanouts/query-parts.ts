@@ -1,7 +1,7 @@
 /** The parts of a query: its builder chain, filter and table. */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../dataflow/index.ts';
-import { TABLE_METHOD } from '../../heuristics/fanout-queries.ts';
+import { QUERY_SOURCE_METHOD } from '../../heuristics/fanout-queries.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { receiverOf, textOf, wordOf } from '../../values/words.ts';
 
@@ -23,7 +23,7 @@ export function hasKey(object: Value, key: RegExp): boolean {
 
 /** What is asked, as the code calls it: `member` of `db.member.findMany()`, `files` of `db.selectFrom('files').execute()`. */
 export function tableOf(unit: FileUnit, call: CallEvent): string {
-  const naming = [call, ...linksBefore(unit, call)].find((link) => TABLE_METHOD.test(wordOf(unit, link.callee) ?? ''));
+  const naming = [call, ...linksBefore(unit, call)].find((link) => QUERY_SOURCE_METHOD.test(wordOf(unit, link.callee) ?? ''));
   const table = naming?.arguments[0]?.value ?? receiverOf(unit, call) ?? -1;
   return textOf(unit.facts.values[table]) ?? wordOf(unit, table) ?? '';
 }

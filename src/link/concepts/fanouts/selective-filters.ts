@@ -3,7 +3,7 @@ import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts
 import { flowsFrom } from '../../dataflow/index.ts';
 import { STATE_FIELD } from '../../heuristics/clock-leases.ts';
 import { ADMINISTRATOR_WORD } from '../../heuristics/fanout-lists.ts';
-import { ACCUMULATING_STATE, ID_COLUMN } from '../../heuristics/fanout-queries.ts';
+import { ACCUMULATING_STATE, PRIMARY_OR_FOREIGN_KEY } from '../../heuristics/fanout-queries.ts';
 import { atomsOf } from '../../ir/atoms.ts';
 import { rootOf } from '../../ir/operands.ts';
 import { returnsOf } from '../../ir/exits.ts';
@@ -33,7 +33,7 @@ function matchesOneId(unit: FileUnit, predicate: FunctionId): boolean {
     if (test === undefined || !/^(startsWith|endsWith|includes)$/.test(wordOf(unit, test.callee) ?? '')) return false;
     return flowsFrom(unit, test.arguments[0]?.value, {
       edges: ['template', 'binary'],
-      matches: (_value, id) => isRuntimeValue(unit, id) && !isOfElement(id) && ID_COLUMN.test(wordOf(unit, id) ?? ''),
+      matches: (_value, id) => isRuntimeValue(unit, id) && !isOfElement(id) && PRIMARY_OR_FOREIGN_KEY.test(wordOf(unit, id) ?? ''),
     }).found;
   });
 }

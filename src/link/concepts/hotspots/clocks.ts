@@ -3,7 +3,7 @@ import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
 import {
   DIAGNOSTIC_NAME,
-  EVENT_TIME,
+  COMMON_EVENT_TIME,
   KEY_NAME,
   PLACEHOLDER_WORDS,
   RANDOM_WORDS,
@@ -117,7 +117,7 @@ function eventTimePairs(program: Program, unit: FileUnit): readonly HotspotSite[
   const comparisons = unit.index.comparisons.map(({ event }) => event).filter(({ operator }) => ORDERINGS.has(operator));
   return [...comparisons, ...unit.index.differences].flatMap(({ left, right, span }) => {
     const name = wordOf(unit, left);
-    if (name === undefined || name !== wordOf(unit, right) || !(EVENT_TIME.test(name) || WRITE_STAMP.test(name))) return [];
+    if (name === undefined || name !== wordOf(unit, right) || !(COMMON_EVENT_TIME.test(name) || WRITE_STAMP.test(name))) return [];
     return isInEventOrdering(unit, span) && !isLogicalCounter(program, unit, name) ? [siteAt(unit, 'clock-order', name, span)] : [];
   });
 }

@@ -1,7 +1,7 @@
 /** Store writes that mention a lock, but take none. */
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
-import { BUSINESS_LOCK_PHRASE, DESCRIPTIVE_KEY, LOCK_COLUMN, LOCK_WORDS } from '../../heuristics/hotspots.ts';
+import { BUSINESS_LOCK_PHRASE, DESCRIPTIVE_KEY, LOCK_OR_CLAIM_WORDS, LOCK_WORDS } from '../../heuristics/hotspots.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { argumentIds } from '../../ir/calls.ts';
 import { literalAt, literalProperties, literalProperty } from '../../ir/literals.ts';
@@ -34,7 +34,7 @@ export function mentionsLockIncidentally(ref: CallRef): boolean {
 /** Whether the write empties every lock column that it sets: `{ claimedBy: null }`, `$unset`, `SET locked_at = NULL`. */
 export function clearsClaim(ref: CallRef): boolean {
   const written = contentsOf(ref.unit, writtenArguments(ref));
-  const columns = written.flatMap((id) => columnsSetBy(ref.unit, id)).filter(({ column }) => anyMatches(LOCK_COLUMN, [column]));
+  const columns = written.flatMap((id) => columnsSetBy(ref.unit, id)).filter(({ column }) => anyMatches(LOCK_OR_CLAIM_WORDS, [column]));
   return columns.length > 0 && columns.every(({ isEmptied }) => isEmptied);
 }
 

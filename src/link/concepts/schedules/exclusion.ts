@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind, sourcesOf } from '../../dataflow/index.ts';
 import { isReleaseName } from '../../heuristics/lock-releases.ts';
-import { EXCLUSION_NAME, INSTANCE_SETTING, LEADER_TEST } from '../../heuristics/schedules.ts';
+import { SINGLE_RUNNER_WORDS, INSTANCE_SETTING, LEADER_TEST } from '../../heuristics/schedules.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { argumentIds, callsWithin, directCalls, enclosingCallbackCalls, hasCallback } from '../../ir/calls.ts';
 import { dominates } from '../../ir/dominance.ts';
@@ -101,7 +101,7 @@ export const possibleExclusion = defineQuery((program: Program, { unit, call }: 
   const ref = { unit, call };
   const mayExclude = (other: CallRef): boolean => !isIgnoredClaim(program, other, ref);
   const earlier = earlierCalls(ref).filter(mayExclude);
-  const named = [ref, ...earlier].map((one) => calleeName(unit, one.call)).find((name) => EXCLUSION_NAME.test(spacedWords(name)));
+  const named = [ref, ...earlier].map((one) => calleeName(unit, one.call)).find((name) => SINGLE_RUNNER_WORDS.test(spacedWords(name)));
   if (named !== undefined) return `${named} may take a lock`;
   if (dependsOnSetting(ref)) return 'a setting decides whether it runs';
   const deciding = decidingCalls(ref)
@@ -125,7 +125,7 @@ export function dependsOnSetting(ref: CallRef): boolean {
     const names = namesOf(ref.unit, localSources(ref.unit, [test]));
     const count = (name: string): number => names.filter((one) => one === name).length;
     const others = count(' env ') > count(' node env ') ? names : names.filter((name) => name !== ' env ' && name !== ' node env ');
-    return others.some((name) => INSTANCE_SETTING.test(name) || EXCLUSION_NAME.test(name));
+    return others.some((name) => INSTANCE_SETTING.test(name) || SINGLE_RUNNER_WORDS.test(name));
   });
 }
 

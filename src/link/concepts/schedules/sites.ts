@@ -1,7 +1,7 @@
 /** What a second replica would duplicate of each schedule's work. */
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../callgraph/callers.ts';
-import { DEDUPLICATION_OPTION, EXCLUSION_NAME, PER_PROCESS_WORK } from '../../heuristics/schedules.ts';
+import { DEDUPLICATION_OPTION, SINGLE_RUNNER_WORDS, PER_PROCESS_WORK } from '../../heuristics/schedules.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { callsRunNow } from '../../notions/calls/index.ts';
@@ -136,7 +136,7 @@ function doubtOf(program: Program, unit: FileUnit, { call, delivery, handlers }:
   if (options.some((one) => one.is !== 'undefined' && !(one.is === 'constant' && one.value === false))) return 'an option may turn it off';
   const isDecorated = handlers.some((fn) => factsOf(fn)?.decorators.some((id) => id !== call.result) === true);
   const isWrapped =
-    handlers.length > 1 || namesOf(unit, localSources(unit, dataOf({ unit, call }))).some((name) => EXCLUSION_NAME.test(name));
+    handlers.length > 1 || namesOf(unit, localSources(unit, dataOf({ unit, call }))).some((name) => SINGLE_RUNNER_WORDS.test(name));
   return isDecorated || isWrapped ? 'a wrapper or decorator may take a lock' : undefined;
 }
 

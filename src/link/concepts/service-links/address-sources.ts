@@ -4,7 +4,7 @@ import { callersOf } from '../../callgraph/callers.ts';
 import { search } from '../../dataflow/index.ts';
 import type { AddressSource } from '../../facts/service-links.ts';
 import { VARIABLE_NAME } from '../../heuristics/environment-files.ts';
-import { LINK_OPTION, SETTING_GETTER, SETTING_NAME, TARGET_OPTION, URL_BUILDER } from '../../heuristics/service-links.ts';
+import { LINK_OPTION, ADDRESS_SETTING_GETTER, SETTING_NAME, TARGET_OPTION, URL_BUILDER } from '../../heuristics/service-links.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import { ALIAS, operands } from '../../ir/operands.ts';
@@ -270,7 +270,7 @@ function fromCall(program: Program, step: Step, call: CallEvent): readonly Step[
   if (name === 'entries') return path[1] === '1' ? to(step, first, [EACH, ...path.slice(2)]) : [];
   if (name === 'find' && !isDataOrigin(program, step.ref, path)) return to(step, receiverOf(unit, call), [EACH, ...path]);
   if (KEEPS_ADDRESS.includes(name)) return to(step, receiverOf(unit, call));
-  const keys = keyName(program, step, call).filter((key) => VARIABLE_NAME.test(key) || SETTING_GETTER.test(calleeName(unit, call)));
+  const keys = keyName(program, step, call).filter((key) => VARIABLE_NAME.test(key) || ADDRESS_SETTING_GETTER.test(calleeName(unit, call)));
   trail.names.push(...keys);
   const ref = { unit, call, frame };
   const returned = callees(program, ref)

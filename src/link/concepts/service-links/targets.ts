@@ -3,7 +3,7 @@ import type { Category } from '../../../catalog/schema.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { operationsIn } from '../../callgraph/search.ts';
 import type { AddressSource } from '../../facts/service-links.ts';
-import { CLIENT_FACTORY, HTTP_REQUEST, PROXY_PACKAGE, SUBGRAPH_LIST } from '../../heuristics/service-links.ts';
+import { API_CLIENT_FACTORY, HTTP_REQUEST, PROXY_PACKAGE, SUBGRAPH_LIST } from '../../heuristics/service-links.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import { rootOf } from '../../ir/operands.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
@@ -96,7 +96,7 @@ function dataSources(program: Program, unit: FileUnit): readonly AddressSource[]
 /** `new OrdersClient(url)` of a generated or unknown package, and `this.http.get(url)` on a client without a type. */
 function uncatalogued(program: Program, unit: FileUnit): readonly AddressSource[] {
   return unit.facts.calls
-    .filter((call) => CLIENT_FACTORY.test(calledName(unit, call) ?? '') || HTTP_REQUEST.test(calleeName(unit, call)))
+    .filter((call) => API_CLIENT_FACTORY.test(calledName(unit, call) ?? '') || HTTP_REQUEST.test(calleeName(unit, call)))
     .filter((call) => callees(program, { unit, call }).every(({ is }) => is === 'external' || is === 'unknown' || is === 'parameter'))
     .flatMap((call) => ofArguments(program, { unit, call }, [0]));
 }

@@ -1,7 +1,7 @@
 /** Clients that are recognised by their package and name alone. The calls on them are not traced. */
 import type { Category, Product } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import { CLIENT_CLASS, CLIENT_FACTORY } from '../../heuristics/peers.ts';
+import { CLIENT_CLASS, CLIENT_SETUP_METHOD } from '../../heuristics/peers.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { Location } from '../../program-facts.ts';
 import { impliedDatabase } from '../../summaries/databases.ts';
@@ -68,7 +68,7 @@ export function clientAt(location: Location): Omit<PeerCall, 'callee' | 'library
 }
 
 function createsClient(name: string, module: string, { creates = [] }: Product): boolean {
-  if (['default', '*', ...creates].includes(name) || CLIENT_FACTORY.test(name)) return true;
+  if (['default', '*', ...creates].includes(name) || CLIENT_SETUP_METHOD.test(name)) return true;
   if (CLIENT_CLASS.test(name)) return !name.startsWith('is');
   // Named after its package: `new Spanner()`, `createGroq()`.
   const word = name.replace(/^create/, '').toLowerCase();

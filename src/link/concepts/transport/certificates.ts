@@ -2,7 +2,7 @@
 import { transport } from '../../../catalog/index.ts';
 import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import { flowsTo } from '../../dataflow/index.ts';
-import { DEVELOPMENT_FLAG, HOST_OPTION, INSECURE_OPT_IN } from '../../heuristics/addresses.ts';
+import { NON_PRODUCTION_FLAG, HOST_OPTION, INSECURE_OPT_IN } from '../../heuristics/addresses.ts';
 import { endsInReturnOrThrow } from '../../ir/exits.ts';
 import type { Guard } from '../../ir/guards.ts';
 import { nodesIn } from '../../ir/nodes.ts';
@@ -89,7 +89,7 @@ function unverifiedUrlsIn(program: Program, unit: FileUnit): readonly TransportS
 
 function conditionAt(unit: FileUnit, span: Span): Extract<TransportSite, { kind: 'unverified' }>['when'] {
   for (const { test, wanted } of guardsAt(unit, span)) {
-    if (inProduction(unit, test) === !wanted || (wanted && DEVELOPMENT_FLAG.test(valueName(unit, test).split('.').at(-1) ?? '')))
+    if (inProduction(unit, test) === !wanted || (wanted && NON_PRODUCTION_FLAG.test(valueName(unit, test).split('.').at(-1) ?? '')))
       return 'development';
     const value = unit.facts.values[test];
     const parts = [test, ...(value === undefined ? [] : operands(unit.facts, value, EXPRESSION))];

@@ -1,7 +1,7 @@
 /** Routes that verify the signature of a webhook. */
 import { hmacSender, webhookSenders, type WebhookSender } from '../../../catalog/index.ts';
 import { someCall } from '../../callgraph/traverse.ts';
-import { HMAC_CALLEE, NON_POST_ROUTE, REQUEST_BODY, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../heuristics/webhooks.ts';
+import { HMAC_CALLEE, NON_POST_ROUTE, SIGNED_CONTENT, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../heuristics/webhooks.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
@@ -73,7 +73,7 @@ function senderByHeader(calls: readonly CallRef[], words: readonly string[]): We
   const signsBody = signers.some(({ unit, call }) =>
     (unit.index.callsOf.get(call.function) ?? [])
       .flatMap((one) => one.arguments.flatMap(({ value }) => wordsWithin(unit, value)))
-      .some((word) => REQUEST_BODY.test(word)),
+      .some((word) => SIGNED_CONTENT.test(word)),
   );
   return signsBody ? hmacSender : undefined;
 }

@@ -1,7 +1,7 @@
 /** Whether the code recovers from a colliding identifier: the store rejects the duplicate, and a loop tries again with a new reading. */
 import type { CallEvent, TryRegion, ValueId } from '../../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { DUPLICATE_KEY_ERROR } from '../../../heuristics/retry-causes.ts';
+import { UNIQUENESS_MENTION } from '../../../heuristics/retry-causes.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
 import { stepsIn } from '../../../ir/guards.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
@@ -41,6 +41,6 @@ function repeatsOnDuplicate(unit: FileUnit, attempt: TryRegion): boolean {
 
 function mentionsDuplicateKey(unit: FileUnit, test: ValueId): boolean {
   return sourcesOf(unit, test, { edges: EXPRESSION }).ids.some((id) =>
-    DUPLICATE_KEY_ERROR.test(literalText(unit, id) ?? wordOf(unit, id) ?? ''),
+    UNIQUENESS_MENTION.test(literalText(unit, id) ?? wordOf(unit, id) ?? ''),
   );
 }

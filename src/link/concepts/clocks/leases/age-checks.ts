@@ -4,7 +4,7 @@
  */
 import type { CallEvent, FunctionFacts, Span, ValueId } from '../../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { SETTINGS_OBJECT } from '../../../heuristics/clock-leases.ts';
+import { OPTIONS_OR_ENVIRONMENT } from '../../../heuristics/clock-leases.ts';
 import { COLUMN_CLAUSE, GET_OR_PARSE } from '../../../heuristics/clock-storage.ts';
 import { CLOCK_SKEW, isTime, isTimeColumn, NOW_OR_CUTOFF } from '../../../heuristics/time-names.ts';
 import { callsNamed } from '../../../ir/calls.ts';
@@ -124,7 +124,7 @@ function storedField(unit: FileUnit, field: FieldRead, id: ValueId): StoredTime 
   const column = /^\d+$/.test(field.name) ? variables.find(isTime) : field.name;
   if (column === undefined || (!isTime(column) && column !== 'lease')) return undefined;
   const rowNames = [...cacheKeyTexts(unit, field.record), ...namesInChain(unit, field.record)];
-  return rowNames.some((name) => SETTINGS_OBJECT.test(name)) ? undefined : { column, rowNames, row: field.record };
+  return rowNames.some((name) => OPTIONS_OR_ENVIRONMENT.test(name)) ? undefined : { column, rowNames, row: field.record };
 }
 
 /** Matches `await get(key)` in a function that also calls `setnx(key, now + ttl)`. That key is a lock, whatever its name. */

@@ -8,7 +8,7 @@ import {
   CACHE,
   CLAIMING,
   CLOSING_TIME,
-  DUE_TIME,
+  SCHEDULED_TIME_WORDS,
   EXPIRING,
   HOLDER_FIELD,
   HOLDER_OPERATION,
@@ -72,7 +72,7 @@ function isTimeOfLockedItem({ rowNames, functionName }: AgeCheck): boolean {
 
 /** Matches due dates (`job.runAt`) and other meanings of "lock" and "lease" (`priceLock`, `rentalLease`). */
 function isNamedForOtherPurpose({ column, functionName, rowNames, thresholdNames }: AgeCheck): boolean {
-  return hasWords(DUE_TIME, column) || hasWords(NOT_A_LEASE, column, functionName, ...rowNames, ...thresholdNames);
+  return hasWords(SCHEDULED_TIME_WORDS, column) || hasWords(NOT_A_LEASE, column, functionName, ...rowNames, ...thresholdNames);
 }
 
 /** Matches `now - entry.at > CACHE_TTL`. A lock that is merely stored in a cache, `cache.get('lock:jobs')`, is not exempt. */

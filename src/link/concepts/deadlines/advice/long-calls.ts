@@ -6,7 +6,7 @@ import { someCaller } from '../../../callgraph/traverse.ts';
 import { flowsFrom } from '../../../dataflow/index.ts';
 import {
   BINARY_READER,
-  BULK_METHOD,
+  LONG_BULK_OPERATION,
   DOWNLOAD_OPTION,
   DOWNLOAD_WORDS,
   JOB_PATH,
@@ -97,7 +97,7 @@ function hasMethod({ callee, options }: RequestTraits, method: string): boolean 
 function queryViolations({ callee, caller, texts, options, streams }: RequestTraits, { unit }: CallRef): Violations {
   const isMigration = anyMatch(MIGRATION_WORDS, [callee, caller, spacedWords(unit.path)]);
   return {
-    'no-long-statement': isMigration || BULK_METHOD.test(callee) || anyMatch(RUNS_LONG, texts) || anyMatch(WAITS_ON_SERVER, texts),
+    'no-long-statement': isMigration || LONG_BULK_OPERATION.test(callee) || anyMatch(RUNS_LONG, texts) || anyMatch(WAITS_ON_SERVER, texts),
     'no-stream': streams || STREAM_WORDS.test(callee) || anyMatch(STREAM_OPTION, options),
   };
 }

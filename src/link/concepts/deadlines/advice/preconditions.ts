@@ -2,7 +2,7 @@
 import { inProcessMigrators, preconditionsOf, preconditionWarnings, withoutTimeoutSignal } from '../../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../../catalog/schema.ts';
 import { versionLiesIn } from '../../../bind/version-range.ts';
-import { QUEUE_PACKAGE } from '../../../heuristics/long-calls.ts';
+import { QUEUE_OR_STREAM_PACKAGE } from '../../../heuristics/long-calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Deadline, Remedy } from '../../../program-facts.ts';
 import type { CallRef } from '../../../values/abstract.ts';
@@ -44,7 +44,8 @@ export function warningAt(
   const uses = remoteUses(program, ref, judged);
   if (preconditions.includes('no-blocking-command')) {
     const blocks =
-      uses.some(({ blocksConnection }) => blocksConnection) || isPassedToPackage(program, ref, (name) => QUEUE_PACKAGE.test(name));
+      uses.some(({ blocksConnection }) => blocksConnection) ||
+      isPassedToPackage(program, ref, (name) => QUEUE_OR_STREAM_PACKAGE.test(name));
     return blocks ? preconditionWarnings['no-blocking-command'] : undefined;
   }
   const dependsOnMigrator = inProcessMigrators.some((name) => program.binder.packageVersion(ref.unit.path, name)?.range !== undefined);

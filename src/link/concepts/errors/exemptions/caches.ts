@@ -10,7 +10,7 @@ import {
   CACHE_INVALIDATION,
   CACHE_LOOKUP,
   CACHE_READ_COMMAND,
-  CACHE_WORD,
+  CACHE_MENTION,
   CACHE_WRITE_COMMAND,
   READ_THROUGH_FUNCTION,
 } from '../../../heuristics/error-caches.ts';
@@ -34,7 +34,7 @@ export function fillsCache(handler: Handler, fallible: readonly CallEvent[]): bo
   const { unit, remoteCalls } = handler;
   const calleeNames = fallible.map((call) => calleeName(unit, call));
   const names = [descriptiveName(handler), ...calleeNames, ...fallible.flatMap((call) => keyNames({ unit, call }))];
-  const isNamedCache = names.some((name) => CACHE_WORD.test(name)) && !names.some((name) => CACHE_INVALIDATION.test(name));
+  const isNamedCache = names.some((name) => CACHE_MENTION.test(name)) && !names.some((name) => CACHE_INVALIDATION.test(name));
   if (!isNamedCache || !remoteCalls.every(isCacheCall)) return false;
   return calleeNames.every((name) => CACHE_FILL.test(name)) || (remoteCalls.some(isWrite) && remoteCalls.every(isWriteOrBatch));
 }
@@ -42,7 +42,7 @@ export function fillsCache(handler: Handler, fallible: readonly CallEvent[]): bo
 /** `readFromCache(key)` or `redis.get(cacheKey)`, whose caller takes `null` as a miss. */
 export function readsCache(handler: Handler): boolean {
   const { remoteCalls } = handler;
-  const readsCacheKey = (call: ReachedCall): boolean => isRead(call) && keyNames(call.ref).some((name) => CACHE_WORD.test(name));
+  const readsCacheKey = (call: ReachedCall): boolean => isRead(call) && keyNames(call.ref).some((name) => CACHE_MENTION.test(name));
   return remoteCalls.every(isCacheCall) && (CACHE_LOOKUP.test(descriptiveName(handler)) || remoteCalls.every(readsCacheKey));
 }
 

@@ -4,7 +4,7 @@
  */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../dataflow/index.ts';
-import { DONE_MARKER, EXCLUSION_KEY, IN_PROGRESS_SUFFIX, LOCK_OR_LEADER, mentionsLock } from '../../../heuristics/lock-names.ts';
+import { DONE_MARKER_KEY, EXCLUSION_KEY, IN_PROGRESS_SUFFIX, LOCK_OR_LEADER, mentionsLock } from '../../../heuristics/lock-names.ts';
 import { snakeCase } from '../../../heuristics/tokenise.ts';
 import { enclosing, isInCatch } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -33,7 +33,7 @@ export function isLockKey(key: Ref): boolean {
 /** `'delivered:42'`, `dedupeKey`. */
 export function isMarkerKey(key: Ref): boolean {
   const words = wordsInKey(key);
-  return DONE_MARKER.test(words) && !LOCK_OR_LEADER.test(words) && !hasInProgressSuffix(key);
+  return DONE_MARKER_KEY.test(words) && !LOCK_OR_LEADER.test(words) && !hasInProgressSuffix(key);
 }
 
 /** `${dedupeKey}:processing` is derived from a marker, but it is held only while the work runs. */

@@ -4,7 +4,7 @@
  */
 import type { Block, BranchRegion, CallEvent, Event, Node, Region, TryRegion } from '../../../../extract/file-facts.ts';
 import { isReleaseName } from '../../../heuristics/lock-releases.ts';
-import { DEL_METHOD } from '../../../heuristics/lock-stores.ts';
+import { DELETE_KEY_COMMAND } from '../../../heuristics/lock-stores.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { functionBody, isInFinally } from '../../../ir/enclosing.ts';
 import { isExit, endsInReturnOrThrow } from '../../../ir/exits.ts';
@@ -46,7 +46,7 @@ function likelyReleases({ unit, call: acquire }: CallRef, { facts }: Primitive):
   if (facts.scope === 'session') return [];
   return callsWithin(unit, acquire.function).filter((call) => {
     const name = callName(unit, call);
-    return isReleaseName(name) || (DEL_METHOD.test(name) && isInFinally(unit, outerCallIn(unit, call, acquire.function)));
+    return isReleaseName(name) || (DELETE_KEY_COMMAND.test(name) && isInFinally(unit, outerCallIn(unit, call, acquire.function)));
   });
 }
 

@@ -3,7 +3,7 @@
  * compare the owner, so it is an unchecked release unless the file uses WATCH.
  */
 import { hasLockWord } from '../../../heuristics/clock-leases.ts';
-import { FAILURE_COUNTER } from '../../../heuristics/lock-columns.ts';
+import { FAILED_ATTEMPTS_COLUMN } from '../../../heuristics/lock-columns.ts';
 import { FORCED_RELEASE } from '../../../heuristics/lock-releases.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -57,7 +57,7 @@ export function clearedHashFields(program: Program, unit: FileUnit): readonly Lo
  */
 function fieldLeasesAt(program: Program, ref: CallRef): readonly FieldLease[] {
   const script = scriptAt(program, ref);
-  if (script === undefined || !/[<>]/.test(script.text) || FAILURE_COUNTER.test(script.text)) return [];
+  if (script === undefined || !/[<>]/.test(script.text) || FAILED_ATTEMPTS_COLUMN.test(script.text)) return [];
   const normalised = script.text.replaceAll('"', "'").replaceAll(/[ \t]/g, '');
   const hsetLines = normalised.match(/'hm?set',.*/gi)?.join('\n') ?? '';
   const readsClockAndStoresOwner = /'time'/i.test(normalised) && hsetLines.includes("',ARGV[");

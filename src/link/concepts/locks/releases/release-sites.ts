@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
 import { madeOf } from '../../../dataflow/made-of.ts';
 import { ADMINISTRATIVE_RELEASE, OWNER_VALUE } from '../../../heuristics/lock-releases.ts';
-import { DEL_METHOD } from '../../../heuristics/lock-stores.ts';
+import { DELETE_KEY_COMMAND } from '../../../heuristics/lock-stores.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { isInCatch } from '../../../ir/enclosing.ts';
 import { conditionsUpTo, guardsUpTo } from '../../../ir/guards.ts';
@@ -106,7 +106,7 @@ function comparingHelperCalls(program: Program, acquire: CallRef, acquisition: A
 
 /** In `if (client.eval) return compareAndDelete(); await client.del(key);`, only a client without scripts reaches the `del`. */
 function isFallbackForScript(unit: FileUnit, call: CallEvent): boolean {
-  if (!DEL_METHOD.test(callName(unit, call)) || !unit.index.callsNamed.has('eval')) return false;
+  if (!DELETE_KEY_COMMAND.test(callName(unit, call)) || !unit.index.callsNamed.has('eval')) return false;
   const isFeatureTest = (id: ValueId): boolean => wordOf(unit, id) === 'eval' && !unit.facts.calls.some(({ callee }) => callee === id);
   return conditionsUpTo(unit, call, call.function).some(({ test }) => test !== undefined && madeOf(unit, [test]).some(isFeatureTest));
 }

@@ -7,7 +7,7 @@
  *     await row.update({ isLocked: false });
  */
 import type { ObjectMember, Span, ValueId } from '../../../../extract/file-facts.ts';
-import { BUSY_COLUMN, ROW_UPDATE_METHOD, TIMESTAMP_COLUMN } from '../../../heuristics/lock-columns.ts';
+import { BUSY_COLUMN, ROW_UPDATE_METHOD, NORMALISED_TIME_COLUMN } from '../../../heuristics/lock-columns.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { originOf } from '../../../notions/clock/index.ts';
@@ -99,7 +99,7 @@ function mayExpire(program: Program, { key, siblings, statement }: FlagWrite): b
     return origin?.is === 'stamp' && origin.name === key;
   };
   return (
-    siblings.some((sibling) => sibling.kind === 'property' && TIMESTAMP_COLUMN.test(normaliseColumnName(sibling.key))) ||
+    siblings.some((sibling) => sibling.kind === 'property' && NORMALISED_TIME_COLUMN.test(normaliseColumnName(sibling.key))) ||
     filterConditionsIn(unit).some((query) => query.column === key) ||
     comparisonsIn(unit).some(({ equality, left, right }) => !equality && [left, right].some(isFlagTimestamp)) ||
     fileMentions(unit, (text) => text.includes(key) && AGE_COMPARISON.test(text)) ||

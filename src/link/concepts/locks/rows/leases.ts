@@ -6,7 +6,7 @@ import type { LockFacts } from '../../../../catalog/schema.ts';
 import { isLeaseColumn, hasLockWord } from '../../../heuristics/clock-leases.ts';
 import {
   CLAIM_COLUMN,
-  FAILURE_COUNTER,
+  FAILED_ATTEMPTS_COLUMN,
   HOLDER_COLUMN,
   LEASE_COLUMN,
   LOCK_COLUMN,
@@ -214,5 +214,5 @@ function setsHolder({ set }: RowStatement): boolean {
 /** `{ attempts: 0, lockedUntil: null }`. A job queue counts attempts too, but also writes a holder or a claim. */
 export function isLoginLockout(statement: RowStatement): boolean {
   const writes = (pattern: RegExp): boolean => [...statement.set, ...statement.cleared].some((column) => pattern.test(column));
-  return writes(FAILURE_COUNTER) && !setsHolder(statement) && !writes(CLAIM_COLUMN);
+  return writes(FAILED_ATTEMPTS_COLUMN) && !setsHolder(statement) && !writes(CLAIM_COLUMN);
 }

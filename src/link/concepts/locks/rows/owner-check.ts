@@ -3,7 +3,7 @@ import type { Span, ValueId } from '../../../../extract/file-facts.ts';
 import {
   COLUMN_LOCK_OWNER,
   HOLDER_COLUMN,
-  ID_COLUMN,
+  ENDS_IN_ID,
   LOCK_IDENTITY_COLUMN,
   OWNER_OR_TIME_COLUMN,
   ROW_LOCK_OWNER,
@@ -75,7 +75,7 @@ function comparesOwnerBefore({ unit, call }: CallRef): boolean {
 
 /** `SET locked_at = NULL WHERE …` is checked if the condition has the holder, the time of the acquisition or the lease's id. */
 function checkOfUpdate(program: Program, release: RowStatement, { column, statement: acquire }: LockStorage): OwnerCheck {
-  const leaseColumns = [column, ...release.cleared.filter((name) => ID_COLUMN.test(name))];
+  const leaseColumns = [column, ...release.cleared.filter((name) => ENDS_IN_ID.test(name))];
   if (release.condition.some((term) => leaseColumns.includes(normaliseColumnName(term.name)) && !isPresenceTest(term)))
     return OWNER_CHECKED;
   if (release.tested.some((name) => COLUMN_LOCK_OWNER.test(name)) || requiresOtherState(program, release, acquire)) return OWNER_CHECKED;

@@ -1,6 +1,6 @@
 /** Which code runs under a lock? It is the callback of `withLock(key, work)`, or the code between the acquisition and the release. */
 import { isDeleteName, isReleaseName } from '../../../heuristics/lock-releases.ts';
-import { LOOKUP_FUNCTION } from '../../../heuristics/lock-sections.ts';
+import { READ_ONLY_FUNCTION } from '../../../heuristics/lock-sections.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { cannotFollow } from '../../../ir/dominance.ts';
 import { functionName, parameterIds } from '../../../ir/functions.ts';
@@ -34,8 +34,8 @@ export function criticalSection(program: Program, ref: CallRef, acquisition: Acq
 /** The function around the call counts only if it runs the section. `getRouter` merely stores a locked handler. */
 function isSectionNamedAsLookup(ref: CallRef, { callback }: Acquisition): boolean {
   return (
-    (ref.call.used !== 'kept' && LOOKUP_FUNCTION.test(enclosingFunctionName(ref))) ||
-    (callback !== undefined && LOOKUP_FUNCTION.test(callName(ref.unit, ref.call)))
+    (ref.call.used !== 'kept' && READ_ONLY_FUNCTION.test(enclosingFunctionName(ref))) ||
+    (callback !== undefined && READ_ONLY_FUNCTION.test(callName(ref.unit, ref.call)))
   );
 }
 

@@ -1,6 +1,6 @@
 /** Where does a value that is used as a fencing token come from? */
 import { search } from '../../../dataflow/index.ts';
-import { COUNTER_COMMAND, LOCK_HANDLE, NUMBER_CONVERSION, TOKEN_NAME } from '../../../heuristics/lock-sections.ts';
+import { INTEGER_INCREMENT_COMMAND, LOCK_HANDLE, NUMBER_CONVERSION, TOKEN_NAME } from '../../../heuristics/lock-sections.ts';
 import { callsWithin } from '../../../ir/calls.ts';
 import { ALIAS, operands } from '../../../ir/operands.ts';
 import { limits } from '../../../query/limits.ts';
@@ -47,7 +47,7 @@ export function tokenOriginOf(visit: Visit, token: Ref): TokenOrigin {
 
 /** `redis.incr(key)`, `SELECT nextval('fence')`. */
 export function advancesCounter(program: Program, ref: CallRef): boolean {
-  return COUNTER_COMMAND.test(callName(ref.unit, ref.call)) || NEXT_IN_SEQUENCE.test(sqlOf(program, ref) ?? '');
+  return INTEGER_INCREMENT_COMMAND.test(callName(ref.unit, ref.call)) || NEXT_IN_SEQUENCE.test(sqlOf(program, ref) ?? '');
 }
 
 function callAt({ unit, id, frame }: Ref): CallRef | undefined {

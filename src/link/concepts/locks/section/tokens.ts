@@ -2,7 +2,7 @@
 import { search } from '../../../dataflow/index.ts';
 import { Mentions } from '../../../dataflow/mentions.ts';
 import { TOKEN_NAME } from '../../../heuristics/lock-sections.ts';
-import { HOLDER_COLUMN } from '../../../heuristics/misses.ts';
+import { EPOCH_COLUMN } from '../../../heuristics/misses.ts';
 import { limits } from '../../../query/limits.ts';
 import { passedValue } from '../../../summaries/side-effects/statements/callback-uses.ts';
 import { columnTestsOf } from '../../../summaries/side-effects/statements/column-tests.ts';
@@ -41,7 +41,7 @@ export function presentsUselessToken(visit: Visit, write: SideEffect): boolean {
   return tests.every(({ column, relation, operand }) => {
     if (operand === undefined) return false;
     const { kind, calls } = tokenOriginOf(visit, operand);
-    const needsOrder = HOLDER_COLUMN.test(column) || TOKEN_NAME.test(column);
+    const needsOrder = EPOCH_COLUMN.test(column) || TOKEN_NAME.test(column);
     if (needsOrder && relation !== 'equal' && (relation === 'different' || kind === 'unordered')) return true;
     return (needsOrder || column === 'version') && calls.some((call) => followsReadOfData(visit, call, write));
   });

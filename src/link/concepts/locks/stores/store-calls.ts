@@ -4,7 +4,7 @@ import { memoryPackages } from '../../../../catalog/index.ts';
 import type { CallEvent, FunctionFacts, ValueId } from '../../../../extract/file-facts.ts';
 import { madeOf } from '../../../dataflow/made-of.ts';
 import { EXPIRE_CALL } from '../../../heuristics/lock-expiry.ts';
-import { RAW_QUERY_METHOD } from '../../../heuristics/lock-queries.ts';
+import { STATEMENT_RUNNER } from '../../../heuristics/lock-queries.ts';
 import { isLogName } from '../../../heuristics/lock-sections.ts';
 import {
   COLLECTION_PUT,
@@ -13,7 +13,7 @@ import {
   STORE_PUT,
   STORE_READ,
   STORE_REMOVE,
-  TRANSACTION_RUNNER,
+  ENDS_IN_TRANSACTION,
 } from '../../../heuristics/lock-stores.ts';
 import { argumentIds, callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { chainOf } from '../../../ir/chain.ts';
@@ -73,7 +73,7 @@ function verbsInChain(program: Program, { unit, call }: CallRef): readonly strin
 /** Goes by the method name, or by the first word of the SQL in `query('DELETE …')`. */
 function accessByName(program: Program, ref: CallRef): StoreAccess | undefined {
   const name = callName(ref.unit, ref.call);
-  const verb = RAW_QUERY_METHOD.test(name) ? (/\w+/.exec(sqlOf(program, ref) ?? '')?.[0].toLowerCase() ?? '') : name;
+  const verb = STATEMENT_RUNNER.test(name) ? (/\w+/.exec(sqlOf(program, ref) ?? '')?.[0].toLowerCase() ?? '') : name;
   if (STORE_REMOVE.test(verb)) return 'delete';
   if (STORE_PUT.test(verb)) return 'write';
   return STORE_READ.test(verb) ? 'read' : undefined;
@@ -106,7 +106,7 @@ function isAsynchronous(program: Program, { unit, call }: CallRef): boolean {
 /** `db.runTransaction(async (tx) => { tx.set(lock, …); })`. */
 export function isInTransactionCallback({ unit, call }: CallRef): boolean {
   const runner = unit.index.passedTo.get(call.function)?.call;
-  return runner !== undefined && TRANSACTION_RUNNER.test(callName(unit, runner));
+  return runner !== undefined && ENDS_IN_TRANSACTION.test(callName(unit, runner));
 }
 
 /** Whether the function is short and accesses a store. */

@@ -1,7 +1,7 @@
 /** Recognises values that represent a failure: error classes, HTTP status codes and state names. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFromRef } from '../../../dataflow/index.ts';
-import { DISCONNECTED_STATE, FAILED_STATE, STATE_FIELD, SUCCEEDED_STATE } from '../../../heuristics/retry-failures.ts';
+import { DISCONNECTED_STATE, FAILED_STATE, RESULT_KIND_FIELD, SUCCEEDED_STATE } from '../../../heuristics/retry-failures.ts';
 import { rootOf } from '../../../ir/operands.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
@@ -67,5 +67,5 @@ export function isFailedState(unit: FileUnit, field: ValueId, state: string, isE
   if (read === undefined) return false;
   if (read.property === 'connection') return isEqual && DISCONNECTED_STATE.test(state);
   const meansFailure = isEqual ? FAILED_STATE.test(state) : SUCCEEDED_STATE.test(state);
-  return meansFailure && STATE_FIELD.test(read.property) && isAsyncResult(unit, rootOf(unit.facts, read.object));
+  return meansFailure && RESULT_KIND_FIELD.test(read.property) && isAsyncResult(unit, rootOf(unit.facts, read.object));
 }

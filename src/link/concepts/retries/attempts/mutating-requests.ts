@@ -1,6 +1,6 @@
 /** Decides whether a call sends, stores or creates something. Such a call is never a poll, so repeating it implies that it failed. */
 import type { CallEvent } from '../../../../extract/file-facts.ts';
-import { STORE_VERB } from '../../../heuristics/retry-polling.ts';
+import { SAVING_VERB } from '../../../heuristics/retry-polling.ts';
 import { nearestFunctionName } from '../../../ir/functions.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { isTransport, namesSideEffect } from '../../../summaries/side-effects/requests/effect-names.ts';
@@ -17,7 +17,7 @@ export function isMutatingRequest(program: Program, unit: FileUnit, call: CallEv
   const name = calledName(unit, call) ?? '';
   // A call that is not in the catalog is classified by its name, such as `upload` or `sendMail`.
   // A transport name such as `postJson` says only how a request is sent, and not what it does.
-  if (operation === undefined) return STORE_VERB.test(name) || (namesSideEffect(name) && !isTransport(name));
+  if (operation === undefined) return SAVING_VERB.test(name) || (namesSideEffect(name) && !isTransport(name));
   if (operation.library.category === 'database' || operation.library.category === 'cache') return false;
   const effect = effectOf(program, ref, operation);
   // A PUT always writes, whereas a POST may be a query. The name of the enclosing function helps to decide that.

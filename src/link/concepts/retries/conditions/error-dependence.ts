@@ -1,7 +1,7 @@
 /** Decides whether an expression, usually a condition, depends on an error. */
 import type { ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../dataflow/index.ts';
-import { ERROR_PARAMETER } from '../../../heuristics/retry-causes.ts';
+import { REJECTION_PARAMETER } from '../../../heuristics/retry-causes.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { wordIn } from '../../../ir/word.ts';
 
@@ -9,7 +9,8 @@ import { wordIn } from '../../../ir/word.ts';
 export function dependsOnError(unit: FileUnit, id: ValueId): boolean {
   return flowsFrom(unit, id, {
     edges: ['binary', 'unary', 'member', 'awaited', 'argument', 'receiver'],
-    matches: ({ kind }, source) => kind === 'caught' || (kind === 'parameter' && ERROR_PARAMETER.test(wordIn(unit.facts, source) ?? '')),
+    matches: ({ kind }, source) =>
+      kind === 'caught' || (kind === 'parameter' && REJECTION_PARAMETER.test(wordIn(unit.facts, source) ?? '')),
   }).found;
 }
 

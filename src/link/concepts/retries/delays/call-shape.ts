@@ -1,6 +1,6 @@
 /** The shape of a delay that a call returns: `Math.min(delay, cap)`, `backoff(attempt)`, `config.get('retry.delay')`. */
 import { factsOf } from '../../../callgraph/callers.ts';
-import { SETTING_GETTER } from '../../../heuristics/retry-delays.ts';
+import { DURATION_SETTING_GETTER } from '../../../heuristics/retry-delays.ts';
 import { isClockOperation } from '../../../notions/clock/index.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { callees, type Callee } from '../../../values/callee.ts';
@@ -51,7 +51,9 @@ export function callShape(context: ShapeContext, result: Ref): Shape {
 /** The key in `config.get('retry.delay')`, or the duration in `ms('5s')`. Such a call returns the same value for every attempt. */
 function settingTextOf({ unit, call }: CallRef): string | undefined {
   const key = unit.facts.values[call.arguments[0]?.value ?? -1];
-  return key?.kind === 'constant' && typeof key.value === 'string' && SETTING_GETTER.test(calleeName(unit, call)) ? key.value : undefined;
+  return key?.kind === 'constant' && typeof key.value === 'string' && DURATION_SETTING_GETTER.test(calleeName(unit, call))
+    ? key.value
+    : undefined;
 }
 
 /** `strategy.nextDelay(attempt)`: the shape is known only if all implementations of the method agree. */

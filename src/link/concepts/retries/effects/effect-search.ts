@@ -1,7 +1,7 @@
 /** Walks the call graph depth-first from retried code, and collects the remote calls that a second attempt would repeat. */
 import type { CallEvent, FunctionId } from '../../../../extract/file-facts.ts';
 import { factsOf } from '../../../callgraph/callers.ts';
-import { LOGGING_FUNCTION } from '../../../heuristics/retry-safe-operations.ts';
+import { LOG_RECORD_WRITER } from '../../../heuristics/retry-safe-operations.ts';
 import { hasCallback, isUsedAsPromise } from '../../../ir/calls.ts';
 import { methodName } from '../../../ir/chain.ts';
 import { isInCatch } from '../../../ir/enclosing.ts';
@@ -184,7 +184,7 @@ export class EffectSearch {
   private isIgnored({ library: { category }, name: method }: OperationCallee, { inTransaction }: PathState): boolean {
     if (this.attempt.by === 'wrapper') return category !== 'http';
     if (category === 'queue') return method === 'log';
-    return category === 'database' && (inTransaction || this.names.some((name) => LOGGING_FUNCTION.test(name ?? '')));
+    return category === 'database' && (inTransaction || this.names.some((name) => LOG_RECORD_WRITER.test(name ?? '')));
   }
 
   /** If several paths reach one call, the most harmful classification is kept. */

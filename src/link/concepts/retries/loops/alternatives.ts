@@ -1,7 +1,7 @@
 /** Exempts loops whose next iteration tries something else: another variant, endpoint, batch or generated key. */
 import type { Block, CallEvent, Node, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../dataflow/index.ts';
-import { DUPLICATE_KEY_ERROR } from '../../../heuristics/retry-causes.ts';
+import { UNIQUENESS_MENTION } from '../../../heuristics/retry-causes.ts';
 import { CREDENTIAL_OR_CLIENT, ENDPOINT_LIST } from '../../../heuristics/retry-progress.ts';
 import { enclosing, enclosuresOf } from '../../../ir/enclosing.ts';
 import { exitsOf, endsInReturnOrThrow } from '../../../ir/exits.ts';
@@ -59,8 +59,7 @@ function usesEndpointCount(unit: FileUnit, id: ValueId, operator: '<' | '%'): bo
  * The same key would always fail, so a loop without a delay is assumed to generate a new key somewhere.
  */
 export function regeneratesDuplicateKey(program: Program, { loop: { unit, region }, paths, retriedCalls }: LoopCandidate): boolean {
-  if (!paths.failurePaths.every((path) => failureKeywords(program, unit, path).some((word) => DUPLICATE_KEY_ERROR.test(word))))
-    return false;
+  if (!paths.failurePaths.every((path) => failureKeywords(program, unit, path).some((word) => UNIQUENESS_MENTION.test(word)))) return false;
   const isGeneratedInLoop = (argument: ValueId): boolean =>
     flowsFrom(unit, argument, {
       edges: OBJECT,

@@ -3,7 +3,7 @@
  * Most such loops are polls or the main loop of a worker, so only the forms in this file count.
  */
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
-import { RECONNECT_FUNCTION as RECONNECT_LOOP_FUNCTION } from '../../../heuristics/retry-lifecycle.ts';
+import { RECONNECT_MENTION as RECONNECT_LOOP_FUNCTION } from '../../../heuristics/retry-lifecycle.ts';
 import { atomsOf } from '../../../ir/atoms.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { variableReadBy } from '../../../ir/same-value.ts';

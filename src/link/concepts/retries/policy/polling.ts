@@ -6,7 +6,7 @@ import {
   NOT_READY_ERROR,
   NOT_READY_MESSAGE,
   POLLED_READ,
-  PROBE_FUNCTION,
+  CONNECTIVITY_CHECK,
   PROBE_URL,
 } from '../../../heuristics/retry-readiness.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
@@ -119,10 +119,10 @@ export function isProbe(program: Program, unit: FileUnit, failing: readonly Path
 /** `ping()`, a library's `authenticate()`, or any call without arguments in a function such as `checkConnection`. */
 function hasProbeName(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const name = calledName(unit, call) ?? '';
-  if (PROBE_FUNCTION.test(name)) return true;
+  if (CONNECTIVITY_CHECK.test(name)) return true;
   if (call.arguments.length > 0) return false;
   const testsLogin = name === 'authenticate' && callees(program, { unit, call }).every(({ is }) => is !== 'function');
-  return testsLogin || PROBE_FUNCTION.test(unit.facts.functions[call.function]?.name ?? '');
+  return testsLogin || CONNECTIVITY_CHECK.test(unit.facts.functions[call.function]?.name ?? '');
 }
 
 /** The `/health` of `base + '/health'`. */

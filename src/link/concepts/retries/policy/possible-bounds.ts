@@ -1,7 +1,7 @@
 /** Recognises code that may end a retry although no bound was resolved. Such a retry is not reported as endless. */
 import type { Block, CallEvent, LoopRegion, Span, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../dataflow/index.ts';
-import { COUNTDOWN_NAME, NON_COUNTER, RANGE_BOUND, THROWING_CHECK, TIMED_OUT_FLAG } from '../../../heuristics/retry-bounds.ts';
+import { COUNTDOWN_NAME, NON_COUNTER, RANGE_END_VARIABLE, THROWING_CHECK, TIMED_OUT_FLAG } from '../../../heuristics/retry-bounds.ts';
 import { atomsOf, type Atom } from '../../../ir/atoms.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
@@ -119,7 +119,7 @@ function catchCallbackThrowsAtLimit(unit: FileUnit, { failure }: Path): boolean 
 /** `if (from >= to) throw error;` on two parameters: each attempt halves a range until it is empty. */
 function narrowsRange(unit: FileUnit, path: Path): boolean {
   const isRangeEnd = (id: ValueId): boolean =>
-    unit.facts.values[id]?.kind === 'parameter' && RANGE_BOUND.test(wordIn(unit.facts, id) ?? '');
+    unit.facts.values[id]?.kind === 'parameter' && RANGE_END_VARIABLE.test(wordIn(unit.facts, id) ?? '');
   const comparisons = testsOf(path).flatMap(({ value }) => orderingTestAt(unit, value) ?? []);
   return comparisons.some(({ left, right }) => isRangeEnd(left) && isRangeEnd(right));
 }

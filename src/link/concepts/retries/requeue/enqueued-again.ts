@@ -1,7 +1,7 @@
 /** Recognises a job handler that adds its failed job to the same queue: `catch { await queue.add(job.name, job.data, { delay }); }`. */
 import type { CallEvent, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { flowsFrom, sourcesOf } from '../../../dataflow/index.ts';
-import { ATTEMPT_FIELD } from '../../../heuristics/retry-requeue.ts';
+import { ATTEMPT_MENTION } from '../../../heuristics/retry-requeue.ts';
 import { callsNamed } from '../../../ir/calls.ts';
 import { functionBody } from '../../../ir/enclosing.ts';
 import { literalProperties } from '../../../ir/literals.ts';
@@ -85,7 +85,7 @@ function isArithmetic(unit: FileUnit, id: ValueId): boolean {
   return sourcesOf(unit, id, { edges: ['binary', 'argument'] }).values.every((value) => {
     const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
     if (call !== undefined) return /^Math\.(pow|min|max)$/.test(calleeName(unit, call));
-    if (value.kind === 'member') return ATTEMPT_FIELD.test(String(value.property));
+    if (value.kind === 'member') return ATTEMPT_MENTION.test(String(value.property));
     return value.kind === 'binary' || value.kind === 'constant';
   });
 }

@@ -3,7 +3,7 @@ import type { CallEvent, Span, Value, ValueId } from '../../../../extract/file-f
 import { factsOf } from '../../../callgraph/callers.ts';
 import { someAnswer, type Answer } from '../../../callgraph/traverse.ts';
 import { flowsFrom, flowsFromRef, sourcesOf } from '../../../dataflow/index.ts';
-import { ATTEMPT_FIELD, ATTEMPT_PARAMETER, ID_GENERATOR, JOB_PAYLOAD } from '../../../heuristics/retry-idempotency.ts';
+import { PER_DELIVERY_FIELD, ATTEMPT_PARAMETER, RANDOM_ID_FUNCTION, JOB_PAYLOAD } from '../../../heuristics/retry-idempotency.ts';
 import { ALIAS, EXPRESSION, OBJECT, operands, OPERATOR, type Edges } from '../../../ir/operands.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
@@ -152,12 +152,12 @@ function isAttemptParameter(unit: FileUnit, { function: id, index }: Extract<Val
   const fn = unit.facts.functions[id];
   const name = fn?.parameters[index]?.name ?? '';
   if (attempt.root === `${unit.path}#${id}`) return ATTEMPT_PARAMETER.test(name);
-  return unit === attempt.unit && fn?.span[0] === attempt.span[0] && ATTEMPT_FIELD.test(name);
+  return unit === attempt.unit && fn?.span[0] === attempt.span[0] && PER_DELIVERY_FIELD.test(name);
 }
 
 /** `job.attemptsMade` and `ctx.attempt` on a parameter of the retried code, but not `job.data.attempt`. */
 function describesAttempt(start: Ref, attempt: Attempt): boolean {
-  if (!ATTEMPT_FIELD.test(wordOf(start.unit, start.id) ?? '')) return false;
+  if (!PER_DELIVERY_FIELD.test(wordOf(start.unit, start.id) ?? '')) return false;
   return flowsFromRef(start, {
     edges: ['member', 'element', 'default'],
     follow: (value, ref) => (JOB_PAYLOAD.test(wordOf(ref.unit, ref.id) ?? '') ? [] : passedArgument(value, ref)),
@@ -213,5 +213,5 @@ function givesFreshValue(callee: Callee, call: CallEvent): boolean {
   if (call.construct && call.arguments.length > 0) return false;
   if (callee.is === 'operation') return isGenerator(callee, call);
   if (callee.is === 'builtin') return generators.test(callee.name);
-  return callee.is === 'external' && ID_GENERATOR.test(callee.name.split('.').at(-1) ?? '');
+  return callee.is === 'external' && RANDOM_ID_FUNCTION.test(callee.name.split('.').at(-1) ?? '');
 }

@@ -1,7 +1,7 @@
 /** Does a write's condition protect it? Only if this write, or every new holder of a lock, changes the tested value. */
 import { traits } from '../../../../catalog/index.ts';
 import { CLAIM_OWNER_COLUMN, VERSION_COLUMN } from '../../../heuristics/lock-sections.ts';
-import { AUTOMATIC_REVISION, HOLDER_COLUMN, OWNER_WORD } from '../../../heuristics/misses.ts';
+import { AUTOMATIC_REVISION, EPOCH_COLUMN, OWNER_WORD } from '../../../heuristics/misses.ts';
 import type { WriteGuard } from '../../../program-facts.ts';
 import { setsInterpolatedColumns, whereClause } from '../../../sql/clauses.ts';
 import type { CallRef } from '../../../values/abstract.ts';
@@ -68,7 +68,7 @@ function guardOfUnwrittenColumn(program: Program, access: Access, { column, rela
   if (putsUnresolvedFields && operand !== undefined) return 'unknown';
   if (!VERSION_COLUMN.test(column)) return 'none';
   if (statement.verb === 'delete') return 'condition';
-  const holderMaySetIt = HOLDER_COLUMN.test(column) && relation === 'equal';
+  const holderMaySetIt = EPOCH_COLUMN.test(column) && relation === 'equal';
   return holderMaySetIt || mayWriteOtherColumns(program, access, column) ? 'unknown' : 'none';
 }
 
@@ -105,6 +105,6 @@ export function testsValueOfHolder(program: Program, write: Access, holderWrites
 function differsPerHolder(program: Program, ref: CallRef, { column, relative, constant, values }: Assignment): boolean {
   if (relative || constant !== undefined) return relative;
   const name = normaliseColumnName(column);
-  if (HOLDER_COLUMN.test(name) || OWNER_WORD.test(name)) return true;
+  if (EPOCH_COLUMN.test(name) || OWNER_WORD.test(name)) return true;
   return values.some((value) => differsPerAttempt(program, value, enclosingFunctionAsAttempt(ref)));
 }
