@@ -18,6 +18,13 @@ function merged(calls: readonly Call[]): Call[] {
   return [...byAnswer.values()];
 }
 
+/** Deadlines are analysed for every rule. Unless the rule is about them, their recognisers are only named. */
+export function screenOf(calls: readonly Call[], rule: string): readonly string[] {
+  const isOwn = ({ source }: Call): boolean => /timeout|deadline/.test(rule) || !source.startsWith('concepts/deadlines/');
+  const others = [...new Set(calls.filter((call) => !isOwn(call)).map(({ name }) => name))];
+  return [...rowsOf(calls.filter(isOwn)), ...(others.length === 0 ? [] : ['', `Also asked (see --in): ${others.join(', ')}`])];
+}
+
 /** Calls are expanded breadth first, the last of each level first since it usually decides. A `+` marks one that did not fit. */
 export function rowsOf(calls: readonly Call[]): readonly string[] {
   const outermost = merged(calls);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import path from 'node:path';
 import { Command } from 'commander';
-import { callsOf, rowsOf } from './print.ts';
+import { callsOf, rowsOf, screenOf } from './print.ts';
 import { traceLine, type Line } from './trace.ts';
 
 function readLine(root: string, place: string): Line {
@@ -32,7 +32,7 @@ async function explain(directory: string, place: string, rule: string, options: 
     .filter(({ location: at }) => at.path === line.path && at.start.offset >= line.start && at.start.offset < line.end)
     .map(({ verdict, message, reason }) => `${verdict}: ${message ?? reason ?? ''}`);
   console.log(`${verdicts.join('\n') || `${rule} has no site on this line.`}\n`);
-  const rows = rowsOf(options.in === undefined ? calls : callsOf(options.in, calls));
+  const rows = options.in === undefined ? screenOf(calls, rule) : rowsOf(callsOf(options.in, calls));
   console.log(rows.join('\n') || `No ${options.in === undefined ? 'recogniser' : `function ${options.in}`} was asked about this line.`);
 }
 
