@@ -38,3 +38,19 @@ it.each([
 ])('is not only start-up code: %s', async (form) => {
   expect(await findingsIn(form)).toEqual({ constantDelay: true, pinnedAddress: false });
 });
+
+it('sees that a request leads to a retry with many callers', async () => {
+  const routes = Array.from({ length: 30 }, (_, n) => `@Get('${n}') route${n}() { return load(); }`).join('\n');
+  const source = `import { Controller, Get } from '@nestjs/common'; async function load() { ${RETRY} } @Controller() export class Api { ${routes} }`;
+  expect(await reported('require-backoff', PRELUDE + source)).toBe('finding');
+});
+
+it.each([
+  ['hotspot', ''],
+  ['nothing', 'resolve();'],
+])('gives %s for a timer in a promise that ends with "%s"', async (expected, end) => {
+  const source = `export const run = () => new Promise((resolve) => {
+    setInterval(async () => { await axios.post('https://api.acme.dev/orders', {}); ${end} }, 60000);
+  });`;
+  expect(await reported('no-cron-on-every-replica', PRELUDE + source)).toBe(expected);
+});

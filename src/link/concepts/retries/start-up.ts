@@ -1,5 +1,5 @@
 /** Decides whether a retry runs only while the process starts. No request waits for it then, so the rules are more lenient. */
-import type { FunctionId, LoopRegion, Span } from '../../../extract/file-facts.ts';
+import type { FunctionFacts, FunctionId, LoopRegion, Span } from '../../../extract/file-facts.ts';
 import { callbackEdgeOf, callersOf, type CallEdge } from '../../callgraph/callers.ts';
 import { SHUTDOWN_FLAG, START_UP_FUNCTION } from '../../heuristics/retry-lifecycle.ts';
 import { atomsOf } from '../../ir/atoms.ts';
@@ -12,6 +12,7 @@ import { isStartUpRoot, timingOf, triggersOf } from '../../notions/start-up/inde
 import type { RetryConstruct } from '../../program-facts.ts';
 import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
+import { entriesIn } from '../../summaries/entries/entries.ts';
 import type { Program } from '../../values/program.ts';
 import { returnsOf } from '../../values/result.ts';
 import { sourceCallsOf } from './attempts/retried-calls.ts';
@@ -116,6 +117,7 @@ function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen:
     // A returned closure, as in `(options) => async (request) => …`, runs after its parent has finished.
     return returnsOf(program, parent).some(({ value }) => value === fn.value) ? 'later' : phaseOfFunction(program, unit, parent.id, seen);
   }
+  if (isDecoratedEntry(program, unit, fn)) return 'later';
   const key = `${unit.path}#${String(fn.id)}`;
   const cached = seen.get(key);
   if (cached !== undefined || seen.size >= limits.retryPaths.transitiveCallers) return cached ?? 'truncated';
@@ -129,6 +131,12 @@ function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen:
   if (phase === 'unknown' && (isStartUpRoot({ unit, function: id }) || START_UP_FUNCTION.test(fn.name ?? ''))) phase = 'start';
   seen.set(key, phase);
   return phase;
+}
+
+/** No call leads to a method under `@Get()` or `@Cron()`. */
+function isDecoratedEntry(program: Program, unit: FileUnit, { id, decorators }: FunctionFacts): boolean {
+  if (decorators.length === 0) return false;
+  return entriesIn(program, unit).some(({ handlers }) => handlers.some((fn) => fn.unit === unit && fn.function === id));
 }
 
 function phaseOfCall(program: Program, edge: CallEdge, seen: Map<string, Phase>): Phase {

@@ -1,5 +1,6 @@
 /** Whether every replica starts a schedule. */
 import { functionOf } from '../../callgraph/callers.ts';
+import { settlesAwaitedPromise } from '../../notions/calls/index.ts';
 import { isStartUpRoot, timingOf, triggersOf } from '../../notions/start-up/index.ts';
 import { exceeds } from '../../query/truncation.ts';
 import type { CallRef } from '../../values/abstract.ts';
@@ -14,6 +15,8 @@ export interface Registration {
 }
 
 export function registrationOf(program: Program, start: CallRef): Registration {
+  // A timer that settles a promise polls for one result.
+  if (settlesAwaitedPromise(start.unit, start.call)) return { startedBy: [], perEvent: true };
   const startedBy: string[] = [];
   const ends = new Set<'event' | 'other'>();
   const pending = new Map([[start.call, start]]);

@@ -11,7 +11,7 @@ export {
   runsCallbacks,
 } from './passed-functions.ts';
 export { firstDistinctCalls, reachOfCall, reachOfFunction, type Reach, type ReachedCall } from './reach.ts';
-export { callsRunNow, registersCallback } from './run-now.ts';
+export { callsRunNow, registersCallback, runsCallbackInline } from './run-now.ts';
 export { passesUnreadFunction, unreadWorkOf } from './unread.ts';
 export { awaitsUnresolved, hasUnresolvedCallee, isAwaitedMethod, isTreatedAsPromise } from './unresolved-waits.ts';
 export {

@@ -6,7 +6,11 @@ import { callsIncludingCallbacks } from '../../ir/calls.ts';
 import { returnsOf } from '../../ir/exits.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { defineLocalQuery } from '../../query/query.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import { callees } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
+import { arrayCallbackOf } from './array-callbacks.ts';
 import { isInBackground } from './waited.ts';
 
 /** The calls of a function and its callbacks, except callbacks that are registered for later or run in the background. */
@@ -60,4 +64,17 @@ function isPutAside(unit: FileUnit, call: CallEvent, root: FunctionId): boolean 
 /** `waitUntil((async () => { … })())`. */
 function startsBehind(unit: FileUnit, { id }: FunctionFacts): boolean {
   return callsInPlace(unit, id).some((call) => isInBackground(unit, call));
+}
+
+const INLINE_BUILTINS = /^Promise$|^\.(then|catch|finally|call|apply)$/;
+/** Kinds of catalog operation. 'bound' is a timeout wrapper, 'limit' a concurrency limiter, and 'runs' only calls its callback. */
+const INLINE_OPERATIONS: ReadonlySet<string> = new Set(['retry', 'bound', 'runs', 'transaction', 'limit']);
+
+/** `promise.then(callback)`, `items.map(callback)` and `pRetry(callback)` run the callback as part of the current task. */
+export function runsCallbackInline(program: Program, ref: CallRef): boolean {
+  if (arrayCallbackOf(ref.unit, ref.call) !== undefined) return true;
+  return callees(program, ref).every((callee) => {
+    if (callee.is === 'operation') return INLINE_OPERATIONS.has(callee.operation.is);
+    return callee.is === 'builtin' && INLINE_BUILTINS.test(callee.name);
+  });
 }

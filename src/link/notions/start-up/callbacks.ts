@@ -3,11 +3,10 @@ import { startupCallbacks } from '../../../catalog/index.ts';
 import { factsOf, type CallEdge } from '../../callgraph/callers.ts';
 import { ERROR_FIRST_PARAMETER } from '../../heuristics/callbacks.ts';
 import { literalAt } from '../../ir/literals.ts';
-import type { CallRef } from '../../values/abstract.ts';
-import { callees, libraryCallees } from '../../values/callee.ts';
+import { libraryCallees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callName } from '../../values/words.ts';
-import { arrayCallbackOf } from '../calls/index.ts';
+import { runsCallbackInline } from '../calls/index.ts';
 
 /** 'same-phase' continues the work of the call. 'once-later' follows a timer or a single event. 'per-event' may run any number of times. */
 type Timing = 'same-phase' | 'once-later' | 'per-event';
@@ -15,8 +14,7 @@ type Timing = 'same-phase' | 'once-later' | 'per-event';
 export function timingOf(program: Program, edge: CallEdge): Timing {
   if (edge.label !== 'callback') return 'same-phase';
   const name = callName(edge.unit, edge.call);
-  const isContinuation = name === 'then' || arrayCallbackOf(edge.unit, edge.call) !== undefined;
-  if (isContinuation || isReadyCallback(program, edge) || runsCallbackInline(program, edge)) return 'same-phase';
+  if (name === 'then' || isReadyCallback(program, edge) || runsCallbackInline(program, edge)) return 'same-phase';
   return name === 'once' || name === 'setTimeout' ? 'once-later' : 'per-event';
 }
 
@@ -31,16 +29,4 @@ export function isReadyCallback(program: Program, edge: CallEdge): boolean {
   if (known.length > 0) return known.every(({ operation }) => operation.is !== 'remote-call');
   const [first] = factsOf(target)?.parameters ?? [];
   return first === undefined || ERROR_FIRST_PARAMETER.test(first.name ?? '');
-}
-
-const INLINE_BUILTINS = /^Promise$|^\.(then|catch|finally|map|forEach|call|apply)$/;
-/** Kinds of catalog operation. 'bound' is a timeout wrapper, 'limit' a concurrency limiter, and 'runs' only calls its callback. */
-const INLINE_OPERATIONS: ReadonlySet<string> = new Set(['retry', 'bound', 'runs', 'transaction', 'limit']);
-
-/** `promise.then(callback)`, `items.map(callback)` and `pRetry(callback)` run the callback as part of the current task. */
-export function runsCallbackInline(program: Program, ref: CallRef): boolean {
-  return callees(program, ref).every((callee) => {
-    if (callee.is === 'operation') return INLINE_OPERATIONS.has(callee.operation.is);
-    return callee.is === 'builtin' && INLINE_BUILTINS.test(callee.name);
-  });
 }
