@@ -23,8 +23,7 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
-    // A backoff that also waits for something else counts, unlike work that pauses somewhere inside.
-    const pauses = call.construct || anyMatches(PAUSE_WORDS, [calledName(unit, call) ?? '']) ? pausesLocally : isSleep;
+    const pauses = call.construct ? pausesLocally : isSleep;
     if (!isTimer && !pauses(program, { unit, call })) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
     return [siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call))];
