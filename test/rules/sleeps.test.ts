@@ -55,3 +55,16 @@ it('takes no loop that races its work with a timer for a limiter', async () => {
       Promise.all(subscribers.map(async (one) => { await renderAll(one.pages); await axios.post('https://a.acme.dev/mails', one); }));`;
   expect(await reported('no-unbounded-fanout', source)).toBe('finding');
 });
+
+it.each([
+  ['finding', `Promise.all(shards.map(() => ${TIMER}))`],
+  ['nothing', `Promise.all(shards.map(() => new Promise((resolve) => setTimeout(resolve, Math.random() * ms))))`],
+])('gives %s for the jitter of a retry that waits for %s', async (result, pause) => {
+  const source = `${PRELUDE} export async function load(shards) {
+    for (let n = 0; n < 5; n++) {
+      const ms = 100 * 2 ** n;
+      try { return await axios.get('https://api.acme.dev/jobs'); } catch { await ${pause}; }
+    }
+  }`;
+  expect(await reported('require-jitter', source)).toBe(result);
+});

@@ -5,7 +5,7 @@ import { functionBody } from '../../ir/enclosing.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
 import { argumentAt } from '../../values/arguments.ts';
-import { reachOfFunction } from '../calls/index.ts';
+import { arrayCallbackOf, reachOfFunction } from '../calls/index.ts';
 import { limits } from '../../query/limits.ts';
 import { defineFunctionQuery, defineQuery } from '../../query/query.ts';
 import { exceeds } from '../../query/truncation.ts';
@@ -118,9 +118,13 @@ function waitsOfCallee(program: Program, ref: CallRef, callee: Callee, search: S
   }
 }
 
-/** `Promise.race([sleep(ms), aborted])` */
+/** `Promise.race([sleep(ms), aborted])`, `Promise.all(failed.map(() => sleep(ms)))` */
 function combinatorWaits(program: Program, ref: CallRef, search: Search): readonly Wait[] {
-  const promises = ref.unit.facts.values[argumentAt(ref, 0)?.id ?? -1];
+  const id = argumentAt(ref, 0)?.id ?? -1;
+  const call = callOf(ref.unit, id);
+  const mapped = call && arrayCallbackOf(ref.unit, call);
+  if (mapped?.results === 'listed' && call) return onlyWaitsOf(program, { ...ref, call }, mapped.index, search);
+  const promises = ref.unit.facts.values[id];
   if (promises?.kind !== 'array') return [];
   return collect(search, promises.elements, ({ value }) => waitsOfValue(program, { ...ref, id: value }, deeper(search)));
 }
@@ -160,15 +164,22 @@ function isValueInCatch(fn: FunctionValue, id: ValueId): boolean {
   );
 }
 
-/** The waits of an inline callback that `wrapper` awaits. A callback that also awaits something else is not a pause. */
+/** The waits of the inline callbacks that `wrapper` awaits. */
 function wrappedWaits(program: Program, wrapper: FunctionValue, ref: CallRef, search: Search): readonly Wait[] {
-  return collect(search, ref.call.arguments, ({ value }, position) => {
-    if (ref.unit.facts.values[value]?.kind !== 'function' || !awaitedCallbackPositions(program, wrapper).includes(position)) return [];
-    const callback = program.evaluate({ ...ref, id: value });
-    if (callback.is !== 'function') return [];
-    const waitsPerAwait = awaitedIn(program, callback).map((id) => waitsOfValue(program, { ...ref, id }, deeper(search)));
-    return waitsPerAwait.every((waits) => waits.length > 0) ? waitsPerAwait.flat() : [];
-  });
+  return collect(search, ref.call.arguments, ({ value }, position) =>
+    ref.unit.facts.values[value]?.kind === 'function' && awaitedCallbackPositions(program, wrapper).includes(position)
+      ? onlyWaitsOf(program, ref, position, search)
+      : [],
+  );
+}
+
+/** The waits of the inline callback at this position. A callback that also awaits something else is not a pause. */
+function onlyWaitsOf(program: Program, ref: CallRef, position: number, search: Search): readonly Wait[] {
+  const given = ref.unit.facts.values[ref.call.arguments[position]?.value ?? -1];
+  if (given?.kind !== 'function') return [];
+  const awaited = awaitedIn(program, { is: 'function', unit: ref.unit, function: given.function, frame: ref.frame });
+  const waitsPerAwait = awaited.map((id) => waitsOfValue(program, { ...ref, id }, deeper(search)));
+  return waitsPerAwait.every((waits) => waits.length > 0) ? waitsPerAwait.flat() : [];
 }
 
 /** The positions of the parameters that the function calls and waits for: 1 for `(label, run) => run()`. */
