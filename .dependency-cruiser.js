@@ -224,6 +224,7 @@ const LINK_FOLDERS = within('src/link', [
     'races',
     'background',
     'service-links',
+    'routes',
     'topology',
     'schedules',
     'hotspots',

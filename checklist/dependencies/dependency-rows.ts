@@ -1,5 +1,5 @@
 import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
-import type { DependencyModel, SystemModel } from '../../src/system/index.ts';
+import { listedEntries, type DependencyModel, type SystemModel } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { AffectedEntryPoints, ServiceDependency } from '../model/review.ts';
 import { idempotencyOf } from './dependency-table.ts';
@@ -86,7 +86,7 @@ export function dependencyRows(
 
 function affected({ failsWith }: DependencyModel, { services }: SystemModel): readonly AffectedEntryPoints[] {
   return services
-    .map(({ name, entries }) => ({ service: name, entryPoints: entries.flatMap((entry, index) => (failsWith.has(entry) ? [index] : [])) }))
+    .map((service) => ({ service: service.name, entryPoints: listedEntries(service).flatMap(({ entry }, index) => (failsWith.has(entry) ? [index] : [])) }))
     .filter(({ entryPoints }) => entryPoints.length > 0);
 }
 

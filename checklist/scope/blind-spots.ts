@@ -1,5 +1,6 @@
 /** What could not be read, and the verdicts that it blocks. */
 import type { Analysis } from '../../src/engine/result.ts';
+import type { Location } from '../../src/link/index.ts';
 import type { ServiceModel, SystemModel, UnreachedFile } from '../../src/system/index.ts';
 import { guidelines } from '../guidelines/index.ts';
 import type { CheckName, Item } from '../guidelines/item.ts';
@@ -119,13 +120,19 @@ function unreachedCode({ unreached, services }: SystemModel, only: ServiceModel 
   });
 }
 
-/** A service creates a server in order to answer requests, so its routes exist somewhere. */
-function missingRoutes({ name, kind, servers: [server], entries }: ServiceModel): readonly Gap[] {
+/** Code that has the shape of routes; or else a server without any, since a service creates one in order to answer requests. */
+function missingRoutes({ name, kind, servers: [server], entries, unrecognisedRoutes }: ServiceModel): readonly Gap[] {
+  const gapAt = ({ path, start }: Location, reason: string): readonly Gap[] => [
+    { path, line: start.line, kind: 'routes not found', reason, hides: [], checks: NEEDS_SERVICE['entry point'] },
+  ];
+  const [first, ...others] = unrecognisedRoutes;
+  if (first !== undefined) {
+    const subject = others.length === 0 ? '1 registration looks like a route, but was' : `${others.length + 1} registrations look like routes, but were`;
+    return gapAt(first, `In ${name}, ${subject} not recognised.`);
+  }
   const hasRoute = entries.some(({ by, isMiddleware }) => by === 'request' && !isMiddleware);
   if (server === undefined || hasRoute || kind === 'unassigned') return [];
-  const { path, start } = server.location;
-  const reason = `${name} creates a server with ${server.framework}, but none of its routes was found.`;
-  return [{ path, line: start.line, kind: 'routes not found', reason, hides: [], checks: NEEDS_SERVICE['entry point'] }];
+  return gapAt(server.location, `${name} creates a server with ${server.framework}, but none of its routes was found.`);
 }
 
 /** Whether a path is in the directory of a service, and not in that of a service nested in it. */

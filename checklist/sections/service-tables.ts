@@ -1,4 +1,5 @@
 /** The services and their dependencies as rows of the report. */
+import { listedEntries } from '../../src/system/index.ts';
 import { dependencyRows } from '../dependencies/dependency-rows.ts';
 import { placeOf } from '../model/place.ts';
 import type { Service, ServiceDependency } from '../model/review.ts';
@@ -7,7 +8,7 @@ import type { Reviewed } from '../scope/reviewed.ts';
 /** One row for each service under review. */
 export function serviceRows({ system, findings }: Reviewed): readonly Service[] {
   return system.services.map((service) => {
-    const { name, kind, language, analysed, platform, directory, declaredAt, files, workloads, variant, entries } = service;
+    const { name, kind, language, analysed, platform, directory, declaredAt, files, workloads, variant } = service;
     const { aliases = [], tracing } = service;
     const replicas = workloads.flatMap((workload) => (workload.autoscaler?.minReplicas ?? workload.replicas)?.value ?? []);
     return {
@@ -23,8 +24,8 @@ export function serviceRows({ system, findings }: Reviewed): readonly Service[] 
       ...(tracing && { tracing }),
       ...(replicas.length > 0 && { replicas: Math.min(...replicas) }),
       ...(variant && { variant }),
-      entryPoints: entries.map((entry) => ({
-        name: entry.name,
+      entryPoints: listedEntries(service).map(({ name: listed, entry }) => ({
+        name: listed,
         by: entry.by,
         ...(entry.poller && { poller: entry.poller }),
         at: placeOf(entry.location),

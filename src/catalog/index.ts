@@ -28,7 +28,7 @@ export * from './discovery.ts';
 export * from './instance-lookups.ts';
 export * from './responses.ts';
 export { collectedTimeoutSignal, fetchDispatcher } from './node-timeouts.ts';
-export { hapiRoutes, lambdaPackages, longRunningPackages, serverFactories } from './runtimes.ts';
+export { lambdaPackages, longRunningPackages, serverFactories } from './runtimes.ts';
 export { slowEndpoints, uploads, urlOptions } from './slow-requests.ts';
 export { mixedRouteExports, serverConventions } from './server-conventions.ts';
 export * from './serverless.ts';

@@ -84,6 +84,7 @@ import elasticsearch7_ from './libraries/elasticsearch-7.ts';
 import elasticsearch8_ from './libraries/elasticsearch-8.ts';
 import elasticsearch9_ from './libraries/elasticsearch-9.ts';
 import elevenlabs_ from './libraries/elevenlabs.ts';
+import elysia_ from './libraries/elysia.ts';
 import esToolkit_ from './libraries/es-toolkit.ts';
 import etcd3_ from './libraries/etcd3.ts';
 import ethers5_ from './libraries/ethers-5.ts';
@@ -93,6 +94,7 @@ import exponentialBackoff_ from './libraries/exponential-backoff.ts';
 import express_ from './libraries/express.ts';
 import falAiClient_ from './libraries/fal-ai-client.ts';
 import fastify_ from './libraries/fastify.ts';
+import fastifyPlugin_ from './libraries/fastify-plugin.ts';
 import fetchRetry_ from './libraries/fetch-retry.ts';
 import firebaseAdmin_ from './libraries/firebase-admin.ts';
 import firestore_ from './libraries/firestore.ts';
@@ -332,6 +334,7 @@ import retry_ from './libraries/retry.ts';
 import retryAsPromised_ from './libraries/retry-as-promised.ts';
 import retryAxios_ from './libraries/retry-axios.ts';
 import retryRequest_ from './libraries/retry-request.ts';
+import routingControllers_ from './libraries/routing-controllers.ts';
 import rssParser_ from './libraries/rss-parser.ts';
 import runtime_ from './libraries/runtime.ts';
 import rxjs_ from './libraries/rxjs.ts';
@@ -383,6 +386,7 @@ import trpcClient_ from './libraries/trpc-client.ts';
 import trpcServer_ from './libraries/trpc-server.ts';
 import tsRetry_ from './libraries/ts-retry.ts';
 import tsRetryPromise_ from './libraries/ts-retry-promise.ts';
+import tsoa_ from './libraries/tsoa.ts';
 import turnkeyHttp_ from './libraries/turnkey-http.ts';
 import turnkeySdkServer_ from './libraries/turnkey-sdk-server.ts';
 import twilio_ from './libraries/twilio.ts';
@@ -508,6 +512,7 @@ export const libraries: readonly LibraryFacts[] = [
   elasticsearch8_,
   elasticsearch9_,
   elevenlabs_,
+  elysia_,
   esToolkit_,
   etcd3_,
   ethers5_,
@@ -517,6 +522,7 @@ export const libraries: readonly LibraryFacts[] = [
   express_,
   falAiClient_,
   fastify_,
+  fastifyPlugin_,
   fetchRetry_,
   firebaseAdmin_,
   firestore_,
@@ -756,6 +762,7 @@ export const libraries: readonly LibraryFacts[] = [
   retryAsPromised_,
   retryAxios_,
   retryRequest_,
+  routingControllers_,
   rssParser_,
   runtime_,
   rxjs_,
@@ -807,6 +814,7 @@ export const libraries: readonly LibraryFacts[] = [
   trpcServer_,
   tsRetry_,
   tsRetryPromise_,
+  tsoa_,
   turnkeyHttp_,
   turnkeySdkServer_,
   twilio_,

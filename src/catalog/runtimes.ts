@@ -27,6 +27,7 @@ export const serverFactories: ReadonlyMap<string, readonly string[]> = new Map([
   ['polka', ['default']],
   ['restify', ['createServer']],
   ['hono', ['Hono']],
+  ['@hono/zod-openapi', ['OpenAPIHono']],
   ['elysia', ['default', 'Elysia']],
   ['hapi', ['server', 'Server']],
   ['@hapi/hapi', ['server', 'Server']],
@@ -38,10 +39,3 @@ export const serverFactories: ReadonlyMap<string, readonly string[]> = new Map([
   ['nice-grpc', ['createServer']],
   ['@connectrpc/connect-node', ['connectNodeAdapter']],
 ]);
-
-/** The option paths of a hapi route. In `lib/route.js` of @hapi/hapi 21, `options` may be a function or be called `config`. */
-export const hapiRoutes = {
-  packages: ['@hapi/hapi', '@hapi/glue', 'hapi'],
-  handler: ['handler', 'options.handler', 'options().handler', 'config.handler'],
-  timeout: ['options.timeout.server', 'config.timeout.server'],
-} as const;

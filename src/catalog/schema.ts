@@ -8,6 +8,7 @@ import type { Kind } from './schema/kinds.ts';
 import type { LockFacts } from './schema/locks.ts';
 import type { BreakerFacts, ConcurrencyFacts, IdempotencyFacts } from './schema/resilience.ts';
 import type { RetryFacts } from './schema/retries.ts';
+import type { RoutingFacts } from './schema/routing.ts';
 import type { Meaning, TermFacts } from './schema/terms.ts';
 
 export type * from './schema/delivery.ts';
@@ -25,6 +26,7 @@ export type * from './schema/kinds.ts';
 export type * from './schema/locks.ts';
 export type * from './schema/resilience.ts';
 export type * from './schema/retries.ts';
+export type * from './schema/routing.ts';
 export type * from './schema/server-conventions.ts';
 export type * from './schema/terms.ts';
 export type * from './schema/time.ts';
@@ -71,6 +73,7 @@ export interface LibraryFacts {
   readonly hooks?: Readonly<Record<string, HookFacts>>;
   readonly breakers?: Readonly<Record<string, BreakerFacts>>;
   readonly answers?: Readonly<Record<string, AnswerFacts>>;
+  readonly routing?: RoutingFacts;
   readonly idempotency?: IdempotencyFacts;
   readonly concurrency?: ConcurrencyFacts;
   /** The kind whose methods are PostgREST queries on one table. Each is a transaction of its own, and gives `{ data, error, count }`. */

@@ -18,6 +18,4 @@ export const traits = {
   namesAwsService: /^aws-/,
   /** `createSubscription` and `subscription` attach a subscription to a topic. */
   subscribesToTopics: /^google-cloud-pubsub$/,
-  /** `route` takes objects that describe routes. */
-  takesRouteObjects: /^hapi$/,
 } as const;

@@ -13,11 +13,11 @@ export function withDistinctNames(service: ServiceModel, handlers: ReadonlyMap<L
   const candidatesOf = (entry: EntryModel): Candidates => {
     const lambda = [...handlers].find(([, handler]) => isSameEntry(handler, entry))?.[0];
     const topic = service.consumers.find((consumer) => isSameEntry(consumer.entry, entry))?.topics[0];
-    const { method, paths, location, handlerName = 'default' } = entry;
+    const { paths, location, handlerName = 'default' } = entry;
     const handler = GENERIC.test(handlerName) ? undefined : handlerName;
     // The module of a route suggests the prefix under which it is mounted.
     const inCode = paths.length > 0 ? [...moduleNames(location), handler] : [handler, ...moduleNames(location)];
-    return [lambda?.name, method, topic, ...inCode];
+    return [lambda?.name, topic, ...inCode];
   };
   const qualifiers = qualifiersOf(service.entries, ({ name }) => name, candidatesOf);
   const entries = service.entries.map((entry): EntryModel => {
@@ -25,6 +25,11 @@ export function withDistinctNames(service: ServiceModel, handlers: ReadonlyMap<L
     return qualifier === undefined ? entry : { ...entry, name: qualified(entry.name, qualifier), sharedName: entry.name, qualifier };
   });
   return { ...service, entries };
+}
+
+/** The entry points as the review lists them: a registration stands once for each method and path that it serves. */
+export function listedEntries({ entries }: ServiceModel): readonly { readonly name: string; readonly entry: EntryModel }[] {
+  return entries.flatMap((entry) => [entry.name, ...entry.otherNames].map((name) => ({ name, entry })));
 }
 
 /** For each item that shares its name: the first of its candidates that no namesake has, or else its module or line. */

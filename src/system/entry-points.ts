@@ -40,7 +40,7 @@ export function withLimits(
   ): readonly Rule[] =>
     entry.by === 'request'
       ? rulesCovering(
-          entry.paths[0] ?? '',
+          [...entry.paths, ...entry.ownPaths].find((path) => !path.includes('…')) ?? '',
           rulesForMethod(method, rules).filter((rule) => rule.service === service),
         )
       : [];

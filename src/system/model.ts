@@ -91,6 +91,7 @@ export interface ServiceModel {
   readonly consumers: readonly ConsumerModel[];
   readonly listens: readonly Location[];
   readonly servers: readonly CreatedServer[];
+  readonly unrecognisedRoutes: readonly Location[];
   readonly namesHealthPath: boolean;
   /** Handlers of the signal that stops it. */
   readonly shutdowns: readonly Shutdown[];

@@ -7,14 +7,14 @@ function segmentsOf(path: string): readonly string[] {
   return path.split('/').filter((segment) => segment !== '');
 }
 
-/** The routes that serve a path. A router may be mounted under a prefix, so the longest matching ending wins. */
+/** The routes that serve a path. A base URL may hold the prefix of a router, so the longest matching ending wins. */
 export function routesServing(path: string, entries: readonly EntryModel[]): readonly EntryModel[] {
   const requested = segmentsOf(path);
   const scored = entries
     .filter(({ by }) => by === 'request')
     .map((entry) => ({
       entry,
-      score: Math.max(0, ...entry.paths.map((route) => matchScore(segmentsOf(route), requested))),
+      score: Math.max(0, ...[...entry.paths, ...entry.ownPaths].map((route) => matchScore(segmentsOf(route), requested))),
     }));
   const best = Math.max(1, ...scored.map(({ score }) => score));
   return scored.filter(({ score }) => score === best).map(({ entry }) => entry);

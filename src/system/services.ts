@@ -155,6 +155,7 @@ function modelOf(service: DeployedService, files: readonly string[], input: Syst
     publishes: publishesIn(files, environment, input),
     listens: lifecycles.flatMap(({ listens }) => listens),
     servers: lifecycles.flatMap(({ servers = [] }) => servers),
+    unrecognisedRoutes: lifecycles.flatMap(({ unrecognisedRoutes = [] }) => unrecognisedRoutes),
     namesHealthPath: lifecycles.some(({ namesHealthPath }) => namesHealthPath),
     shutdowns: shutdownsOn(stopSignal),
     ...(usesFlyDefaultSignal(workloads) && { sigtermShutdowns: shutdownsOn('SIGTERM') }),
@@ -173,11 +174,11 @@ function environmentOf({ functions, image }: DeployedService, workloads: readonl
   };
 }
 
-function kindOf({ functions, workloads, listens, entries, consumers }: Omit<ServiceModel, 'kind'>): ServiceModel['kind'] {
+function kindOf({ functions, workloads, listens, entries, consumers, unrecognisedRoutes }: Omit<ServiceModel, 'kind'>): ServiceModel['kind'] {
   if (functions.length > 0 && workloads.length === 0) return 'function';
   if (workloads.length > 0 && workloads.every(({ kind }) => kind.endsWith('Job'))) return 'job';
   const requests = entries.filter(({ by }) => by === 'request');
   const servesTraffic = requests.length > 0 ? requests.some(({ isHealthRoute }) => !isHealthRoute) : listens.length > 0;
-  if (consumers.length > 0 && !servesTraffic) return 'worker';
-  return listens.length + requests.length > 0 ? 'server' : 'unknown';
+  if (consumers.length > 0 && !servesTraffic && unrecognisedRoutes.length === 0) return 'worker';
+  return listens.length + requests.length + unrecognisedRoutes.length > 0 ? 'server' : 'unknown';
 }

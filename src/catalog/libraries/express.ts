@@ -1,6 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const route = { is: 'handler', entry: 'request', runs: -1, returns: 'router' } as const;
+const use = { is: 'handler', entry: 'request', runs: -1, returns: 'router' } as const;
+const route = { ...use, route: { is: 'http', path: [{ argument: 0 }] } } as const;
 const router = { is: 'value', returns: 'router' } as const;
 
 export default {
@@ -11,17 +12,19 @@ export default {
   checked: '5.3.0',
   exports: { '.': 'express', default: 'express', Router: 'Router', Express: 'Express', Application: 'Express', IRouter: 'Router' },
   kinds: {
-    express: { call: router, members: { Router: { kind: 'Router' }, Application: { kind: 'Express' }, Express: { kind: 'Express' } } },
+    express: { call: { is: 'value', returns: 'app' }, members: { Router: { kind: 'Router' }, Application: { kind: 'Express' }, Express: { kind: 'Express' } } },
     Router: { call: router, construct: router },
-    Express: { instance: 'router' },
+    Express: { instance: 'app' },
+    app: { extends: 'router', application: true },
     router: {
       members: {
-        get: route, post: route, put: route, patch: route, delete: route, head: route, options: route, all: route, use: route, param: route,
-        route: router,
+        get: route, post: route, put: route, patch: route, delete: route, head: route, options: route, all: route, use, param: use,
+        route: { ...router, prefix: [{ argument: 0 }] },
         listen: { is: 'value', returns: 'server' },
       },
     },
     server: { members: { setTimeout: { is: 'value', returns: 'server', answers: ['setTimeout'] } } },
   },
+  routing: { router: 'router', mounts: { use: [{ argument: 0 }] } },
   answers: { setTimeout: { given: { argument: 0 }, unit: 'ms', off: [0], then: 'closes', evidence: [{ kind: 'proven', result: 'lab/results/express.json#answers.setTimeout' }] } },
 } as const satisfies LibraryFacts;

@@ -1,6 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const route = { is: 'handler', entry: 'request', runs: -1, options: [1], returns: 'app', answers: ['handlerTimeout'] } as const;
+const handler = { is: 'handler', entry: 'request', returns: 'app', answers: ['handlerTimeout'] } as const;
+const route = { ...handler, runs: -1, options: [1], route: { is: 'http', path: [{ argument: 0 }] } } as const;
+const app = { is: 'value', returns: 'app' } as const;
 
 export default {
   id: 'fastify',
@@ -15,12 +17,24 @@ export default {
     app: {
       members: {
         get: route, post: route, put: route, patch: route, delete: route, head: route, options: route, all: route,
-        route: { is: 'handler', entry: 'request', runs: { option: 'handler' }, options: [0], returns: 'app', answers: ['handlerTimeout'] },
+        route: {
+          ...handler, runs: { option: 'handler' }, options: [0],
+          route: { is: 'http', method: { argument: 0, option: 'method' }, path: [{ argument: 0, option: 'url' }, { argument: 0, option: 'path' }] },
+        },
         addHook: { is: 'handler', entry: 'request', runs: 1, returns: 'app' },
         setErrorHandler: { is: 'handler', entry: 'request', runs: 0, returns: 'app' },
-        withTypeProvider: { is: 'value', returns: 'app' },
+        register: { ...app, pluginOf: 'fastify' },
+        withTypeProvider: app, decorate: app, decorateRequest: app, decorateReply: app, addSchema: app, setValidatorCompiler: app, setSerializerCompiler: app,
       },
     },
+  },
+  routing: {
+    router: 'app',
+    mounts: { register: [{ argument: 1, option: 'prefix' }], route: [] },
+    objects: { path: ['url', 'path'], handler: ['handler'], timeout: ['handlerTimeout'] },
+    companions: ['fastify-plugin', 'fastify-cli'],
+    plugins: { type: 'FastifyPlugin', parameter: 'fastify', runner: 'fastify-cli', autoloaders: ['@fastify/autoload', 'fastify-autoload'] },
+    decorators: { decorate: ['server'] },
   },
   answers: {
     handlerTimeout: { given: { option: 'handlerTimeout' }, unit: 'ms', off: [0], then: 'answers', evidence: [{ kind: 'proven', result: 'lab/results/fastify.json#answers.handlerTimeout' }] },

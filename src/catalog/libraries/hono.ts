@@ -1,6 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const route = { is: 'handler', entry: 'request', runs: -1, returns: 'app' } as const;
+const use = { is: 'handler', entry: 'request', runs: -1, returns: 'app' } as const;
+const route = { ...use, route: { is: 'http', path: [{ argument: 0 }] } } as const;
+const app = { is: 'value', returns: 'app' } as const;
 
 export default {
   id: 'hono',
@@ -8,17 +10,28 @@ export default {
   packages: ['hono', '@hono/zod-openapi'],
   category: 'framework',
   checked: '4.13.19',
-  exports: { Hono: 'Hono', OpenAPIHono: 'Hono', '/tiny#Hono': 'Hono', '/quick#Hono': 'Hono', '/timeout#timeout': 'timeout' },
+  exports: {
+    Hono: 'Hono', OpenAPIHono: 'Hono', createRoute: 'createRoute', '/tiny#Hono': 'Hono', '/quick#Hono': 'Hono', '/timeout#timeout': 'timeout',
+    '/factory#createFactory': 'createFactory',
+  },
   kinds: {
     timeout: { call: { is: 'value', returns: 'middleware', answers: ['time'] } },
     middleware: {},
-    Hono: { construct: { is: 'value', returns: 'app' } },
+    createRoute: { call: { is: 'value', returns: 'description' } },
+    description: {},
+    createFactory: { call: { is: 'value', returns: 'factory' } },
+    factory: { members: { createApp: app } },
+    Hono: { construct: app },
     app: {
+      application: true,
       members: {
-        get: route, post: route, put: route, patch: route, delete: route, options: route, all: route, on: route, use: route, openapi: route,
-        basePath: { is: 'value', returns: 'app' }, route: { is: 'value', returns: 'app' },
+        get: route, post: route, put: route, patch: route, delete: route, options: route, all: route, use,
+        on: { ...use, route: { is: 'http', method: { argument: 0 }, path: [{ argument: 1 }] } },
+        openapi: { ...use, route: { is: 'http', method: { argument: 0, option: 'method' }, path: [{ argument: 0, option: 'path' }], convertsBraces: true } },
+        basePath: { ...app, prefix: [{ argument: 0 }] }, route: app, onError: app, notFound: app, doc: app, doc31: app,
       },
     },
   },
+  routing: { router: 'app', mounts: { route: [{ argument: 0 }] } },
   answers: { time: { given: { argument: 0 }, unit: 'ms', then: 'answers', evidence: [{ kind: 'proven', result: 'lab/results/hono.json#answers.time' }] } },
 } as const satisfies LibraryFacts;

@@ -1,6 +1,10 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const route = { is: 'handler', entry: 'request', runs: -1, returns: 'router' } as const;
+const use = { is: 'handler', entry: 'request', runs: -1, returns: 'router' } as const;
+// A route may have a name before its path.
+const route = { ...use, route: { is: 'http', path: [{ argument: 1 }, { argument: 0 }] } } as const;
+const router = { is: 'value', returns: 'router' } as const;
+const create = { ...router, prefix: [{ argument: 0, option: 'prefix' }] } as const;
 
 export default {
   id: 'koa',
@@ -10,11 +14,13 @@ export default {
   checked: '15.7.0',
   exports: { '.': 'Router', default: 'Router', Router: 'Router' },
   kinds: {
-    Router: { construct: { is: 'value', returns: 'router' }, call: { is: 'value', returns: 'router' } },
+    Router: { construct: create, call: create },
     router: {
       members: {
-        get: route, post: route, put: route, patch: route, delete: route, del: route, head: route, options: route, all: route, use: route,
+        get: route, post: route, put: route, patch: route, delete: route, del: route, head: route, options: route, all: route, use,
+        routes: router, middleware: router, prefix: router,
       },
     },
   },
+  routing: { router: 'router', mounts: { use: [{ argument: 0 }] }, prefixSetter: 'prefix' },
 } as const satisfies LibraryFacts;

@@ -7,5 +7,5 @@ export default {
   category: 'framework',
   checked: '14.0.3',
   exports: { Query: 'resolver', Mutation: 'resolver', ResolveField: 'resolver', FieldResolver: 'resolver', Subscription: 'resolver' },
-  kinds: { resolver: { call: { is: 'handler', entry: 'request', runs: 'decorated' } } },
+  kinds: { resolver: { call: { is: 'handler', entry: 'request', runs: 'decorated', route: { is: 'field' } } } },
 } as const satisfies LibraryFacts;

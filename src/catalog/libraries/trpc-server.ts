@@ -1,6 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const resolver = { is: 'handler', entry: 'request', runs: 0 } as const;
+const resolver = { is: 'handler', entry: 'request', runs: 0, returns: 'resolver', route: { is: 'procedure' } } as const;
+const router = { is: 'value', returns: 'router' } as const;
 
 export default {
   id: 'trpc-server',
@@ -16,7 +17,9 @@ export default {
         create: { is: 'value', returns: 't' }, context: { is: 'value', returns: 'initTRPC' }, meta: { is: 'value', returns: 'initTRPC' },
       },
     },
-    t: { members: { procedure: { kind: 'procedure' }, middleware: { is: 'handler', entry: 'request', runs: 0 } } },
+    t: { members: { procedure: { kind: 'procedure' }, middleware: { is: 'handler', entry: 'request', runs: 0 }, router, mergeRouters: router } },
+    router: {},
+    resolver: {},
     procedure: {
       members: { query: resolver, mutation: resolver, subscription: resolver, '*': { is: 'value', returns: 'procedure' } },
     },

@@ -1,5 +1,6 @@
 /** Calls that cross the network, and what makes the clients for them. */
 import type { Condition, Effect, KindName, OperationBase } from './calls.ts';
+import type { ArgumentPlace } from './routing.ts';
 
 /** Crosses the network. */
 export interface RemoteCallOperation extends OperationBase {
@@ -109,6 +110,10 @@ export interface ValueOperation extends OperationBase {
   readonly connects?: true;
   /** What it returns does what all its arguments do, the first outermost (cockatiel `wrap`). */
   readonly combines?: boolean;
+  /** Routes of the router that it returns, or of the class that it decorates, are served below the path in the first of these places. */
+  readonly prefix?: readonly ArgumentPlace[];
+  /** A function among its arguments is a plugin of the framework in this package, and receives a router. */
+  readonly pluginOf?: string;
   /** What it gives is a failure, in the place of a throw. */
   readonly fails?: true;
   /** A use of the client that it is called on, or given as this argument, which sends nothing: signing an address. */

@@ -1,11 +1,14 @@
 /** Functions that somebody else runs. */
 import type { Callback, Condition, OperationBase } from './calls.ts';
+import type { RouteFacts } from './routing.ts';
 
 /** Registers a function that is run for each request, message or tick. */
 export interface HandlerOperation extends OperationBase {
   readonly is: 'handler';
   readonly entry: 'request' | 'message' | 'job' | 'cron';
   readonly runs: Callback;
+  /** Absent for middleware and hooks. */
+  readonly route?: RouteFacts;
   /** The transport delivers again when the handler fails. */
   readonly redelivers?: boolean;
   /** Where this holds, what is delivered counts as done before the handler has run (`noAck: true`). */

@@ -58,6 +58,8 @@ export interface Kind {
   readonly each?: KindName;
   /** Any chain of members is this kind again (tRPC proxies, loaded gRPC packages, octokit.rest.x.y). */
   readonly deep?: boolean;
+  /** It is a whole application: its routes have no prefix, unless it is seen to be mounted. */
+  readonly application?: true;
   /** It takes the place of this global: calls of it, and members that its row does not name, are those of the language. */
   readonly standsFor?: string;
   /** A type of settings or of data, under a pattern of exports that would take it for a client: as an annotation it tells nothing. */

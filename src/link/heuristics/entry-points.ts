@@ -19,6 +19,8 @@ export const BUILD_FOLDER = heuristic(
 export const SERVER_LIFECYCLE_HOOK = heuristic(/^(on|pre)(Ready|Listen|Close|Route|Register)$/, ['onClose'], ['onRequest']);
 /** Registers code that runs around the routes of a server. */
 export const REQUEST_HOOK = heuristic(/\.(?:use|ext|addHook|setErrorHandler|onError)$/, ['app.use', 'server.ext'], ['app.get']);
+export const ROUTE_DECORATOR = heuristic(/^(?:http)?(?:get|post|put|patch|delete)$/i, ['Get', 'httpPost'], ['Getter']);
+export const CONTROLLER_ACTION = heuristic(/controller\.\w+$/i, ['OrdersController.index'], ['orders.index']);
 export const EVENT_TYPE = heuristic(/\b(\w*(?:Event|Request))\b/, ['SQSEvent'], ['EventEmitter']);
 export const EVENT_PARAMETER = heuristic(/^_?event$/, ['event'], ['events']);
 export const SCHEDULE_EVENT_TYPE = heuristic(/Scheduled|EventBridge/, ['ScheduledEvent'], ['SQSEvent']);

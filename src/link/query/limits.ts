@@ -349,6 +349,10 @@ export const limits = {
   },
 
   topology: {
+    /** Levels of lists, wrappers and parameters around a route's path or a mounted router. */
+    routeNesting: 12,
+    /** Paths that one registration serves. */
+    routeNames: 200,
     /** Evaluation steps for the parts of an address. */
     address: 16,
     /** Further callers searched for an address that a wrapper's caller passes on. */

@@ -110,6 +110,8 @@ export interface LibraryValue {
   readonly from?: LibraryValue | undefined;
   /** It is known from a type annotation or presumed from its use, and was created elsewhere. */
   readonly injected: boolean;
+  /** The parameter through which an injected router arrives. */
+  readonly parameter?: ParameterValue | undefined;
   /** The `new Proxy` calls that wrap it on every path. */
   readonly proxies?: readonly CallRef[] | undefined;
   /** Its name among the bindings of a Cloudflare Worker. */

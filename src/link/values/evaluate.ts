@@ -18,6 +18,7 @@ import { passedClient } from './passed-clients.ts';
 import type { Program } from './program.ts';
 import { property } from './property.ts';
 import { evaluateCall } from './result.ts';
+import { routerParameter } from './router-parameters.ts';
 import { elementOf, isNullish, isUntold, orDeclared } from './telling.ts';
 import { typedValue } from './typed.ts';
 import { storeInGlobal, storeInMember } from './worker-stores.ts';
@@ -45,7 +46,8 @@ function answer(program: Program, ref: Ref): Abstract {
   if (ref.id > limits.values.expressionHeight && (ref.unit.heights[ref.id] ?? 0) > limits.values.expressionHeight)
     return unknown('nested too deeply');
   const computed = compute(program, ref, value);
-  return computed.is === 'parameter' ? (passedClient(program, ref, computed) ?? computed) : computed;
+  if (computed.is !== 'parameter') return computed;
+  return passedClient(program, ref, computed) ?? routerParameter(program, ref, computed) ?? computed;
 }
 
 function compute(program: Program, ref: Ref, value: Value): Abstract {

@@ -1,6 +1,6 @@
 /** What a parameter is: what the call at hand gives, else what its annotation or its place says. */
 import type { Value } from '../../extract/file-facts.ts';
-import { unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
+import { unknown, type Abstract, type Frame, type ParameterValue, type Ref } from './abstract.ts';
 import { handedOver } from './callbacks.ts';
 import { frameOf } from './frames.ts';
 import { injectedByToken } from './injection-tokens.ts';
@@ -19,17 +19,12 @@ export function parameterValue(program: Program, ref: Ref, value: Of<'parameter'
   const provided = injected(program, ref, value);
   if (provided !== undefined) return provided;
   const typed = declared();
+  const parameter: ParameterValue = { is: 'parameter', unit: ref.unit, function: value.function, index: value.index, path: [] };
+  if (typed?.is === 'library' && typed.library.routing !== undefined) return { ...typed, parameter };
   if (typed !== undefined && tells(typed)) return typed;
   const handed = handedOver(program, ref, value);
   if (handed !== undefined && handed.is !== 'like') return handed;
-  return {
-    is: 'parameter',
-    unit: ref.unit,
-    function: value.function,
-    index: value.index,
-    path: [],
-    type: typed ?? handed ?? contextualParameter(program, ref.unit, value.function, value.index),
-  };
+  return { ...parameter, type: typed ?? handed ?? contextualParameter(program, ref.unit, value.function, value.index) };
 }
 
 function injected(program: Program, { unit }: Ref, { function: id, index }: Of<'parameter'>): Abstract | undefined {

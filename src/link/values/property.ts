@@ -17,6 +17,7 @@ import {
 import { assignedTo } from './assigned-members.ts';
 import { memberOf } from './catalog-index.ts';
 import { instanceMember, staticMember } from './class-members.ts';
+import { decorationOfContext, decorationOfRouter } from './decorations.ts';
 import { injectedByName } from './dependency-injection.ts';
 import { ask, recall, type Answer } from './evaluation-cache.ts';
 import { interfaceMember } from './interface-members.ts';
@@ -33,7 +34,8 @@ export function property(program: Program, value: Abstract, name: string): Abstr
   switch (value.is) {
     case 'library': {
       const member = libraryMember(value, name);
-      return member.is === 'unknown' ? (schemaMethod(program, value, name) ?? member) : member;
+      if (member.is !== 'unknown') return member;
+      return schemaMethod(program, value, name) ?? decorationOfRouter(program, value, name) ?? member;
     }
     case 'operation':
       return memberOfUncalled(program, value, name);
@@ -243,6 +245,8 @@ function inlineMember(program: Program, value: Extract<Abstract, { is: 'typed' }
 /** What its type says of the member where that tells; else the caller is asked. */
 function parameterMember(program: Program, value: ParameterValue, name: string): Abstract {
   if (name === 'fetch' && carriesFetch(program, value)) return globalValue(program, name);
+  const decoration = decorationOfContext(program, value, name);
+  if (decoration !== undefined) return decoration;
   const injected = value.type === undefined ? injectedByName(program, value, name) : undefined;
   if (injected !== undefined && (injected.is === 'function' || tells(injected))) return injected;
   return byType(program, value.type, name, (type = injected) => ({ ...value, path: [...value.path, name], type }));

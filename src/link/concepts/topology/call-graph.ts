@@ -2,8 +2,9 @@
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { functionEntered } from '../../callgraph/summary.ts';
 import { search } from '../../dataflow/index.ts';
+import type { FileUnit } from '../../ir/unit.ts';
 import { functionsRunBy, callsRunNow, isLeftRunning, isWaitedFor } from '../../notions/calls/index.ts';
-import { defineFunctionQuery } from '../../query/query.ts';
+import { defineFunctionQuery, defineQuery } from '../../query/query.ts';
 import { calleesByCallers } from '../../summaries/parameter-callees.ts';
 import { hookedBy } from '../../summaries/model-hooks.ts';
 import { answersAfter } from '../../summaries/responses.ts';
@@ -12,6 +13,7 @@ import { argumentsFrom } from '../../values/arguments.ts';
 import { callees, type Callee } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { refKeys } from '../../values/ref-keys.ts';
+import { presumedStoreCalls } from './presumed-stores.ts';
 
 /** A call of a library or of project functions. */
 export interface Edge {
@@ -72,7 +74,7 @@ const edgesOf = defineFunctionQuery(
     return calls.flatMap(({ call, called }): readonly Edge[] => {
       const ref = { unit, call, frame };
       const targets = called.flatMap((callee) => functionsRun(program, ref, callee));
-      if (targets.length === 0 && !called.some(({ is }) => is === 'operation')) return [];
+      if (targets.length === 0 && !called.some(({ is }) => is === 'operation') && !presumedIn(program, unit).has(call)) return [];
       const waited = waitsFor(fn, call);
       const guarded = breakers.some(({ call: { span } }) => span[0] <= call.span[0] && call.span[1] <= span[1]);
       const deferred = called.flatMap((callee) => (callee.is === 'operation' ? hookedBy(program, ref, callee, true) : []));
@@ -80,6 +82,10 @@ const edgesOf = defineFunctionQuery(
     });
   },
   { initial: [] },
+);
+
+const presumedIn = defineQuery(
+  (program: Program, unit: FileUnit): ReadonlySet<CallEvent> => new Set(presumedStoreCalls(program, unit).map(({ call }) => call)),
 );
 
 function waitsFor({ unit, frame, function: id }: FunctionValue, call: CallEvent): boolean {

@@ -13,20 +13,18 @@ import { pathSays } from '../../summaries/entries/route-purpose.ts';
 import { nameOfEntry } from '../../summaries/entries/name-of-entry.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
-import { callees } from '../../values/callee.ts';
+import { callees, libraryCalleeOf } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { checkedBy } from '../liveness/index.ts';
+import { routesOf } from '../routes/index.ts';
 import { updatesOf } from '../updates/index.ts';
 import { callsReached, functionsReached, type Edge } from './call-graph.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { EntryReach, LostUpdate, PeerCall } from './facts.ts';
 import { returnsFailedItems } from '../messaging/index.ts';
 import { addsHealthService } from './servers.ts';
-
-/** `app.post /orders` reads better as `POST /orders`. */
-const ROUTE_REGISTRATION = /^(?:\S*\.)?(get|post|put|patch|delete|head)(?= \/)/i;
 
 /** Describes one entry point. `anchored` holds the remote calls of the whole program. */
 export function reachOfEntry(
@@ -48,14 +46,18 @@ export function reachOfEntry(
   const reaches = over(() => true);
   const waitsFor = reaches.size === 0 ? reaches : over(({ waited }) => waited);
   const latency = latencyOfEntry(program, unit, entry);
+  const routes = routesOf(program, unit, entry);
+  const [name = displayName(unit, entry), ...otherNames] = routes.map((route) => route.name);
+  const served = [...new Set(routes.flatMap(({ path }) => path ?? []))];
   return {
-    name: displayName(unit, entry),
+    name,
+    otherNames,
     handlerName: handlerName(entry),
-    method: call && routeMethod(program, { unit, call }),
     by,
     ...(poller && { poller }),
     location: locate(unit, entry.span),
-    paths,
+    paths: served.length > 0 ? served : paths,
+    ownPaths: paths,
     delivery: deliveryOf(program, unit, entry),
     functions: functionsReached(program, handlers, isInside),
     reaches,
@@ -63,9 +65,8 @@ export function reachOfEntry(
     unguarded: [...reaches].some(({ behindBreaker }) => behindBreaker) ? over(({ guarded }) => !guarded) : reaches,
     // The time that a binding takes is not known.
     latency: latency?.end === 'known' && [...waitsFor].some(({ binding }) => binding) ? { ...latency, end: 'unknown' } : latency,
-    isHealthRoute:
-      by === 'request' && (paths.some(isHealthPath) || isHealthHandler(entry) || (call !== undefined && addsHealthService(unit, call))),
-    isMiddleware: paths.length === 0 && REQUEST_HOOK.test(entry.what),
+    isHealthRoute: by === 'request' && isHealthRoute(unit, entry, served),
+    isMiddleware: routes.length + paths.length === 0 && (REQUEST_HOOK.test(entry.what) || isHook(program, unit, entry)),
     status: waitsFor.size > 0 ? 'conditional' : statusOf(program, handlers.at(-1)),
     checksDependency: () => handlers.some((handler) => checkedBy(program, handler).dependencies.length > 0),
     returnsFailedItems: by === 'message' && handlers.some((handler) => returnsFailedItems(program, handler)),
@@ -74,10 +75,8 @@ export function reachOfEntry(
 }
 
 function displayName(unit: FileUnit, entry: Entry): string {
-  const name = nameOfEntry(unit, entry);
-  if (ROUTE_REGISTRATION.test(name)) return name.replace(ROUTE_REGISTRATION, (_, method: string) => method.toUpperCase());
   // A decorator without a path, such as `@Mutation()`, is known by its method.
-  return entry.paths[0] === '/' ? nameOfEntry(unit, { ...entry, paths: [] }) : name;
+  return entry.paths[0] === '/' ? nameOfEntry(unit, { ...entry, paths: [] }) : nameOfEntry(unit, entry);
 }
 
 function handlerName({ handlers }: Entry): string | undefined {
@@ -87,10 +86,16 @@ function handlerName({ handlers }: Entry): string | undefined {
   return name !== undefined && owner !== undefined ? `${owner}.${name}` : name;
 }
 
-function routeMethod(program: Program, ref: CallRef): string | undefined {
-  const route = calledName(ref.unit, ref.call) === 'route' ? argument(program, ref, 0) : undefined;
-  const method = route && program.property(route, 'method');
-  return method?.is === 'constant' ? String(method.value).toUpperCase() : undefined;
+/** A handler of a web framework that is no route. */
+function isHook(program: Program, unit: FileUnit, { call }: Entry): boolean {
+  return call !== undefined && libraryCalleeOf(program, { unit, call })?.library.routing !== undefined;
+}
+
+/** A router's `/status` is none if the router is mounted below `/orders/:id`. */
+function isHealthRoute(unit: FileUnit, entry: Entry, served: readonly string[]): boolean {
+  if (served.length > 0 && served.every((path) => /[:{[]/.test(path))) return false;
+  const { paths, call } = entry;
+  return [...paths, ...served].some(isHealthPath) || isHealthHandler(entry) || (call !== undefined && addsHealthService(unit, call));
 }
 
 /** `/status` is one, and `/orders/:id/status` is not. */

@@ -109,16 +109,19 @@ export interface EntryDelivery extends DeliverySemantics {
 /** An entry point with the remote calls behind it. */
 export interface EntryReach {
   readonly name: string;
+  /** One registration may serve several methods and paths. */
+  readonly otherNames: readonly string[];
   /** `createOrder`, `OrderListener.onMessage`. */
   readonly handlerName?: string | undefined;
-  /** The `method` of a route object that is passed to the registering call. */
-  readonly method?: string | undefined;
   /** For a listener subclass: the subscription in its base class. */
   readonly registeredAt?: Location;
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;
   readonly location: Location;
+  /** With the prefixes of its routers. `…` stands for a part that could not be resolved. */
   readonly paths: readonly string[];
+  /** As its own file writes them. */
+  readonly ownPaths: readonly string[];
   readonly delivery?: EntryDelivery | undefined;
   /** The functions that it runs. Their spans are compared by identity. */
   readonly functions: ReadonlySet<Span>;
@@ -224,6 +227,8 @@ export interface CreatedServer {
 
 export interface Lifecycle {
   readonly servers?: readonly CreatedServer[];
+  /** Registrations that have the shape of a route, and are no entry point. */
+  readonly unrecognisedRoutes?: readonly Location[];
   /** Calls that open a port. */
   readonly listens: readonly Location[];
   /** A string in the file is a health path, so a route that was not recognised may serve it. */

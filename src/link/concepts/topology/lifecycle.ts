@@ -14,6 +14,7 @@ import { callees } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, callOf, receiverOf, wordOf } from '../../values/words.ts';
+import { unrecognisedRoutesIn } from '../routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';
 import { isOnGrpcServer, mentionsHealthService, serversCreatedIn } from './servers.ts';
@@ -26,6 +27,7 @@ export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
     listens: listens.map(({ span }) => locate(unit, span)),
     namesHealthPath: unit.index.texts.some((text) => HEALTH_PATH_TEXT.test(text)) || mentionsHealthService(unit),
     servers: serversCreatedIn(unit),
+    unrecognisedRoutes: unrecognisedRoutesIn(program, unit).map((span) => locate(unit, span)),
     shutdowns: [
       ...callsNamed(unit, ['on', 'once', 'addListener']).flatMap((call) => signalHandler(program, { unit, call }) ?? []),
       ...libraryShutdowns(program, unit),

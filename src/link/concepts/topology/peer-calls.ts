@@ -23,6 +23,7 @@ import { declaredClientsIn } from './declared-clients.ts';
 import type { Address, PeerCall } from './facts.ts';
 import { proxyOf, transportClientsIn } from './nest-transports.ts';
 import { paymentOf } from './payments.ts';
+import { presumedStoreCalls } from './presumed-stores.ts';
 
 /** A call with the event through which the call graph reaches it. */
 export interface AnchoredCall {
@@ -49,7 +50,7 @@ export function guardedCalls(program: Program, unit: FileUnit): readonly CallEve
 /** Clients first, then calls. `guarded` holds the calls behind a circuit breaker. */
 export function peerCallsIn(program: Program, unit: FileUnit, guarded: ReadonlySet<CallEvent>): readonly AnchoredCall[] {
   const found = OPERATIONS.flatMap((is) => operationsIn(program, unit, is));
-  const traced = found
+  const traced = [...found, ...presumedStoreCalls(program, unit)]
     .filter(({ callee }) => hasPeer(callee.library))
     .flatMap(({ call, callee }) => {
       const ref = { unit, call };

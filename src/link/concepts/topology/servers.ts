@@ -3,11 +3,11 @@ import { serverFactories } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { GRPC_HEALTH_SERVICE } from '../../heuristics/health-checks.ts';
 import { callsNamed } from '../../ir/calls.ts';
-import { rootOf } from '../../ir/operands.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, namesInChain, receiverOf } from '../../values/words.ts';
+import { serverFrameworkOf } from '../routes/index.ts';
 import type { CreatedServer } from './facts.ts';
 
 const SERVICE_REGISTRATIONS = ['addService', 'add', 'service'];
@@ -17,13 +17,8 @@ export function serversCreatedIn(unit: FileUnit): readonly CreatedServer[] {
   const { facts } = unit;
   if (!facts.imports.some(({ specifier }) => serverFactories.has(specifier))) return [];
   return facts.calls.flatMap((call) => {
-    const root = facts.values[rootOf(facts, call.callee)];
-    if (root?.kind !== 'import' && root?.kind !== 'module') return [];
-    const imported = root.kind === 'import' && root.name !== '*' ? root.name : 'default';
-    const name = root === facts.values[call.callee] ? imported : callName(unit, call);
-    return serverFactories.get(root.specifier)?.includes(name) === true
-      ? [{ framework: root.specifier, location: locate(unit, call.span) }]
-      : [];
+    const framework = serverFrameworkOf(unit, call);
+    return framework === undefined ? [] : [{ framework, location: locate(unit, call.span) }];
   });
 }
 

@@ -8,6 +8,7 @@ import { possibleValuesOf, type FunctionValue } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
 import { typedBindingsIn } from '../../values/declared-bindings.ts';
 import { pollerEntriesIn } from '../background/index.ts';
+import { autoloadedBy, routesWithoutHandler } from '../routes/index.ts';
 import { bindingCallsFrom } from './binding-calls.ts';
 import { bindingReadsIn, byBinding } from './binding-reads.ts';
 import {
@@ -82,6 +83,12 @@ export function topologyOf(
     return reachOf(handler.unit, { by, what, paths: [], span, handlers: [handler] });
   }
 
+  function withAutoloaded(roots: readonly string[]): ReadonlySet<string> {
+    const used = filesUsedBy(program, roots);
+    const loaded = [...used].flatMap((path) => inFile(path, (unit) => autoloadedBy(program, unit))).filter((path) => !used.has(path));
+    return loaded.length === 0 ? used : withAutoloaded([...roots, ...loaded]);
+  }
+
   const topology: Topology = {
     abandoned,
     signsIn: (path) => {
@@ -100,7 +107,7 @@ export function topologyOf(
       return (path, position) => inFile(path, (unit) => [mayRun(unit, position)])[0] ?? true;
     },
     dotenvValue: (path, name) => dotenvValue(program, path, name),
-    filesUsedBy: (roots) => filesUsedBy(program, roots),
+    filesUsedBy: withAutoloaded,
     unknownImportsIn: (path) => inFile(path, (unit) => unknownImportsIn(program, unit)),
     packageUsesIn: (path) => inFile(path, (unit) => packageUsesIn(program, unit)),
     contextOf: ({ path, start, end }) =>
@@ -108,7 +115,7 @@ export function topologyOf(
     callsIn: (path) => byPath.get(path) ?? [],
     servesDirectly: (path) => inFile(path, (unit) => [servesDirectly(program, unit)]).includes(true),
     entriesIn: remembering((path) =>
-      inFile(path, (unit) => [...entriesIn(program, unit), ...pollerEntriesIn(program, unit)].map((entry) => reachOf(unit, entry))),
+      inFile(path, (unit) => [...entriesIn(program, unit), ...routesWithoutHandler(program, unit), ...pollerEntriesIn(program, unit)].map((entry) => reachOf(unit, entry))),
     ),
     listenersIn: remembering((path) => inFile(path, (unit) => listenerEntriesIn(program, unit, reachOf))),
     workerEntriesIn: (path) =>

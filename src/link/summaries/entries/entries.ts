@@ -1,18 +1,18 @@
 /** Finds the entry points of a file: the handlers of requests, messages, jobs and schedules. */
-import type { HandlerOperation } from '../../../catalog/schema.ts';
+import type { HandlerOperation, LibraryFacts } from '../../../catalog/schema.ts';
 import type { CallEvent, LoopRegion, Span } from '../../../extract/file-facts.ts';
 import { operationsIn, type FoundCall } from '../../callgraph/search.ts';
 import { SERVER_LIFECYCLE_HOOK } from '../../heuristics/entry-points.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { PollerKind } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
-import type { Abstract, FunctionValue } from '../../values/abstract.ts';
+import type { Abstract, FunctionValue, Ref } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { fileEntries } from './file-routes.ts';
 import { decoratedFunctions, functionsByPath, handlerArguments } from './handlers.ts';
-import { hapiEntries, registersEachRoute } from './hapi-routes.ts';
 import { resolverEntries } from './resolvers.ts';
+import { registersEachRoute, routeObjectEntries } from './route-objects.ts';
 import { routePaths } from './route-paths.ts';
 import { withWrappedHandlers } from './wrapped-handlers.ts';
 
@@ -29,6 +29,8 @@ export interface Entry {
   readonly span: Span;
   /** The registering call. Absent for a file-based route and for a route object. */
   readonly call?: CallEvent;
+  /** The literal of a route object, with its framework. */
+  readonly object?: { readonly library: LibraryFacts; readonly ref: Ref };
   /** In the order in which they run. */
   readonly handlers: readonly FunctionValue[];
   /** Those of the handlers that the registration does not name, and that were found inside a wrapper. */
@@ -49,7 +51,7 @@ export const entriesIn = defineQuery(
         .flatMap((found) => registered(program, unit, found)),
       ...fileEntries(program, unit),
       ...resolverEntries(program, unit),
-      ...hapiEntries(program, unit),
+      ...routeObjectEntries(program, unit),
     ].map((entry) => withWrappedHandlers(program, entry));
   },
   { initial: [] },

@@ -71,7 +71,7 @@ function functionsBelow(program: Program, value: Abstract, steps: readonly strin
 }
 
 /** The members of an object literal with its spreads, of an instance, or of a module. */
-function membersOf(program: Program, value: Abstract): readonly (readonly [key: string, member: Abstract])[] {
+export function membersOf(program: Program, value: Abstract): readonly (readonly [key: string, member: Abstract])[] {
   if (value.is === 'instance' || value.is === 'namespace')
     return publicMembers(program, value).map((name) => [name, program.property(value, name)]);
   if (value.is === 'merged') return value.parts.flatMap((part) => membersOf(program, part));

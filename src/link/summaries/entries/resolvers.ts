@@ -1,8 +1,11 @@
 /** Fields of a GraphQL schema that are written as objects: `{ type, args, resolve: async (source, args, context) => … }`. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../ir/calls.ts';
+import { literalAt } from '../../ir/literals.ts';
 import type { FileUnit, ObjectLiteral } from '../../ir/unit.ts';
 import { possibleValuesOf, type FunctionValue } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
+import { variableNamesOf } from '../../values/words.ts';
 import type { Entry } from './entries.ts';
 
 /** Where the package has graphql-js: own helpers hand such objects on to it, often in another file. */
@@ -25,13 +28,16 @@ export function resolverEntries(program: Program, unit: FileUnit): readonly Entr
   });
 }
 
-/** `const OrderCancel = GT.Field({ … })`. */
-function namesOf({ facts: { bindings, calls } }: FileUnit, id: ValueId): readonly string[] {
-  const holders = new Set([id, ...calls.filter((call) => call.arguments.some(({ value }) => value === id)).map(({ result }) => result)]);
-  return bindings
-    .filter(({ writes }) => writes.some(({ value }) => holders.has(value)))
-    .map(({ name }) => name)
-    .slice(0, 1);
+/** `const OrderCancel = GT.Field({ … })`, `{ orders: t.field({ … }) }`, `t.field('orders', { … })`, `queryField('orders', (t) => t.field({ … }))`. */
+function namesOf(unit: FileUnit, id: ValueId): readonly string[] {
+  const calls = unit.facts.calls.filter((call) => argumentIds(call).includes(id));
+  const holders = [id, ...calls.map(({ result }) => result)];
+  const keys = unit.index.objects.flatMap(({ members }) =>
+    members.flatMap((member) => (member.kind === 'property' && holders.includes(member.value) ? [member.key] : [])),
+  );
+  const around = calls.flatMap((call) => (call.used === 'returned' ? (unit.index.passedTo.get(call.function)?.call ?? []) : []));
+  const given = [...calls, ...around].flatMap((call) => argumentIds(call).map((one) => literalAt(unit, one)).findLast((text) => typeof text === 'string') ?? []);
+  return [...holders.flatMap((holder) => variableNamesOf(unit, holder)), ...keys, ...given].slice(0, 1);
 }
 
 function isField({ members }: ObjectLiteral): boolean {

@@ -1,10 +1,10 @@
 /** The paths that a registration answers. */
 import type { HandlerOperation } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
-import { callOf } from '../../values/words.ts';
+import { callName, callOf, previousCallInChain } from '../../values/words.ts';
 
 export function routePaths(program: Program, ref: CallRef, operation: HandlerOperation): readonly string[] {
   return operation.runs === 'decorated' ? decoratorPaths(program, ref) : registeredPaths(program, ref);
@@ -16,10 +16,19 @@ function registeredPaths(program: Program, { unit, call }: CallRef): readonly st
     const paths = spread ? [] : textsOf(program, unit, value).filter((text) => text.startsWith('/'));
     if (paths.length > 0) return paths;
   }
+  const previous = previousCallInChain(unit, call);
+  if (previous !== undefined && isRouteChain(unit, previous)) return registeredPaths(program, { unit, call: previous });
   const [first] = call.arguments;
   if (first === undefined || first.spread) return [];
   const written = pathsInOptions(program, unit, first.value);
   return written.length > 0 ? written : resolvedPath(program, unit, first.value);
+}
+
+/** `router.route('/orders')`, and the handlers that follow it. */
+function isRouteChain(unit: FileUnit, call: CallEvent | undefined): boolean {
+  if (call === undefined) return false;
+  if (callName(unit, call) !== 'route') return isRouteChain(unit, previousCallInChain(unit, call));
+  return call.arguments.length === 1 && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'constant';
 }
 
 /** `server.route(health)`, where the route is imported or built by a function. */
@@ -51,7 +60,7 @@ function decoratorPaths(program: Program, { unit, call }: CallRef): readonly str
 function controllerPaths(program: Program, unit: FileUnit, decorator: ValueId): readonly string[] {
   const call = callOf(unit, decorator);
   const callee = call && unit.facts.values[call.callee];
-  if (call === undefined || callee?.kind !== 'import' || !callee.name.endsWith('Controller')) return [];
+  if (call === undefined || callee?.kind !== 'import' || !(callee.name.endsWith('Controller') || callee.name === 'Route')) return [];
   const [first] = call.arguments;
   if (first === undefined || first.spread) return [];
   const texts = textsOf(program, unit, first.value);

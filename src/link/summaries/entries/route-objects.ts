@@ -1,5 +1,5 @@
-/** Finds hapi routes where they are written, since plugins, lists and directory loaders hide their registration. */
-import { hapiRoutes, traits } from '../../../catalog/index.ts';
+/** Finds the route objects of hapi and Fastify where they are written, since plugins, lists and directory loaders hide their registration. */
+import type { LibraryFacts } from '../../../catalog/schema.ts';
 import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
 import { callersOf, factsOf, unitsInScope } from '../../callgraph/callers.ts';
 import { operationsIn, type FoundCall } from '../../callgraph/search.ts';
@@ -7,6 +7,7 @@ import { contains } from '../../ir/span.ts';
 import type { FileUnit, ObjectLiteral } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
 import type { Abstract, Frame, FunctionValue, Ref } from '../../values/abstract.ts';
+import { frameworksUsedBy } from '../../values/frameworks.ts';
 import { namespaceItself } from '../../values/modules.ts';
 import { optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
@@ -14,16 +15,18 @@ import type { Entry } from './entries.ts';
 import { handlerArguments, onlyFunctions } from './handlers.ts';
 import { routePaths } from './route-paths.ts';
 
-/** `{ method: 'GET', path: '/orders', handler }` in a package that uses hapi, unless a resolved `server.route(…)` stands for it. */
-export function hapiEntries(program: Program, unit: FileUnit): readonly Entry[] {
-  const literals = unit.index.objects.filter(hasRouteKeys);
-  if (literals.length === 0 || !usesHapi(program, unit)) return [];
-  return literals
-    .flatMap(({ id }) => {
+/** `{ method: 'GET', path: '/orders', handler }`, unless a resolved `server.route(…)` stands for it. */
+export function routeObjectEntries(program: Program, unit: FileUnit): readonly Entry[] {
+  return unit.index.objects
+    .filter((literal) => hasKey(literal, 'method'))
+    .flatMap((literal) => {
+      const library = frameworksUsedBy(program, unit).find(({ routing }) => routing?.objects?.path.some((key) => hasKey(literal, key)));
+      if (library === undefined) return [];
+      const { id } = literal;
       const span = unit.facts.values[id]?.span ?? [0, 0];
       return (
-        routeAt(program, { unit, id }, span) ??
-        callerFrames(program, unit, span).flatMap((frame) => routeAt(program, { unit, id, frame }, span) ?? [])
+        routeAt(program, library, { unit, id }, span) ??
+        callerFrames(program, unit, span).flatMap((frame) => routeAt(program, library, { unit, id, frame }, span) ?? [])
       );
     })
     .filter((entry) => !isRegisteredIn(program, [unit], entry) && !isRegisteredIn(program, unitsInScope(program, unit), entry));
@@ -31,38 +34,33 @@ export function hapiEntries(program: Program, unit: FileUnit): readonly Entry[] 
 
 /** `for (const route of routes) server.route(route)`: each route is an entry point, and the call is none. */
 export function registersEachRoute(unit: FileUnit, { call, callee }: FoundCall<'handler'>): boolean {
+  const given = unit.facts.values[call.arguments[0]?.value ?? -1];
   return (
-    traits.takesRouteObjects.test(callee.library.id) &&
+    callee.library.routing?.objects !== undefined &&
     callee.name === 'route' &&
-    unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'element'
+    (given?.kind === 'element' || (given?.kind === 'parameter' && unit.index.passedTo.has(given.function)))
   );
 }
 
-function hasRouteKeys({ members }: ObjectLiteral): boolean {
-  const has = (key: string): boolean => members.some((member) => member.kind === 'property' && member.key === key);
-  return has('method') && has('path');
+function hasKey({ members }: ObjectLiteral, key: string): boolean {
+  return members.some((member) => member.kind === 'property' && member.key === key);
 }
 
-function usesHapi({ binder }: Program, { path, facts }: FileUnit): boolean {
-  return hapiRoutes.packages.some(
-    (name) => facts.imports.some(({ specifier }) => specifier === name) || binder.packageVersion(path, name) !== undefined,
-  );
-}
-
-function routeAt(program: Program, ref: Ref, span: Span): Entry | undefined {
+function routeAt(program: Program, library: LibraryFacts, ref: Ref, span: Span): Entry | undefined {
+  const { path = [], handler = [], timeout = [] } = library.routing?.objects ?? {};
   const route = program.evaluate(ref);
   const option = (name: string): Abstract => optionAt(program, route, name);
-  const handlers = hapiRoutes.handler.flatMap((name) => functionsIn(program, option(name)));
+  const handlers = handler.flatMap((name) => functionsIn(program, option(name)));
   if (handlers.length === 0) return undefined;
   const method = option('method');
-  const path = option('path');
   return {
     by: 'request',
     what: method.is === 'constant' ? String(method.value).toUpperCase() : 'route',
-    paths: path.is === 'constant' ? [String(path.value)] : [],
+    paths: path.map(option).flatMap((value) => (value.is === 'constant' ? [String(value.value)] : [])),
     span,
+    object: { library, ref },
     handlers,
-    timeout: hapiRoutes.timeout.map(option).find(({ is }) => is === 'constant'),
+    timeout: timeout.map(option).find(({ is }) => is === 'constant'),
   };
 }
 

@@ -1,0 +1,12 @@
+import type { LibraryFacts } from '../schema.ts';
+
+export default {
+  id: 'fastify-plugin',
+  title: 'fastify-plugin',
+  packages: ['fastify-plugin'],
+  category: 'framework',
+  checked: '6.0.1',
+  exports: { '.': 'wrap', default: 'wrap', fastifyPlugin: 'wrap' },
+  kinds: { wrap: { call: { is: 'value', returns: 'plugin', pluginOf: 'fastify' } }, plugin: {} },
+  notes: ['Fastify ignores the prefix of a plugin that is wrapped in it, unless `encapsulate` is set.'],
+} as const satisfies LibraryFacts;

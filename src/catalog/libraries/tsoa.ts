@@ -1,0 +1,16 @@
+import type { LibraryFacts } from '../schema.ts';
+
+export default {
+  id: 'tsoa',
+  title: 'tsoa',
+  packages: ['tsoa', '@tsoa/runtime'],
+  category: 'framework',
+  checked: '6.6.0',
+  exports: { Get: 'route', Post: 'route', Put: 'route', Patch: 'route', Delete: 'route', Head: 'route', Options: 'route', Route: 'Route' },
+  kinds: {
+    route: { call: { is: 'handler', entry: 'request', runs: 'decorated', route: { is: 'http', path: [{ argument: 0 }] } } },
+    Route: { call: { is: 'value', returns: 'decorator', prefix: [{ argument: 0 }] } },
+    decorator: {},
+  },
+  routing: { prefixFile: { name: 'tsoa.json', option: 'routes.basePath' } },
+} as const satisfies LibraryFacts;

@@ -1,0 +1,58 @@
+/** How a web framework arranges its routes. `npm run lab -- routes` compares the result with the framework's own route table. */
+import type { KindName } from './calls.ts';
+
+/** An argument of a call, or an option in it. */
+export interface ArgumentPlace {
+  readonly argument: number;
+  readonly option?: string;
+}
+
+/** Where a registration names what it serves. */
+export type RouteFacts =
+  | {
+      readonly is: 'http';
+      /** Absent: the name of the called function is the method. */
+      readonly method?: ArgumentPlace;
+      /** The first of these that holds a path. If none does, it is the path of the previous route in a chain of calls. */
+      readonly path: readonly ArgumentPlace[];
+      /** It is written with `{id}`, and served as `:id`. */
+      readonly convertsBraces?: true;
+    }
+  /** A tRPC procedure, named by its keys in the routers around it. */
+  | { readonly is: 'procedure' }
+  /** A GraphQL field, named by the decorator's first string or its `name` option, or else by the decorated method. */
+  | { readonly is: 'field' };
+
+export interface RoutingFacts {
+  /** The kind on which routes are registered. An untyped parameter that is used like one is taken for it. */
+  readonly router?: KindName;
+  /** Methods that serve the routers, plugins and route objects among their arguments, with the places of the prefix. */
+  readonly mounts?: Readonly<Record<string, readonly ArgumentPlace[]>>;
+  /** A method that changes the prefix of the router it is called on. */
+  readonly prefixSetter?: string;
+  /** Calls that give all decorated routes of an application a prefix. */
+  readonly globalPrefix?: Readonly<Record<string, ArgumentPlace>>;
+  /** A JSON file of the package, and the option in it, that does the same. */
+  readonly prefixFile?: { readonly name: string; readonly option: string };
+  /** Routes may be written as objects with a `method`, apart from their registration. These are the option paths. */
+  readonly objects?: { readonly path: readonly string[]; readonly handler: readonly string[]; readonly timeout: readonly string[] };
+  /** Packages that show that the framework is used, beside its own. */
+  readonly companions?: readonly string[];
+  readonly plugins?: PluginFacts;
+  /** Methods that store a named value, each with the members that lead to it from a handler's first parameter. */
+  readonly decorators?: Readonly<Record<string, readonly string[]>>;
+}
+
+/** A plugin is a function whose first parameter is a router. */
+export interface PluginFacts {
+  /** How the names of its types begin. */
+  readonly type?: string;
+  /** A name that only this parameter has. */
+  readonly parameter?: string;
+  /** Where it is an object, the members that may hold the function or another such object, and the option with its prefix. */
+  readonly object?: { readonly members: readonly string[]; readonly prefix: string };
+  /** A package that starts a server from a plugin, so that no code registers the outermost one. */
+  readonly runner?: string;
+  /** Packages whose plugin registers the files of a directory. */
+  readonly autoloaders?: readonly string[];
+}

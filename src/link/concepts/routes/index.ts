@@ -1,0 +1,5 @@
+/** The full names of routes, and the routes that were not recognised. */
+export { serverFrameworkOf } from './applications.ts';
+export { autoloadedBy } from './autoload.ts';
+export { routesOf, routesWithoutHandler } from './names.ts';
+export { unrecognisedRoutesIn } from './unrecognised.ts';

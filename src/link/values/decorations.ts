@@ -1,0 +1,75 @@
+/** The values that a web framework holds by name: `app.orders` after `app.decorate('orders', …)`. */
+import type { LibraryFacts } from '../../catalog/schema.ts';
+import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
+import { argumentIds, methodCalls } from '../ir/calls.ts';
+import { literalAt } from '../ir/literals.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { defineQuery, programOrFile } from '../query/query.ts';
+import { absent, choose, possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type ParameterValue } from './abstract.ts';
+import { argument } from './arguments.ts';
+import { libraryCalleeOf } from './callee.ts';
+import { frameworksUsedBy, originOf } from './frameworks.ts';
+import { filesMentioning, unitsOf } from './mentions.ts';
+import type { Program } from './program.ts';
+
+/** A member of a router that the catalog does not name. */
+export function decorationOfRouter(program: Program, router: LibraryValue, name: string): Abstract | undefined {
+  const { library, kind } = router;
+  if (library.routing?.decorators === undefined || library.routing.router !== kind) return undefined;
+  const origin = originOf(router);
+  const unit = origin.parameter?.unit ?? origin.creation?.unit;
+  return unit && decoration(program, unit, 'decorate', name);
+}
+
+/** `request.server.orders` in Fastify; `orders` and `store.orders` of a handler's context in Elysia. */
+export function decorationOfContext(program: Program, parameter: ParameterValue, name: string): Abstract | undefined {
+  const { unit, index, path } = parameter;
+  if (index !== 0 || path.length > 1) return undefined;
+  for (const library of frameworksUsedBy(program, unit)) {
+    const [method] = Object.entries(library.routing?.decorators ?? {}).find(([, members]) => members[0] === path[0]) ?? [];
+    if (method !== undefined && (path.length > 0 || isHandlerOf(program, parameter, library))) return decoration(program, unit, method, name);
+  }
+  return undefined;
+}
+
+function isHandlerOf(program: Program, { unit, function: id }: ParameterValue, library: LibraryFacts): boolean {
+  const call = unit.index.passedTo.get(id)?.call;
+  const callee = call && libraryCalleeOf(program, { unit, call });
+  return callee?.library === library && callee.operation.is === 'handler';
+}
+
+/** What the file's own package stores, or else the only package that stores this name. A constant may be overwritten, so it says nothing. */
+function decoration(program: Program, unit: FileUnit, method: string, name: string): Abstract | undefined {
+  const packageOf = ({ path }: FileUnit): string => program.binder.packageOf(path);
+  const stored = decoratingCalls(program, unit, method).flatMap((ref) =>
+    possibleValuesOf(storedBy(program, ref, name))
+      .filter(({ is }) => is !== 'undefined' && is !== 'constant')
+      .map((value) => ({ value, from: packageOf(ref.unit) })),
+  );
+  const own = stored.filter(({ from }) => from === packageOf(unit));
+  const visible = own.length > 0 ? own : stored;
+  return new Set(visible.map(({ from }) => from)).size === 1 ? choose(visible.map(({ value }) => value)) : undefined;
+}
+
+/** `decorate('orders', orders)`, `decorate({ orders })` or `decorate(() => ({ orders }))`. */
+function storedBy(program: Program, ref: CallRef, name: string): Abstract {
+  const [first, second] = argumentIds(ref.call);
+  if (second !== undefined) return (literalAt(ref.unit, first) === name ? argument(program, ref, 1) : undefined) ?? absent;
+  const given = argument(program, ref, 0);
+  const values = given?.is === 'function' ? program.returns(given, undefined) : given;
+  const stored = values?.is === 'object' ? program.property(values, name) : absent;
+  return choose([absent, ...possibleValuesOf(stored).filter(({ is }) => is !== 'parameter' && is !== 'unknown')]);
+}
+
+const decoratingCalls = defineQuery(
+  (program: Program, unit: FileUnit, method: string): readonly CallRef[] => {
+    const files = program.files === undefined ? [unit.path] : filesMentioning(program, callOfMethod(method));
+    const units = unitsOf(program, files).filter(({ path }) => !isTestOrMockPath(path));
+    return units.flatMap((one) => methodCalls(one, method).map(({ call }) => ({ unit: one, call })));
+  },
+  { key: programOrFile, variant: (_program, _unit, method) => method },
+);
+
+function callOfMethod(method: string): RegExp {
+  return new RegExp(`\\.${method}\\s*[(<]`);
+}

@@ -1,0 +1,95 @@
+/** Parameters that hold a router: those of plugins, and untyped ones on which routes are registered. */
+import type { LibraryFacts } from '../../catalog/schema.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { ERROR_FIRST_PARAMETER } from '../heuristics/callbacks.ts';
+import { argumentIds, callsNamed } from '../ir/calls.ts';
+import { literalProperty } from '../ir/literals.ts';
+import { append, type FileUnit } from '../ir/unit.ts';
+import { defineLocalQuery } from '../query/query.ts';
+import { possibleValuesOf, type Abstract, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
+import { annotationsIn } from './annotations.ts';
+import { libraryCalleeOf } from './callee.ts';
+import { frameworksUsedBy, webFrameworksOf } from './frameworks.ts';
+import { passedValues } from './passed-values.ts';
+import type { Program } from './program.ts';
+import { callName, callOf, previousCallInChain, receiverOf, textOf } from './words.ts';
+
+export const ROUTE_METHODS: readonly string[] = ['get', 'post', 'put', 'patch', 'delete', 'del', 'all'];
+
+/** The router that `ref`, which evaluates to `parameter`, is. Undefined if nothing shows that. */
+export function routerParameter(program: Program, ref: Ref, parameter: ParameterValue): LibraryValue | undefined {
+  const isFirst = parameter.index === 0 && parameter.path.length === 0;
+  const library = (isFirst ? frameworkOfPlugin(program, parameter.unit, parameter.function) : undefined) ?? byUse(program, ref, parameter);
+  const kind = library?.routing?.router;
+  return library === undefined || kind === undefined ? undefined : { is: 'library', library, kind, injected: true, parameter };
+}
+
+/** By the function's type, by the name of its parameter, or by the call that receives it. */
+function frameworkOfPlugin(program: Program, unit: FileUnit, id: FunctionId): LibraryFacts | undefined {
+  const fn = unit.facts.functions[id];
+  const type = annotationsIn(unit).get(fn?.value ?? -1)?.text ?? '';
+  const declared = webFrameworksOf(program.catalog).find(({ routing }) => {
+    const { type: start, parameter } = routing?.plugins ?? {};
+    return (start !== undefined && type.includes(start)) || (parameter !== undefined && parameter === fn?.parameters[0]?.name);
+  });
+  const call = unit.index.passedTo.get(id)?.call;
+  if (declared !== undefined || call === undefined) return declared;
+  const operation = libraryCalleeOf(program, { unit, call })?.operation;
+  const name = operation?.is === 'value' ? operation.pluginOf : undefined;
+  return webFrameworksOf(program.catalog).find(({ packages }) => name !== undefined && packages.includes(name));
+}
+
+/** The callers are asked only if the package has several frameworks, or no handler could be resolved. */
+function byUse(program: Program, { unit, id }: Ref, parameter: ParameterValue): LibraryFacts | undefined {
+  const calls = routeShapedCalls(unit).get(id);
+  const used = calls === undefined ? [] : frameworksUsedBy(program, unit).filter(({ routing }) => routing?.router !== undefined);
+  if (calls === undefined || used.length === 0) return undefined;
+  if (used.length === 1 && calls.some((call) => passesHandler(program, unit, call))) return used[0];
+  const passed = calls.some(({ used: result }) => result === 'dropped') ? passedValues(program, parameter).flat() : [];
+  return used.find((library) => passed.some((value) => value.is === 'library' && value.library === library));
+}
+
+/** `app.get('/orders', list)`, `app.route('/orders').get(list)` and `app.route({ method, url, handler })`, by `app`. */
+export const routeShapedCalls = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, readonly CallEvent[]> => {
+  const found = new Map<ValueId, CallEvent[]>();
+  for (const call of callsNamed(unit, [...ROUTE_METHODS, 'route'])) {
+    if (call.used === 'awaited' || call.used === 'chained' || !hasRouteArguments(unit, call)) continue;
+    const receiver = receiverOf(unit, startOfChain(unit, call));
+    if (receiver !== undefined) append(found, receiver, call);
+  }
+  return found;
+});
+
+function hasRouteArguments(unit: FileUnit, call: CallEvent): boolean {
+  const [first = -1, ...others] = argumentIds(call);
+  if (callName(unit, call) === 'route') return ['method', 'url'].every((key) => literalProperty(unit, first, key) !== undefined);
+  const start = startOfChain(unit, call);
+  if (callName(unit, start) === 'route') return isPath(unit, start.arguments[0]?.value);
+  return others.length > 0 && isPath(unit, first);
+}
+
+/** `'/orders'`, `''`, or a template that starts with a variable. */
+function isPath(unit: FileUnit, id: ValueId = -1): boolean {
+  return /^\??(?:\/|$)/.test(textOf(unit.facts.values[id]) ?? ' ');
+}
+
+function startOfChain(unit: FileUnit, call: CallEvent): CallEvent {
+  let start = call;
+  for (let at = previousCallInChain(unit, start); at !== undefined; at = previousCallInChain(unit, start)) {
+    if (![...ROUTE_METHODS, 'route', 'use'].includes(callName(unit, at))) break;
+    start = at;
+  }
+  return start;
+}
+
+/** Whether a function is passed that is no callback of a client, which takes the error first. */
+export function passesHandler(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const last = argumentIds(call).at(-1) ?? -1;
+  const wrapper = callOf(unit, last);
+  const candidates = [literalProperty(unit, last, 'handler') ?? last, ...(wrapper === undefined ? [] : argumentIds(wrapper))];
+  return candidates.some((id) => possibleValuesOf(program.evaluate({ unit, id })).some(isHandler));
+}
+
+function isHandler(value: Abstract): boolean {
+  return value.is === 'function' && !ERROR_FIRST_PARAMETER.test(value.unit.facts.functions[value.function]?.parameters[0]?.name ?? '');
+}
