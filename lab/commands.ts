@@ -145,6 +145,16 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
+    .command('routes')
+    .description("compare the review's routes with each framework's own table; needs a build")
+    .argument('[application...]', 'folders in fixtures/routes, such as fastify-autoload')
+    .option('--update', 'accept the run: rewrite its stored tables', false)
+    .action(async (names: string[], { update }: { update: boolean }) => {
+      const { main } = await import('./routes/run.ts');
+      finish(await main(names, update));
+    });
+
+  program
     .command('systems')
     .description("compare the installed package's outputs across runtimes, before a release")
     .argument('[runtime...]', 'windows, node-26, bun-1.3, bun-1.5 or deno-2.9')

@@ -24,7 +24,7 @@ async function lab(line: string): Promise<{ exitCode: number; output: string }> 
   return { exitCode, output };
 }
 
-it.each(['proofs', 'systems', ...WITH_SCRIPT])('%s is listed, has its own help and hides no library', async (name) => {
+it.each(['proofs', 'routes', 'systems', ...WITH_SCRIPT])('%s is listed, has its own help and hides no library', async (name) => {
   expect((await lab('--help')).output).toContain(`\n  ${name} `);
   const { exitCode, output } = await lab(`${name} --help`);
   expect(exitCode).toBe(0);
@@ -45,6 +45,7 @@ it.each([
   ['edits nothing', 'no case for nothing.'],
   ['systems nothing', 'No such runtime: nothing.'],
   ['systems bun-1.3 --tarball nothing.tgz', 'No such tarball: nothing.tgz.'],
+  ['routes nothing', 'No such application: nothing.'],
   ['acks nothing', 'No such package: nothing.'],
 ])('refuses `%s` with exit code 2', async (line, message) => {
   const { exitCode, output } = await lab(line);
