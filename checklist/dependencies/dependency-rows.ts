@@ -86,7 +86,10 @@ export function dependencyRows(
 
 function affected({ failsWith }: DependencyModel, { services }: SystemModel): readonly AffectedEntryPoints[] {
   return services
-    .map((service) => ({ service: service.name, entryPoints: listedEntries(service).flatMap(({ entry }, index) => (failsWith.has(entry) ? [index] : [])) }))
+    .map((service) => ({
+      service: service.name,
+      entryPoints: listedEntries(service).flatMap(({ entry }, index) => (failsWith.has(entry) ? [index] : [])),
+    }))
     .filter(({ entryPoints }) => entryPoints.length > 0);
 }
 

@@ -127,7 +127,8 @@ function missingRoutes({ name, kind, servers: [server], entries, unrecognisedRou
   ];
   const [first, ...others] = unrecognisedRoutes;
   if (first !== undefined) {
-    const subject = others.length === 0 ? '1 registration looks like a route, but was' : `${others.length + 1} registrations look like routes, but were`;
+    const subject =
+      others.length === 0 ? '1 registration looks like a route, but was' : `${others.length + 1} registrations look like routes, but were`;
     return gapAt(first, `In ${name}, ${subject} not recognised.`);
   }
   const hasRoute = entries.some(({ by, isMiddleware }) => by === 'request' && !isMiddleware);

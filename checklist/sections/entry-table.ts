@@ -20,14 +20,18 @@ export function entryTable({ sites, system }: Reviewed): readonly EntryPoint[] {
     all.filter(({ location }) => reviewed.has(location.path)).map((one) => [`${siteKey(one.location)}\n${one.entry.what}`, one]),
   );
   const sorted = [...found.values()].sort(compare);
+  const nameOf = (site: EntryLatency): string => {
+    const model = models.get(site);
+    return model?.by === 'request' ? (model.sharedName ?? model.name) : site.entry.what;
+  };
   const acrossServices = qualifiersOf(
     sorted,
-    (site) => qualified(site.entry.what, models.get(site)?.qualifier),
+    (site) => qualified(nameOf(site), models.get(site)?.qualifier),
     (site) => [models.get(site)?.service, models.get(site)?.handlerName],
   );
   return sorted.map((site) => {
     const { limits = [], poller, qualifier } = models.get(site) ?? {};
-    const name = qualified(site.entry.what, qualifier, acrossServices.get(site));
+    const name = qualified(nameOf(site), qualifier, acrossServices.get(site));
     return withShortestLimit({ ...rowOf(site), name, ...(poller && { poller }) }, limits);
   });
 }

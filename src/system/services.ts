@@ -174,7 +174,14 @@ function environmentOf({ functions, image }: DeployedService, workloads: readonl
   };
 }
 
-function kindOf({ functions, workloads, listens, entries, consumers, unrecognisedRoutes }: Omit<ServiceModel, 'kind'>): ServiceModel['kind'] {
+function kindOf({
+  functions,
+  workloads,
+  listens,
+  entries,
+  consumers,
+  unrecognisedRoutes,
+}: Omit<ServiceModel, 'kind'>): ServiceModel['kind'] {
   if (functions.length > 0 && workloads.length === 0) return 'function';
   if (workloads.length > 0 && workloads.every(({ kind }) => kind.endsWith('Job'))) return 'job';
   const requests = entries.filter(({ by }) => by === 'request');

@@ -27,7 +27,7 @@ describe('entry points of the same name', () => {
   it.each<[readonly string[], Files]>([
     [['handler (addOrder)', 'handler (addUser)'], { ...lambdas, 'serverless.yml': manifest }],
     [['handler (orders/create)', 'handler (users/create)'], lambdas],
-    [['server.route /a (GET)', 'server.route /a (PUT)'], service('api', `const server = require('@hapi/hapi').server();\n${hapi}`)],
+    [['GET /a', 'PUT /a'], service('api', `const server = require('@hapi/hapi').server();\n${hapi}`)],
     [['app.use (audit)', 'app.use (auth)'], express(`const auth = ${HANDLER}, audit = ${HANDLER}; app.use(auth); app.use(audit);`)],
     [['app.use (api:2)', 'app.use (api:3)'], express(`app.use(${HANDLER});\napp.use(${HANDLER});`)],
     [['app.use (no. 1)', 'app.use (no. 2)'], express(`app.use(${HANDLER}); app.use(${HANDLER});`)],
@@ -55,7 +55,7 @@ describe('entry points of the same name', () => {
 
   it('carry their service only in the table of all services', async () => {
     const review = await reviewOf({ ...server('a', route('/x', CALL)), ...server('b', route('/x', CALL)) });
-    expect(namesOf(review.entries)).toEqual(['app.get /x (a)', 'app.get /x (b)']);
+    expect(namesOf(review.entries)).toEqual(['GET /x (a)', 'GET /x (b)']);
     expect(listed(review)).toContain('GET /x');
   });
 

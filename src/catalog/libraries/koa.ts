@@ -9,7 +9,7 @@ const create = { ...router, prefix: [{ argument: 0, option: 'prefix' }] } as con
 export default {
   id: 'koa',
   title: 'Koa and its router',
-  packages: ['koa', 'koa-router', '@koa/router'],
+  packages: ['@koa/router', 'koa-router', 'koa'],
   category: 'framework',
   checked: '15.7.0',
   exports: { '.': 'Router', default: 'Router', Router: 'Router' },

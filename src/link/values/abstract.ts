@@ -112,6 +112,8 @@ export interface LibraryValue {
   readonly injected: boolean;
   /** The parameter through which an injected router arrives. */
   readonly parameter?: ParameterValue | undefined;
+  /** The instance that created a router. Subclasses inherit the call, but each has a router of its own. */
+  readonly owner?: InstanceValue;
   /** The `new Proxy` calls that wrap it on every path. */
   readonly proxies?: readonly CallRef[] | undefined;
   /** Its name among the bindings of a Cloudflare Worker. */

@@ -27,7 +27,8 @@ export function decorationOfContext(program: Program, parameter: ParameterValue,
   if (index !== 0 || path.length > 1) return undefined;
   for (const library of frameworksUsedBy(program, unit)) {
     const [method] = Object.entries(library.routing?.decorators ?? {}).find(([, members]) => members[0] === path[0]) ?? [];
-    if (method !== undefined && (path.length > 0 || isHandlerOf(program, parameter, library))) return decoration(program, unit, method, name);
+    if (method !== undefined && (path.length > 0 || isHandlerOf(program, parameter, library)))
+      return decoration(program, unit, method, name);
   }
   return undefined;
 }

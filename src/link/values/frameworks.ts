@@ -2,7 +2,7 @@
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../query/query.ts';
-import type { Abstract, LibraryValue } from './abstract.ts';
+import type { Abstract, InstanceValue, LibraryValue } from './abstract.ts';
 import type { CatalogIndex } from './catalog-index.ts';
 import type { Program } from './program.ts';
 
@@ -31,4 +31,11 @@ export function chainOfRouter(router: LibraryValue): readonly LibraryValue[] {
 
 export function originOf(router: LibraryValue): LibraryValue {
   return chainOfRouter(router)[0] ?? router;
+}
+
+/** Marks a router that a class creates for its instance. */
+export function withOwner(member: Abstract, owner: InstanceValue): Abstract {
+  if (!isRouter(member) || member.owner !== undefined || member.creation === undefined) return member;
+  const { unit, call } = member.creation;
+  return unit.facts.functions[call.function]?.class === undefined ? member : { ...member, owner };
 }

@@ -20,6 +20,7 @@ import { instanceMember, staticMember } from './class-members.ts';
 import { decorationOfContext, decorationOfRouter } from './decorations.ts';
 import { injectedByName } from './dependency-injection.ts';
 import { ask, recall, type Answer } from './evaluation-cache.ts';
+import { withOwner } from './frameworks.ts';
 import { interfaceMember } from './interface-members.ts';
 import { lastWriteTo } from './last-write.ts';
 import { externalMember, namespaceExport, globalValue } from './modules.ts';
@@ -80,7 +81,7 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
     case 'object':
       return objectProperty(program, value.ref, name);
     case 'instance':
-      return instanceMember(program, value, name);
+      return withOwner(instanceMember(program, value, name), value);
     case 'class':
       return staticMember(program, value, name);
     case 'merged':

@@ -65,7 +65,8 @@ function hasRouteArguments(unit: FileUnit, call: CallEvent): boolean {
   if (callName(unit, call) === 'route') return ['method', 'url'].every((key) => literalProperty(unit, first, key) !== undefined);
   const start = startOfChain(unit, call);
   if (callName(unit, start) === 'route') return isPath(unit, start.arguments[0]?.value);
-  return others.length > 0 && isPath(unit, first);
+  // restify also takes the path as an option.
+  return others.length > 0 && isPath(unit, literalProperty(unit, first, 'path') ?? first);
 }
 
 /** `'/orders'`, `''`, or a template that starts with a variable. */

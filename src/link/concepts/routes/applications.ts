@@ -36,7 +36,9 @@ export function applicationCalls(program: Program, { path }: FileUnit, name: str
   const calls = callsInProgram(program, name);
   const owners = calls.length === 0 ? [] : applicationFiles(program).filter((files) => files.has(path));
   return calls.filter(({ unit }) =>
-    owners.length > 0 ? owners.some((files) => files.has(unit.path)) : program.binder.packageOf(unit.path) === program.binder.packageOf(path),
+    owners.length > 0
+      ? owners.some((files) => files.has(unit.path))
+      : program.binder.packageOf(unit.path) === program.binder.packageOf(path),
   );
 }
 

@@ -36,7 +36,8 @@ export const autoloadMountsOf = defineQuery((program: Program, library: LibraryF
     const { unit, call } = loaded.by;
     const parent = program.evaluate({ unit, id: receiverOf(unit, call) ?? -1 });
     const prefixes = prefixesOfFile(program, loaded);
-    for (const one of mountedIn(program, library, { is: 'namespace', path: loaded.path })) append(found, one.key, { prefixes, ...one, parent });
+    for (const one of mountedIn(program, library, { is: 'namespace', path: loaded.path }))
+      append(found, one.key, { prefixes, ...one, parent });
   }
   return found;
 });
@@ -102,7 +103,9 @@ function prefixesOfFile(program: Program, { path, folders, by }: Loaded): readon
           textsOf(program, own),
         )
       : textsOf(program, setting('prefixOverride'));
-  return isOn('routeParams') ? prefixes.map((one) => (one.includes('__') ? one.replaceAll('__', ':') : one.replaceAll('/_', '/:'))) : prefixes;
+  return isOn('routeParams')
+    ? prefixes.map((one) => (one.includes('__') ? one.replaceAll('__', ':') : one.replaceAll('/_', '/:')))
+    : prefixes;
 }
 
 function constantOf(value: Abstract): unknown {

@@ -6,7 +6,7 @@ import { argumentIds } from '../../ir/calls.ts';
 import { append } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
 import { exceeds } from '../../query/truncation.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../values/abstract.ts';
+import { possibleValuesOf, type Abstract, type LibraryValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { libraryCalleeOf } from '../../values/callee.ts';
 import { isRouter, originOf } from '../../values/frameworks.ts';
@@ -22,8 +22,8 @@ export type MountKey = CallEvent | FunctionFacts | Value;
 
 export interface Mounted {
   readonly key: MountKey;
-  /** For a router, the creation with the calls that lead to it. They tell apart the routers of one factory. */
-  readonly creation?: CallRef;
+  /** For a router, the start of its chain. Its call path and owner tell apart the routers of one factory or base class. */
+  readonly origin?: LibraryValue;
   /** Replaces the prefix that the call gives. */
   readonly prefixes?: readonly string[];
 }
@@ -54,10 +54,10 @@ export const mountsOf = defineQuery((program: Program, library: LibraryFacts): R
 export const prefixSettersOf = defineQuery((program: Program, library: LibraryFacts): readonly Required<Mounted>[] => {
   const method = library.routing?.prefixSetter;
   return (method === undefined ? [] : callsInProgram(program, method)).flatMap((ref) => {
-    const creation = libraryCalleeOf(program, ref)?.on;
-    const origin = creation && originOf(creation).creation;
+    const router = libraryCalleeOf(program, ref)?.on;
+    const origin = router && originOf(router);
     const prefixes = textsOf(program, valueAt(program, ref, { argument: 0 }));
-    return origin === undefined ? [] : [{ key: origin.call, creation: origin, prefixes }];
+    return origin?.creation === undefined ? [] : [{ key: origin.creation.call, origin, prefixes }];
   });
 });
 
@@ -87,8 +87,9 @@ export function mountedIn(program: Program, library: LibraryFacts, given: Abstra
       }
       case 'library': {
         if (!isRouter(value)) return unwrapped(program, value, within);
-        const { creation, parameter } = originOf(value);
-        return creation === undefined ? within(parameter === undefined ? [] : [parameter]) : [{ key: creation.call, creation }];
+        const origin = originOf(value);
+        const { creation, parameter } = origin;
+        return creation === undefined ? within(parameter === undefined ? [] : [parameter]) : [{ key: creation.call, origin }];
       }
       default:
         return [];
@@ -97,7 +98,11 @@ export function mountedIn(program: Program, library: LibraryFacts, given: Abstra
 }
 
 /** The plugin in `fastifyPlugin(plugin)`. It shares the scope of its parent, so it gets no prefix, unless `encapsulate` is set. */
-function unwrapped(program: Program, { creation }: LibraryValue, within: (values: readonly Abstract[]) => readonly Mounted[]): readonly Mounted[] {
+function unwrapped(
+  program: Program,
+  { creation }: LibraryValue,
+  within: (values: readonly Abstract[]) => readonly Mounted[],
+): readonly Mounted[] {
   const operation = creation && libraryCalleeOf(program, creation)?.operation;
   const plugin = creation && argument(program, creation, 0);
   if (creation === undefined || plugin === undefined || operation?.is !== 'value' || operation.pluginOf === undefined) return [];

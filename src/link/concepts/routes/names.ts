@@ -47,7 +47,9 @@ export function routesWithoutHandler(program: Program, unit: FileUnit): readonly
     // `app.get('env')` reads a setting.
     const readsSetting = call.arguments.length === 1 && valueAt(program, ref, { argument: 0 }).is === 'constant';
     if (readsSetting || own.includes(UNRESOLVED_PATH) || typeof operation.runs === 'object') return [];
-    return [{ by: 'request', what: calleeName(unit, call), span: call.span, call, paths: routePaths(program, ref, operation), handlers: [] }];
+    return [
+      { by: 'request', what: calleeName(unit, call), span: call.span, call, paths: routePaths(program, ref, operation), handlers: [] },
+    ];
   });
 }
 
@@ -62,7 +64,10 @@ function ofCall(program: Program, ref: CallRef): readonly Route[] {
   const handler = unit.facts.functions[decoratedFunctions(ref)[0]?.function ?? -1];
   if (handler === undefined) return registrationsOf(program, ref).flatMap((one) => ofRegistration(program, library, one, route));
   const [method = ''] = methodsOf([called]);
-  return httpRoutes([method], controllerPathsOf(program, { library, unit, handler, method, paths: textsAt(program, ref, route.path) ?? [''] }));
+  return httpRoutes(
+    [method],
+    controllerPathsOf(program, { library, unit, handler, method, paths: textsAt(program, ref, route.path) ?? [''] }),
+  );
 }
 
 function ofRegistration(program: Program, library: LibraryFacts, registration: Registration, route: HttpRoute): readonly Route[] {
@@ -95,7 +100,9 @@ function ofObject(program: Program, { library, ref }: NonNullable<Entry['object'
 }
 
 function fieldNames(program: Program, ref: CallRef): readonly string[] {
-  const given = [{ argument: 0 }, { argument: 0, option: 'name' }, { argument: 1, option: 'name' }].map((place) => valueAt(program, ref, place));
+  const given = [{ argument: 0 }, { argument: 0, option: 'name' }, { argument: 1, option: 'name' }].map((place) =>
+    valueAt(program, ref, place),
+  );
   return given.flatMap((value) => (value.is === 'constant' ? [String(value.value)] : [])).slice(0, 1);
 }
 

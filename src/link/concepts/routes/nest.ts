@@ -12,12 +12,22 @@ import { joinPaths, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
 import { elementsOf } from './registrations.ts';
 
 /** `v1`, if the application has versions in its paths. */
-export function versionPrefixesOf(program: Program, unit: FileUnit, handler: FunctionFacts, controller: CallRef | undefined): readonly string[] {
+export function versionPrefixesOf(
+  program: Program,
+  unit: FileUnit,
+  handler: FunctionFacts,
+  controller: CallRef | undefined,
+): readonly string[] {
   const [enabling] = applicationCalls(program, unit, 'enableVersioning');
-  const option = (ref: CallRef | undefined, name: string): Abstract => (ref ? valueAt(program, ref, { argument: 0, option: name }) : absent);
+  const option = (ref: CallRef | undefined, name: string): Abstract =>
+    ref ? valueAt(program, ref, { argument: 0, option: name }) : absent;
   if (enabling === undefined || (exportName(option(enabling, 'type')) ?? 'URI') !== 'URI') return [''];
   const own = decoratorNamed(unit, handler, 'Version');
-  const candidates = [own ? valueAt(program, own, { argument: 0 }) : absent, option(controller, 'version'), option(enabling, 'defaultVersion')];
+  const candidates = [
+    own ? valueAt(program, own, { argument: 0 }) : absent,
+    option(controller, 'version'),
+    option(enabling, 'defaultVersion'),
+  ];
   const version = candidates.find(({ is }) => is !== 'undefined');
   if (version === undefined) return [''];
   const prefix = option(enabling, 'prefix');
@@ -29,7 +39,8 @@ export function versionPrefixesOf(program: Program, unit: FileUnit, handler: Fun
 
 /** Whether `exclude` of `setGlobalPrefix` has the route. Undefined if the list cannot be resolved. */
 export function isExcludedFromPrefix(program: Program, setter: CallRef, method: string, path: string): boolean | undefined {
-  const list = callName(setter.unit, setter.call) === 'setGlobalPrefix' ? valueAt(program, setter, { argument: 1, option: 'exclude' }) : absent;
+  const list =
+    callName(setter.unit, setter.call) === 'setGlobalPrefix' ? valueAt(program, setter, { argument: 1, option: 'exclude' }) : absent;
   if (list.is !== 'array') return list.is === 'undefined' ? false : undefined;
   const patterns = elementsOf(program, list).flatMap((entry) => {
     if (entry.is !== 'object') return textsOf(program, entry);

@@ -55,7 +55,8 @@ export function valueAt(program: Program, registration: Registration, { argument
 
 export function writtenOption(program: Program, options: Abstract, path: string): Abstract {
   const value = optionAt(program, options, path);
-  const isForwarded = (one: Abstract): boolean => one.is === 'parameter' && one.path.join('.').endsWith(path) && passedFor(program, one).length === 0;
+  const isForwarded = (one: Abstract): boolean =>
+    one.is === 'parameter' && one.path.join('.').endsWith(path) && passedFor(program, one).length === 0;
   return possibleValuesOf(value).every((one) => one.is === 'undefined' || isForwarded(one)) ? absent : value;
 }
 

@@ -37,38 +37,38 @@ function through(program: Program, library: LibraryFacts, mounts: readonly Mount
 
 function ofRouter(program: Program, library: LibraryFacts, router: LibraryValue): readonly string[] {
   const chain = chainOfRouter(router);
-  const [{ creation, parameter, kind, library: own } = router] = chain;
-  const outer = creation ? ofCreation(program, library, creation) : parameter && ofParameter(program, library, parameter);
-  const isRoot = own.kinds[kind]?.application === true || (creation && serverFrameworkOf(creation.unit, creation.call) !== undefined);
-  const steps = chain.map((step) => (step.creation === undefined ? [''] : ownPrefixes(program, library, step.creation)));
-  return joinPaths(outer ?? [isRoot === true ? '' : UNRESOLVED_PATH], ...steps);
+  const [origin = router] = chain;
+  const { creation, parameter } = origin;
+  const outer = creation ? ofCreation(program, library, origin, creation) : parameter && ofParameter(program, library, parameter);
+  const isServer = creation !== undefined && serverFrameworkOf(creation.unit, creation.call) !== undefined;
+  const isRoot = isServer || origin.library.kinds[origin.kind]?.application === true;
+  return joinPaths(outer ?? [isRoot ? '' : UNRESOLVED_PATH], ...chain.map((step) => ownPrefixes(program, library, step)));
 }
 
 /** `new Router({ prefix })`, `app.basePath(prefix)`, `router.route(path)`. */
-function ownPrefixes(program: Program, library: LibraryFacts, creation: CallRef): readonly string[] {
-  const set = prefixSettersOf(program, library).findLast((setter) => isSameRouter(program, creation, setter.creation));
+function ownPrefixes(program: Program, library: LibraryFacts, router: LibraryValue): readonly string[] {
+  const { creation } = router;
+  if (creation === undefined) return [''];
+  const set = prefixSettersOf(program, library).findLast(({ origin }) => isSameRouter(program, router, origin));
   const operation = libraryCalleeOf(program, creation)?.operation;
   return set?.prefixes ?? textsAt(program, creation, (operation?.is === 'value' ? operation.prefix : undefined) ?? []) ?? [''];
 }
 
-function ofCreation(program: Program, library: LibraryFacts, creation: CallRef): readonly string[] | undefined {
-  const key = callPathOf(creation).map(({ unit, call }) => `${unit.path}#${String(call.id)}`);
-  const receiver = creation.frame?.receiver;
-  if (receiver?.is === 'instance') key.push(`${receiver.unit.path}#${String(receiver.class)}`);
-  return once(program, library, key.join(' '), () => {
-    const mounts = mountsOf(program, library).get(creation.call) ?? [];
-    const own = mounts.filter((mount) => mount.creation !== undefined && isSameRouter(program, creation, mount.creation));
-    return through(program, library, own);
-  });
+function ofCreation(program: Program, library: LibraryFacts, router: LibraryValue, creation: CallRef): readonly string[] | undefined {
+  const mounts = mountsOf(program, library).get(creation.call) ?? [];
+  const own = mounts.filter(({ origin }) => isSameRouter(program, router, origin));
+  const path = callPathOf(creation).map(({ unit, call }) => `${unit.path}#${String(call.id)}`);
+  const key = [...path, router.owner?.unit.path, router.owner?.class].join(' ');
+  return own.length === 0 ? undefined : once(program, library, key, () => through(program, library, own));
 }
 
-/** Two creations agree if their call paths do, as far as both are known, and they do not belong to unrelated classes. */
-function isSameRouter(program: Program, registered: CallRef, mounted: CallRef): boolean {
-  const path = callPathOf(mounted);
-  if (callPathOf(registered).some(({ call }, index) => call !== (path[index]?.call ?? call))) return false;
-  const [owner, instance] = [registered, mounted].map(({ frame }) => frame?.receiver);
-  if (owner?.is !== 'instance' || instance?.is !== 'instance') return true;
-  return [...lineage(program, instance)].some(([one]) => one.unit === owner.unit && one.class === owner.class);
+/** Two routers agree if the call paths of their creations do, as far as both are known, and their owners are not unrelated classes. */
+function isSameRouter(program: Program, { creation, owner }: LibraryValue, mounted: LibraryValue | undefined): boolean {
+  if (creation === undefined || mounted?.creation === undefined) return false;
+  const path = callPathOf(mounted.creation);
+  if (callPathOf(creation).some(({ call }, index) => call !== (path[index]?.call ?? call))) return false;
+  if (owner === undefined || mounted.owner === undefined) return true;
+  return [...lineage(program, mounted.owner)].some(([one]) => one.unit === owner.unit && one.class === owner.class);
 }
 
 function ofParameter(program: Program, library: LibraryFacts, parameter: ParameterValue): readonly string[] | undefined {
@@ -78,7 +78,8 @@ function ofParameter(program: Program, library: LibraryFacts, parameter: Paramet
     ...((plugin && prefixesOfMounted(program, library, plugin)) ?? []),
     ...passedFor(program, parameter).flatMap((value) => prefixesOf(program, library, value)),
   ]);
-  return found ?? (isStartedByRunner(program, library, unit) ? [''] : undefined);
+  if (found.length > 0) return found;
+  return isStartedByRunner(program, library, unit) ? [''] : undefined;
 }
 
 /** `fastify start app.js`. */
@@ -87,20 +88,20 @@ function isStartedByRunner(program: Program, { routing }: LibraryFacts, { path }
   return runner !== undefined && /(?:^|\/)app\.\w+$/.test(path) && program.binder.packageVersion(path, runner) !== undefined;
 }
 
-const knownPrefixes = defineQuery((_program: Program, _library: LibraryFacts) => new Map<string, readonly string[] | 'pending'>());
+const knownPrefixes = defineQuery((_program: Program, _library: LibraryFacts) => new Map<string, readonly string[]>());
 
-/** Memoises. A cycle of mounts adds no prefix, since each iteration would make the path longer. Undefined if there is no mount. */
-function once(program: Program, library: LibraryFacts, key: string, compute: () => readonly string[]): readonly string[] | undefined {
+/** Memoises. A cycle of mounts adds no prefix, since each iteration would make the path longer. */
+function once(program: Program, library: LibraryFacts, key: string, compute: () => readonly string[]): readonly string[] {
   const known = knownPrefixes(program, library);
-  let prefixes = known.get(key);
-  if (prefixes === 'pending') return [];
-  if (prefixes === undefined) {
-    known.set(key, 'pending');
-    try {
-      known.set(key, (prefixes = [...new Set(compute())]));
-    } finally {
-      if (prefixes === undefined) known.delete(key);
-    }
+  const stored = known.get(key);
+  if (stored !== undefined) return stored;
+  let prefixes: readonly string[] = [];
+  known.set(key, prefixes);
+  try {
+    return (prefixes = [...new Set(compute())]);
+  } finally {
+    // An empty result may only mean that the search began inside the cycle.
+    if (prefixes.length > 0) known.set(key, prefixes);
+    else known.delete(key);
   }
-  return prefixes.length > 0 ? prefixes : undefined;
 }

@@ -7,13 +7,13 @@ import type { FileUnit } from '../../ir/unit.ts';
 import { arrayCallbackOf } from '../../notions/calls/index.ts';
 import { exceeds } from '../../query/truncation.ts';
 import { membersOf } from '../../summaries/entries/handlers.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type ParameterValue, type Ref } from '../../values/abstract.ts';
+import { choose, possibleValuesOf, type Abstract, type CallRef, type ParameterValue, type Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { constructionsOf } from '../../values/constructions.ts';
 import { calleeName } from '../../values/name.ts';
 import { passedValues } from '../../values/passed-values.ts';
 import type { Program } from '../../values/program.ts';
-import { callOf, receiverOf } from '../../values/words.ts';
+import { callName, callOf, receiverOf } from '../../values/words.ts';
 
 /** One execution of a call. In a loop, `element` is the loop variable with its value. */
 export interface Registration extends CallRef {
@@ -26,19 +26,25 @@ export function registrationsOf(program: Program, { unit, call }: CallRef): read
     matches: ({ kind }) => kind === 'element' || kind === 'parameter',
   }).ids;
   const id = variables.find((one) => collectionOf(unit, one) !== undefined);
-  const parameter = variables.filter((one) => one !== id).map((one) => unit.facts.values[one])[0];
+  const collection = id === undefined ? undefined : collectionOf(unit, id);
+  const parameter = variables
+    .map((one) => unit.facts.values[one === id ? (collection ?? -1) : one])
+    .find((one) => one?.kind === 'parameter');
   const helper = parameter?.kind === 'parameter' ? ({ is: 'function', unit, function: parameter.function } as const) : undefined;
   const frames = helper === undefined ? [] : callsOf(program, helper).map((caller) => program.frame(helper, caller));
   return (frames.length > 0 ? frames : [undefined]).flatMap((frame): readonly Registration[] => {
-    const elements = id === undefined ? [] : iteratedIn(program, { unit, id: collectionOf(unit, id) ?? -1, frame });
+    const elements = collection === undefined ? [] : iteratedIn(program, { unit, id: collection, frame });
     if (id === undefined || elements.length === 0) return [{ unit, call, frame }];
     return elements.map((value) => ({ unit, call, frame, element: { id, value } }));
   });
 }
 
-/** Evaluates an expression of the registration's file. */
+/** Evaluates an expression of the registration's file. `a.concat(b)` gives a choice of its parts. */
 export function valueIn(program: Program, registration: Registration, id: ValueId): Abstract {
   const { unit, frame, element } = registration;
+  const call = callOf(unit, id);
+  const list = call && callName(unit, call) === 'concat' ? receiverOf(unit, call) : undefined;
+  if (call && list !== undefined) return choose([list, ...argumentIds(call)].map((part) => valueIn(program, registration, part)));
   return (element && fromElement(program, unit, id, element)) ?? program.evaluate({ unit, id, frame });
 }
 
@@ -65,6 +71,11 @@ function collectionOf(unit: FileUnit, id: ValueId): ValueId | undefined {
 }
 
 function iteratedIn(program: Program, ref: Ref): readonly Abstract[] {
+  const written = ref.unit.facts.values[ref.id];
+  if (written?.kind === 'parameter' && written.rest) {
+    const passed = ref.frame?.arguments.slice(written.index) ?? [];
+    return passed.flatMap(({ ref: given, spread }) => (spread ? iteratedIn(program, given) : [program.evaluate(given)]));
+  }
   const call = callOf(ref.unit, ref.id);
   const name = call && calleeName(ref.unit, call);
   if (call === undefined || (name !== 'Object.values' && name !== 'Object.entries')) return elementsOf(program, program.evaluate(ref));

@@ -16,6 +16,8 @@ export const presumedStoreCalls = defineQuery((program: Program, unit: FileUnit)
     if (callee?.operation.is !== 'remote-call') return [];
     const { library, operation } = callee;
     const isInstalled = library.packages.some((name) => program.binder.packageVersion(unit.path, name) !== undefined);
-    return isInstalled && (library.category === 'database' || library.category === 'cache') ? [{ call, callee: { ...callee, operation } }] : [];
+    return isInstalled && (library.category === 'database' || library.category === 'cache')
+      ? [{ call, callee: { ...callee, operation } }]
+      : [];
   }),
 );

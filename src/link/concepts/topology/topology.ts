@@ -115,7 +115,11 @@ export function topologyOf(
     callsIn: (path) => byPath.get(path) ?? [],
     servesDirectly: (path) => inFile(path, (unit) => [servesDirectly(program, unit)]).includes(true),
     entriesIn: remembering((path) =>
-      inFile(path, (unit) => [...entriesIn(program, unit), ...routesWithoutHandler(program, unit), ...pollerEntriesIn(program, unit)].map((entry) => reachOf(unit, entry))),
+      inFile(path, (unit) =>
+        [...entriesIn(program, unit), ...routesWithoutHandler(program, unit), ...pollerEntriesIn(program, unit)].map((entry) =>
+          reachOf(unit, entry),
+        ),
+      ),
     ),
     listenersIn: remembering((path) => inFile(path, (unit) => listenerEntriesIn(program, unit, reachOf))),
     workerEntriesIn: (path) =>

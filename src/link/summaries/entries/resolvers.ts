@@ -36,7 +36,12 @@ function namesOf(unit: FileUnit, id: ValueId): readonly string[] {
     members.flatMap((member) => (member.kind === 'property' && holders.includes(member.value) ? [member.key] : [])),
   );
   const around = calls.flatMap((call) => (call.used === 'returned' ? (unit.index.passedTo.get(call.function)?.call ?? []) : []));
-  const given = [...calls, ...around].flatMap((call) => argumentIds(call).map((one) => literalAt(unit, one)).findLast((text) => typeof text === 'string') ?? []);
+  const given = [...calls, ...around].flatMap(
+    (call) =>
+      argumentIds(call)
+        .map((one) => literalAt(unit, one))
+        .findLast((text) => typeof text === 'string') ?? [],
+  );
   return [...holders.flatMap((holder) => variableNamesOf(unit, holder)), ...keys, ...given].slice(0, 1);
 }
 
