@@ -53,7 +53,8 @@ function findVersion(sources: VersionSources, home: string, name: string): Packa
   const asked = wanting === undefined ? undefined : plainRange(sources, home, name, wanting.dependencies.get(name) ?? '');
   const range = asked === undefined || validRange(asked) === null ? {} : { range: asked };
   const locked = lockedVersion(sources, home, wanting?.directory ?? home, name, asked);
-  if (locked !== undefined) return { version: locked, ...range, from: 'lock' };
+  // For a git or tarball dependency, a lock file may have its address in place of a version.
+  if (locked !== undefined && valid(locked) !== null) return { version: locked, ...range, from: 'lock' };
   if (wanting === undefined) return undefined;
   const exact = valid(range.range);
   return { ...(exact !== null && { version: exact }), ...range, from: 'manifest' };
