@@ -7,6 +7,7 @@ import type { CheckName, Item } from '../guidelines/item.ts';
 import type { BlindSpot, ItemReview } from '../model/review.ts';
 import type { Gap } from './gap.ts';
 import { unknownPackages } from './package-gaps.ts';
+import { uncoveredVersions } from './version-gaps.ts';
 
 const SOURCE = /\.[cm]?[jt]sx?$/;
 
@@ -51,6 +52,7 @@ export function findGaps(
       system,
     ),
     ...unknownPackages(system, only),
+    ...uncoveredVersions(system, only),
     ...unreachedCode(system, only),
     ...(only === undefined ? system.services : [only]).flatMap(missingRoutes),
   ];

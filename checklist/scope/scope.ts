@@ -15,6 +15,7 @@ export const NO_SYSTEM: SystemModel = {
   blindSpots: [],
   abandoned: [],
   unknownImports: [],
+  versionGaps: [],
   unreached: [],
   decisions: { records: [], maxAgeDays: 0 },
 };

@@ -62,6 +62,7 @@ interface Results extends Conclusion {
   readonly judged: readonly JudgedFile[];
   readonly judgements: readonly Judgement[];
   readonly imports: ImportCount;
+  readonly notes: readonly string[];
   readonly hotspots: () => readonly Hotspot[];
 }
 
@@ -96,10 +97,10 @@ export class Revision {
     const { options, found } = this.#parts;
     const world = this.#world;
     const stages = this.#stages(this.#cache);
-    const { judged, imports } = this.#judge(stages, [...this.paths], choice);
+    const { judged, imports, notes } = this.#judge(stages, [...this.paths], choice);
     const hotspots = (): readonly Hotspot[] => (options.hotspots === true ? stages.hotspots(judged) : findHotspots(judged, world));
     const judgements = judged.flatMap((file) => file.judgements);
-    const analysis = this.#assemble({ options, found, judged, judgements, imports, hotspots, ...stages.conclude(judged) });
+    const analysis = this.#assemble({ options, found, judged, judgements, imports, notes, hotspots, ...stages.conclude(judged) });
     this.#finishFullRun();
     return analysis;
   }
@@ -124,7 +125,7 @@ export class Revision {
     const world = this.#world;
     const stages = this.#stages(undefined);
     const selected = [...this.paths].filter(found.isSelected);
-    const { judged, imports } = this.#judge(stages, selected, choice);
+    const { judged, imports, notes } = this.#judge(stages, selected, choice);
     const run: FullRun = {
       ofFiles: (others) => this.#judgeQuietly(others, choice),
       ofRules: (ids) => this.#judgeQuietly([...this.paths], onlyRules(choice, ids)),
@@ -137,6 +138,7 @@ export class Revision {
       found,
       judged,
       imports,
+      notes,
       judgements: involved.flatMap(({ judgements }) => judgements).filter(({ location }) => found.isSelected(location.path)),
       findings: renumbered(findings.filter(({ location }) => found.isSelected(location.path))),
       warnings: warnings.filter(({ path }) => found.isSelected(path)),
@@ -214,9 +216,9 @@ export class Revision {
     this.#linked = undefined;
   }
 
-  #judge(stages: Stages, paths: readonly string[], choice: RuleChoice): Pick<Results, 'judged' | 'imports'> {
-    const { judged, imports } = stages.judge(this.#withRules(paths, choice));
-    return { judged: stages.pruneUnused(judged, this.#modules), imports };
+  #judge(stages: Stages, paths: readonly string[], choice: RuleChoice): Pick<Results, 'judged' | 'imports' | 'notes'> {
+    const { judged, imports, notes } = stages.judge(this.#withRules(paths, choice));
+    return { judged: stages.pruneUnused(judged, this.#modules), imports, notes };
   }
 
   /** Without progress reports or the cache. Leaves out the files that a full run does not judge. */
@@ -270,7 +272,7 @@ export class Revision {
     return { byPath, warnings: [...found.warnings, ...survey.warnings, ...(this.#linked?.warnings ?? [])] };
   }
 
-  #assemble({ options, found, judged, judgements, imports, findings, warnings, hotspots }: Results): Analysis {
+  #assemble({ options, found, judged, judgements, imports, notes, findings, warnings, hotspots }: Results): Analysis {
     const {
       disk,
       survey,
@@ -308,6 +310,7 @@ export class Revision {
       notes: [
         ...settings.notes([...found.files, ...found.components]),
         ...binder.notes().map(({ path, line, message }) => `${path}${line === undefined ? '' : `:${line}`}: ${message}`),
+        ...notes,
       ],
       imports,
     };

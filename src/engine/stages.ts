@@ -18,6 +18,7 @@ import { rankFindings } from './rank.ts';
 import { judgesBrowserParts, onServer } from './server-side.ts';
 import type { LayoutEntry } from './stored-survey.ts';
 import type { Survey } from './survey.ts';
+import { versionNotes } from './version-notes.ts';
 import type { World } from './world.ts';
 
 /** A computation that reads source files only through the world, and does not discover files. */
@@ -62,6 +63,7 @@ interface Surveyed {
 interface Verdicts {
   readonly judged: readonly JudgedFile[];
   readonly imports: ImportCount;
+  readonly notes: readonly string[];
 }
 
 /** Runs the stages, through the cache if there is one. */
@@ -165,7 +167,7 @@ export class Stages {
     const paths = files.map(({ path }) => path);
     mapWithProgress(paths, 'reading', options.onProgress, (path) => world.sources.file(path));
     const judged = judgeFiles(world, files, this.#includesBrowser, options.onProgress);
-    return { judged, imports: countImports(paths, world) };
+    return { judged, imports: countImports(paths, world), notes: versionNotes(paths, world, ['uncovered']) };
   }
 
   #sitesOnDemand(path: string): FileSites {

@@ -12,12 +12,14 @@ import {
   topologyOf,
   traceInfrastructure,
   nonServerSpansIn,
+  versionGapsIn,
   type CatalogIndex,
   type DeclaredBinding,
   type Exposure,
   type ExposureRequest,
   type FileSites,
   type HotspotSite,
+  type ImportedVersionGap,
   type InfrastructureTrace,
   type ModuleBinder,
   type Program,
@@ -182,6 +184,11 @@ export class World {
       return found;
     };
     return this.faults.contain(path, 'the search for hotspots', search) ?? [];
+  }
+
+  /** The imports of a file whose versions the catalog does not cover, or has not checked. */
+  versionGaps(path: string): readonly ImportedVersionGap[] {
+    return this.faults.contain(path, 'reading package versions', () => versionGapsIn(this.#program, path)) ?? [];
   }
 
   /** What a fault can affect. A search that cannot finish gives a warning. */

@@ -3,6 +3,8 @@ export { createBinder, parseDotenv } from './bind/index.ts';
 export type { ModuleBinder } from './bind/index.ts';
 export { createCatalogIndex } from './values/catalog-index.ts';
 export type { CatalogIndex } from './values/catalog-index.ts';
+export { distinctGaps, versionGap, versionGapOfImport, versionGapsIn } from './values/version-gaps.ts';
+export type { ImportedVersionGap, VersionGap } from './values/version-gaps.ts';
 export { createProgram } from './values/create.ts';
 export type { Program } from './values/program.ts';
 export { lazySites, noSites, type Site } from './lazy-sites.ts';

@@ -53,6 +53,7 @@ export function buildSystem(input: SystemInput): SystemModel {
     decisions: input.decisions,
     blindSpots: [...deployment.blindSpots, ...untracedServices(deployment.services), ...unjoined],
     unknownImports: input.files.flatMap((path) => input.topology.unknownImportsIn(path)),
+    versionGaps: input.files.flatMap((path) => input.topology.versionGapsIn(path)),
     signs: new Map(input.files.map((path) => [path, input.topology.signsIn(path)])),
     unreached: unreachedFiles(services, input),
     abandoned: [...input.topology.abandoned],

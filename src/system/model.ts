@@ -24,6 +24,7 @@ import type {
   PublishSite,
   Shutdown,
   Sign,
+  ImportedVersionGap,
   UnknownImport,
 } from '../link/index.ts';
 
@@ -47,6 +48,7 @@ export interface SystemModel {
   /** Source files whose calls could not be traced. */
   readonly abandoned: readonly string[];
   readonly unknownImports: readonly UnknownImport[];
+  readonly versionGaps: readonly ImportedVersionGap[];
   /** By file. */
   readonly signs?: ReadonlyMap<string, readonly Sign[]>;
   readonly unreached: readonly UnreachedFile[];

@@ -5,6 +5,7 @@ import { progressTo } from '../progress.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { explainImportedVersions } from './explain-versions.ts';
 
 /** Analyses again, with every rule, and prints why a file is judged or is not, and what came of each site in it. */
 export async function explainFile(given: string, { io, engine }: Session): Promise<void> {
@@ -12,13 +13,14 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
   const { paths } = selection;
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  const { files, judgements, findings, warnings } = await analyse({
+  const analysis = await analyse({
     ...selection,
     contexts: ['server'],
     preset: 'all',
     onProgress: progress.tell,
   });
   await progress.clear();
+  const { files, judgements, findings, warnings } = analysis;
   await io.stderr.write(
     toWarnings(
       warnings.filter(({ path }) => path === paths[0]),
@@ -29,4 +31,5 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
   if (file === undefined)
     throw new InputError(`${given} was not analysed: pass a single source file that is not excluded by .gitignore or the settings`);
   await io.stdout.write(toFileVerdicts({ file, judgements, findings }, { colours: wantsColours(io), width: terminalWidth(io) }));
+  await io.stdout.write(explainImportedVersions(analysis, file.judged ? [file.path] : []));
 }

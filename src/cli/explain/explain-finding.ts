@@ -8,6 +8,7 @@ import { progressTo } from '../progress.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { explainImportedVersions } from './explain-versions.ts';
 
 /** Shorter beginnings of a fingerprint name too much. */
 const shortest = 6;
@@ -21,8 +22,9 @@ export async function explainFinding(wanted: string, given: readonly string[], {
   const isMeant = matcher(wanted);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  const { findings } = await analyse({ ...selection, contexts: CONTEXTS, preset: 'all', onProgress: progress.tell });
+  const analysis = await analyse({ ...selection, contexts: CONTEXTS, preset: 'all', onProgress: progress.tell });
   await progress.clear();
+  const { findings } = analysis;
   const meant = findings.filter(isMeant);
   if (meant.length === 0)
     throw new InputError(
@@ -30,6 +32,8 @@ export async function explainFinding(wanted: string, given: readonly string[], {
     );
   const options = { colours: wantsColours(io), width: terminalWidth(io), source: sourceReader(selection.root) };
   await io.stdout.write(meant.map((finding) => toChain(finding, options)).join('\n'));
+  const paths = meant.flatMap((finding) => [finding, ...finding.related]).map(({ location }) => location.path);
+  await io.stdout.write(explainImportedVersions(analysis, paths));
 }
 
 function matcher(wanted: string): (finding: Finding) => boolean {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { InputError } from '../../base/input-error.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
-import { explainRuleOrLibrary, explainTerm, suggestName } from './explain.ts';
+import { explainRuleOrLibrary, explainTerm, librariesNamed, suggestName } from './explain.ts';
 
 const POSITION = /:\d+(?::\d+)?$/;
 /** `./a`, `a.ts` or `src/a.js`. A bare `a.js` may be a misspelt package. */
@@ -15,7 +15,7 @@ const NOT_A_PACKAGE = /^(?:fallacies\/|no-|require-|[\d.]+$)/;
 export async function explainName(name: string, session: Session): Promise<void> {
   const { io } = session;
   const page = explainRuleOrLibrary(name);
-  if (page !== undefined) return io.stdout.write(page);
+  if (page !== undefined) return io.stdout.write(page + (await explainVersions(name, io.cwd)));
   const term = explainTerm(name, terminalWidth(io));
   const file = name.replace(POSITION, '');
   if (term === undefined && (PATH.test(file) || existsSync(path.resolve(io.cwd, file))))
@@ -25,6 +25,11 @@ export async function explainName(name: string, session: Session): Promise<void>
   const pages = [ofPackage, term].filter((one) => one !== undefined);
   if (pages.length === 0) throw new InputError(`there is no rule and no library '${name}'${hint || '; see fallacies explain --help'}`);
   return io.stdout.write(pages.join('\n'));
+}
+
+async function explainVersions(name: string, cwd: string): Promise<string> {
+  const libraries = librariesNamed(name);
+  return libraries.length === 0 ? '' : (await import('./explain-versions.ts')).explainDeclaredVersions(libraries, cwd);
 }
 
 /** A term such as `lease`, or a seeming misspelling, can be a package too. A text search spares the analysis where it is not. */

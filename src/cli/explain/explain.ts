@@ -1,5 +1,5 @@
 import { rules } from '../../../rules/registry.ts';
-import { catalog, sharedTimeouts, type SharedTimeout } from '../../catalog/index.ts';
+import { catalog, sharedTimeouts, type LibraryFacts, type SharedTimeout } from '../../catalog/index.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import { rulesMatching } from '../rule-info.ts';
 import { rulePage } from '../rule-page.ts';
@@ -12,12 +12,17 @@ import { withOverview } from './rule-overview.ts';
 export function explainRuleOrLibrary(name: string): string | undefined {
   const id = name.replace(/^fallacies\//, '');
   if (rules.some((rule) => rule.id === id)) return withOverview(rulePage(id));
-  const found = catalog.filter(
-    ({ id, packages, globals = {} }) => id === name || name in globals || packages.some((pattern) => stands(pattern, name)),
-  );
+  const found = librariesNamed(name);
   if (found.length === 0) return undefined;
   const shared = sharedTimeouts.filter((one) => one.name === name);
   return [...shared.map(describeSharedTimeout), ...found.map(describeLibrary), ...listMatchingRules(name)].join('\n');
+}
+
+/** The entries with this id, global or package. */
+export function librariesNamed(name: string): readonly LibraryFacts[] {
+  return catalog.filter(
+    ({ id, packages, globals = {} }) => id === name || name in globals || packages.some((pattern) => stands(pattern, name)),
+  );
 }
 
 /** A name from the review, or a part of a rule's name. A part that only one rule has gets that rule's page. */

@@ -19,6 +19,8 @@ export interface ModuleBinder {
    * imported (the `alias` of a resolution, if it has one). Undefined: none mentions it.
    */
   packageVersion(from: string, packageName: string): PackageVersion | undefined;
+  /** The names under which the manifest in a directory declares its dependencies. */
+  dependenciesAt(directory: string): readonly string[];
   /** The `engines.node` range of the nearest manifest that has one. */
   nodeVersion(from: string): PackageVersion | undefined;
   /** The directory of the package that the file belongs to; '' where no manifest lies above it. */
@@ -54,6 +56,7 @@ export function createBinder(host: FileHost): NotingBinder {
       return resolution;
     },
     packageVersion: (from, packageName) => versions(directoryOf(from), packageName),
+    dependenciesAt: (directory) => [...(manifests.at(directory)?.dependencies.keys() ?? [])],
     nodeVersion(from) {
       const range = manifests.above(directoryOf(from)).find(({ node }) => node !== undefined)?.node;
       return range === undefined || validRange(range) === null ? undefined : { range, from: 'manifest' };

@@ -6,6 +6,8 @@ import { versionLiesIn, type PackageVersion } from '../bind/index.ts';
 export interface CatalogIndex {
   /** The entry for a package in the version in use; without a version the newest. */
   readonly library: (packageName: string, version: PackageVersion | undefined) => readonly LibraryFacts[];
+  /** The entries for all versions of a package. */
+  readonly entries: (packageName: string) => readonly LibraryFacts[];
   readonly knowsPackage: (packageName: string) => boolean;
   readonly global: (name: string) => { readonly library: LibraryFacts; readonly kind: KindName } | undefined;
   /** The package whose generator writes code with an export of this name. */
@@ -34,6 +36,7 @@ export function createCatalogIndex(libraries: readonly LibraryFacts[]): CatalogI
   };
   return {
     libraries,
+    entries: candidates,
     knowsPackage: (name) => candidates(name).length > 0,
     library: (name, version) => chooseVersion(candidates(name), version),
     global: (name) => globals.get(name),

@@ -8,6 +8,7 @@ import type { CodeSubscription, ServiceLinks } from '../../facts/service-links.t
 import type { PackageKind, UseWords } from '../../heuristics/package-uses.ts';
 import type { PackageOrigin } from './package-origin.ts';
 import type { DeclaredBinding } from '../../values/declared-bindings.ts';
+import type { ImportedVersionGap } from '../../values/version-gaps.ts';
 
 /** Questions about the whole program. */
 export interface Topology {
@@ -29,6 +30,7 @@ export interface Topology {
   outlineOf(path: string): ModuleOutline;
   lifecycleOf(path: string): Lifecycle;
   unknownImportsIn(path: string): readonly UnknownImport[];
+  versionGapsIn(path: string): readonly ImportedVersionGap[];
   signsIn(path: string): readonly Sign[];
   packageUsesIn(path: string): readonly PackageUse[];
   linksIn(path: string): ServiceLinks;

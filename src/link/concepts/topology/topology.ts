@@ -6,6 +6,7 @@ import { entriesIn, type Entry } from '../../summaries/entries/entries.ts';
 import { exportedEntries } from '../../summaries/entries/file-routes.ts';
 import { possibleValuesOf, type FunctionValue } from '../../values/abstract.ts';
 import type { Program } from '../../values/program.ts';
+import { versionGapsIn } from '../../values/version-gaps.ts';
 import { typedBindingsIn } from '../../values/declared-bindings.ts';
 import { pollerEntriesIn } from '../background/index.ts';
 import { autoloadedBy, routesWithoutHandler } from '../routes/index.ts';
@@ -109,6 +110,7 @@ export function topologyOf(
     dotenvValue: (path, name) => dotenvValue(program, path, name),
     filesUsedBy: withAutoloaded,
     unknownImportsIn: (path) => inFile(path, (unit) => unknownImportsIn(program, unit)),
+    versionGapsIn: (path) => inFile(path, () => versionGapsIn(program, path)),
     packageUsesIn: (path) => inFile(path, (unit) => packageUsesIn(program, unit)),
     contextOf: ({ path, start, end }) =>
       inFile(path, (unit) => [contextAt(program, unit, [start.offset, end.offset], byAnchor)])[0] ?? NO_CONTEXT,

@@ -1,0 +1,178 @@
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { violations } from '../support/schemas.ts';
+import { scratch } from '../support/scratch.ts';
+
+const manifest = (dependencies: Record<string, string>, rest = {}) => JSON.stringify({ name: 'shop', dependencies, ...rest });
+const npmLock = (version: string) => JSON.stringify({ lockfileVersion: 3, packages: { 'node_modules/postgres': { version } } });
+
+const STORE = `// The store.
+import postgres from 'postgres';
+const sql = postgres(process.env.DATABASE_URL);
+export async function pay(id, amount) {
+  const [row] = await sql\`select balance from accounts where id = \${id}\`;
+  await sql\`update accounts set balance = \${row.balance - amount} where id = \${id}\`;
+}
+`;
+const project = (range: string, more = {}) => scratch({ 'package.json': manifest({ postgres: range }), 'src/index.ts': STORE, ...more });
+const note = (version: string, source = 'package.json', place = 'src/index.ts:2') =>
+  `${place}: postgres ${version} (in ${source}) is outside the catalog's versions (>=3), so its calls may be missed`;
+const notesOf = async (root: string, ...argv: string[]) => (await checkJson(root, ...argv)).notes;
+const reviewOf = async (root: string, ...argv: string[]) =>
+  JSON.parse((await fallacies(root, 'review', '--format', 'json', ...argv)).stdout) as Review;
+const spotsOf = ({ blindSpots = [] }: Review) => blindSpots.filter(({ kind }) => kind === 'uncovered version');
+
+const service = (name: string, range: string) => ({
+  [`apps/${name}/package.json`]: manifest({ postgres: range, express: '^4' }, { name, scripts: { start: 'node src/index.ts' } }),
+  [`apps/${name}/src/index.ts`]: `${STORE}import express from 'express';\nexpress().post('/pay', (q) => pay(q.body.id, 1)).listen(80);\n`,
+});
+const monorepo = () =>
+  scratch({
+    'package.json': manifest({}, { workspaces: ['apps/*'] }),
+    ...service('a', '^2.0.0'),
+    ...service('b', '^2.0.0'),
+    ...service('c', '^1.0.0'),
+    ...service('d', '^3.4.0'),
+    ...service('e', '^99.0.0'),
+  });
+
+describe('check, with a version that no entry covers', () => {
+  it('prints a note, and exits 0 even under --strict-input', async () => {
+    expect(await fallacies(project('^2.0.0'), 'check', '--strict-input')).toMatchObject({ code: 0, stderr: `note: ${note('^2.0.0')}\n` });
+  });
+
+  it('has the note in JSON and SARIF', async () => {
+    const root = project('2.0.0');
+    const report = await checkJson(root);
+    expect(report.notes).toEqual([note('2.0.0')]);
+    expect(violations('findings', report)).toEqual([]);
+    expect((await fallacies(root, 'check', '--format', 'sarif')).stdout).toContain(note('2.0.0'));
+  });
+
+  it('keeps the note in the cache until the version changes', async () => {
+    const root = project('*', { 'package-lock.json': npmLock('2.0.0'), 'test/a.test.ts': '' });
+    const cache = scratch();
+    const cached = () => notesOf(root, '--cache-location', cache);
+    const expected = [note('2.0.0', 'the lock file')];
+    expect(await cached()).toEqual(expected);
+    expect(await cached()).toEqual(expected);
+    writeFileSync(path.join(root, 'test/a.test.ts'), 'export {};');
+    expect(await cached()).toEqual(expected);
+    writeFileSync(path.join(root, 'package-lock.json'), npmLock('3.4.0'));
+    expect(await cached()).toEqual([]);
+  });
+
+  it.each([
+    ['a lock file', '>=1', { 'package-lock.json': npmLock('2.0.0') }, note('2.0.0', 'the lock file')],
+    ['a locked git address', 'github:porsager/postgres', { 'package-lock.json': npmLock('2.0.0') }, note('2.0.0', 'the lock file')],
+    ['a pnpm catalog', 'catalog:', { 'pnpm-workspace.yaml': 'catalog:\n  postgres: ^2.0.0\n' }, note('^2.0.0')],
+    ['an override', '', { 'package.json': manifest({ postgres: '^3' }, { overrides: { postgres: '2.0.0' } }) }, note('2.0.0')],
+    [
+      'an alias',
+      '',
+      { 'package.json': manifest({ postgres: '^3', old: 'npm:postgres@^2' }), 'src/old.ts': "require('old');" },
+      note('^2', 'package.json', 'src/old.ts:1'),
+    ],
+    ['a URL', '^3', { 'src/index.ts': STORE.replace("'postgres'", "'npm:postgres@2'") }, note('2', 'the import')],
+  ])('reads the version from %s', async (_, range, files, expected) => {
+    expect(await notesOf(project(range, files))).toEqual([expected]);
+  });
+
+  it.each(['^3.4.0', '^99', '*', '', 'latest', '^2 || ^3', 'workspace:*', 'catalog:', 'github:porsager/postgres#v2', 'npm:other@1'])(
+    "has no note for '%s'",
+    async (range) => {
+      expect(await notesOf(project(range))).toEqual([]);
+    },
+  );
+
+  it('judges a git dependency whose lock file has no version number', async () => {
+    const address = 'github:porsager/postgres#0123abc';
+    const lock = JSON.stringify({ lockfileVersion: 1, dependencies: { postgres: { version: address } } });
+    const { notes, findings } = await checkJson(project(address, { 'package-lock.json': lock }), '--preset', 'all');
+    expect(notes).toEqual([]);
+    expect(findings.map(({ rule }) => rule)).toContain('no-lost-update');
+  });
+
+  it('has no note for a package of the repository with the same name', async () => {
+    const root = project('', {
+      'package.json': manifest({ postgres: 'workspace:^1.0.0' }, { workspaces: ['packages/*'] }),
+      'packages/postgres/package.json': JSON.stringify({ name: 'postgres', version: '1.0.0' }),
+      'packages/postgres/index.ts': 'export default () => 1;',
+    });
+    expect(await notesOf(root)).toEqual([]);
+  });
+
+  it('has a note only if judged code imports the package', async () => {
+    const root = project('^2', { 'src/index.ts': 'export {};', 'test/store.test.ts': STORE });
+    expect(await notesOf(root)).toEqual([]);
+    expect(await notesOf(root, '--context', 'test')).toEqual([note('^2', 'package.json', 'test/store.test.ts:2')]);
+  });
+
+  it('has one note for each version in a monorepo', async () => {
+    const root = monorepo();
+    const at = (version: string, name: string) => note(version, 'package.json', `apps/${name}/src/index.ts:2`);
+    expect(await notesOf(root)).toEqual([at('^2.0.0', 'a'), at('^1.0.0', 'c')]);
+    expect(await notesOf(root, 'apps/b', 'apps/d')).toEqual([at('^2.0.0', 'b')]);
+  });
+
+  it('says so when the newest of several entries stands in', async () => {
+    const root = scratch({ 'package.json': manifest({ 'pg-boss': '^7' }), 'src/index.ts': "import Boss from 'pg-boss';" });
+    expect(await notesOf(root)).toEqual([expect.stringMatching(/pg-boss \^7 .* so it is judged as [\d.]+, which may behave differently$/)]);
+  });
+});
+
+describe('review, with a version that no entry covers', () => {
+  const settled = ({ guidelines }: Review) =>
+    guidelines.flatMap(({ items }) => items.filter(({ verdict }) => verdict === 'pass' || verdict === 'n/a').map(({ id }) => id));
+
+  it('has a blind spot, and no pass or n/a that a covered version would not have', async () => {
+    const review = await reviewOf(project('^2'));
+    expect(violations('review', review)).toEqual([]);
+    expect(spotsOf(review)).toEqual([
+      expect.objectContaining({ path: 'src/index.ts', line: 2, blocks: expect.arrayContaining(['1.1', '6.5']) as unknown }),
+    ]);
+    expect(settled(await reviewOf(project('^3')))).toEqual(expect.arrayContaining(settled(review)));
+    expect(settled(review)).toContain('10.3');
+  });
+
+  it('has it only for the services that import such a version', async () => {
+    const root = monorepo();
+    const paths = async (...argv: string[]) => spotsOf(await reviewOf(root, ...argv)).map((spot) => spot.path);
+    expect(await paths()).toEqual(['apps/a/src/index.ts', 'apps/c/src/index.ts']);
+    expect(await paths('--service', 'b')).toEqual(['apps/b/src/index.ts']);
+    expect(await paths('--service', 'e')).toEqual([]);
+  });
+});
+
+describe('a major version ahead of the catalog', () => {
+  const AHEAD = 'postgres ^99.0.0 (in package.json) is a newer major version than the catalog has checked; it is judged as 3.';
+
+  it('is judged like the checked one', async () => {
+    const { findings, notes } = await checkJson(project('^99.0.0'), '--preset', 'all');
+    expect(findings).not.toEqual([]);
+    expect(findings).toEqual((await checkJson(project('^3.4.0'), '--preset', 'all')).findings);
+    expect(notes).toEqual([]);
+  });
+
+  it.each([
+    ['postgres', 'package.json'],
+    ['src/index.ts', 'src/index.ts:2'],
+    ['src/index.ts:6', 'src/index.ts:2'],
+  ])('is named by explain %s', async (name, place) => {
+    const ahead = await fallacies(project('^99.0.0'), 'explain', name);
+    expect(ahead.code).toBe(0);
+    expect(ahead.stdout).toContain(`\nnote: ${place}: ${AHEAD}`);
+    expect((await fallacies(project('>=3'), 'explain', name)).stdout).not.toContain('newer major');
+  });
+
+  it('is found in any package of a monorepo, for the explained library only', async () => {
+    const root = monorepo();
+    const { stdout } = await fallacies(root, 'explain', 'postgres');
+    expect(stdout).toContain(`note: apps/e/package.json: ${AHEAD}`);
+    expect(stdout).toContain(note('^1.0.0', 'package.json', 'apps/c/package.json'));
+    expect((await fallacies(root, 'explain', 'express')).stdout).not.toContain('note: apps');
+  });
+});
