@@ -28,7 +28,7 @@ export function serviceRows({ system, findings }: Reviewed): readonly Service[] 
         name: listed,
         by: entry.by,
         ...(entry.poller && { poller: entry.poller }),
-        at: placeOf(entry.location),
+        at: placeOf(entry.namedAt ?? entry.location),
         ...(entry.delivery && { delivery: entry.delivery }),
       })),
       findings: findings

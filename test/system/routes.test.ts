@@ -71,6 +71,34 @@ it('lists a route whose handler is unresolved, and no setting', async () => {
   expect(await routesOf('express', { 'main.ts': code })).toEqual(['GET /a', 'GET /b', 'GET /docs']);
 });
 
+it('lists the routes that a framework serves itself', async () => {
+  const hapi = `import Hapi from '@hapi/hapi'; Hapi.server().route({ method: 'GET', path: '/{file*}', handler: { directory: { path: '.' } } });`;
+  const hono = `import { OpenAPIHono } from '@hono/zod-openapi'; new OpenAPIHono().doc('/doc', {});`;
+  expect(await routesOf('@hapi/hapi hono', { 'main.ts': hapi + hono })).toEqual(['GET /{file*}', 'GET /doc']);
+});
+
+it('places each route of a chain on its own line', async () => {
+  const code = `import { Hono } from 'hono'; export default new Hono()\n.get('/a', (c) => c.text(''))\n.get('/b', (c) => c.text(''));`;
+  const { services } = await reviewOf(project('hono', { 'main.ts': code }));
+  expect(services[0].entryPoints.map(({ at }) => at.line)).toEqual([2, 3]);
+});
+
+it("gives tsoa's controllers only to the service that registers them", async () => {
+  const server = (code) => `import express from 'express'; const app = express(); ${code} app.listen(1);`;
+  const { services } = await reviewOf(
+    project('express tsoa', {
+      'package.json': JSON.stringify({
+        scripts: { start: 'tsx main.ts', 'start:proxy': 'tsx proxy.ts' },
+        dependencies: { express: '*', tsoa: '*' },
+      }),
+      'main.ts': server(`import { RegisterRoutes } from './generated/routes'; RegisterRoutes(app);`),
+      'proxy.ts': server(`app.get('/b', (request, response) => response.end());`),
+      'jugs.ts': `import { Get, Route } from 'tsoa'; @Route('jugs') export class Jugs { @Get() list() {} }`,
+    }),
+  );
+  expect(services.map(({ entryPoints }) => entryPoints.map(({ name }) => name))).toEqual([['GET /jugs'], ['GET /b']]);
+});
+
 it('lists each Fastify route object of a table once', async () => {
   const code = `import Fastify from 'fastify'; const app = Fastify(); app.listen({ port: 1 });
     const routes = [{ method: 'GET', url: '/a', handler: async () => 1 }, { method: ['PUT', 'POST'], url: '/b', handler: async () => 2 }];

@@ -12,5 +12,5 @@ export default {
     Route: { call: { is: 'value', returns: 'decorator', prefix: [{ argument: 0 }] } },
     decorator: {},
   },
-  routing: { prefixFile: { name: 'tsoa.json', option: 'routes.basePath' } },
+  routing: { prefixFile: { name: 'tsoa.json', option: 'routes.basePath' }, registrar: 'RegisterRoutes' },
 } as const satisfies LibraryFacts;

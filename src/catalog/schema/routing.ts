@@ -34,6 +34,8 @@ export interface RoutingFacts {
   readonly globalPrefix?: Readonly<Record<string, ArgumentPlace>>;
   /** A JSON file of the package, and the option in it, that does the same. */
   readonly prefixFile?: { readonly name: string; readonly option: string };
+  /** A generated function that registers all controllers of the package. */
+  readonly registrar?: string;
   /** Routes may be written as objects with a `method`, apart from their registration. These are the option paths. */
   readonly objects?: { readonly path: readonly string[]; readonly handler: readonly string[]; readonly timeout: readonly string[] };
   /** Packages that show that the framework is used, beside its own. */

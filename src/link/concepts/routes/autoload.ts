@@ -23,9 +23,16 @@ interface Loaded {
   readonly by: CallRef;
 }
 
-/** The files that one file has loaded by their directory. */
+/** The files that one file loads without importing them: by their directory, or through a generated list of controllers. */
 export function autoloadedBy(program: Program, unit: FileUnit): readonly string[] {
-  return loadedBy(program, unit).map(({ path }) => path);
+  const { binder, catalog } = program;
+  const controllers = webFrameworksOf(catalog)
+    .filter(({ routing }) => routing?.registrar !== undefined && unit.index.callsNamed.has(routing.registrar))
+    .flatMap(({ packages }) =>
+      productionUnits(program).filter(({ facts }) => facts.imports.some(({ specifier }) => packages.includes(specifier))),
+    )
+    .filter(({ path }) => binder.packageOf(path) === binder.packageOf(unit.path));
+  return [...loadedBy(program, unit), ...controllers].map(({ path }) => path);
 }
 
 /** The mounts of the plugins and route objects that autoloaded files export. */

@@ -5,6 +5,7 @@ import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { entriesIn, type Entry } from '../../summaries/entries/entries.ts';
 import { decoratedFunctions } from '../../summaries/entries/handlers.ts';
+import { registersEachRoute } from '../../summaries/entries/route-objects.ts';
 import { routePaths } from '../../summaries/entries/route-paths.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
 import { libraryCalleeOf } from '../../values/callee.ts';
@@ -27,7 +28,7 @@ interface Route {
 
 type HttpRoute = Extract<RouteFacts, { is: 'http' }>;
 
-const METHOD_NAMES: Readonly<Record<string, string>> = { DEL: 'DELETE', SSE: 'GET', '*': 'ALL' };
+const METHOD_NAMES: Readonly<Record<string, string>> = { DEL: 'DELETE', SSE: 'GET', DOC: 'GET', DOC31: 'GET', '*': 'ALL' };
 
 /** Empty for middleware, and for an entry point that is named by its file or export. */
 export function routesOf(program: Program, unit: FileUnit, { call, object }: Entry): readonly Route[] {
@@ -38,15 +39,19 @@ export function routesOf(program: Program, unit: FileUnit, { call, object }: Ent
 /** Routes with a known path whose handler could not be resolved. No rule can judge them, but the service has them. */
 export function routesWithoutHandler(program: Program, unit: FileUnit): readonly Entry[] {
   const entries = entriesIn(program, unit);
-  return operationsIn(program, unit, 'handler').flatMap(({ call, callee: { operation } }): readonly Entry[] => {
+  return operationsIn(program, unit, 'handler').flatMap((found): readonly Entry[] => {
+    const { call } = found;
+    const { operation } = found.callee;
+    if (registersEachRoute(unit, found)) return [];
     if (operation.route?.is !== 'http' || entries.some((entry) => entry.call === call || (entry.object && contains(call.span, entry.span))))
       return [];
     const ref = { unit, call };
     const { path: places } = operation.route;
     const own = registrationsOf(program, ref).flatMap((registration) => ownPaths(program, registration, places));
-    // `app.get('env')` reads a setting.
-    const readsSetting = call.arguments.length === 1 && valueAt(program, ref, { argument: 0 }).is === 'constant';
-    if (readsSetting || own.includes(UNRESOLVED_PATH) || typeof operation.runs === 'object') return [];
+    const first = valueAt(program, ref, { argument: 0 });
+    // `app.get('env')` reads a setting, and `server.route(list)` stands for no route itself.
+    const isRoute = typeof operation.runs === 'object' ? first.is === 'object' : call.arguments.length > 1 || first.is !== 'constant';
+    if (!isRoute || own.includes(UNRESOLVED_PATH)) return [];
     return [
       { by: 'request', what: calleeName(unit, call), span: call.span, call, paths: routePaths(program, ref, operation), handlers: [] },
     ];

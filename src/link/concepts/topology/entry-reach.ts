@@ -1,5 +1,5 @@
 /** What an entry point reaches, and whether its response can vary. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
+import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { BUILDS_RESPONSE, REQUEST_HOOK, STATUS_PROPERTY, TAKES_STATUS_FIRST, TAKES_STATUS_SECOND } from '../../heuristics/entry-points.ts';
 import { API_PATH_PREFIX, HEALTH_HANDLER, HEALTH_PATH } from '../../heuristics/health-checks.ts';
 import { callsWithin } from '../../ir/calls.ts';
@@ -15,7 +15,7 @@ import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees, libraryCalleeOf } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName } from '../../values/words.ts';
+import { calledName, previousCallInChain } from '../../values/words.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { checkedBy } from '../liveness/index.ts';
 import { routesOf } from '../routes/index.ts';
@@ -56,6 +56,7 @@ export function reachOfEntry(
     by,
     ...(poller && { poller }),
     location: locate(unit, entry.span),
+    ...(call && served.length > 0 && previousCallInChain(unit, call) && { namedAt: locate(unit, nameSpanOf(unit, call)) }),
     paths: served.length > 0 ? served : paths,
     ownPaths: paths,
     delivery: deliveryOf(program, unit, entry),
@@ -77,6 +78,11 @@ export function reachOfEntry(
 function displayName(unit: FileUnit, entry: Entry): string {
   // A decorator without a path, such as `@Mutation()`, is known by its method.
   return entry.paths[0] === '/' ? nameOfEntry(unit, { ...entry, paths: [] }) : nameOfEntry(unit, entry);
+}
+
+function nameSpanOf(unit: FileUnit, call: CallEvent): Span {
+  const [, end] = call.calleeSpan;
+  return [end - (calledName(unit, call)?.length ?? 0), end];
 }
 
 function handlerName({ handlers }: Entry): string | undefined {

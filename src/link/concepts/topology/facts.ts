@@ -120,6 +120,8 @@ export interface EntryReach {
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;
   readonly location: Location;
+  /** The method's name, for a route in a chain of calls. All of those share the start of `location`. */
+  readonly namedAt?: Location;
   /** With the prefixes of its routers. `…` stands for a part that could not be resolved. */
   readonly paths: readonly string[];
   /** As its own file writes them. */
