@@ -1,22 +1,25 @@
 /** Which functions process the jobs of a queue? They are matched by the queue object or by the queue's name. */
 import type { LibraryFacts } from '../../../../catalog/schema.ts';
 import type { CallEvent, ValueId } from '../../../../extract/file-facts.ts';
-import { factsOf, unitsInScope } from '../../../callgraph/callers.ts';
+import { callersOf, factsOf, functionOf, unitsInScope } from '../../../callgraph/callers.ts';
 import { operationsPerClient } from '../../../callgraph/search.ts';
 import { enclosing } from '../../../ir/enclosing.ts';
 import { equalitiesOf } from '../../../ir/equalities.ts';
+import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery, programOrFile } from '../../../query/query.ts';
 import { indirectRegistrationsIn, processMethodsOf, withReceiver } from '../../../summaries/entries/indirect-registrations.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
+import { lookUpOption, type Found } from '../../../summaries/written-options.ts';
+import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { calleeOf, type Callee, type OperationCallee } from '../../../values/callee.ts';
-import { optionAt } from '../../../values/option-path.ts';
+import { creationOptions, optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf, wordOf } from '../../../values/words.ts';
 import type { OptionSite } from '../options/site.ts';
+import { isActivityProxy, proxiedActivities } from './activity-proxies.ts';
 import { decoratedMethods, functionsPassedAt, stringConstant } from './call-inputs.ts';
-import { injectedQueueName } from './registered-queues.ts';
+import { injectedQueueNames, queuesWithDefaultsOf } from './registered-queues.ts';
 
 /** A call that creates a queue or adds a job to one. */
 type QueueCall = Pick<OptionSite, 'callee' | 'ref'>;
@@ -31,15 +34,37 @@ interface JobHandler {
 }
 
 export function jobHandlers(program: Program, { callee, ref }: QueueCall): readonly FunctionValue[] {
-  if (isActivityProxy(callee)) return proxiedActivities(program, ref);
+  if (isActivityProxy(callee)) return proxiedActivities(program, ref).map(({ fn }) => fn);
   const creation = callee.operation.is === 'client' ? ref : callee.on?.creation;
-  const queueName = creation === undefined ? injectedQueueName(program, ref) : nameArgument(program, creation);
-  if (creation === undefined && queueName === undefined) return [];
+  const names = creation === undefined ? injectedQueueNames(program, ref) : queueNames(program, creation, callee);
+  if (creation === undefined && names.length === 0) return [];
   const job = jobName(program, { callee, ref });
   return allHandlers(program, ref.unit)
-    .filter(({ library, queue }) => library === queueLibrary(callee.library) && (queue === creation?.call || queue === queueName))
+    .filter(({ library }) => library === queueLibrary(callee.library))
+    .filter(({ queue }) => (typeof queue === 'string' ? names.includes(queue) : queue === creation?.call))
     .filter((handler) => job === undefined || handler.job === undefined || handler.job === job)
     .map(({ fn }) => fn);
+}
+
+/** The queues that a call creates or configures: its own, those under `forRoot`, or one for each caller of a factory. */
+function queueNames(program: Program, creation: CallRef, callee: OperationCallee): readonly string[] {
+  const defaulted = queuesWithDefaultsOf(program, creation, callee);
+  if (defaulted !== undefined) return defaulted;
+  const name = nameArgument(program, creation);
+  if (name !== undefined) return [name];
+  if (creation.frame !== undefined || callee.operation.is !== 'client') return [];
+  const factory = functionOf(creation);
+  const paths = callee.library.retries?.[callee.operation.retry ?? '']?.attempts.paths ?? [];
+  const attemptsIn = (made: CallRef): readonly Found[] => paths.map((path) => lookUpOption(program, creationOptions(program, made), path));
+  const isForwarded = attemptsIn(creation).some(({ open }) => open);
+  return callersOf(program, factory).flatMap((caller) => {
+    const made = { ...creation, frame: program.frame(factory, caller) };
+    const attempts = attemptsIn(made).flatMap(({ written }) => written);
+    const runsOnce = attempts.length > 0 && attempts.every(({ value }) => value.is === 'constant' && value.value === 1);
+    // Attempts that a caller forwards are a retry site of their own.
+    const isOwnSite = isForwarded && attempts.some(({ unit, span }) => unit === caller.unit && span && contains(caller.call.span, span));
+    return runsOnce || isOwnSite ? [] : (nameArgument(program, made) ?? []);
+  });
 }
 
 /** A framework module such as `@nestjs/bullmq` shares its queues with the library that it wraps. */
@@ -107,31 +132,4 @@ function queueNamesOfClass(program: Program, method: FunctionValue): readonly st
 function nameArgument(program: Program, ref: CallRef): string | undefined {
   const first = argument(program, ref, 0);
   return stringConstant(first === undefined || first.is === 'constant' ? first : optionAt(program, first, 'name'));
-}
-
-/** Matches Temporal's `proxyActivities<T>(options)`, whose type argument names the handlers. */
-export function isActivityProxy({ operation }: OperationCallee): boolean {
-  return operation.is === 'client' && operation.runsTyped === true;
-}
-
-/** The functions `charge` and `mail` in `const { charge, mail } = proxyActivities<typeof activities>(…)`. */
-function proxiedActivities(program: Program, { unit, call }: CallRef): readonly FunctionValue[] {
-  const [type] = call.typeArguments[0]?.references ?? [];
-  if (type === undefined) return [];
-  const owners = possibleValuesOf(program.evaluate({ unit, id: type }));
-  const usedNames = unit.facts.values.flatMap((value) =>
-    value.kind === 'member' && value.object === call.result && typeof value.property === 'string' ? [value.property] : [],
-  );
-  return [...new Set(usedNames)].flatMap((name) => owners.flatMap((owner) => memberFunctions(program, owner, name)));
-}
-
-/** The functions with this name in a module or object, or among the methods and fields of a class. */
-function memberFunctions(program: Program, owner: Abstract, name: string): readonly FunctionValue[] {
-  if (owner.is !== 'class') return possibleValuesOf(program.property(owner, name)).filter((value) => value.is === 'function');
-  const { unit } = owner;
-  const { methods = [], fields = [] } = unit.facts.classes[owner.class] ?? {};
-  return unit.facts.functions
-    .filter((fn) => fn.name === name)
-    .filter((fn) => methods.some((method) => method.function === fn.id) || fields.some(({ initialiser }) => initialiser === fn.value))
-    .map((fn) => ({ is: 'function', unit, function: fn.id }));
 }

@@ -5,55 +5,111 @@
  *   constructor(@InjectQueue('mails') private readonly mails: Queue) {}
  */
 import type { RetryFacts } from '../../../../catalog/schema.ts';
-import type { CallEvent } from '../../../../extract/file-facts.ts';
+import type { ValueId } from '../../../../extract/file-facts.ts';
+import { ancestors, directoryOf } from '../../../bind/paths.ts';
 import { allUnits } from '../../../callgraph/callers.ts';
 import { callsTo } from '../../../callgraph/search.ts';
 import { contains } from '../../../ir/span.ts';
+import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
-import { unknown, type Abstract, type CallRef } from '../../../values/abstract.ts';
-import { argument } from '../../../values/arguments.ts';
-import { callees, type Callee } from '../../../values/callee.ts';
+import { unknown, type Abstract, type CallRef, type InstanceValue } from '../../../values/abstract.ts';
+import { argument, argumentsFrom } from '../../../values/arguments.ts';
+import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';
+import { implementations } from '../../../values/implementations.ts';
+import { instanceOf } from '../../../values/instances.ts';
 import { optionAt } from '../../../values/option-path.ts';
+import { lineage } from '../../../values/parent.ts';
 import type { Program } from '../../../values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../values/words.ts';
 import { stringConstant } from './call-inputs.ts';
 
 interface Registration {
-  /** Undefined for `forRoot(…)`, whose options apply to all queues. */
+  readonly ref: CallRef;
+  /** It is `forRoot(…)`, whose options are the defaults of the queues with the same key. */
+  readonly isRoot: boolean;
   readonly name: string | undefined;
+  readonly key: string | undefined;
   readonly options: Abstract;
 }
 
-/** For the call `this.mails.add(…)`, the name in the `@InjectQueue` decorator of the field `mails`. */
-export function injectedQueueName(program: Program, ref: CallRef): string | undefined {
-  const { unit } = ref;
-  return receiverDecorators(ref)
-    .filter((decorator) => calledName(unit, decorator) === 'InjectQueue')
-    .map((call) => stringConstant(argument(program, { unit, call }, 0)))
-    .find((name) => name !== undefined);
-}
-
-/** The decorators of the field, or constructor parameter, on which the method is called. */
-function receiverDecorators({ unit, call }: CallRef): readonly CallEvent[] {
-  const { values, classes, functions } = unit.facts;
-  const receiverId = receiverOf(unit, call);
-  const receiver = receiverId === undefined ? undefined : values[receiverId];
-  if (receiver?.kind !== 'member' || values[receiver.object]?.kind !== 'this') return [];
+/** For `this.mails.add(…)`, the name in the `@InjectQueue` decorator of the field `mails`, or those that subclasses supply. */
+export function injectedQueueNames(program: Program, { unit, call }: CallRef): readonly string[] {
+  const { values, classes } = unit.facts;
+  const receiver = values[receiverOf(unit, call) ?? -1];
+  if (receiver?.kind !== 'member' || values[receiver.object]?.kind !== 'this' || typeof receiver.property !== 'string') return [];
   const owner = classes.find(({ span }) => contains(span, call.span));
-  const field = owner?.fields.find(({ name }) => name === receiver.property);
-  const constructorFacts = owner?.constructor_ === undefined ? undefined : functions[owner.constructor_];
-  const parameter = field?.parameter === undefined ? undefined : constructorFacts?.parameters[field.parameter];
-  return [...(field?.decorators ?? []), ...(parameter?.decorators ?? [])].flatMap((id) => callOf(unit, id) ?? []);
+  if (owner === undefined) return [];
+  const field = receiver.property;
+  const own = injectedInto(program, instanceOf(program, unit, owner.id), field);
+  if (own.length > 0) return own;
+  return implementations(program, unit, owner.value).flatMap((subclass) => injectedInto(program, subclass, field));
 }
 
-/** The options of the call's injected queue, merged over those for all queues. Undefined if its registration is not found. */
+/** The decorator is on the field, on its constructor parameter, or on the parameter that a subclass passes to `super`. */
+function injectedInto(program: Program, instance: InstanceValue, name: string): readonly string[] {
+  return [...lineage(program, instance)].flatMap(([{ unit, creation }, { fields, constructor_ }]) => {
+    const field = fields.find((one) => one.name === name);
+    if (field === undefined) return [];
+    const written = field.writes.map(({ value }) => unit.facts.values[value]).find((value) => value?.kind === 'parameter');
+    const index = field.parameter ?? (written?.function === constructor_ ? written?.index : undefined) ?? -1;
+    const own = [...field.decorators, ...(unit.facts.functions[constructor_ ?? -1]?.parameters[index]?.decorators ?? [])];
+    const passed = creation?.unit.facts.values[creation.call.arguments[index]?.value ?? -1];
+    if (creation === undefined || passed?.kind !== 'parameter') return namesIn(program, unit, own);
+    return namesIn(program, creation.unit, creation.unit.facts.functions[passed.function]?.parameters[passed.index]?.decorators ?? []);
+  });
+}
+
+function namesIn(program: Program, unit: FileUnit, decorators: readonly ValueId[]): readonly string[] {
+  return decorators
+    .flatMap((id) => callOf(unit, id) ?? [])
+    .filter((call) => calledName(unit, call) === 'InjectQueue')
+    .flatMap((call) => stringConstant(argument(program, { unit, call }, 0)) ?? []);
+}
+
+/** The options of the call's injected queue, merged over its `forRoot` options. Undefined unless one registered queue is found. */
 export function injectedQueueOptions(program: Program, ref: CallRef, queueFacts: RetryFacts): Abstract | undefined {
-  const queueName = injectedQueueName(program, ref);
-  if (queueName === undefined) return undefined;
-  const registrations = allRegistrations(program, queueFacts);
-  const shared = registrations.filter(({ name }) => name === undefined);
-  const specific = registrations.filter(({ name }) => name === queueName);
-  return specific.length === 0 ? undefined : { is: 'merged', parts: [...shared, ...specific].map(({ options }) => options) };
+  const [queueName, ...others] = new Set(injectedQueueNames(program, ref));
+  if (queueName === undefined || others.length > 0) return undefined;
+  const all = allRegistrations(program, queueFacts);
+  const specific = all.filter(({ name }) => name === queueName);
+  const shared = specific.flatMap((queue) => {
+    const roots = rootsOf(program, queue, all);
+    // A module of another package may configure them.
+    return roots.length > 0 ? roots : all.filter(({ isRoot, key }) => isRoot && key === queue.key);
+  });
+  return specific.length === 0 ? undefined : { is: 'merged', parts: [...new Set(shared), ...specific].map(({ options }) => options) };
+}
+
+/** The queues whose jobs take their attempts from this `forRoot` call. Undefined for any other call. */
+export function queuesWithDefaultsOf(
+  program: Program,
+  ref: CallRef,
+  { operation, library }: OperationCallee,
+): readonly string[] | undefined {
+  const facts = operation.is === 'client' && operation.registers === true ? library.retries?.[operation.retry ?? ''] : undefined;
+  if (facts === undefined || !isRootCall(ref)) return undefined;
+  const all = allRegistrations(program, facts);
+  // NestJS spreads a queue's options over the shared ones, so its own `defaultJobOptions` replace them whole.
+  const replacing = facts.attempts.paths.map((path) => path.split('.')[0] ?? path);
+  const replaces = ({ options }: Registration): boolean => replacing.some((key) => program.property(options, key).is !== 'undefined');
+  return all
+    .filter((queue) => !queue.isRoot && rootsOf(program, queue, all).some((root) => root.ref.call === ref.call))
+    .filter((queue) => !all.some((other) => other.name === queue.name && isInSamePackage(program, queue, other) && replaces(other)))
+    .flatMap(({ name }) => name ?? []);
+}
+
+/** The `forRoot` calls in a queue's package. If that has several applications, those that share the most folders with it. */
+function rootsOf(program: Program, queue: Registration, all: readonly Registration[]): readonly Registration[] {
+  const roots = all.filter((root) => root.isRoot && root.key === queue.key && isInSamePackage(program, root, queue));
+  for (const directory of ancestors(directoryOf(queue.ref.unit.path))) {
+    const nearest = roots.filter(({ ref }) => ref.unit.path.startsWith(`${directory}/`));
+    if (nearest.length > 0) return nearest;
+  }
+  return roots;
+}
+
+function isInSamePackage({ binder }: Program, a: Registration, b: Registration): boolean {
+  return binder.packageOf(a.ref.unit.path) === binder.packageOf(b.ref.unit.path);
 }
 
 const allRegistrations = defineQuery((program: Program, queueFacts: RetryFacts): readonly Registration[] => {
@@ -68,16 +124,27 @@ function registersQueues(callee: Callee, queueFacts: RetryFacts): boolean {
   return callee.operation.registers === true && callee.library.retries?.[callee.operation.retry ?? ''] === queueFacts;
 }
 
-/** Each argument other than a string is one registration: `registerQueue({ name: 'mails' }, { name: 'reports' })`. */
-function registrationsIn(program: Program, { unit, call }: CallRef): readonly Registration[] {
-  return call.arguments
-    .map(({ value }) => program.evaluate({ unit, id: value }))
+/** `registerQueue({ name: 'mails' }, { name: 'reports' })` has two. In `forRoot('second', options)`, the string is the key. */
+function registrationsIn(program: Program, ref: CallRef): readonly Registration[] {
+  const isRoot = isRootCall(ref);
+  const given = argumentsFrom(program, ref, 0);
+  return given
     .filter((value) => stringConstant(value) === undefined)
-    .map((value) => ({ name: stringConstant(optionAt(program, value, 'name')), options: providedOptions(program, value) ?? value }));
+    .map((value) => ({
+      ref,
+      isRoot,
+      name: stringConstant(optionAt(program, value, 'name')),
+      key: stringConstant(isRoot ? given[0] : optionAt(program, value, 'configKey')),
+      options: providedOptions(program, value) ?? value,
+    }));
+}
+
+function isRootCall({ unit, call }: CallRef): boolean {
+  return calledName(unit, call)?.startsWith('forRoot') === true;
 }
 
 /** The result of the factory in `forRootAsync({ useFactory: () => ({ … }) })`. A provider class is not analysed. */
-function providedOptions(program: Program, registration: Abstract): Abstract | undefined {
+export function providedOptions(program: Program, registration: Abstract): Abstract | undefined {
   const factoryResult = optionAt(program, registration, 'useFactory()');
   if (factoryResult.is !== 'undefined') return factoryResult;
   const usesClass = ['useClass', 'useExisting'].some((key) => program.property(registration, key).is !== 'undefined');

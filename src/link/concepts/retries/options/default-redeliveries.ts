@@ -3,7 +3,7 @@ import type { CallEvent } from '../../../../extract/file-facts.ts';
 import { operationsIn } from '../../../callgraph/search.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { Program } from '../../../values/program.ts';
-import { isActivityProxy } from '../effects/job-handlers.ts';
+import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { reportedRetryOption } from './report-location.ts';
 import { retryConfigOf, optionSites } from './site.ts';
 import { attemptsWithPredicate } from './stop-conditions.ts';

@@ -7,7 +7,7 @@ import { libraryRef } from '../../../values/effect.ts';
 import { calleeName, lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
 import { UNKNOWN_EFFECTS } from '../effects/effects.ts';
-import { isActivityProxy } from '../effects/job-handlers.ts';
+import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { errorsByPredicate } from '../policy/retried-errors.ts';
 import { adviceFor, unsupportedFeatures } from './advice.ts';
 import type { RetryConfig, RetrySchedule } from './config.ts';

@@ -1,9 +1,10 @@
 /** Does any call use the default delay of a queue or wrapper? A default that no call uses becomes unknown, so it is not reported. */
-import { callersOf, functionOf } from '../../../callgraph/callers.ts';
+import { callersOf, factsOf, functionOf } from '../../../callgraph/callers.ts';
 import type { Unknown } from '../../../program-facts.ts';
 import { lookUpOption } from '../../../summaries/written-options.ts';
-import type { Abstract, CallRef } from '../../../values/abstract.ts';
+import type { Abstract, CallRef, FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
+import { jobHandlers } from '../effects/job-handlers.ts';
 import { unsplitOptionValues, type RetrySchedule } from './config.ts';
 import { optionSites, optionSitesInScope, retryFactsNamed, type OptionSite } from './site.ts';
 
@@ -24,6 +25,21 @@ function allCallersSetOneAttempt(program: Program, { ref, facts, options }: Opti
   if (leftToOthers !== true || ref.frame !== undefined || !paths.some((path) => lookUpOption(program, options, path).open)) return false;
   const counts = sitesPerCaller(program, ref).flatMap((site) => countOptions(program, site));
   return counts.length > 0 && counts.every((count) => count.is === 'constant' && count.value === 1);
+}
+
+/** Every job that is added for this handler sets `attempts: 1` over the default of its queue. */
+export function allJobsRunOnce(program: Program, queue: OptionSite, handler: FunctionValue): boolean {
+  if (queue.facts.attempts.leftToOthers !== true) return false;
+  const runsOnce = (job: OptionSite): boolean => {
+    const counts = countOptions(program, job);
+    return counts.length > 0 && counts.every((count) => count.is === 'constant' && count.value === 1);
+  };
+  const jobs = optionSitesInScope(program, queue.ref.unit).filter(
+    ({ callee, facts }) => retryFactsNamed(callee.library, facts.inherits) === queue.facts,
+  );
+  if (!jobs.some(runsOnce)) return false;
+  const own = jobs.filter((job) => jobHandlers(program, job).some((fn) => factsOf(fn) === factsOf(handler)));
+  return own.length > 0 && own.every(runsOnce);
 }
 
 function hasRetriedJob(program: Program, queue: OptionSite): boolean {

@@ -9,6 +9,7 @@ import type { Program } from '../../../values/program.ts';
 import { calledName, receiverOf } from '../../../values/words.ts';
 import { throwsUntilQuantityReached, throwsOnBooleanQuery, throwsNotReady } from '../attempts/polling.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
+import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { decoratedMethods, functionsPassedAt, receivesInstance } from '../effects/call-inputs.ts';
 import { effectsOfClient, effectsOfPluginClient } from '../effects/client-uses.ts';
 import {
@@ -22,9 +23,10 @@ import {
   UNKNOWN_EFFECTS,
   type Effects,
 } from '../effects/effects.ts';
-import { isActivityProxy, jobHandlers, jobName } from '../effects/job-handlers.ts';
+import { jobHandlers, jobName } from '../effects/job-handlers.ts';
 import { optionsRetryOnlySafeFailures } from './error-filters.ts';
 import { withoutUnretriedWrites } from './http-methods.ts';
+import { allJobsRunOnce } from './overridden-defaults.ts';
 import type { OptionSite } from './site.ts';
 
 export function effectsRetriedBy(program: Program, site: OptionSite): Effects {
@@ -37,7 +39,7 @@ export function effectsRetriedBy(program: Program, site: OptionSite): Effects {
 
 /** `queue.add('mail', data, { attempts: 3 })` repeats the handlers of the queue. */
 function jobEffects(program: Program, site: OptionSite): Effects {
-  const handlers = jobHandlers(program, site);
+  const handlers = jobHandlers(program, site).filter((fn) => !allJobsRunOnce(program, site, fn));
   if (handlers.length === 0) return UNKNOWN_EFFECTS;
   const effects = mergeEffects(handlers.map((fn) => effectsOfFunction(program, fn, jobName(program, site))));
   return isActivityProxy(site.callee) ? downgradeStoreWrites(effects) : downgradeFinalWrite(effects);

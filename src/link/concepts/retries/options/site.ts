@@ -11,7 +11,7 @@ import { callees, type OperationCallee } from '../../../values/callee.ts';
 import { invocation } from '../../../values/catalog-index.ts';
 import { creationOptions } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
-import { injectedQueueOptions } from '../effects/registered-queues.ts';
+import { injectedQueueOptions, providedOptions } from '../effects/registered-queues.ts';
 import type { RetryConfig } from './config.ts';
 import { defaultAttemptsInVersion } from './default-versions.ts';
 
@@ -95,6 +95,8 @@ function isPollingPolicy(program: Program, ref: CallRef, { operation }: Operatio
 function optionsOfCall(program: Program, ref: CallRef, { operation }: OperationCallee, facts: RetryFacts): Abstract {
   const positions = operation.options ?? (operation.is === 'retry' ? [] : 'any');
   const object = optionsArgument(program, ref, positions);
+  if (operation.is === 'client' && operation.registers === true && facts.form === 'redelivery')
+    return providedOptions(program, object) ?? object;
   const acceptsBareValue = [...facts.attempts.paths, facts.delay.computed, facts.delay.constant].includes('');
   if (object.is !== 'undefined' || positions === 'any' || !acceptsBareValue) return object;
   return argument(program, ref, positions[0] ?? 0) ?? object;
