@@ -24,6 +24,8 @@ export interface PublishFacts {
   readonly ephemeral?: true;
   /** The queue is a table that a transaction can write to, when this option is given. */
   readonly transactionOption?: string;
+  /** The consumer retries unless the publish has this option with this value. */
+  readonly once?: Slot & { readonly equals: number };
 }
 
 /** How a handler fails a message, with default settings. */
@@ -67,6 +69,8 @@ export interface ConsumeFacts {
   /** The handler can report its outcome by a second parameter, or by what it returns. */
   readonly outcomeBy?: 'callback' | 'value';
   readonly redelivery: 'none' | 'unlimited' | 'configured';
+  /** Nothing is retried unless the registration has this option. */
+  readonly retriedWith?: Slot;
   readonly deadLetter: 'built-in' | 'unsupported' | 'not-in-code';
   /** Options in the second argument of the call that declares the queue. */
   readonly deadLetterOptions?: readonly string[];
@@ -97,6 +101,7 @@ const setOnBroker = { redelivery: 'configured', deadLetter: 'not-in-code' } as c
 const broadcast = { topic: first, calls: /^subscribe$/, ack: 'on-delivery', redelivery: 'none', deadLetter: 'unsupported' } as const;
 const redelivered: FailureFacts = { onThrow: 'redelivered' };
 const bullFailure: FailureFacts = { onThrow: 'failed', how: "give the job attempts and backoff: { type: 'exponential', delay: 1000 }" };
+const agendaJobs: ConsumeFacts = { topic: first, outcomeBy: 'callback', ...jobs };
 const bossPublisher: PublishFacts = { topic: first, transactionOption: 'db' };
 const rabbitConsumer: ConsumeFacts = {
   topic: first,
@@ -275,12 +280,22 @@ export const brokers: readonly BrokerFacts[] = [
   {
     name: 'Graphile Worker',
     library: /^graphile-worker$/,
-    publish: { topic: first },
+    publish: { topic: first, once: { argument: 2, option: 'maxAttempts', equals: 1 } },
     consume: { topic: [], ...jobs, failure: redelivered },
   },
-  { name: 'Agenda', library: /^agenda/, publish: { topic: [] } },
+  { name: 'Agenda', library: /^agenda-5$/, publish: { topic: [] }, consume: { ...agendaJobs, redelivery: 'none' } },
+  {
+    name: 'Agenda',
+    library: /^agenda$/,
+    publish: { topic: [] },
+    consume: {
+      ...agendaJobs,
+      retriedWith: { argument: 2, option: 'backoff' },
+      failure: { ...redelivered, source: 'handleRetry in dist/Job.js of 6.2.6' },
+    },
+  },
   { name: 'Inngest', library: /^inngest$/, publish: { topic: named('name') } },
-  { name: 'QStash', library: /^upstash-qstash$/, publish: { topic: named('topic') } },
+  { name: 'QStash', library: /^upstash-qstash$/, publish: { topic: named('topic'), once: { argument: 0, option: 'retries', equals: 0 } } },
   {
     name: 'NestJS transport',
     library: /^nestjs-microservices$/,

@@ -4,18 +4,29 @@ import type { DeliveryFacts } from './schema.ts';
 export interface WebhookSender extends DeliveryFacts {
   /** The headers that carry the signature, in lower case. */
   readonly headers: readonly string[];
-  /** The end of a callee. With `from`, the file must import a package whose name starts with it. */
-  readonly verifiers: readonly { readonly call: string; readonly from?: string }[];
+  /** The end of a callee. With `from`, the file must import a package whose name starts with it, and with `direct` call that import. */
+  readonly verifiers: readonly { readonly call: string; readonly from?: string; readonly direct?: true }[];
+  /** A method of any object that verifies, provided that the route reads one of the headers. */
+  readonly verifiesHeader?: string;
+  /** Functions that verify as a route's middleware, or around its handler. */
+  readonly wrappers?: WebhookSender['verifiers'];
   /** Another sender uses the same headers. The route or handler of this one mentions one of these words. */
   readonly recognisedBy?: readonly string[];
   /** Only some of its requests are redelivered. Their handlers mention one of these words. */
   readonly redeliveredIf?: readonly string[];
   /** A header that is present on redeliveries only. */
   readonly retryHeader?: string;
+  /** It delivers what the application publishes to the broker of the same title, and each publish decides on retries. */
+  readonly isBroker?: true;
 }
 
 function redelivers(address: string, says: string): Omit<DeliveryFacts, 'title'> {
   return { redelivery: 'automatic', acknowledgedBy: 'response', evidence: [{ kind: 'documented', address, says }] };
+}
+
+/** For names that projects also give to functions of their own. */
+function exportsOf(from: string, calls: readonly string[]): WebhookSender['verifiers'] {
+  return calls.map((call) => ({ call, from, direct: true }));
 }
 
 export const webhookSenders: readonly WebhookSender[] = [
@@ -86,7 +97,35 @@ export const webhookSenders: readonly WebhookSender[] = [
     acknowledgedBy: 'response',
     evidence: [{ kind: 'documented', address: 'https://docs.github.com/en/webhooks/using-webhooks/handling-failed-webhook-deliveries' }],
   },
+  {
+    title: 'Twilio',
+    headers: ['x-twilio-signature'],
+    verifiers: exportsOf('twilio', ['validateRequest', 'validateRequestWithBody', 'validateIncomingRequest', 'validateExpressRequest']),
+    wrappers: exportsOf('twilio', ['webhook']),
+    redelivery: 'never',
+    acknowledgedBy: 'response',
+    evidence: [
+      {
+        kind: 'documented',
+        address: 'https://www.twilio.com/docs/usage/webhooks/webhooks-connection-overrides',
+        says: 'One retry if the connection fails, unless overrides in the URL of the webhook ask for more.',
+      },
+      { kind: 'source', version: '6.3.1', file: 'lib/webhooks/webhooks.js', says: 'the header and the functions that verify it' },
+    ],
+  },
+  {
+    title: 'QStash',
+    headers: ['upstash-signature'],
+    verifiers: [],
+    verifiesHeader: 'verify',
+    wrappers: exportsOf(
+      '@upstash/qstash',
+      ['', 'AppRouter', 'Edge', 'H3', 'Nuxt', 'Solidjs', 'Svelte'].map((framework) => `verifySignature${framework}`),
+    ),
+    isBroker: true,
+    ...redelivers('https://upstash.com/docs/qstash/features/retry', 'Retries until it gets a 2xx, unless the publish sets fewer retries.'),
+  },
 ];
 
-/** Any other sender that signs the body. */
+/** Any other sender that signs its requests. */
 export const hmacSender: WebhookSender = { title: 'HMAC-signed', headers: [], verifiers: [], acknowledgedBy: 'response', evidence: [] };

@@ -27,7 +27,7 @@ import {
   type TraceRequest,
 } from '../link/index.ts';
 import type { LibraryFacts } from '../catalog/index.ts';
-import { wranglerBindingsIn } from '../deployment/index.ts';
+import { wranglerBindingsIn, wranglerConsumersIn } from '../deployment/index.ts';
 import type { InputWarning } from './result.ts';
 import type { Span } from '../extract/index.ts';
 import { remembering } from '../base/remembering.ts';
@@ -90,6 +90,7 @@ export class World {
       services,
       manifests: manifests ?? host,
       wranglerBindings: remembering((directory) => wranglerBindingsIn(host, directory, (path) => manifests?.check(path))),
+      wranglerConsumers: remembering((directory) => wranglerConsumersIn(host, directory, (path) => manifests?.check(path))),
       ...(own && { own }),
     });
   }

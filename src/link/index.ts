@@ -27,3 +27,4 @@ export { hotspotSitesOf } from './concepts/hotspots/index.ts';
 export { countCallers, exposureOf } from './summaries/side-effects/exposure.ts';
 export { RESULT } from './concepts/topology/package-origin.ts';
 export { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME } from './heuristics/package-uses.ts';
+export type { DeclaredConsumer } from './values/program.ts';

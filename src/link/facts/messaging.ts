@@ -52,6 +52,8 @@ export interface UnfinishedWork extends Pick<BrokerSite, 'location' | 'callee' |
 export interface ConsumerSite extends BrokerSite {
   /** The whole handler function, where it resolves. */
   readonly handler?: Location;
+  /** The whole library call that registers it. */
+  readonly registeredAt?: Location;
   /** The export name of a Lambda handler. */
   readonly exported?: string;
   /** When a message counts as done: at an explicit call, when the handler resolves, or as soon as it is delivered. */

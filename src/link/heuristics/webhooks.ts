@@ -3,7 +3,7 @@ import { heuristic } from './define.ts';
 
 /** A file without any of these in its path, imports, calls or strings is not searched. */
 export const WEBHOOK_HINT = heuristic(
-  /hook|signature|signed|hmac|verif|stripe|svix|clerk|shopify|paddle|slack|github|constructEvent|unmarshal/i,
+  /hook|signature|signed|hmac|verif|stripe|svix|clerk|shopify|paddle|slack|github|twilio|qstash|constructEvent|unmarshal/i,
   ['stripe-signature'],
   ['orders'],
 );
@@ -27,8 +27,6 @@ export const HMAC_CALLEE = heuristic(
 );
 /** `x-signature`, `x-acme-hmac`. */
 export const SIGNATURE_HEADER = heuristic(/^(?=[\w-]+$).*-(?:signature|hmac|sig\b)/, ['x-signature'], ['x-signal']);
-/** What is signed. */
-export const SIGNED_CONTENT = heuristic(/body|payload|^raw|^text$/i, ['rawBody'], ['context']);
 /** Awaited calls that read or verify the request, and know nothing of earlier deliveries. */
 export const REQUEST_READER = heuristic(
   /^(?:json|text|headers|arrayBuffer|buffer|formData|sign|importKey)$|body|parse|verif|valid/i,

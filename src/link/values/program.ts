@@ -26,6 +26,8 @@ export interface ProgramSource {
   readonly services?: (() => readonly ServiceScale[]) | undefined;
   /** The bindings that the Wrangler files in a directory declare. */
   readonly wranglerBindings?: (directory: string) => readonly DeclaredBinding[];
+  /** The queue consumers in those files. */
+  readonly wranglerConsumers?: (directory: string) => readonly DeclaredConsumer[];
   /** Every source file of the repository, sorted, in a closed world; undefined in an open one. */
   readonly files: readonly string[] | undefined;
   /** At least those of `files` whose text has this word or pattern. Absent: texts are not known. */
@@ -34,6 +36,14 @@ export interface ProgramSource {
   readonly steps?: number | undefined;
   /** Answers in the evaluator's place, for a caller that tracks the state of one execution. */
   readonly override?: (ref: Ref, value: Value) => Abstract | undefined;
+}
+
+/** A queue consumer in a Wrangler file. */
+export interface DeclaredConsumer {
+  readonly queue: string;
+  /** Undefined if it is not set to a number. */
+  readonly maxRetries: number | undefined;
+  readonly deadLetterQueue: string | undefined;
 }
 
 /** Reads files that are not source code, such as deployment manifests and schemas. */

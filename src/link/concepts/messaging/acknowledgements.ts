@@ -89,7 +89,8 @@ function automaticTiming(program: Program, unit: FileUnit, consumer: Consumer): 
     handler,
     registration,
   } = consumer;
-  if (facts.redelivery === 'none') return exempt(registration ? 'the broker has no acknowledgements' : 'retries are turned off');
+  if (facts.redelivery === 'none')
+    return exempt(facts.ack === 'on-delivery' ? 'the broker has no acknowledgements' : 'retries are turned off');
   if (ackMode === 'unknown') return unresolved('the acknowledgement mode could not be resolved');
   if (ackMode === 'manual') return unresolved('no acknowledgement was recognised in this file');
   if (registration !== undefined && isTransient(program, registration, facts)) return exempt('the queue does not outlive its consumer');

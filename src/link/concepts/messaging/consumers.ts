@@ -8,7 +8,7 @@ import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { ReachedCall } from '../../notions/calls/index.ts';
 import type { ConsumerSite, Location } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
-import { decoratedFunctions, handlerArguments } from '../../summaries/entries/handlers.ts';
+import { decoratedFunctions, functionsByPath, handlerArguments } from '../../summaries/entries/handlers.ts';
 import { indirectRegistrationsIn, processMethodsOf, withReceiver } from '../../summaries/entries/indirect-registrations.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeOf } from '../../values/callee.ts';
@@ -17,8 +17,9 @@ import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { consumesFrom, libraryCall } from './broker-calls.ts';
 import { lambdaQueueHandlers, lambdaStreamHandlers, type QueueHandler } from './lambda-handlers.ts';
-import { ackModeOf, deadLetterOf, redeliveryOf, subscribedTopics } from './subscription.ts';
-import { workerQueueHandlers } from './worker-queues.ts';
+import { isDeliveredOnce } from './single-delivery.ts';
+import { ackModeOf, deadLetterOf, redeliveryOf, subscribedTopics, withRetrySetting } from './subscription.ts';
+import { workerQueueHandlers, workerRetries } from './worker-queues.ts';
 
 export interface Consumer {
   readonly site: ConsumerSite;
@@ -47,10 +48,10 @@ export function consumersOf(program: Program, unit: FileUnit): readonly Consumer
 export const consumersIn = defineQuery(
   (program: Program, unit: FileUnit): readonly Consumer[] => {
     return [
-      ...callsTo(program, unit, 'operation').flatMap((call) => consumerAt(program, { unit, call }) ?? []),
+      ...callsTo(program, unit, 'operation').flatMap((call) => consumersAt(program, { unit, call })),
       ...lambdaQueueHandlers(program, unit).map((handler) => lambdaConsumer(handler, lambdaQueue.name)),
       ...lambdaStreamHandlers(program, unit).map((handler) => lambdaConsumer(handler, handler.stream)),
-      ...workerQueueHandlers(program, unit).map(({ name, span, fn }) => hostedConsumer(workerQueue, name, locate(unit, span), fn)),
+      ...workerQueueHandlers(program, unit).map((handler) => workerConsumer(program, unit, handler)),
     ];
   },
   { initial: [] },
@@ -59,10 +60,35 @@ export const consumersIn = defineQuery(
 /** The consumers whose work this file supplies to a registration helper or a base class. */
 export function indirectConsumersIn(program: Program, unit: FileUnit): readonly Consumer[] {
   return indirectRegistrationsIn(program, unit).flatMap(({ span, ref }) => {
-    const consumer = consumerAt(program, ref);
-    if (consumer?.handler === undefined) return [];
-    return [{ ...consumer, site: { ...consumer.site, location: locate(unit, span) } }];
+    const consumers = consumersAt(program, ref).filter(({ handler }) => handler !== undefined);
+    return consumers.map((consumer) => ({ ...consumer, site: { ...consumer.site, location: locate(unit, span) } }));
   });
+}
+
+/** One for each task of `run({ taskList: { mail, charge } })`. Other registrations have one consumer. */
+function consumersAt(program: Program, ref: CallRef): readonly Consumer[] {
+  const whole = consumerAt(program, ref);
+  if (whole === undefined) return [];
+  const operation = libraryCall(program, ref)?.callee.operation;
+  const tasks = operation?.is === 'handler' ? functionsByPath(program, ref, operation) : [];
+  const consumers = tasks.flatMap(([name, [handler]]): readonly Consumer[] => {
+    if (handler === undefined) return [];
+    const site: ConsumerSite = {
+      ...whole.site,
+      ...handlerLocation(handler),
+      location: tasks.length === 1 ? whole.site.location : taskLocation(ref, name, handler),
+      topics: [{ kind: 'literal', name }],
+      ...(isDeliveredOnce(program, whole.site.broker, name) && { redelivery: { kind: 'none' } }),
+    };
+    return [{ ...whole, site, handler }];
+  });
+  return consumers.length === 0 ? [whole] : consumers;
+}
+
+/** The task's function or its member of the list, if this file has either. */
+function taskLocation({ unit, call }: CallRef, name: string, handler: FunctionValue): Location {
+  const member = unit.index.objects.flatMap(({ members }) => members).find((one) => one.kind === 'property' && one.key === name);
+  return locate(unit, (handler.unit === unit ? factsOf(handler)?.nameSpan : member?.span) ?? call.calleeSpan);
 }
 
 /** The consumer that a library call registers. */
@@ -70,10 +96,11 @@ export function consumerAt(program: Program, ref: CallRef): Consumer | undefined
   const found = libraryCall(program, ref);
   const broker = found && consumesFrom(program, found);
   if (found === undefined || broker?.consume === undefined) return undefined;
-  const facts = broker.consume;
+  const facts = withRetrySetting(program, ref, broker.consume);
   const handler = handlerOf(program, found);
   const site: ConsumerSite = {
     location: locate(ref.unit, ref.call.calleeSpan),
+    registeredAt: locate(ref.unit, ref.call.span),
     callee: calleeName(ref.unit, ref.call),
     broker: broker.name,
     library: libraryRef(program, found.callee.library, ref.unit.path),
@@ -106,6 +133,14 @@ function lambdaConsumer({ name, span, fn }: QueueHandler, source: string): Consu
   return { ...consumer, site: { ...consumer.site, exported: name } };
 }
 
+function workerConsumer(program: Program, unit: FileUnit, { name, span, fn }: QueueHandler): Consumer {
+  const retries = workerRetries(program, unit);
+  // Without retries, a failure still matters if it moves the message to a dead-letter queue.
+  const consume: ConsumeFacts = { ...workerQueue.consume, ...(retries === 'off' && { redelivery: 'none' }) };
+  const consumer = hostedConsumer({ name: workerQueue.name, consume }, name, locate(unit, span), fn);
+  return retries === 'on' ? consumer : { ...consumer, site: { ...consumer.site, redelivery: { kind: 'none' } } };
+}
+
 /** A handler that a platform calls, with no subscription in the code. */
 export function hostedConsumer(
   { name, consume: facts }: Required<Pick<BrokerFacts, 'name' | 'consume'>>,
@@ -133,17 +168,15 @@ function throughWrapper(program: Program, ref: CallRef): readonly ConsumerSite[]
   if (callee.is !== 'function') return [];
   return consumersIn(program, callee.fn.unit).flatMap(({ registration, site: generic }) => {
     if (registration?.call.function !== callee.fn.function || generic.topics.length > 0) return [];
-    const consumer = consumerAt(program, { ...registration, frame: program.frame(callee.fn, ref) });
-    if (consumer === undefined || consumer.site.topics.length === 0) return [];
-    return [
-      {
+    return consumersAt(program, { ...registration, frame: program.frame(callee.fn, ref) })
+      .filter(({ site }) => site.topics.length > 0)
+      .map((consumer) => ({
         ...consumer.site,
         ...handlerLocation(consumer.handler && delegateOf(program, consumer.handler, callee.fn)),
         location: locate(ref.unit, ref.call.span),
         callee: calleeName(ref.unit, ref.call),
         path: [{ location: generic.location, message: `calls ${generic.callee}` }],
-      },
-    ];
+      }));
   });
 }
 

@@ -16,7 +16,7 @@ import { effectBeforeFailure, REDELIVERY_ON_THROW, type RedeliveryTriggers } fro
 import { consumerAt } from './consumers.ts';
 import { lambdaQueueHandlers } from './lambda-handlers.ts';
 import { workBeforeSteps } from './outside-steps.ts';
-import { workerQueueHandlers } from './worker-queues.ts';
+import { workerQueueHandlers, workerRetries } from './worker-queues.ts';
 import { workflowTasksIn, type ResumedFunction } from './workflow-tasks.ts';
 
 export function redeliveredIn(program: Program, unit: FileUnit): readonly RetryConstruct[] {
@@ -72,7 +72,8 @@ function consumer(
 
 /** `export const handler: SQSHandler`, `export function handler(event: SQSEvent)`. */
 function deployed(program: Program, unit: FileUnit): readonly RetryConstruct[] {
-  const handlers = [...lambdaQueueHandlers(program, unit), ...workerQueueHandlers(program, unit)];
+  const workers = workerQueueHandlers(program, unit).filter(() => workerRetries(program, unit) === 'on');
+  const handlers = [...lambdaQueueHandlers(program, unit), ...workers];
   return handlers.flatMap(({ span: [start], fn }) =>
     described(program, { unit, span: [start, start], what: 'the queue' }, fn, REDELIVERY_ON_THROW),
   );

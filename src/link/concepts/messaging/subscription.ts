@@ -34,6 +34,12 @@ export function ackModeOf(program: Program, ref: CallRef, { ack, builder, switch
   return ack;
 }
 
+/** The broker's facts, without redelivery if the registration lacks the option that turns it on. */
+export function withRetrySetting(program: Program, ref: CallRef, facts: ConsumeFacts): ConsumeFacts {
+  const isOff = facts.retriedWith !== undefined && valueAt(program, ref, facts.retriedWith).is === 'undefined';
+  return isOff ? { ...facts, redelivery: 'none' } : facts;
+}
+
 /** What the broker does with a message whose handler fails. */
 export function redeliveryOf(program: Program, ref: CallRef, facts: ConsumeFacts): ConsumerSite['redelivery'] {
   const mode = ackModeOf(program, ref, facts);

@@ -1,5 +1,6 @@
 /** Queue consumers of Cloudflare Workers. */
 import { workerQueue } from '../../../catalog/index.ts';
+import { ancestors, directoryOf } from '../../bind/paths.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { FunctionValue } from '../../values/abstract.ts';
@@ -22,6 +23,21 @@ export function workerQueueHandlers(program: Program, unit: FileUnit): readonly 
     if (fn.is !== 'function' || !takesBatch(fn)) return [];
     return [{ name: workerQueue.method, span: (fn.unit === unit ? factsOf(fn)?.nameSpan : undefined) ?? value.span, fn }];
   });
+}
+
+/** What the nearest Wrangler files do with a failed message. `on` unless every consumer in them has `max_retries = 0`. */
+export function workerRetries(program: Program, unit: FileUnit): 'on' | 'off' | 'dead-letter' {
+  for (const directory of ancestors(directoryOf(unit.path))) {
+    const consumers = program.wranglerConsumers?.(directory) ?? [];
+    if (consumers.length === 0) continue;
+    // A Worker that consumes its own dead-letter queue gets the message a second time.
+    const isOff = consumers.every(
+      ({ maxRetries, deadLetterQueue }) => maxRetries === 0 && !consumers.some(({ queue }) => queue === deadLetterQueue),
+    );
+    if (!isOff) return 'on';
+    return consumers.some(({ deadLetterQueue }) => deadLetterQueue !== undefined) ? 'dead-letter' : 'off';
+  }
+  return 'on';
 }
 
 function takesBatch(fn: FunctionValue): boolean {

@@ -1,7 +1,7 @@
 /** The units of work that a workflow engine retries: tasks, steps and activities. */
 import { workflowEngines, type ConsumeFacts, type WorkflowFacts } from '../../../catalog/index.ts';
 import type { Span } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../callgraph/callers.ts';
+import { allUnits, factsOf } from '../../callgraph/callers.ts';
 import { operationsIn } from '../../callgraph/search.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
@@ -12,7 +12,7 @@ import { argument } from '../../values/arguments.ts';
 import { calleeName } from '../../values/name.ts';
 import { optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
-import { defaultRedeliveries, jobHandlers } from '../retries/index.ts';
+import { defaultRedeliveries, proxiedActivities } from '../retries/index.ts';
 import { valueAt } from './broker-calls.ts';
 import { hostedConsumer, type Consumer } from './consumers.ts';
 
@@ -51,7 +51,9 @@ export const workflowTasksIn = defineQuery(
       if (operation.is === 'client') {
         if (operation.runsTyped !== true) return [];
         const hasRetrySite = !defaultRedeliveries(program, unit).includes(call);
-        const activities = jobHandlers(program, { callee, ref }).map((fn) => activityOf(ref, fn));
+        const activities = proxiedActivities(program, ref).map(({ fn, span = call.calleeSpan }): Work => {
+          return { name: factsOf(fn)?.name ?? calleeName(unit, call), span, fn };
+        });
         return asSteps(activities.map((work) => ({ ...taskOf(program, ref, engine, work), hasRetrySite })));
       }
       const [fn] = handlerArguments(program, ref, operation);
@@ -66,6 +68,15 @@ export const workflowTasksIn = defineQuery(
   },
   { initial: [] },
 );
+
+/** The tasks through which the program's workflows call an activity. */
+export function activityCalls(program: Program, activity: FunctionValue): readonly WorkflowTask[] {
+  return allWorkflowTasks(program).filter(({ handler }) => handler !== undefined && factsOf(handler) === factsOf(activity));
+}
+
+const allWorkflowTasks = defineQuery((program: Program): readonly WorkflowTask[] => {
+  return allUnits(program).flatMap((unit) => workflowTasksIn(program, unit));
+});
 
 function resumedFunction(fn: FunctionValue, { stepTools }: WorkflowFacts, span: Span): ResumedFunction | undefined {
   if (stepTools === undefined) return undefined;
@@ -92,13 +103,6 @@ function stepsOf(program: Program, { unit, function: id }: FunctionValue, names:
       const span = unit.facts.values[call.callee]?.span ?? call.span;
       return { name: calleeName(unit, call), span, fn: work?.is === 'function' ? work : undefined };
     });
-}
-
-/** Located where the workflow first takes it from the proxy. */
-function activityOf({ unit, call }: CallRef, fn: FunctionValue): Work {
-  const name = factsOf(fn)?.name ?? calleeName(unit, call);
-  const member = unit.facts.values.find((value) => value.kind === 'member' && value.object === call.result && value.property === name);
-  return { name, span: member?.span ?? call.calleeSpan, fn };
 }
 
 function taskOf(program: Program, ref: CallRef, engine: WorkflowFacts, { name, span, fn }: Work): WorkflowTask {

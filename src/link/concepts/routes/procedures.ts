@@ -6,7 +6,7 @@ import { search } from '../../dataflow/index.ts';
 import { append } from '../../ir/unit.ts';
 import { defineQuery } from '../../query/query.ts';
 import { exceeds } from '../../query/truncation.ts';
-import { membersOf } from '../../summaries/entries/handlers.ts';
+import { membersOf } from '../../summaries/entries/public-members.ts';
 import { possibleValuesOf, type Abstract } from '../../values/abstract.ts';
 import { argumentsFrom } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';

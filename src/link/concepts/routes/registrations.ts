@@ -6,7 +6,7 @@ import { argumentIds } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { arrayCallbackOf } from '../../notions/calls/index.ts';
 import { exceeds } from '../../query/truncation.ts';
-import { membersOf } from '../../summaries/entries/handlers.ts';
+import { membersOf } from '../../summaries/entries/public-members.ts';
 import { choose, possibleValuesOf, type Abstract, type CallRef, type ParameterValue, type Ref } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { constructionsOf } from '../../values/constructions.ts';

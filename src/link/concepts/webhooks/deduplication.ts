@@ -127,7 +127,10 @@ function judgeTest(program: Program, at: CallRef, call: CallEvent, write: Step, 
   if (stored.length === 0) return behind.some((read) => writesTo(read, steps).length > 0) ? 'possible' : 'none';
   // A row that has to exist, such as the sender's, is still found after an insert.
   const changesOutcome = ({ effect }: Step): boolean => required === undefined || effect.operation !== 'insert';
-  return stored.some((read) => writesTo(read, steps).some(changesOutcome)) ? 'likely' : 'possible';
+  // A helper without arguments, such as `listContacts()`, does not look up this event.
+  const isKeyed =
+    call.arguments.length > 0 || stored.some(({ effect }) => effect.ref.call === call || effect.statement.chain.includes(call));
+  return isKeyed && stored.some((read) => writesTo(read, steps).some(changesOutcome)) ? 'likely' : 'possible';
 }
 
 /** 'row' for `if (!user) return`. 'matching-row' if the row must exist, and its fields are tested too. */

@@ -20,13 +20,14 @@ import { effectOfRepeating, isReadModifyWrite } from '../../summaries/side-effec
 import { isRowStore } from '../../summaries/side-effects/statements/store.ts';
 import type { Program } from '../../values/program.ts';
 import { textOf, wordsWithin } from '../../values/words.ts';
+import { isRouteDeliveredOnce } from '../messaging/index.ts';
 import { deduplicationOf, mayBeUnique } from './deduplication.ts';
 import { unroutedHandlersIn } from './unrouted-handlers.ts';
 import { functionNames, isEventRecord, isIncidental, isQueued, listsAllWrites, spanIn, workOf, type Step } from './work.ts';
 
 type Outcome = WebhookSite['outcome'];
 
-const UNVERIFIED = { title: 'unverified', evidence: [] };
+const UNVERIFIED = { title: 'unverified', headers: [], verifiers: [], evidence: [] };
 const RANK = ['safe', 'unknown', 'suspect', 'unsafe'];
 
 export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly WebhookSite[] {
@@ -63,6 +64,7 @@ function namedRoutes(program: Program, unit: FileUnit): readonly WebhookEntry[] 
 }
 
 function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {
+  if (isRouteDeliveredOnce(program, entry)) return [];
   const { steps, complete } = workOf(program, entry);
   const sender = entry.delivery.title;
   const isJudgedElsewhere = ({ path }: Step): boolean =>
@@ -108,6 +110,7 @@ function doubtAbout(program: Program, { delivery }: WebhookEntry, step: Step): s
   const { effect, path, name } = step;
   if (delivery === UNVERIFIED) return 'the route is named like a webhook, but no signature verification was found';
   if (delivery.redelivery === 'manual' || delivery.redelivery === 'never') return `${delivery.title} does not redeliver this by itself`;
+  if (delivery.isBroker === true) return `each message that is published to ${delivery.title} sets its own retries`;
   if (path.length > limits.summaries.webhookEffectDepth) return `${name} is many calls away, so a check may have been missed`;
   if (path.some(({ unit, call }) => isInCatch(unit, call))) return `${name} runs only after a failure`;
   const names = functionNames(step).filter((one) => !WEBHOOK_ROUTE.test(one ?? ''));

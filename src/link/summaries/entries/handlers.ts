@@ -1,12 +1,11 @@
 /** The handlers of a registration: its arguments, `app.get(path, wrap(handler))`, or the method that it decorates. */
 import type { HandlerOperation } from '../../../catalog/schema.ts';
-import { membersAsWritten } from '../../ir/held.ts';
 import { exceeds } from '../../query/truncation.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type Ref } from '../../values/abstract.ts';
 import { argument, optionsArgument } from '../../values/arguments.ts';
 import { optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
-import { publicMembers } from './public-members.ts';
+import { membersOf } from './public-members.ts';
 
 export function handlerArguments(program: Program, ref: CallRef, operation: HandlerOperation): readonly FunctionValue[] {
   const { runs } = operation;
@@ -68,19 +67,6 @@ function functionsBelow(program: Program, value: Abstract, steps: readonly strin
       functionsBelow(program, member, rest, [...keys, key]),
     ),
   );
-}
-
-/** The members of an object literal with its spreads, of an instance, or of a module. */
-export function membersOf(program: Program, value: Abstract): readonly (readonly [key: string, member: Abstract])[] {
-  if (value.is === 'instance' || value.is === 'namespace')
-    return publicMembers(program, value).map((name) => [name, program.property(value, name)]);
-  if (value.is === 'merged') return value.parts.flatMap((part) => membersOf(program, part));
-  const written = value.is === 'object' ? value.ref.unit.facts.values[value.ref.id] : undefined;
-  if (value.is !== 'object' || written?.kind !== 'object') return [];
-  return membersAsWritten(written).flatMap((member) => {
-    if (member.kind === 'property') return [[member.key, program.evaluate({ ...value.ref, id: member.value })] as const];
-    return member.kind === 'spread' ? membersOf(program, program.evaluate({ ...value.ref, id: member.value })) : [];
-  });
 }
 
 export function onlyFunctions(value: Abstract): readonly FunctionValue[] {

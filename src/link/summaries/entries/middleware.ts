@@ -1,10 +1,10 @@
 /** The functions that run before a route's handlers without being among its arguments. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { sourcesOf } from '../../dataflow/index.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { callsBehind, sourcesOf } from '../../dataflow/index.ts';
 import { MIDDLEWARE_REGISTRATION } from '../../heuristics/webhooks.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { possibleValuesOf, type FunctionValue } from '../../values/abstract.ts';
-import { valueName } from '../../values/name.ts';
+import { calleeName, valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { receiverOf, textOf } from '../../values/words.ts';
 import { entriesIn, type Entry } from './entries.ts';
@@ -25,6 +25,15 @@ export function middlewareOf(program: Program, unit: FileUnit, entry: Entry): re
   return [...mounted, ...attached].filter((fn) => !entry.handlers.some((own) => own.unit === fn.unit && own.function === fn.function));
 }
 
+/** The calls that make a route's middleware or wrap its handler: `app.post(path, verifier(), handler)`, `POST = verified(handler)`. */
+export function attachedCalls(unit: FileUnit, entry: Entry): readonly CallEvent[] {
+  const mounted = (unit.index.callsOf.get(entry.call?.function ?? -1) ?? []).filter((call) =>
+    isMountedBefore(unit, { call, what: calleeName(unit, call) }, entry),
+  );
+  const given = [...mounted, ...(entry.call ? [entry.call] : [])].flatMap((call) => call.arguments.map(({ value }) => value));
+  return callsBehind(unit, [...attachedTo(unit, entry), ...given], { edges: ['argument', 'array', 'property'] }).calls;
+}
+
 function attachedTo({ facts }: FileUnit, { call, what }: Entry): readonly ValueId[] {
   if (call === undefined) return facts.exports.flatMap((one) => (one.kind === 'value' && one.name === what ? [one.value] : []));
   const method = facts.functions.find(({ decorators }) => decorators.includes(call.result));
@@ -32,7 +41,7 @@ function attachedTo({ facts }: FileUnit, { call, what }: Entry): readonly ValueI
   return call.arguments.map(({ value }) => value).filter((id) => facts.values[id]?.kind === 'object');
 }
 
-function isMountedBefore(unit: FileUnit, { call, what }: Entry, route: Entry): boolean {
+function isMountedBefore(unit: FileUnit, { call, what }: Pick<Entry, 'call' | 'what'>, route: Entry): boolean {
   if (call === undefined || call.function !== route.call?.function || call.span[1] >= route.span[1]) return false;
   if (!MIDDLEWARE_REGISTRATION.test(what)) return false;
   const [own, other] = [call, route.call].map((one) => valueName(unit, receiverOf(unit, one) ?? one.callee));

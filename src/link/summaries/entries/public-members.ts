@@ -1,19 +1,46 @@
 /** The members through which an instance or a module can implement a service. */
 import type { ExportFacts } from '../../../extract/file-facts.ts';
+import { search } from '../../dataflow/index.ts';
 import { methodCalls } from '../../ir/calls.ts';
+import { membersAsWritten } from '../../ir/held.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { Abstract, InstanceValue } from '../../values/abstract.ts';
-import { namespaceItself } from '../../values/modules.ts';
+import { moduleValue, namespaceItself } from '../../values/modules.ts';
 import { lineage } from '../../values/parent.ts';
 import type { Program } from '../../values/program.ts';
 
+/** The members of an object literal with its spreads, of an instance, or of a module. */
+export function membersOf(program: Program, value: Abstract): readonly (readonly [key: string, member: Abstract])[] {
+  if (value.is === 'instance' || value.is === 'namespace')
+    return publicMembers(program, value).map((name) => [name, program.property(value, name)]);
+  if (value.is === 'merged') return value.parts.flatMap((part) => membersOf(program, part));
+  const written = value.is === 'object' ? value.ref.unit.facts.values[value.ref.id] : undefined;
+  if (value.is !== 'object' || written?.kind !== 'object') return [];
+  return membersAsWritten(written).flatMap((member) => {
+    if (member.kind === 'property') return [[member.key, program.evaluate({ ...value.ref, id: member.value })] as const];
+    if (member.kind === 'computed') {
+      const key = program.evaluate({ ...value.ref, id: member.key });
+      return key.is === 'constant' ? [[String(key.value), program.evaluate({ ...value.ref, id: member.value })] as const] : [];
+    }
+    return member.kind === 'spread' ? membersOf(program, program.evaluate({ ...value.ref, id: member.value })) : [];
+  });
+}
+
 /** The method names of `new Orders()`, or the export names of `import * as orders`. */
-export function publicMembers(program: Program, value: Extract<Abstract, { is: 'instance' | 'namespace' }>): readonly string[] {
+function publicMembers(program: Program, value: Extract<Abstract, { is: 'instance' | 'namespace' }>): readonly string[] {
   if (value.is === 'instance') return publicMethods(program, value);
   const whole = namespaceItself(program, value.path);
   if (whole?.is === 'instance') return publicMethods(program, whole);
-  const unit = program.unit(value.path);
-  return [...new Set(unit?.facts.exports.flatMap((one) => exportNames(unit, one)))];
+  const { visited } = search([program.unit(value.path) ?? []].flat(), { next: (unit) => reExportedBy(program, unit) });
+  return [...new Set(visited.flatMap((unit) => unit.facts.exports.flatMap((one) => exportNames(unit, one))))];
+}
+
+/** The files behind `export * from`. */
+function reExportedBy(program: Program, unit: FileUnit): readonly FileUnit[] {
+  return unit.facts.exports.flatMap((one) => {
+    const module = one.kind === 'star' ? moduleValue(program, unit, one.specifier) : undefined;
+    return module?.is === 'namespace' ? (program.unit(module.path) ?? []) : [];
+  });
 }
 
 function exportNames(unit: FileUnit, exported: ExportFacts): readonly string[] {

@@ -1,7 +1,8 @@
 /** Routes that verify the signature of a webhook. */
 import { hmacSender, webhookSenders, type WebhookSender } from '../../../catalog/index.ts';
 import { someCall } from '../../callgraph/traverse.ts';
-import { HMAC_CALLEE, NON_POST_ROUTE, SIGNED_CONTENT, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../heuristics/webhooks.ts';
+import { HMAC_CALLEE, NON_POST_ROUTE, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../heuristics/webhooks.ts';
+import { rootOf } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { limits } from '../../query/limits.ts';
@@ -10,13 +11,16 @@ import { sitesAt } from '../../query/truncation.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { calledName, textOf, wordsWithin } from '../../values/words.ts';
+import { calledName, textOf } from '../../values/words.ts';
 import type { DeliveredEntry } from './delivery.ts';
 import { entriesIn, type Entry } from './entries.ts';
-import { middlewareOf } from './middleware.ts';
+import { attachedCalls, middlewareOf } from './middleware.ts';
 
 export interface WebhookEntry extends DeliveredEntry {
   readonly middleware: readonly FunctionValue[];
+  /** The route's paths, if it has a route. */
+  readonly paths?: readonly string[];
+  readonly delivery: WebhookSender;
   /** It reads the header that marks a redelivery. */
   readonly detectsRetries?: boolean;
 }
@@ -25,15 +29,24 @@ export const webhooksIn = defineQuery((program: Program, unit: FileUnit): readon
   return sitesAt(unit, possibleWebhooks(program, unit), (entry): readonly WebhookEntry[] => {
     const middleware = middlewareOf(program, unit, entry);
     const calls = [...middleware, ...entry.handlers].flatMap((fn) => nearbyCalls(program, fn));
-    const verified = calls.map(senderVerifiedBy).find((one) => one !== undefined);
-    if (verified === undefined && !calls.some((ref) => computesHmac(ref.call, ref.unit))) return [];
+    const wrappers = [...attachedCalls(unit, entry).map((call) => ({ unit, call })), ...calls];
+    const [verified] = [
+      ...calls.flatMap((ref) => senderVerifiedBy(ref) ?? []),
+      ...wrappers.flatMap((ref) => senderCalled(ref, 'wrappers') ?? []),
+    ];
+    const hasHmac = calls.some((ref) => computesHmac(ref.call, ref.unit));
+    const possible = webhookSenders.filter(
+      ({ verifiesHeader: name }) => hasHmac || (name !== undefined && calls.some((ref) => calledName(ref.unit, ref.call) === name)),
+    );
+    if (verified === undefined && possible.length === 0) return [];
     const words = [...namesRead(calls), ...entry.paths.flatMap((path) => path.split('/'))];
-    const sender = verified ?? senderByHeader(calls, words);
+    const isSigned = hasHmac && words.some((word) => SIGNATURE_HEADER.test(word));
+    const sender = verified ?? senderByHeader(possible, words) ?? (isSigned ? hmacSender : undefined);
     if (sender === undefined) return [];
     const isRedelivered = sender.redeliveredIf?.some((word) => words.includes(word)) ?? true;
     const delivery: WebhookSender = isRedelivered ? sender : { ...sender, redelivery: 'never' };
     const detectsRetries = words.some((word) => word === sender.retryHeader);
-    return [{ span: entry.span, handlers: entry.handlers, middleware, delivery, detectsRetries }];
+    return [{ span: entry.span, handlers: entry.handlers, paths: entry.paths, middleware, delivery, detectsRetries }];
   });
 });
 
@@ -50,32 +63,33 @@ export const hasWebhookHint = defineLocalQuery(({ path, facts, index }: FileUnit
 /** Memoised, because routes share their middleware. */
 const computesHmac = defineLocalQuery((call: CallRef['call'], unit: FileUnit): boolean => HMAC_CALLEE.test(calleeName(unit, call)));
 
-const verifierNames = new Set(webhookSenders.flatMap(({ verifiers }) => verifiers.map(({ call }) => call.split('.').at(-1))));
+const verifierNames = new Set(
+  webhookSenders.flatMap(({ verifiers, wrappers = [] }) => [...verifiers, ...wrappers].map(({ call }) => call.split('.').at(-1))),
+);
 
 /** `stripe.webhooks.constructEvent(…)`, `new Webhook(secret).verify(…)`. */
-export function senderVerifiedBy({ unit, call }: CallRef): WebhookSender | undefined {
+export function senderVerifiedBy(ref: CallRef): WebhookSender | undefined {
+  return senderCalled(ref, 'verifiers');
+}
+
+function senderCalled({ unit, call }: CallRef, role: 'verifiers' | 'wrappers'): WebhookSender | undefined {
   if (!verifierNames.has(calledName(unit, call))) return undefined;
   const name = `.${calleeName(unit, call)}`;
   if (name.startsWith('.jwt')) return undefined;
-  return webhookSenders.find(({ verifiers }) =>
-    verifiers.some(
-      ({ call: ending, from }) =>
-        name.endsWith(`.${ending}`) && (from === undefined || unit.facts.imports.some(({ specifier }) => specifier.startsWith(from))),
+  const root = unit.facts.values[rootOf(unit.facts, call.callee)];
+  const called = root?.kind === 'import' || root?.kind === 'module' ? [root] : [];
+  return webhookSenders.find((sender) =>
+    sender[role]?.some(
+      ({ call: ending, from, direct }) =>
+        name.endsWith(`.${ending}`) &&
+        (from === undefined || (direct ? called : unit.facts.imports).some(({ specifier }) => specifier.startsWith(from))),
     ),
   );
 }
 
-function senderByHeader(calls: readonly CallRef[], words: readonly string[]): WebhookSender | undefined {
+function senderByHeader(senders: readonly WebhookSender[], words: readonly string[]): WebhookSender | undefined {
   const isMentioned = (word: string): boolean => words.includes(word);
-  const known = webhookSenders.find(({ headers, recognisedBy }) => headers.some(isMentioned) && (recognisedBy?.some(isMentioned) ?? true));
-  if (known !== undefined || !words.some((word) => SIGNATURE_HEADER.test(word))) return known;
-  const signers = calls.filter(({ unit, call }) => computesHmac(call, unit));
-  const signsBody = signers.some(({ unit, call }) =>
-    (unit.index.callsOf.get(call.function) ?? [])
-      .flatMap((one) => one.arguments.flatMap(({ value }) => wordsWithin(unit, value)))
-      .some((word) => SIGNED_CONTENT.test(word)),
-  );
-  return signsBody ? hmacSender : undefined;
+  return senders.find(({ headers, recognisedBy }) => headers.some(isMentioned) && (recognisedBy?.some(isMentioned) ?? true));
 }
 
 function nearbyCalls(program: Program, fn: FunctionValue): readonly CallRef[] {
