@@ -379,6 +379,7 @@ import teamPlainTypescriptSdk_ from './libraries/team-plain-typescript-sdk.ts';
 import telegraf_ from './libraries/telegraf.ts';
 import telnyx_ from './libraries/telnyx.ts';
 import temporalClient_ from './libraries/temporal-client.ts';
+import temporalWorker_ from './libraries/temporal-worker.ts';
 import temporalWorkflow_ from './libraries/temporal-workflow.ts';
 import triggerDev_ from './libraries/trigger-dev.ts';
 import tronweb_ from './libraries/tronweb.ts';
@@ -807,6 +808,7 @@ export const libraries: readonly LibraryFacts[] = [
   telegraf_,
   telnyx_,
   temporalClient_,
+  temporalWorker_,
   temporalWorkflow_,
   triggerDev_,
   tronweb_,

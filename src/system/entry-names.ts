@@ -10,18 +10,21 @@ const GENERIC = /^(?:index|main|app|default|run|handler|lambda|route|page|src)$/
 type Candidates = readonly (string | undefined)[];
 
 export function withDistinctNames(service: ServiceModel, handlers: ReadonlyMap<LambdaFunction, EntryReach | undefined>): ServiceModel {
+  const topicOf = (entry: EntryModel): string | undefined =>
+    service.consumers.find((consumer) => isSameEntry(consumer.entry, entry))?.topics[0];
   const candidatesOf = (entry: EntryModel): Candidates => {
     const lambda = [...handlers].find(([, handler]) => isSameEntry(handler, entry))?.[0];
-    const topic = service.consumers.find((consumer) => isSameEntry(consumer.entry, entry))?.topics[0];
     const { paths, location, handlerName = 'default' } = entry;
     const handler = GENERIC.test(handlerName) ? undefined : handlerName;
     // The module of a route suggests the prefix under which it is mounted.
     const inCode = paths.length > 0 ? [...moduleNames(location), handler] : [handler, ...moduleNames(location)];
-    return [lambda?.name, topic, ...inCode];
+    return [lambda?.name, topicOf(entry), ...inCode];
   };
   const qualifiers = qualifiersOf(service.entries, ({ name }) => name, candidatesOf);
   const entries = service.entries.map((entry): EntryModel => {
-    const qualifier = qualifiers.get(entry);
+    // `new Worker(QueueName.Mail, send)` is known by its queue, even without a namesake.
+    const queue = entry.by === 'job' ? topicOf(entry) : undefined;
+    const qualifier = qualifiers.get(entry) ?? (entry.name.includes(queue ?? '') ? undefined : queue);
     return qualifier === undefined ? entry : { ...entry, name: qualified(entry.name, qualifier), sharedName: entry.name, qualifier };
   });
   return { ...service, entries };

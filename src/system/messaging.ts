@@ -48,9 +48,7 @@ export function consumersIn(
       const { broker, library, location } = site;
       const topics = site.topics.map((topic) => topicName(topic, environment, queues));
       const queue = broker === 'SQS' ? queues.find(({ name }) => topics.includes(name)) : undefined;
-      const registered = input.topology.entriesIn(location.path).find((entry) => isSameSpan(entry.location, location));
-      const entry =
-        registered ?? (site.handler && input.topology.handlerEntry(site.handler, site.exported ?? `on ${topics.join(', ') || broker}`));
+      const entry = registeredEntry(site, input) ?? input.topology.handlerEntry(site, site.exported ?? `on ${topics.join(', ') || broker}`);
       const policy = queue
         ? policyOfQueue(queue)
         : policyOfCode(hasOwnDeadLetters || losesFailures(site, input) ? withUnknownDeadLetter(site) : site);
@@ -59,7 +57,7 @@ export function consumersIn(
         library,
         topics,
         location,
-        through: site.path.map((step) => step.location),
+        through: site.path.flatMap((step) => [step.location, site.registeredAt ?? []].flat()),
         entry,
         queue,
         lambda: undefined,
@@ -67,6 +65,13 @@ export function consumersIn(
       };
     }),
   ];
+}
+
+/** The entry point at the consumer's own registration. If that has several tasks, the one that its topic names. */
+function registeredEntry({ location, registeredAt, path, topics }: ConsumerSite, { topology }: SystemInput): EntryReach | undefined {
+  const at = path.length === 0 ? (registeredAt ?? location) : location;
+  const entries = topology.entriesIn(at.path).filter((entry) => isSameSpan(entry.location, at));
+  return entries.find(({ paths }) => topics.some(({ name }) => paths.includes(name))) ?? entries[0];
 }
 
 /** The handler acknowledges messages whose work failed, so it may never cause a redelivery. */

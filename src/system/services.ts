@@ -186,6 +186,7 @@ function kindOf({
   if (workloads.length > 0 && workloads.every(({ kind }) => kind.endsWith('Job'))) return 'job';
   const requests = entries.filter(({ by }) => by === 'request');
   const servesTraffic = requests.length > 0 ? requests.some(({ isHealthRoute }) => !isHealthRoute) : listens.length > 0;
-  if (consumers.length > 0 && !servesTraffic && unrecognisedRoutes.length === 0) return 'worker';
+  const runsJobs = consumers.length > 0 || entries.some(({ by }) => by === 'job');
+  if (runsJobs && !servesTraffic && unrecognisedRoutes.length === 0) return 'worker';
   return listens.length + requests.length + unrecognisedRoutes.length > 0 ? 'server' : 'unknown';
 }

@@ -11,6 +11,8 @@ export interface HandlerOperation extends OperationBase {
   readonly route?: RouteFacts;
   /** The transport delivers again when the handler fails. */
   readonly redelivers?: boolean;
+  /** It registers activities. The proxies of the workflow engine with this id call them, and set their retries. */
+  readonly activitiesOf?: string;
   /** Where this holds, what is delivered counts as done before the handler has run (`noAck: true`). */
   readonly noAck?: Condition;
   /** The client handed to it; `blocking`: it is then used for blocking commands (BullMQ Worker). */

@@ -3,7 +3,7 @@ import type { ServerlessPlatform } from '../../../catalog/index.ts';
 import type { Product } from '../../../catalog/index.ts';
 import type { Category, DeliverySemantics, Operation } from '../../../catalog/schema.ts';
 import type { Span } from '../../../extract/file-facts.ts';
-import type { EntryLatency, LibraryRef, Location, PlainEffect, PollerKind, RepeatedEffect } from '../../program-facts.ts';
+import type { ConsumerSite, EntryLatency, LibraryRef, Location, PlainEffect, PollerKind, RepeatedEffect } from '../../program-facts.ts';
 import type { CodeSubscription, ServiceLinks } from '../../facts/service-links.ts';
 import type { PackageKind, UseWords } from '../../heuristics/package-uses.ts';
 import type { PackageOrigin } from './package-origin.ts';
@@ -25,8 +25,8 @@ export interface Topology {
   workerEntriesIn(path: string): readonly EntryReach[];
   /** An exported function as an entry point, for a handler that only a manifest names. */
   exportedEntry(path: string, name: string, by: EntryReach['by']): EntryReach | undefined;
-  /** The function at this location as the entry point of a consumer. */
-  handlerEntry(handler: Location, name: string): EntryReach | undefined;
+  /** The handler of a consumer as its entry point. */
+  handlerEntry(consumer: ConsumerSite, name: string): EntryReach | undefined;
   outlineOf(path: string): ModuleOutline;
   lifecycleOf(path: string): Lifecycle;
   unknownImportsIn(path: string): readonly UnknownImport[];

@@ -1,17 +1,26 @@
-/** An entry point for each subclass of a class that subscribes to messages or jobs. */
+/** An entry point for each subclass of a class that subscribes to messages or jobs, and for each call of a worker factory. */
 import type { ClassFacts } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { classAround } from '../../ir/class-around.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { EntryLatency, Location } from '../../program-facts.ts';
 import { entriesIn, type Entry } from '../../summaries/entries/entries.ts';
-import { throughInstance, withReceiver } from '../../summaries/entries/indirect-registrations.ts';
+import { handlerArguments, onlyFunctions } from '../../summaries/entries/handlers.ts';
+import {
+  indirectRegistrationsIn,
+  throughInstance,
+  withReceiver,
+  type IndirectRegistration,
+} from '../../summaries/entries/indirect-registrations.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
+import { argumentsFrom } from '../../values/arguments.ts';
+import { calleeOf } from '../../values/callee.ts';
 import { instanceOf } from '../../values/instances.ts';
+import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { consumerAt } from '../messaging/index.ts';
-import { callsReached } from './call-graph.ts';
+import { callsReached, functionsReached } from './call-graph.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { EntryReach } from './facts.ts';
 
@@ -19,13 +28,38 @@ type ReachOf = (unit: FileUnit, entry: Entry) => EntryReach;
 
 /** It does not matter how a subclass is started, since lists and containers hide that. */
 export function listenerEntriesIn(program: Program, unit: FileUnit, reachOf: ReachOf): readonly EntryReach[] {
-  return unit.facts.classes
+  const subclasses = unit.facts.classes
     .filter((one) => one.extends !== undefined && !one.abstract)
     .flatMap((subclass) =>
       throughInstance(program, instanceOf(program, unit, subclass.id)).flatMap(
         (ref) => listenerEntry(program, unit, subclass, ref, reachOf) ?? [],
       ),
     );
+  return [...subclasses, ...indirectRegistrationsIn(program, unit).flatMap((one) => factoryEntry(program, unit, one, reachOf))];
+}
+
+/** `createWorker('mail', send)`. A consumer whose topic resolves is listed with the consumers instead. */
+function factoryEntry(program: Program, unit: FileUnit, { span, ref }: IndirectRegistration, reachOf: ReachOf): readonly EntryReach[] {
+  const call = unit.facts.calls.find(({ calleeSpan, construct }) => calleeSpan === span && !construct);
+  const callee = calleeOf(program, ref);
+  if (call === undefined || callee.is !== 'operation' || callee.operation.is !== 'handler') return [];
+  const handlers = handlerArguments(program, ref, callee.operation);
+  if (handlers.length === 0 || (consumerAt(program, ref)?.site.topics.length ?? 0) > 0) return [];
+  // Latency is computed without the factory's arguments, so the functions that it runs are listed as handlers too.
+  const run = functionsReached(program, handlers, () => true);
+  const passed = argumentsFrom(program, { unit, call }, 0)
+    .flatMap(onlyFunctions)
+    .filter((fn) => run.has(factsOf(fn)?.span ?? [0, 0]));
+  const entry: Entry = {
+    by: callee.operation.entry,
+    what: calleeName(unit, call),
+    paths: [],
+    span: call.span,
+    call,
+    handlers: [...handlers, ...passed],
+  };
+  const delivery = deliveryOf(program, ref.unit, { ...entry, span: ref.call.span, call: ref.call, handlers });
+  return [{ ...reachOf(unit, entry), delivery, registeredAt: locate(ref.unit, ref.call.span) }];
 }
 
 function listenerEntry(

@@ -22,6 +22,7 @@ import {
   targetsIn,
 } from '../service-links/index.ts';
 import { contextAt, NO_CONTEXT } from './code-context.ts';
+import { deliveryOfConsumer } from './entry-delivery.ts';
 import { reachOfEntry } from './entry-reach.ts';
 import type { DeclaredBinding, EntryReach, PeerCall, Topology } from './facts.ts';
 import { lifecycleIn } from './lifecycle.ts';
@@ -133,10 +134,11 @@ export function topologyOf(
         const handler = own.at(-1) ?? reExported[0];
         return handler === undefined ? [] : [ofFunction(handler, name, by)];
       })[0],
-    handlerEntry: ({ path, start }, name) =>
-      inFile(path, (unit) => {
-        const found = unit.facts.functions.find(({ span, kind }) => kind !== 'module' && span[0] === start.offset);
-        return found === undefined ? [] : [ofFunction({ is: 'function', unit, function: found.id }, name, 'message')];
+    handlerEntry: (consumer, name) =>
+      inFile(consumer.handler?.path ?? consumer.location.path, (unit) => {
+        const found = unit.facts.functions.find(({ span, kind }) => kind !== 'module' && span[0] === consumer.handler?.start.offset);
+        const entry = found && ofFunction({ is: 'function', unit, function: found.id }, name, 'message');
+        return entry === undefined ? [] : [{ ...entry, delivery: entry.delivery ?? deliveryOfConsumer(consumer) }];
       })[0],
     outlineOf: remembering((path) => inFile(path, (unit) => [outlineOf(program, unit)])[0] ?? NO_OUTLINE),
     lifecycleOf: remembering(

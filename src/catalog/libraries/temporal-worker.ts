@@ -1,0 +1,16 @@
+import workflow from './temporal-workflow.ts';
+import type { LibraryFacts } from '../schema.ts';
+
+export default {
+  id: 'temporal-worker',
+  title: '@temporalio/worker',
+  packages: ['@temporalio/worker'],
+  category: 'framework',
+  checked: '1.28.0',
+  exports: { Worker: 'Worker' },
+  kinds: {
+    Worker: {
+      members: { create: { is: 'handler', entry: 'job', runs: { option: 'activities.*' }, options: [0], redelivers: true, activitiesOf: workflow.id } },
+    },
+  },
+} as const satisfies LibraryFacts;
