@@ -9,7 +9,6 @@ export const tracingWrappers: ReadonlySet<string> = new Set([
 
 /** Where Mongoose finds the project's own methods of a model or document: on the schema given to `model(name, schema)`. */
 export const schemaMethods = {
-  library: /^mongoose\b/,
   modelKind: 'model',
   schemaArgument: 1,
   /** The schema's property, by the kind of value that gets its functions. */

@@ -3,7 +3,7 @@ export { sharedTimeouts, type SharedTimeout } from './shared-timeouts.ts';
 export { advisedMs, ORDINARY_MS, SLOW_MS, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
 export * from './local-packages.ts';
 export * from './schema.ts';
-export { intervalTimer, overlapOptions, schedulers, type SchedulerFacts } from './schedulers.ts';
+export { intervalTimer, overlapOptions } from './shared/schedulers.ts';
 export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './signal-handlers.ts';
 export { validate } from './validate.ts';
 
@@ -20,7 +20,7 @@ export { callContexts, clientHolders, dispatchers, resolvers, tokenContainers, t
 export { schemaMethods, tracingWrappers } from './client-extensions.ts';
 export * from './brokers.ts';
 export { workflowEngines, type WorkflowFacts } from './workflows.ts';
-export { otherUrlTimeouts, urlTimeouts, type UrlTimeouts } from './url-timeouts.ts';
+export { otherUrlTimeouts, postgresSession } from './shared/connection-urls.ts';
 export { dialects, nestTransports, peerlessPackages, products, type Product } from './products/index.ts';
 export { provenEdits } from './proven-edits.ts';
 export { transport } from './transport.ts';
@@ -35,4 +35,3 @@ export * from './serverless.ts';
 export { hmacSender, webhookSenders, type WebhookSender } from './webhook-senders.ts';
 export { inProcessMigrators, preconditionsOf, preconditionWarnings, withoutTimeoutSignal } from './preconditions.ts';
 export * from './stores.ts';
-export { traits } from './traits.ts';

@@ -18,9 +18,3 @@ export const isolationFacts: Readonly<Record<string, IsolationFacts>> = {
   // The second writer of a document gets a write conflict.
   MongoDB: { byDefault: true, atRepeatableRead: true },
 };
-
-/** By library: the method or setting without which a statement must be passed its transaction. */
-export const implicitTransactionSwitches: Readonly<Record<string, string>> = {
-  sequelize: 'useCLS',
-  mongoose: 'transactionAsyncLocalStorage',
-};

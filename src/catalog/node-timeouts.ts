@@ -21,6 +21,4 @@ export const fetchDispatcher = {
   ignored: '<7.27.0',
   /** As an option of the call, 5.29.0 and 6.29.2 failed with UND_ERR_INVALID_ARG, and 7.0.0 worked. */
   rejected: '<7',
-  /** The libraries whose requests a global dispatcher ended. Others that use `fetch` may bring their own dispatcher. */
-  libraries: ['graphql-request-7', 'meilisearch', 'ofetch', 'ollama', 'openapi-fetch', 'replicate', 'resend', 'supabase', 'upstash-redis'],
 } as const;

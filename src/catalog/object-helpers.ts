@@ -3,6 +3,4 @@ export const objectHelpers = {
   packages: /^(lodash|lodash-es|es-toolkit(\/compat)?|remeda|radash|underscore)$/,
   /** `lodash/omit`, `lodash/omit.js`, `lodash.omit`: the module is the function. */
   single: /^lodash(?:-es)?[/.]([a-z]+)(?:\.js)?$/i,
-  /** Ids of the entries whose values have them as members. */
-  libraries: new Set(['lodash', 'es-toolkit']),
 } as const;

@@ -17,8 +17,6 @@ export const responses = {
   errorMember: 'error',
   hookOptions: ['hooks'],
   middleware: ['use', 'interceptors'],
-  /** Ids of entries whose promise-based variants may reject on an error status. */
-  mayReject: new Set(['request', 'gaxios']),
   /** Options that limit the size of a response body. */
   sizeOptions: new Set(['maxContentLength', 'maxResponseSize']),
   streamOption: { name: 'responseType', value: 'stream' },

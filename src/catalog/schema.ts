@@ -1,21 +1,28 @@
 import type { AnswerFacts } from './schema/answers.ts';
 import type { KindName } from './schema/calls.ts';
+import type { LeaseFacts, VersionedKeyFacts } from './schema/coordination.ts';
 import type { DeadlineFacts } from './schema/deadlines.ts';
+import type { SchedulerFacts } from './schema/delivery.ts';
 import type { Unstated } from './schema/evidence.ts';
 import type { HookFacts } from './schema/hooks.ts';
 import type { ItemFacts } from './schema/items.ts';
 import type { Kind } from './schema/kinds.ts';
 import type { LockFacts } from './schema/locks.ts';
+import type { MissFact } from './schema/misses.ts';
 import type { BreakerFacts, ConcurrencyFacts, IdempotencyFacts } from './schema/resilience.ts';
 import type { RetryFacts } from './schema/retries.ts';
 import type { RoutingFacts } from './schema/routing.ts';
 import type { Meaning, TermFacts } from './schema/terms.ts';
+import type { Traits } from './schema/traits.ts';
+import type { UrlTimeouts } from './schema/url-timeouts.ts';
 
 export type * from './schema/delivery.ts';
 export type * from './schema/answers.ts';
 export type * from './schema/api.ts';
+export type * from './schema/arguments.ts';
 export type * from './schema/calls.ts';
 export type * from './schema/clients.ts';
+export type * from './schema/coordination.ts';
 export type * from './schema/deadlines.ts';
 export type * from './schema/evidence.ts';
 export type * from './schema/guards.ts';
@@ -24,12 +31,15 @@ export type * from './schema/hooks.ts';
 export type * from './schema/items.ts';
 export type * from './schema/kinds.ts';
 export type * from './schema/locks.ts';
+export type * from './schema/misses.ts';
 export type * from './schema/resilience.ts';
 export type * from './schema/retries.ts';
 export type * from './schema/routing.ts';
 export type * from './schema/server-conventions.ts';
 export type * from './schema/terms.ts';
 export type * from './schema/time.ts';
+export type * from './schema/traits.ts';
+export type * from './schema/url-timeouts.ts';
 
 /**
  * What a library does when the network fails, as plain data (it survives a JSON round trip).
@@ -79,6 +89,15 @@ export interface LibraryFacts {
   /** The kind whose methods are PostgREST queries on one table. Each is a transaction of its own, and gives `{ data, error, count }`. */
   readonly postgrest?: string;
   readonly items?: ItemFacts;
+  readonly traits?: Traits;
+  readonly urlTimeouts?: UrlTimeouts;
+  /** What its conditional writes give when they match nothing. A call that no fact covers has an unknown result. */
+  readonly misses?: readonly MissFact[];
+  /** The method or setting without which a statement must be passed its transaction. */
+  readonly implicitTransactionSwitch?: string;
+  readonly versionedKeys?: VersionedKeyFacts;
+  readonly leases?: readonly LeaseFacts[];
+  readonly scheduler?: SchedulerFacts;
   readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */
   readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency', Unstated>>>;

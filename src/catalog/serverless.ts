@@ -157,9 +157,3 @@ export const nextServer = {
   versionsWithAfter: '>=15.1.0-0',
   keepAlive: 'after() from next/server',
 };
-
-/** Ids of libraries whose calls buffer or write to a socket, so that awaiting one proves nothing. */
-export const bufferingLibraries = /^(?:posthog-node|segment|mixpanel|ws|socket-io-client|node-http2?|influxdata-influxdb-client)$/;
-
-/** Ids of libraries whose queries are changed in place and awaited later: `query.update(row); await query`. */
-export const mutableBuilders = /^(?:knex|objection|drizzle-orm|supabase|superagent)$/;

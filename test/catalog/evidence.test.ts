@@ -11,11 +11,11 @@ interface Fact {
   readonly evidence: readonly Evidence[];
 }
 
-/** Every `evidence` list in an entry, with its path. */
+/** Every `evidence` list in an entry, with its path. test/lab/misses.test.ts checks those of `misses`. */
 function factsOf(value: unknown, where: string): Fact[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) =>
-    key === 'evidence' ? [{ where, evidence: inner as readonly Evidence[] }] : factsOf(inner, `${where}.${key}`),
+    key === 'misses' ? [] : key === 'evidence' ? [{ where, evidence: inner as readonly Evidence[] }] : factsOf(inner, `${where}.${key}`),
   );
 }
 

@@ -1,15 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drivers } from '../../lab/misses/drivers.ts';
 import { readMissResult, shapeOf } from '../../lab/misses/results.ts';
-import {
-  cacheMisses,
-  catalog,
-  missFacts,
-  postgrestMisses,
-  probedMembers,
-  rejectedMisses,
-  type MissShape,
-} from '../../src/catalog/index.ts';
+import { cacheMisses, catalog, postgrestMisses, probedMembers, rejectedMisses, type MissShape } from '../../src/catalog/index.ts';
 import { resultOfMiss } from '../../src/link/summaries/side-effects/results/miss-result.ts';
 import { fromShape, UNKNOWN, type MissValue } from '../../src/link/summaries/side-effects/results/miss-values.ts';
 import { accessOf } from '../../src/link/summaries/side-effects/statements/operation.ts';
@@ -30,7 +22,9 @@ function expectMeasured(stated: MissValue, driver: string, trial: string): void 
 }
 
 describe('the facts about misses', () => {
-  it.each(Object.entries({ ...missFacts, ...postgrestMisses, ...rejectedMisses, cacheMisses }))(
+  const ofEntries = Object.fromEntries(catalog.flatMap(({ id, misses }) => (misses === undefined ? [] : [[id, misses] as const])));
+
+  it.each(Object.entries({ ...ofEntries, ...postgrestMisses, ...rejectedMisses, cacheMisses }))(
     'of %s agree with their evidence',
     (_name, facts) => {
       for (const { gives, evidence } of facts) {
@@ -42,10 +36,6 @@ describe('the facts about misses', () => {
       }
     },
   );
-
-  it('name libraries of the catalog', () => {
-    expect(catalog.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(missFacts)));
-  });
 
   it('are recorded with bigints, absent values and the members of a list', () => {
     expect(shapeOf([{ numUpdatedRows: 0n, command: 'UPDATE' }, undefined], probedMembers)).toEqual([{ numUpdatedRows: '0n' }, 'undefined']);

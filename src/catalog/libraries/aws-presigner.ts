@@ -14,4 +14,5 @@ export default {
     url: {},
   },
   notes: ['A URL is signed locally, with no request to the bucket. Fetching the credentials may need a request.'],
+  traits: { namesAwsService: true },
 } as const satisfies LibraryFacts;

@@ -33,6 +33,7 @@ export default {
     request: {},
   },
   items,
+  traits: { namesAwsService: true },
   deadlines: {
     service: {
       byDefault: {

@@ -171,6 +171,7 @@ export default {
       { kind: 'documented', address: 'https://docs.aws.amazon.com/sdk-for-javascript/v3/developer-guide/node-configuring-maxsockets.html', says: 'maxSockets is 50 for each client' },
     ],
   },
+  traits: { namesAwsService: true },
   deadlines: {
     client,
     queues: { ...client, fix: 'requestHandler: new NodeHttpHandler({ socketTimeout: 30000 }) in the config, above the 20 s that a receive may wait for messages' },

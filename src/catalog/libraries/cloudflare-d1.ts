@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { d1 as misses } from '../misses/drivers.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 
@@ -25,6 +26,7 @@ export default {
     },
     bound: { extends: 'statement', prepared: 'parameters' },
   },
+  misses,
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a binding takes neither a timeout nor a signal' },
     retries: { is: 'not-known', tried: 'Cloudflare documents up to two retries of a read-only query; their delays were not measured' },

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { source } from '../shared/api.ts';
 
 const call = { is: 'remote-call', judged: 'client', deadline: 'request', options: [0] } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -38,6 +39,33 @@ export default {
     event: { members: { fire: { ...call, effect: 'write' }, list: read } },
     reads: { deep: true, members: { '*': read } },
   },
+  versionedKeys: {
+    store: 'consul',
+    kind: 'kv',
+    read: 'get',
+    write: 'set',
+    fields: { key: 'key', value: 'value' },
+    expects: { in: 'option', name: 'cas' },
+    otherCounters: ['CreateIndex', 'LockIndex'],
+    evidence: source('2.0.1', 'lib/kv.js', 'set sends its cas option as a query parameter'),
+  },
+  leases: [
+    {
+      kind: 'session',
+      member: 'create',
+      noun: 'a Consul session',
+      renewal: { member: 'renew', argument: 0, option: 'ttl', when: 'set' },
+      attaches: 'set',
+      stores: 'set',
+      tokens: ['ModifyIndex'],
+      ttl: { requested: 'duration-option', granted: 'TTL', grantedUnitMs: 1000 },
+      events: [],
+      emitter: 'receiver',
+      probes: ['watch', 'get', 'info'],
+      advice: 'when session.renew fails, or when a watch on the key no longer shows this session',
+      evidence: [{ kind: 'source', version: '2.0.1', file: 'lib/session.js', says: 'create takes a ttl, and renew renews a session that has one' }],
+    },
+  ],
   deadlines: {
     request: {
       byDefault: {

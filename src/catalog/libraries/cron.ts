@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { inProcess } from '../shared/schedulers.ts';
 
 export default {
   id: 'cron',
@@ -14,4 +15,5 @@ export default {
     },
     Cron: { construct: { is: 'handler', entry: 'cron', runs: -1 }, call: { is: 'handler', entry: 'cron', runs: -1 } },
   },
+  scheduler: inProcess('cron', 'https://github.com/Hexagon/croner/issues/86', 'with croner, two instances run a job twice'),
 } as const satisfies LibraryFacts;

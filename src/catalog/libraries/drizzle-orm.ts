@@ -1,6 +1,8 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { pgDefaults, serverTimeouts } from '../shared/pg-advice.ts';
+import { serverSettingsUrl } from '../shared/connection-urls.ts';
+import { drizzle as misses } from '../misses/builders.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const adopts = { argument: 0, option: 'client' } as const;
@@ -50,6 +52,9 @@ export default {
     query: { members: { '*': { is: 'value', returns: 'query' } }, awaited: 'rows' },
     rows: {},
   },
+  traits: { hasMutableBuilders: true },
+  urlTimeouts: serverSettingsUrl,
+  misses,
   deadlines: {
     query: {
       byDefault: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { source } from '../shared/api.ts';
 
 const setters = [{ member: 'options', argument: 0, option: '' }] as const;
 const call = { is: 'remote-call', judged: 'client', deadline: 'call', returns: 'builder', setters } as const;
@@ -49,6 +50,55 @@ export default {
       },
     },
   },
+  versionedKeys: {
+    store: 'etcd',
+    kind: 'client',
+    read: 'get',
+    write: 'put',
+    valueMethod: 'value',
+    expects: { in: 'transaction', tests: ['if', 'and'], targets: ['Mod', 'Version', 'Value'], outcome: 'succeeded' },
+    otherCounters: ['create_revision', 'revision'],
+    evidence: source('1.1.2', 'lib/builder.js', 'ComparatorBuilder sends its comparisons and operations as one transaction'),
+  },
+  leases: [
+    {
+      kind: 'client',
+      member: 'lease',
+      noun: 'an etcd lease',
+      renewal: { member: 'keepaliveOnce', argument: 1, option: 'autoKeepAlive', when: 'false' },
+      attaches: 'put',
+      stores: 'put',
+      tokens: ['create_revision', 'mod_revision'],
+      ttl: { requested: 'seconds-argument', granted: 'TTL', grantedUnitMs: 1000 },
+      events: ['lost', 'keepaliveFailed'],
+      emitter: 'result',
+      probes: ['revoked', 'watch'],
+      advice: "in the lease's 'lost' listener",
+      evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/lease.js', says: "it renews itself unless autoKeepAlive is false, and emits 'lost'" }],
+    },
+    {
+      kind: 'election',
+      member: 'campaign',
+      noun: 'an etcd lease',
+      elects: true,
+      elected: 'elected',
+      events: ['error'],
+      emitter: 'result',
+      probes: ['observe', 'leader'],
+      advice: 'when a renewal fails (campaign() hides them: use lease() with keepaliveOnce)',
+      evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/election.js', says: "a campaign emits the loss of its lease as 'error'" }],
+    },
+    {
+      kind: 'lock',
+      member: 'acquire',
+      noun: 'an etcd lease',
+      events: [],
+      emitter: 'result',
+      probes: ['watch', 'leaseId'],
+      advice: 'when a renewal fails (lock() hides them: use lease() with keepaliveOnce)',
+      evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/lock.js', says: 'a lock keeps its lease private, and does not report its loss' }],
+    },
+  ],
   deadlines: {
     call: {
       byDefault: {

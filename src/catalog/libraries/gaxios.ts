@@ -21,6 +21,7 @@ export default {
     instance: { members: { request, fetch: { ...request, options: [1], failureIn: ['ok', 'status'] } } },
     Gaxios: { construct: { is: 'value', returns: 'instance', options: [0], inherits: true } },
   },
+  traits: { mayRejectStatus: true },
   deadlines: {
     request: {
       byDefault: {

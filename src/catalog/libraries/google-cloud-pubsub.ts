@@ -49,6 +49,7 @@ export default {
       },
     },
   },
+  traits: { subscribesToTopics: true },
   deadlines: {
     client: {
       byDefault: {

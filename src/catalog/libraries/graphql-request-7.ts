@@ -6,6 +6,7 @@ export default {
   id: 'graphql-request-7',
   versions: '>=7',
   checked: '7.4.0',
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     request: {
       byDefault: {

@@ -16,6 +16,7 @@ export default {
     // A point is told by its time and tags: twice is once.
     write: { members: { flush: { ...call, effect: 'idempotent' }, close: { ...call, effect: 'idempotent' } } },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     client: {
       byDefault: {

@@ -61,6 +61,7 @@ export default {
       notMembers: ['length'],
     },
   },
+  traits: { execGivesNull: true },
   deadlines: {
     command: {
       byDefault: {

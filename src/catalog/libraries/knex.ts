@@ -1,5 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
+import { knex as misses } from '../misses/builders.ts';
 
 const setters = [{ member: 'timeout', argument: 0, option: 'timeout' }] as const;
 const call = { is: 'remote-call', judged: 'client', deadline: 'query', returns: 'query', setters } as const;
@@ -73,6 +75,9 @@ export default {
       members: { commit: { is: 'transaction', ends: 'commit' }, rollback: { is: 'transaction', ends: 'rollback' } },
     },
   },
+  traits: { hasMutableBuilders: true },
+  urlTimeouts: pgUrl,
+  misses,
   deadlines: {
     query: {
       byDefault: {

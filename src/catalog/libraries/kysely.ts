@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { kysely as misses } from '../misses/builders.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const execute = { execute: { ...call, effect: 'unknown' }, executeTakeFirst: { ...call, effect: 'unknown' }, executeTakeFirstOrThrow: { ...call, effect: 'unknown' } } as const;
@@ -54,6 +55,7 @@ export default {
     },
     connectionBuilder: {},
   },
+  misses,
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a query goes to the pool that the dialect is given, and its options say how long it waits' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '0.28.18', file: 'dist/cjs/query-executor/query-executor-base.js', says: 'it passes a query to the connection, once' }] },

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { mariadb as misses } from '../misses/drivers.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client', deadline: 'query', options: [0] } as const;
 const url = { argument: 0, carriesOptions: true } as const;
@@ -41,6 +42,7 @@ export default {
       },
     },
   },
+  misses,
   deadlines: {
     query: {
       byDefault: {

@@ -1,5 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { finders } from '../shared/finders.ts';
+import { mikroOrm as misses } from '../misses/orms.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -33,8 +35,9 @@ export default {
     EntityManager: { instance: 'em' },
     EntityRepository: { instance: 'repository' },
     orm: { members: { em: { kind: 'em' }, connect: read } },
-    repository: { members: rows },
+    repository: { arguments: { filterFirst: finders }, members: rows },
     em: {
+      arguments: { entityFirst: true, filterFirst: finders },
       members: {
         ...rows,
         // The entity comes first.
@@ -52,6 +55,7 @@ export default {
       notMembers: ['getQuery', 'getFormattedQuery', 'getKnexQuery'],
     },
   },
+  misses,
   deadlines: {
     query: {
       byDefault: {

@@ -19,6 +19,7 @@ export default {
       notMembers: ['set_config', 'config'],
     },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     call: {
       byDefault: {

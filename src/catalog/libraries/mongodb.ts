@@ -1,4 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
+import { finders } from '../shared/finders.ts';
+import { mongodb as misses } from '../misses/documents.ts';
 
 const call = { is: 'remote-call', judged: 'client', deadline: 'operation' } as const;
 const read = { ...call, effect: 'read', options: [1] } as const;
@@ -56,6 +58,7 @@ export default {
       },
     },
     collection: {
+      arguments: { filterFirst: finders },
       members: {
         find: cursor, aggregate: cursor, listIndexes: cursor,
         findOne: read, countDocuments: read, estimatedDocumentCount: read, distinct: { ...read, options: [2] }, indexes: read, watch: { ...read, stream: true },
@@ -75,6 +78,7 @@ export default {
       },
     },
   },
+  misses,
   deadlines: {
     operation: {
       byDefault: {

@@ -1,5 +1,7 @@
 import mongodb from './mongodb.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { finders } from '../shared/finders.ts';
+import { mongoose as misses } from '../misses/documents.ts';
 
 const call = { is: 'remote-call', judged: 'client', deadline: 'operation' } as const;
 const chained = { returns: 'query', setters: [{ member: 'maxTimeMS', argument: 0, option: 'maxTimeMS' }] } as const;
@@ -66,6 +68,15 @@ export default {
     collection: mongodb.kinds.collection,
     cursor: mongodb.kinds.cursor,
     model: {
+      // The positions are those in lib/model.js of 8.24.15.
+      arguments: {
+        filterFirst: finders,
+        byId: { methods: ['findById', 'findByIdAndUpdate', 'findByIdAndDelete'], field: '_id' },
+        options: {
+          find: 2, findOne: 2, findById: 2, findOneAndUpdate: 2, findByIdAndUpdate: 2, findOneAndReplace: 2, updateOne: 2, updateMany: 2, update: 2, replaceOne: 2,
+          findOneAndDelete: 1, findByIdAndDelete: 1, deleteOne: 1, deleteMany: 1, countDocuments: 1, exists: 1,
+        },
+      },
       construct: { is: 'value', returns: 'document' },
       members: {
         find: { ...read, returns: 'queryOfMany' }, findOne: read, findById: read, countDocuments: read, estimatedDocumentCount: read, count: read, distinct: read, exists: read,
@@ -92,12 +103,16 @@ export default {
     },
     documents: { each: 'document' },
     document: {
+      arguments: { requestsVersionCheck: 'increment' },
       members: { save, deleteOne: erase, remove: erase, updateOne: change, populate: { ...call, effect: 'read' } },
     },
     session: {
       members: { ...mongodb.kinds.session.members },
     },
   },
+  traits: { setsTimestamps: true, savesArrayChanges: true, hasSchemaMethods: true },
+  implicitTransactionSwitch: 'transactionAsyncLocalStorage',
+  misses,
   deadlines: {
     operation: {
       byDefault: {

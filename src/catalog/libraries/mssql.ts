@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { mssql as misses } from '../misses/drivers.ts';
 
 const sql = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const connect = { is: 'client', returns: 'pool', keeps: 'connections', options: [0], deadline: 'request', retry: 'connect', url: { argument: 0, carriesOptions: true } } as const;
@@ -43,6 +44,7 @@ export default {
       },
     },
   },
+  misses,
   deadlines: {
     request: {
       byDefault: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { inProcess } from '../shared/schedulers.ts';
 
 export default {
   id: 'nestjs-schedule',
@@ -8,4 +9,8 @@ export default {
   checked: '12.0.2',
   exports: { Cron: 'tick', Interval: 'tick', Timeout: 'tick' },
   kinds: { tick: { call: { is: 'handler', entry: 'cron', runs: 'decorated' } } },
+  scheduler: {
+    ...inProcess('@nestjs/schedule', 'https://github.com/nestjs/schedule/issues/984', 'it cannot confine a job to one replica'),
+    disabledBy: 'disabled',
+  },
 } as const satisfies LibraryFacts;

@@ -25,6 +25,7 @@ export default {
     local: {},
     sequelize: {},
   },
+  urlTimeouts: sequelize.urlTimeouts,
   deadlines: {
     query,
     factory: {

@@ -1,6 +1,7 @@
 import typeorm, { measured } from './typeorm.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { ormTimeouts, pgDefaults } from '../shared/pg-advice.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
 
 const { query, mysql } = typeorm.deadlines;
 const [queryTimeout, statementTimeout] = query.options;
@@ -29,6 +30,7 @@ export default {
     local: {},
     dataSource: {},
   },
+  urlTimeouts: pgUrl,
   deadlines: {
     query,
     mysql,

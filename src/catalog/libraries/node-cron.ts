@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { inProcess } from '../shared/schedulers.ts';
 
 const schedule = { is: 'handler', entry: 'cron', runs: 1 } as const;
 
@@ -10,4 +11,8 @@ export default {
   checked: '4.6.0',
   exports: { '.': 'cron', default: 'cron', schedule: 'schedule', createTask: 'schedule' },
   kinds: { cron: { members: { schedule, createTask: schedule } }, schedule: { call: schedule } },
+  scheduler: {
+    ...inProcess('node-cron', 'https://www.nodecron.com/distributed-coordination.html', 'all replicas run a task that is not distributed'),
+    coordinatedBy: 'distributed',
+  },
 } as const satisfies LibraryFacts;

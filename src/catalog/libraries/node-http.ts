@@ -26,6 +26,7 @@ export default {
     Server: { instance: 'server', construct: { is: 'value', returns: 'server' } },
     server: { members: { setTimeout: { is: 'value', returns: 'server', answers: ['setTimeout'] }, listen: { is: 'value', returns: 'server' } } },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     request: {
       byDefault: {

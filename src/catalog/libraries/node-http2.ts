@@ -23,6 +23,7 @@ export default {
       },
     },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     request: {
       byDefault: {

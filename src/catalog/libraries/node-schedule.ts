@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { inProcess } from '../shared/schedulers.ts';
 
 const scheduleJob = { is: 'handler', entry: 'cron', runs: -1 } as const;
 
@@ -10,4 +11,5 @@ export default {
   checked: '2.1.1',
   exports: { '.': 'schedule', default: 'schedule', scheduleJob: 'scheduleJob' },
   kinds: { schedule: { members: { scheduleJob } }, scheduleJob: { call: scheduleJob } },
+  scheduler: inProcess('node-schedule', 'https://github.com/node-schedule/node-schedule', 'jobs are scheduled in the process'),
 } as const satisfies LibraryFacts;

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { source } from '../shared/api.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -24,6 +25,32 @@ export default {
     },
     transaction: { members: { commit: { ...call, effect: 'unknown' }, '*': { is: 'value', returns: 'transaction' } } },
   },
+  versionedKeys: {
+    store: 'zookeeper',
+    kind: 'client',
+    read: 'getData',
+    write: 'setData',
+    expects: { in: 'argument', position: 2, any: -1 },
+    otherCounters: ['cversion', 'aversion'],
+    evidence: source('1.1.3', 'index.js', 'the version of setData defaults to -1, which matches any version'),
+  },
+  leases: [
+    {
+      kind: 'client',
+      member: 'create',
+      noun: 'an ephemeral ZooKeeper node',
+      modes: { EPHEMERAL: 1, EPHEMERAL_SEQUENTIAL: 3 },
+      rankedModes: ['EPHEMERAL_SEQUENTIAL'],
+      stores: 'setData',
+      tokens: ['czxid'],
+      ttl: { granted: 'getSessionTimeout', grantedUnitMs: 1 },
+      events: ['disconnected', 'expired', 'state'],
+      emitter: 'receiver',
+      probes: ['getState'],
+      advice: "in the client's 'disconnected' and 'expired' listeners",
+      evidence: [{ kind: 'source', version: '1.1.3', file: 'index.js', says: 'the client emits each change of its session state' }],
+    },
+  ],
   deadlines: {
     operation: {
       byDefault: {

@@ -1,5 +1,6 @@
 import knex from './knex.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { objection as misses } from '../misses/builders.ts';
 
 const { builder, query } = knex.kinds;
 const start = { is: 'value', returns: 'builder' } as const;
@@ -49,6 +50,8 @@ export default {
     ownBuilder: { extends: 'builder', members: { delete: erase, del: erase }, awaited: 'row' },
     query: { members: { ...query.members, patch, update: patch }, awaited: 'row' },
   },
+  traits: { hasMutableBuilders: true },
+  misses,
   deadlines: knex.deadlines,
   hooks: {
     insert: method('insert', ['$beforeInsert', '$afterInsert']),

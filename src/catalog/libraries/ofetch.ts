@@ -30,6 +30,7 @@ export default {
     },
     createFetch: { call: { is: 'value', returns: 'ofetch' } },
   },
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     native: undici.deadlines.fetch,
     request: {

@@ -20,6 +20,7 @@ export default {
     // What the module exports is there already: nothing can be set for it.
     shared: { members: { chat: { ...ask, judged: 'call', deadline: 'client' }, generate: { ...ask, judged: 'call', deadline: 'client' }, embed: { ...ask, judged: 'call', deadline: 'client' }, embeddings: { ...ask, judged: 'call', deadline: 'client' } } },
   },
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     client: {
       byDefault: {

@@ -20,6 +20,7 @@ export default {
       },
     },
   },
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     client: {
       byDefault: {

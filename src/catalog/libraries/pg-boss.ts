@@ -1,5 +1,6 @@
 import { pgDefaults, pgTimeouts } from '../shared/pg-advice.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
 
 /** All majors hand their options to a pool of pg. */
 export function queryProvenIn(library: string) {
@@ -72,6 +73,7 @@ export default {
       },
     },
   },
+  urlTimeouts: pgUrl,
   deadlines: { query: queryProvenIn('pg-boss') },
   retries: {
     job: { ...redelivery, inherits: 'client', optionByOption: true, between: 'queue', evidence: evidence('job') },

@@ -1,6 +1,8 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
+import { pgPromise as misses } from '../misses/drivers.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const transaction = { is: 'transaction', runs: -1, handle: 0 } as const;
@@ -24,6 +26,8 @@ export default {
       },
     },
   },
+  urlTimeouts: pgUrl,
+  misses,
   deadlines: {
     query: {
       options: pg.deadlines.query.options,

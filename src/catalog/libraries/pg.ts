@@ -1,5 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 import { pgDefaults, pgTimeouts, poolWithoutTransactions, poolWithTransactions, suggestPgTimeouts } from '../shared/pg-advice.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
+import { pg as misses } from '../misses/drivers.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client', deadline: 'query', options: [0] } as const;
 
@@ -32,6 +34,8 @@ export default {
     },
     connection: { members: { query, connect: { is: 'remote-call', effect: 'read', judged: 'client' } } },
   },
+  urlTimeouts: pgUrl,
+  misses,
   deadlines: {
     query: {
       byDefault: {

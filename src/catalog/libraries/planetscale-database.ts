@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { planetscale as misses } from '../misses/drivers.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const make = { is: 'client', returns: 'client', options: [0], deadline: 'client' } as const;
@@ -15,6 +16,7 @@ export default {
     Client: { construct: make },
     client: { members: { execute: query, connection: { is: 'value', returns: 'client' }, transaction: { is: 'transaction', runs: 0 } } },
   },
+  misses,
   deadlines: {
     client: {
       byDefault: {

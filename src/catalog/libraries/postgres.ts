@@ -1,4 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
+import { serverSettingsUrl } from '../shared/connection-urls.ts';
+import { postgres as misses } from '../misses/drivers.ts';
 
 const sql = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const begin = { is: 'transaction', runs: -1, handle: 0 } as const;
@@ -31,6 +33,8 @@ export default {
       },
     },
   },
+  urlTimeouts: serverSettingsUrl,
+  misses,
   deadlines: {
     query: {
       byDefault: {

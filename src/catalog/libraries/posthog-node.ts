@@ -26,6 +26,7 @@ export default {
       },
     },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     client: {
       byDefault: {

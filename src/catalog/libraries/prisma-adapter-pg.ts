@@ -1,6 +1,7 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
 
 export default {
   id: 'prisma-adapter-pg',
@@ -17,6 +18,7 @@ export default {
     },
     adapter: {},
   },
+  urlTimeouts: pgUrl,
   deadlines: {
     query: {
       byDefault: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { prisma as misses } from '../misses/orms.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -42,6 +43,13 @@ export default {
       },
     },
   },
+  traits: { setsTimestamps: true, hasPrismaSchema: true },
+  urlTimeouts: {
+    schemes: ['postgres', 'postgresql', 'mysql'],
+    parameters: [{ name: 'socket_timeout', unit: 's', coverage: 'attempt' }],
+    evidence: [{ kind: 'documented', address: 'https://www.prisma.io/docs/orm/overview/databases/postgresql' }],
+  },
+  misses,
   deadlines: {
     query: {
       byDefault: {

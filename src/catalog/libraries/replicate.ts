@@ -21,6 +21,7 @@ export default {
       },
     },
   },
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     client: {
       byDefault: {

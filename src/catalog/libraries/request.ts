@@ -31,6 +31,7 @@ export default {
       },
     },
   },
+  traits: { mayRejectStatus: true },
   deadlines: {
     request: {
       byDefault: {

@@ -23,6 +23,7 @@ export default {
       notMembers: ['webhooks'],
     },
   },
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,7 @@ export default {
     // Each event got its messageId when it was tracked.
     client: { members: { flush: { ...call, effect: 'idempotent' }, closeAndFlush: { ...call, effect: 'idempotent' } } },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     client: {
       byDefault: {

@@ -1,6 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 import { clientTimeouts, pgDefaults, pgTimeouts, suggestClientTimeouts, suggestPgTimeouts } from '../shared/pg-advice.ts';
 import { timerRace } from '../shared/timer-race.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
+import { sequelize as misses } from '../misses/orms.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -50,6 +52,13 @@ export default {
       members: { commit: { is: 'transaction', ends: 'commit' }, rollback: { is: 'transaction', ends: 'rollback' } },
     },
     model: {
+      // The positions are those in lib/model.js of 6.37.8.
+      arguments: {
+        options: {
+          findOne: 0, findAll: 0, findAndCountAll: 0, findOrCreate: 0, count: 0, destroy: 0,
+          findByPk: 1, create: 1, bulkCreate: 1, update: 1, upsert: 1, increment: 1, decrement: 1, max: 1, min: 1, sum: 1,
+        },
+      },
       construct: { is: 'value', returns: 'row' },
       members: {
         sequelize: { kind: 'sequelize' },
@@ -63,12 +72,20 @@ export default {
     },
     rows: { each: 'row' },
     row: {
+      arguments: { options: { save: 0, reload: 0, destroy: 0, update: 1, increment: 1, decrement: 1 } },
       members: {
         sequelize: { kind: 'sequelize' }, save: { ...change, hooks: 'save' }, update: { ...change, hooks: 'update' }, reload: read,
         destroy: { ...erase, hooks: 'destroy' }, restore: erase, increment: write, decrement: write,
       },
     },
   },
+  traits: { setsTimestamps: true },
+  implicitTransactionSwitch: 'useCLS',
+  urlTimeouts: {
+    ...pgUrl,
+    evidence: [...pgUrl.evidence, { kind: 'source', version: '6.37.8', file: 'lib/sequelize.js', says: 'Sequelize copies the query into dialectOptions' }],
+  },
+  misses,
   deadlines: {
     query: {
       byDefault: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { slonik as misses } from '../misses/drivers.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 
@@ -21,6 +22,7 @@ export default {
       },
     },
   },
+  misses,
   deadlines: {
     query: {
       byDefault: {

@@ -29,6 +29,7 @@ export default {
       },
     },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     ack: {
       byDefault: {

@@ -30,6 +30,7 @@ export default {
       notMembers: ['webhooks', 'errors', 'constructEvent', 'constructEventAsync', 'parseThinEvent', 'parseEventNotification', 'on', 'off', 'once', 'setAppInfo', 'getApiField', 'getConstant'],
     },
   },
+  traits: { refundsRemainder: true, keysConfiguredRetries: true },
   deadlines: {
     client: {
       byDefault: {

@@ -66,6 +66,7 @@ export default {
     functions: { members: { invoke: { ...call, effect: 'write', options: [1] } } },
   },
   postgrest: 'table',
+  traits: { hasMutableBuilders: true, usesGlobalDispatcher: true },
   deadlines: {
     client: {
       byDefault: {

@@ -40,6 +40,7 @@ export default {
       notMembers: ['then', 'catch', 'finally'],
     },
   },
+  traits: { hasMutableBuilders: true },
   deadlines: {
     request: {
       byDefault: {

@@ -16,6 +16,9 @@ export default {
     DocumentType: { instance: 'document' },
     model, document, documents, query, queryOfMany, session,
   },
+  traits: { setsTimestamps: true, savesArrayChanges: true },
+  implicitTransactionSwitch: mongoose.implicitTransactionSwitch,
+  misses: mongoose.misses,
   deadlines: mongoose.deadlines,
   hooks: mongoose.hooks,
   unstated: {

@@ -1,6 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
 import { timerRace } from '../shared/timer-race.ts';
+import { pgUrl } from '../shared/connection-urls.ts';
+import { typeorm as misses } from '../misses/orms.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -31,6 +33,7 @@ const one = { ...read, returns: 'entity' } as const;
 const several = { ...read, returns: 'entities' } as const;
 const made = { is: 'value', returns: 'entity' } as const;
 const decorated = (name: string, runs: readonly string[]) => ({ declared: 'decorated', runs, evidence: [{ kind: 'proven', result: `lab/results/typeorm.json#hooks.${name}` }] }) as const;
+const findersBy = ['findBy', 'findOneBy', 'findOneByOrFail', 'findAndCountBy', 'countBy', 'existsBy'] as const;
 const rows = {
   find: read, findBy: read, findAndCount: read, findAndCountBy: read, findOne: read, findOneBy: read, findOneOrFail: read, findOneByOrFail: read,
   findByIds: read, count: read, countBy: read, exist: read, exists: read, existsBy: read, existBy: read, sum: read, average: read, minimum: read, maximum: read,
@@ -115,8 +118,9 @@ export default {
         createQueryBuilder: builder, createQueryRunner: { is: 'value', returns: 'queryRunner' }, createEntityManager: manager, manager: { kind: 'manager' },
       },
     },
-    repository: { members: { ...rows, manager: { kind: 'manager' }, extend: repository } },
+    repository: { arguments: { filterFirst: findersBy }, members: { ...rows, manager: { kind: 'manager' }, extend: repository } },
     manager: {
+      arguments: { entityFirst: true, filterFirst: findersBy },
       members: {
         // The entity comes first.
         ...rows, update: { ...call, effect: { update: 2 } }, transaction, getRepository: repository, getTreeRepository: repository, getCustomRepository: repository, withRepository: repository,
@@ -138,6 +142,9 @@ export default {
     },
     entity: { members: { save: { ...save, effect: 'unknown', returns: 'entity' }, remove, softRemove, recover, reload: read } },
   },
+  traits: { setsTimestamps: true, raisesVersion: true },
+  urlTimeouts: pgUrl,
+  misses,
   deadlines: {
     query: {
       ...waits,

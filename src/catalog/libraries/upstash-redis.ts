@@ -34,6 +34,7 @@ export default {
     json: { members: { get: read, mget: read, set: idempotent, del: idempotent, '*': unknown } },
     pipeline: { members: { exec: unknown, '*': { is: 'value', returns: 'pipeline' } }, notMembers: ['length'] },
   },
+  traits: { usesGlobalDispatcher: true },
   deadlines: {
     request: {
       byDefault: {

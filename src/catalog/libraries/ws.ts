@@ -17,6 +17,7 @@ export default {
       },
     },
   },
+  traits: { buffersCalls: true },
   deadlines: {
     handshake: {
       byDefault: {

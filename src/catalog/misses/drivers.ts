@@ -1,6 +1,7 @@
 /** What SQL drivers give for a write that matches nothing. */
 import type { Evidence } from '../schema.ts';
-import { proven, type MissFact } from './shape.ts';
+import type { MissFact } from '../schema.ts';
+import { proven } from './shape.ts';
 
 export const WRITES = ['update', 'delete', 'insert'];
 export const PG_RESULT = { rowCount: 0, rows: [] };
@@ -13,25 +14,25 @@ export const pg: readonly MissFact[] = [{ gives: PG_RESULT, evidence: proven('pg
 export const postgres: readonly MissFact[] = [{ gives: POSTGRES_JS_RESULT, evidence: proven('postgres#update', 'postgres#unsafe') }];
 
 export const pgPromise: readonly MissFact[] = [
-  { methods: [/^(?:one|many)$/], gives: 'rejects', evidence: proven('pg-promise#one', 'pg-promise#many') },
-  { methods: [/^(?:oneOrNone|none)$/], gives: null, mapper: 2, evidence: proven('pg-promise#oneOrNone', 'pg-promise#none') },
-  { methods: [/^result$/], gives: PG_RESULT, mapper: 2, evidence: proven('pg-promise#result') },
+  { methods: ['^(?:one|many)$'], gives: 'rejects', evidence: proven('pg-promise#one', 'pg-promise#many') },
+  { methods: ['^(?:oneOrNone|none)$'], gives: null, mapper: 2, evidence: proven('pg-promise#oneOrNone', 'pg-promise#none') },
+  { methods: ['^result$'], gives: PG_RESULT, mapper: 2, evidence: proven('pg-promise#result') },
   // The third argument of `query` says how many rows to expect.
   { arguments: 3, gives: 'unknown', evidence: [] },
-  { methods: [/^(?:query|any|manyOrNone)$/], gives: [], evidence: proven('pg-promise#query', 'pg-promise#any', 'pg-promise#manyOrNone') },
+  { methods: ['^(?:query|any|manyOrNone)$'], gives: [], evidence: proven('pg-promise#query', 'pg-promise#any', 'pg-promise#manyOrNone') },
 ];
 
 export const slonik: readonly MissFact[] = [
-  { methods: [/^(?:one|many)/], gives: 'rejects', evidence: proven('slonik#one', 'slonik#oneFirst', 'slonik#many', 'slonik#manyFirst') },
-  { methods: [/^maybeOne/], gives: null, evidence: proven('slonik#maybeOne', 'slonik#maybeOneFirst') },
-  { methods: [/^any/], gives: [], evidence: proven('slonik#any', 'slonik#anyFirst') },
-  { methods: [/^query$/], gives: PG_RESULT, evidence: proven('slonik#query') },
+  { methods: ['^(?:one|many)'], gives: 'rejects', evidence: proven('slonik#one', 'slonik#oneFirst', 'slonik#many', 'slonik#manyFirst') },
+  { methods: ['^maybeOne'], gives: null, evidence: proven('slonik#maybeOne', 'slonik#maybeOneFirst') },
+  { methods: ['^any'], gives: [], evidence: proven('slonik#any', 'slonik#anyFirst') },
+  { methods: ['^query$'], gives: PG_RESULT, evidence: proven('slonik#query') },
 ];
 
 /** Only the promise API gives a pair. */
 export const mysql2: readonly MissFact[] = [
-  { origin: /^(?:mysql2\/)?promise$/, sql: WRITES, gives: MYSQL_PAIR, evidence: proven('mysql2#query', 'mysql2#execute') },
-  { origin: /^(?:mysql2\/)?promise$/, sql: ['select'], gives: [[], 'unknown'], evidence: proven('mysql2#select') },
+  { origin: '^(?:mysql2/)?promise$', sql: WRITES, gives: MYSQL_PAIR, evidence: proven('mysql2#query', 'mysql2#execute') },
+  { origin: '^(?:mysql2/)?promise$', sql: ['select'], gives: [[], 'unknown'], evidence: proven('mysql2#select') },
 ];
 
 export const mariadb: readonly MissFact[] = [
@@ -55,6 +56,6 @@ const d1Types: readonly Evidence[] = [{ kind: 'types', version: '5.20261223.1', 
 const D1_RESULT = { gives: { success: true, meta: { changes: 0 }, results: [] }, evidence: d1Types };
 
 export const d1: readonly MissFact[] = [
-  { methods: [/^first$/], gives: null, evidence: d1Types },
-  { methods: [/^(?:run|all)$/], ...D1_RESULT },
+  { methods: ['^first$'], gives: null, evidence: d1Types },
+  { methods: ['^(?:run|all)$'], ...D1_RESULT },
 ];

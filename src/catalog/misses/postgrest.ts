@@ -1,5 +1,5 @@
 /** What a PostgREST client gives for a write that matches no row, or that meets a duplicate key. */
-import type { MissFact } from './shape.ts';
+import type { MissFact } from '../schema.ts';
 
 const evidence = [
   {
@@ -9,15 +9,15 @@ const evidence = [
     says: 'an error is returned, unless throwOnError was called',
   },
 ] as const;
-const THROWS = /^throwOnError$/;
+const THROWS = '^throwOnError$';
 const NO_DATA = { data: null, error: null, count: 0 };
 
 export const postgrestMisses: Readonly<Record<'noRow' | 'duplicate', readonly MissFact[]>> = {
   noRow: [
-    { methods: [/^single$/, THROWS], gives: 'rejects', evidence },
-    { methods: [/^single$/], gives: { data: null, error: { code: 'PGRST116' }, count: null }, evidence },
-    { methods: [/^maybeSingle$/], gives: NO_DATA, evidence },
-    { methods: [/^select$/], gives: { ...NO_DATA, data: [] }, evidence },
+    { methods: ['^single$', THROWS], gives: 'rejects', evidence },
+    { methods: ['^single$'], gives: { data: null, error: { code: 'PGRST116' }, count: null }, evidence },
+    { methods: ['^maybeSingle$'], gives: NO_DATA, evidence },
+    { methods: ['^select$'], gives: { ...NO_DATA, data: [] }, evidence },
     { gives: NO_DATA, evidence },
   ],
   duplicate: [

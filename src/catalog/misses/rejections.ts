@@ -1,5 +1,5 @@
 /** Misses that the server reports as an error. */
-import type { MissFact } from './shape.ts';
+import type { MissFact } from '../schema.ts';
 
 export const rejectedMisses: Readonly<Record<'itemCondition' | 'duplicateInsert', readonly MissFact[]>> = {
   itemCondition: [

@@ -1,15 +1,5 @@
-/** How the catalog and the lab describe the result of a conditional write that matches nothing. */
+/** The members and the evidence that the facts about misses share with the lab. */
 import type { Evidence } from '../schema.ts';
-
-/**
- * The result as JSON. The strings 'rejects', 'undefined', '0n' and 'unknown' stand for what JSON lacks.
- * A list that has other members too is an object with a `length`.
- */
-export type MissShape = string | null | number | boolean | readonly MissShape[] | MissMembers;
-
-interface MissMembers {
-  readonly [member: string]: MissShape;
-}
 
 /** The members under which some driver gives a count. */
 export const countMembers: readonly string[] = [
@@ -23,33 +13,6 @@ export const rowMembers: readonly string[] = ['rows', 'raw', 'recordset', 'resul
 
 /** The lab reads each of these on every result, so one that a shape omits is undefined. Any other member is unknown. */
 export const probedMembers: readonly string[] = [...countMembers, ...rowMembers, 'acknowledged', 'ok', 'value', 'upsertedId'];
-
-/** Of a library's facts, the first whose conditions all hold applies. */
-export interface MissFact {
-  /** Each pattern matches a method of the call chain. */
-  readonly methods?: readonly RegExp[];
-  /** The kind of the receiver. */
-  readonly on?: string;
-  /** The call sends SQL text that starts with one of these keywords. */
-  readonly sql?: readonly string[];
-  /** The call has at least this many arguments. */
-  readonly arguments?: number;
-  /** The call names the columns to return at this position. */
-  readonly columnsAt?: number;
-  /** Each option has a matching value, or the name of a matching enum member. If one is unresolved, so is the result. */
-  readonly options?: readonly (readonly [position: number, name: string, value: RegExp])[];
-  /** The database is known to be this one. */
-  readonly database?: 'PostgreSQL' | 'MySQL';
-  /** It matches a module or a method that created the client. */
-  readonly origin?: RegExp;
-  /** The installed version is known to lie in this range. */
-  readonly versions?: { readonly of: string; readonly range: string };
-  readonly gives: MissShape;
-  /** A function at this position receives the result, and the call gives what it returns. */
-  readonly mapper?: number;
-  /** Empty only where it gives 'unknown'. */
-  readonly evidence: readonly Evidence[];
-}
 
 /** Evidence from trials of `npm run lab -- misses`, each named `driver#trial`. */
 export function proven(...trials: readonly string[]): readonly Evidence[] {

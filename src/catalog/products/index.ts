@@ -13,6 +13,8 @@ export const peerlessPackages: readonly string[] = ['@nestjs/terminus', '@smithy
 
 /** Where an ORM is told its database. */
 export const dialects = {
+  /** Packages whose database is named in a Prisma schema. */
+  prismaPackages: ['@prisma/client', 'nestjs-prisma'],
   /** `type` in TypeORM and MikroORM, `dialect` in Sequelize and Kysely, `client` in Knex, `driver` in MikroORM, `adapter` in Prisma. */
   options: ['type', 'dialect', 'client', 'driver', 'adapter'],
   /** Packages that an ORM loads by itself, so that only the manifest names them. */

@@ -17,3 +17,10 @@ export interface DeliveryFacts extends DeliverySemantics {
   readonly title: string;
   readonly evidence: readonly Evidence[];
 }
+
+export interface SchedulerFacts extends DeliveryFacts {
+  /** The option with which the library picks one instance for each run. */
+  readonly coordinatedBy?: string;
+  /** The option that turns the schedule off. */
+  readonly disabledBy?: string;
+}

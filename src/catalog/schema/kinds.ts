@@ -1,4 +1,5 @@
 /** Kinds of value, and what leads from one to the next. */
+import type { ArgumentFacts } from './arguments.ts';
 import type { KindName } from './calls.ts';
 import type { ClientOperation, RemoteCallOperation, SetterOperation, ValueOperation } from './clients.ts';
 import type {
@@ -77,6 +78,7 @@ export interface Kind {
    * `as-made`: of the client itself; a transaction's handle is of this kind, too, and stays on its connection.
    */
   readonly pooled?: 'always' | 'as-made';
+  readonly arguments?: ArgumentFacts;
   /** A prepared statement: the call that made it was given the SQL, or the parameters as its arguments. */
   readonly prepared?: 'sql' | 'parameters';
   /** A statement without a connection of its own: its remote calls run on the client in this argument. */

@@ -1,5 +1,5 @@
 /** Finds the database behind an ORM. */
-import { dialects, traits, type Product } from '../../catalog/index.ts';
+import { dialects, type LibraryFacts, type Product } from '../../catalog/index.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
 import { possibleValuesOf, type Ref } from '../values/abstract.ts';
@@ -9,8 +9,8 @@ import { importedFrom, productNamed, productOfModule } from './products.ts';
 import { prismaSchemasOf } from './schema-files.ts';
 
 /** The database that the files around an ORM's call imply: the Prisma schema, or the only driver in the manifest. */
-export function impliedDatabase(program: Program, unit: FileUnit, library: string): Product | undefined {
-  if (traits.hasPrismaSchema.test(library)) return prismaProvider(program, unit);
+export function impliedDatabase(program: Program, unit: FileUnit, { traits }: Pick<LibraryFacts, 'traits'>): Product | undefined {
+  if (traits?.hasPrismaSchema === true) return prismaProvider(program, unit);
   const installed = dialects.drivers.filter((name) => program.binder.packageVersion(unit.path, name)?.range !== undefined);
   return onlyDatabase(installed.map((name) => productOfModule(name)));
 }

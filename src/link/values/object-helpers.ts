@@ -4,7 +4,7 @@ import type { Abstract, CallRef } from './abstract.ts';
 import { argument, argumentsFrom } from './arguments.ts';
 import type { Program } from './program.ts';
 
-const { packages, single, libraries } = objectHelpers;
+const { packages, single } = objectHelpers;
 
 /** What the call gives; undefined: it calls no such helper. */
 export function helperResult(program: Program, ref: CallRef): Abstract | undefined {
@@ -40,7 +40,10 @@ function helperOf(program: Program, { unit, call, frame }: CallRef): string | un
   if (callee?.kind === 'module') return single.exec(callee.specifier)?.[1];
   if (callee?.kind !== 'member' || typeof callee.property !== 'string') return undefined;
   const object = program.evaluate({ unit, id: callee.object, frame });
-  const isHelpers = object.is === 'library' ? libraries.has(object.library.id) : object.is === 'external' && packages.test(object.package);
+  const isHelpers =
+    object.is === 'library'
+      ? object.library.packages.some((name) => packages.test(name))
+      : object.is === 'external' && packages.test(object.package);
   return isHelpers ? callee.property : undefined;
 }
 

@@ -7,7 +7,7 @@ import type { Program } from './program.ts';
 /** The project's function behind a member of a model or document, if its schema has one. */
 export function schemaMethod(program: Program, receiver: LibraryValue, name: string): Abstract | undefined {
   const table = schemaMethods.tables.get(receiver.kind);
-  if (table === undefined || !schemaMethods.library.test(receiver.library.id)) return undefined;
+  if (table === undefined || receiver.library.traits?.hasSchemaMethods !== true) return undefined;
   let model: LibraryValue | undefined = receiver;
   while (model !== undefined && model.kind !== schemaMethods.modelKind) model = model.from;
   const given = model?.creation?.call.arguments[schemaMethods.schemaArgument];

@@ -48,11 +48,11 @@ function picksWithoutLock(program: Program, statement: TableStatement): boolean 
   if (recheckedNames(sql)?.some((name) => assignmentTo(statement, normaliseColumnName(name)) !== undefined) !== false) return false;
   // An SQL function may take a lock in another statement, and an interpolated clause may be one.
   if (sql !== effect.statement.sql || mayTakeLock(sql)) return false;
-  const { id, packages } = effect.callee.library;
+  const { library } = effect.callee;
   const postgres = databaseNamed('postgres');
   return (
-    productOfModule(packages[0] ?? '') === postgres ||
-    (embeddedPreparation(program, ref) === undefined && impliedDatabase(program, ref.unit, id) === postgres)
+    productOfModule(library.packages[0] ?? '') === postgres ||
+    (embeddedPreparation(program, ref) === undefined && impliedDatabase(program, ref.unit, library) === postgres)
   );
 }
 

@@ -1,4 +1,3 @@
-import { leases } from '../../../catalog/index.ts';
 import { DELETE_WORDS, LOCK_WORDS, OTHER_LOCK_WORDS, VERSION_CONDITION } from '../../heuristics/hotspots.ts';
 import { mentionsLeader } from '../../heuristics/lock-leadership.ts';
 import { tokenise } from '../../heuristics/tokenise.ts';
@@ -40,7 +39,7 @@ export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSi
 function storesExpiringData(program: Program, ref: CallRef, names: readonly string[]): boolean {
   const { unit, call } = ref;
   const isLeasedPut = libraryCallees(program, ref).some(({ library, name, on }) =>
-    leases.some((facts) => facts.library === library.id && facts.attaches === name && facts.member === on?.kind),
+    (library.leases ?? []).some((facts) => facts.attaches === name && facts.member === on?.kind),
   );
   const [key] = call.arguments;
   if (!isLeasedPut || key === undefined || !['awaited', 'returned'].includes(lastOfChain(unit, call).used)) return false;

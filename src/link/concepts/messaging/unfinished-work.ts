@@ -1,5 +1,4 @@
 /** Sends and writes that a serverless function leaves running when it answers. */
-import { bufferingLibraries, mutableBuilders } from '../../../catalog/index.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
 import { callersOf, factsOf } from '../../callgraph/callers.ts';
 import { someCall } from '../../callgraph/traverse.ts';
@@ -150,11 +149,11 @@ function doubtAbout(program: Program, effect: SideEffect): UnfinishedWork['doubt
   const builder = callOf(unit, receiverOf(unit, call) ?? -1);
   const isBuilding =
     call.used === 'dropped' &&
-    mutableBuilders.test(callee.library.id) &&
+    callee.library.traits?.hasMutableBuilders === true &&
     builder?.function === call.function &&
     builder.span[0] !== call.span[0];
   const takesCallback = call.used === 'dropped' && hasCallback(program, ref);
-  return isSynchronous || isBuilding || takesCallback || bufferingLibraries.test(callee.library.id) ? 'promise' : undefined;
+  return isSynchronous || isBuilding || takesCallback || callee.library.traits?.buffersCalls === true ? 'promise' : undefined;
 }
 
 /** `env.SESSIONS.put(key, value)`, `c.env.DB.prepare(sql).run()`. */

@@ -55,7 +55,7 @@ function failureReportOf(program: Program, ref: CallRef, callee: OperationCallee
   if (library.category !== 'http') {
     return failureIn?.[0] === responses.errorMember ? { members: [...failureIn, 'status'], by: 'error' } : undefined;
   }
-  if (failureIn !== undefined) return responses.mayReject.has(library.id) ? undefined : { members: failureIn, by: 'status' };
+  if (failureIn !== undefined) return library.traits?.mayRejectStatus === true ? undefined : { members: failureIn, by: 'status' };
   const fact = responses.resolvingOptions.find(({ packages }) => packages.some((name) => library.packages.includes(name)));
   if (fact === undefined) return undefined;
   // The call's own option overrides that of its client.

@@ -1,5 +1,4 @@
 /** Subscriptions that code creates on SNS and Google Pub/Sub. */
-import { traits } from '../../../catalog/index.ts';
 import type { CodeSubscription } from '../../facts/service-links.ts';
 import { callsNamed } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -50,7 +49,7 @@ function snsEnds(program: Program, ref: CallRef): Ends {
 /** `topic.createSubscription(name)`, `topic.subscription(name)`, `pubsub.createSubscription(topic, name)`. */
 function pubSubEnds(program: Program, ref: CallRef): Ends {
   const callee = callees(program, ref).find((one) => one.is === 'operation');
-  if (callee === undefined || !traits.subscribesToTopics.test(callee.library.id)) return undefined;
+  if (callee === undefined || callee.library.traits?.subscribesToTopics !== true) return undefined;
   const read = (call: CallRef | undefined, position: number): readonly string[] => namesAt(program, call && argumentRef(call, position));
   if (callee.on?.kind === 'topic') return { topics: read(callee.on.creation, 0), targets: read(ref, 0) };
   return calledName(ref.unit, ref.call) === 'createSubscription' ? { topics: read(ref, 0), targets: read(ref, 1) } : undefined;

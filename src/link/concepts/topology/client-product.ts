@@ -1,5 +1,5 @@
 /** The product that a client connects to, including the database behind an ORM. */
-import { dialects, traits, type LibraryFacts, type Product } from '../../../catalog/index.ts';
+import { dialects, type LibraryFacts, type Product } from '../../../catalog/index.ts';
 import { databaseNamed, databasesAt, onlyDatabase, prismaProvider } from '../../summaries/databases.ts';
 import { awsProduct, productOfModule } from '../../summaries/products.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
@@ -18,12 +18,12 @@ export function clientProduct(
 ): Product | undefined {
   const name = (creation && calledName(creation.unit, creation.call)) ?? '';
   const imported = productOfModule(module ?? '');
-  if (traits.namesAwsService.test(library.id)) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');
+  if (library.traits?.namesAwsService === true) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');
   const main = productOfModule(library.packages[0] ?? '');
   // `firebase-admin` also exports the client of a database.
   const product = library.category === 'database' && imported?.kind === 'external' ? main : (imported ?? main);
   if (product?.oneOf === undefined || library.category !== 'database' || creation === undefined) return product;
-  const provider = traits.hasPrismaSchema.test(library.id) ? prismaProvider(program, creation.unit) : undefined;
+  const provider = library.traits?.hasPrismaSchema === true ? prismaProvider(program, creation.unit) : undefined;
   return databaseNamed(name) ?? configuredDatabase(program, creation) ?? provider ?? product;
 }
 

@@ -1,5 +1,5 @@
 /** Clients that are recognised by their package and name alone. The calls on them are not traced. */
-import type { Category, Product } from '../../../catalog/index.ts';
+import { dialects, type Category, type Product, type Traits } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { CLIENT_CLASS, CLIENT_SETUP_METHOD } from '../../heuristics/peers.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
@@ -35,7 +35,8 @@ export function declaredClientsIn(program: Program, unit: FileUnit, traced: Read
     const listed = modules.includes(module) && !traced.has(call) ? productOfModule(module) : undefined;
     if (listed === undefined || !createsClient(calledName(unit, call) ?? 'default', module, listed)) return [];
     const isOrm = listed.oneOf !== undefined && listed.kind === 'database';
-    const product = isOrm ? (configuredDatabase(program, { unit, call }) ?? impliedDatabase(program, unit, module)) : listed;
+    const traits: Traits = dialects.prismaPackages.some((name) => module.startsWith(name)) ? { hasPrismaSchema: true } : {};
+    const product = isOrm ? (configuredDatabase(program, { unit, call }) ?? impliedDatabase(program, unit, { traits })) : listed;
     if (product === undefined || product.embedded === true) return [];
     return [
       {

@@ -68,7 +68,7 @@ export function peerCallsIn(program: Program, unit: FileUnit, guarded: ReadonlyS
         callee: calleeName(unit, call),
         library: used,
         product,
-        impliedProduct: product?.oneOf && product.kind === 'database' ? impliedDatabase(program, named.unit, library.id) : undefined,
+        impliedProduct: product?.oneOf && product.kind === 'database' ? impliedDatabase(program, named.unit, library) : undefined,
         category: library.category,
         clientClass: creation && calledName(creation.unit, creation.call),
         client: creation && locate(creation.unit, creation.call.span),

@@ -1,5 +1,4 @@
 /** What keeps a second writer out between a read and its write. */
-import { traits } from '../../../catalog/index.ts';
 import { flowsFrom } from '../../dataflow/index.ts';
 import { VERSION_COLUMN } from '../../heuristics/lock-sections.ts';
 import { AUTOMATIC_REVISION } from '../../heuristics/misses.ts';
@@ -43,7 +42,7 @@ export function protectionOf(program: Program, site: CallRef, read: Access, writ
   // A token shows that the lock is expected to expire.
   if (held === 'lock' && effect !== undefined && (isReadFenced(program, effect, read) ?? 'yes') !== 'yes') return 'possible';
   if (held === 'lock' && effect !== undefined && !isWaitedFor(site)) return 'possible';
-  if (held === 'watch' && traits.execGivesNull.test(read.callee.library.id) && !usesResultOfExec(program, site)) return 'possible';
+  if (held === 'watch' && read.callee.library.traits?.execGivesNull === true && !usesResultOfExec(program, site)) return 'possible';
   return held === 'none' && (byCondition !== 'no' || savesDocumentArray(read, write)) ? 'possible' : held;
 }
 
@@ -74,7 +73,7 @@ const ARRAY_BUILDERS = new Set(['filter', 'concat', 'map', 'slice', 'from', 'uni
 
 /** `doc.owners = doc.owners.filter(…); doc.save()`. Mongoose checks its version key for arrays, unless the schema turns that off. */
 function savesDocumentArray(read: Access, { effect, value: { unit, id }, path }: FieldWrite): boolean {
-  if (!traits.savesArrayChanges.test(read.callee.library.id) || (effect !== undefined && effect.callee.name !== 'save')) return false;
+  if (read.callee.library.traits?.savesArrayChanges !== true || (effect !== undefined && effect.callee.name !== 'save')) return false;
   const writes = (unit.index.memberWrites.get(id) ?? []).filter(({ property }) => property === path?.[0]);
   return flowsFrom(unit, [id, ...writes.flatMap(({ event }) => event.value ?? [])], {
     edges: ALIAS,

@@ -1,5 +1,5 @@
 /** The key and the value in a read or write of etcd, ZooKeeper or Consul. */
-import { versionedKeys, type VersionedKeyFacts } from '../../../catalog/index.ts';
+import type { VersionedKeyFacts } from '../../../catalog/index.ts';
 import { callsWithin, functionArguments } from '../../ir/calls.ts';
 import { chainOf, methodOf } from '../../ir/chain.ts';
 import type { Access } from '../../summaries/side-effects/statements/operation.ts';
@@ -11,7 +11,7 @@ import { calledName } from '../../values/words.ts';
 
 /** Undefined unless the operation reads or writes one key. */
 export function keyFactsOf({ library, on, name }: OperationCallee): VersionedKeyFacts | undefined {
-  const facts = versionedKeys[library.id];
+  const facts = library.versionedKeys;
   return facts !== undefined && on?.kind === facts.kind && [facts.read, facts.write].includes(name) ? facts : undefined;
 }
 

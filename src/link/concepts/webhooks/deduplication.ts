@@ -1,5 +1,5 @@
 /** What may keep a second delivery from reaching a side effect. */
-import { countMembers, traits } from '../../../catalog/index.ts';
+import { countMembers } from '../../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../dataflow/index.ts';
 import { DEDUPLICATION_NAME, EXTERNAL_ID_COLUMN, PREDICATE_NAME, REQUEST_READER } from '../../heuristics/webhooks.ts';
@@ -49,11 +49,11 @@ function apparentDeduplication(program: Program, write: Step, steps: readonly St
 }
 
 /** An insert of the sender's id. Only a Prisma schema is sure to list every unique key. */
-export function mayBeUnique({ effect: { operation, statement, resource, guard } }: Step): boolean {
+export function mayBeUnique({ effect: { operation, statement, callee, guard } }: Step): boolean {
   if (operation !== 'insert' || guard === 'unique-key') return false;
   const columns = [...statement.written.map(({ name }) => name), ...(statement.sql?.split(')', 1)[0]?.match(/\w+/g) ?? [])];
   if (columns.length === 0 || columns.includes('id')) return true;
-  return !traits.hasPrismaSchema.test(resource.library) && columns.some((name) => EXTERNAL_ID_COLUMN.test(name));
+  return callee.library.traits?.hasPrismaSchema !== true && columns.some((name) => EXTERNAL_ID_COLUMN.test(name));
 }
 
 /** An insert that throws the second time, or a helper that looks the event up and may throw. */

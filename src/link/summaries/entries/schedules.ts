@@ -1,5 +1,5 @@
 /** In-process schedules: `cron.schedule('0 7 * * *', report)`, `@Cron(…)`, `setInterval(report, DAY)`. */
-import { intervalTimer, schedulers, type SchedulerFacts } from '../../../catalog/index.ts';
+import { intervalTimer, type SchedulerFacts } from '../../../catalog/index.ts';
 import type { HandlerOperation } from '../../../catalog/schema.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { operationsIn } from '../../callgraph/search.ts';
@@ -25,7 +25,7 @@ const ON_TICK: HandlerOperation = { ...TIMER, runs: { option: 'onTick' } };
 
 export const schedulesIn = defineQuery((program: Program, unit: FileUnit): readonly Schedule[] => {
   const registered = operationsIn(program, unit, 'handler').flatMap(({ call, callee: { library, operation } }): readonly Schedule[] => {
-    const delivery = schedulers[library.id];
+    const delivery = library.scheduler;
     if (delivery === undefined) return [];
     const base = { span: call.span, call, delivery };
     if (operation.runs === 'decorated') return [{ ...base, form: 'decorator', handlers: decoratedFunctions({ unit, call }) }];

@@ -1,5 +1,4 @@
 /** Whether a side effect moves money, a balance or stock. */
-import { traits } from '../../../catalog/index.ts';
 import { moneyInSdkCall, moneyInUrl, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from '../../notions/money/index.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
@@ -40,7 +39,7 @@ export function isPayment(program: Program, { ref, callee, operation }: Access):
 /** `stripe.refunds.create({ payment_intent })` refunds all that is left, and Stripe rejects a second refund. */
 export function isFullRefund(program: Program, ref: CallRef, { library }: OperationCallee): boolean {
   const [first] = ref.call.arguments;
-  if (!traits.refundsRemainder.test(library.id) || first === undefined || !calleeName(ref.unit, ref.call).endsWith('refunds.create'))
+  if (library.traits?.refundsRemainder !== true || first === undefined || !calleeName(ref.unit, ref.call).endsWith('refunds.create'))
     return false;
   // An object in a variable could be given an amount elsewhere.
   if (ref.unit.facts.values[first.value]?.kind !== 'object') return false;

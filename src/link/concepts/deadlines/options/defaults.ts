@@ -103,7 +103,7 @@ export function underlyingFetchOutcome(program: Program, library: LibraryFacts, 
   const builtIn = program.global('fetch');
   if (builtIn.is !== 'library' || builtIn.library.deadlines?.fetch === undefined) return absentOutcome;
   const outcome = libraryDefaultsOutcome(program, builtIn, builtIn.library.deadlines.fetch, call);
-  const isProven = fetchDispatcher.libraries.some((id) => id === library.id);
+  const isProven = library.traits?.usesGlobalDispatcher === true;
   if (isProven && (outcome.kind === 'set' || outcome.kind === 'unsupported')) return outcome;
   const mayApply = outcome.kind === 'set' || outcome.kind === 'unknown' || outcome.kind === 'parameter';
   return mayApply ? { kind: 'unknown', reason: 'the global dispatcher may set a timeout' } : absentOutcome;

@@ -2,7 +2,7 @@
  * Decides which timeout the options of a call or client set. A "row" is the catalog's description of one timeout option; an option has
  * several rows if its meaning differs between versions of the library.
  */
-import { fetchDispatcher, urlTimeouts } from '../../../../catalog/index.ts';
+import { fetchDispatcher, postgresSession } from '../../../../catalog/index.ts';
 import type { CallOptionsFactory, DeadlineFacts, DeadlineOption, LibraryFacts } from '../../../../catalog/schema.ts';
 import { versionLiesIn } from '../../../bind/index.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
@@ -180,12 +180,11 @@ function valueOutcome(program: Program, row: DeadlineOption, value: Abstract, ca
 
 /** `options: '-c search_path=shop'`: server settings, none of which is the timeout. */
 function hasOtherSettings(value: Abstract, { path }: DeadlineOption): boolean {
-  const session = urlTimeouts.find((entry) => entry.session?.parameter === path.split('.').at(-1))?.session;
-  if (session === undefined) return false;
+  if (path.split('.').at(-1) !== postgresSession.parameter) return false;
   const text = sqlText(value) ?? '';
   // `sqlText` writes an interpolation as `?`. One that stands alone may be any setting.
   const hasUnresolvedSetting = /(?:^|\s)\?/.test(text);
-  return text.includes('=') && !text.includes(session.setting) && !hasUnresolvedSetting;
+  return text.includes('=') && !text.includes(postgresSession.setting) && !hasUnresolvedSetting;
 }
 
 /** In `timeout: options.timeoutMs ?? 0`, the disabling fallback does not apply to a caller that passes a value. */

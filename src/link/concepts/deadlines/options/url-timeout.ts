@@ -1,5 +1,5 @@
 /** Reads the timeout of a database client from its connection URL. No text of the URL reaches the result. */
-import { otherUrlTimeouts, urlTimeouts, type UrlTimeouts } from '../../../../catalog/index.ts';
+import { otherUrlTimeouts, type UrlTimeouts } from '../../../../catalog/index.ts';
 import { environmentValues, HOLE } from '../../../summaries/environment-values.ts';
 import { parseDuration } from '../../../values/duration-text.ts';
 import type { Program } from '../../../values/program.ts';
@@ -10,7 +10,7 @@ import type { UrlText } from './url-texts.ts';
 /** Combines the timeouts of all URLs that the client may use. Undefined if any of them cannot be read. */
 export function timeoutInUrls(program: Program, { value, creation }: Client, urls: readonly UrlText[]): Outcome | undefined {
   if (urls.every(({ text }) => /^(?:file|sqlite):/.test(text))) return { kind: 'unknown', reason: 'its URL names a local file' };
-  const facts = urlTimeouts.find(({ libraries }) => libraries.includes(value.library.id));
+  const facts = value.library.urlTimeouts;
   if (facts === undefined) return undefined;
   const outcomes = urls.map((url) => timeoutIn(url, facts));
   if (!outcomes.every((outcome) => outcome !== undefined)) return undefined;

@@ -4,7 +4,7 @@
  *     const lease = etcd.lease(10);
  *     await lease.put('scheduler/leader').value(id);
  */
-import { leases, type LeaseFacts } from '../../../../catalog/index.ts';
+import { catalog, type LeaseFacts } from '../../../../catalog/index.ts';
 import type { CallEvent, FunctionFacts, ValueId } from '../../../../extract/file-facts.ts';
 import { LEADER_CHECK_VERB, LEADER_FLAG, mentionsLeader } from '../../../heuristics/lock-leadership.ts';
 import { callsNamed, callsWithin, functionsWithin } from '../../../ir/calls.ts';
@@ -30,6 +30,8 @@ import { timingOf } from './lease-timing.ts';
 import { lossHandlingOf, renewalOf } from './lease-upkeep.ts';
 import { leaseOperation, type ServiceLease } from './service-lease.ts';
 
+const leases = [...new Set(catalog.flatMap((library) => library.leases ?? []))];
+
 export function leaderLeasesOf(program: Program, unit: FileUnit): readonly LeaderLease[] {
   return leases.flatMap((facts) =>
     leasesIn(program, unit, facts).flatMap((lease) => {
@@ -54,13 +56,14 @@ function leasesIn(program: Program, unit: FileUnit, facts: LeaseFacts): readonly
 }
 
 /** The calls that pass one of these constants of the library. */
-function callsWithMode(unit: FileUnit, { library }: LeaseFacts, modes: readonly string[]): readonly CallEvent[] {
+function callsWithMode(unit: FileUnit, lease: LeaseFacts, modes: readonly string[]): readonly CallEvent[] {
   const { facts } = unit;
   const isMode = (id: ValueId): boolean => {
     const value = facts.values[id];
     if (value?.kind !== 'member' || !modes.includes(String(value.property))) return false;
     const root = facts.values[rootOf(facts, id)];
-    return (root?.kind === 'import' || root?.kind === 'module') && root.specifier.startsWith(library);
+    const packages = catalog.flatMap((library) => (library.leases?.includes(lease) === true ? library.packages : []));
+    return (root?.kind === 'import' || root?.kind === 'module') && packages.some((name) => root.specifier.startsWith(name));
   };
   return modes.length === 0 ? [] : facts.calls.filter((call) => call.arguments.some(({ value }) => isMode(value)));
 }

@@ -20,8 +20,8 @@ export interface ServiceLease {
 }
 
 /** The operation that a call invokes in the library of the lease. */
-export function leaseOperation(program: Program, ref: CallRef, { library }: LeaseFacts): OperationCallee | undefined {
-  return libraryCallees(program, ref).find((callee) => callee.library.id === library);
+export function leaseOperation(program: Program, ref: CallRef, facts: LeaseFacts): OperationCallee | undefined {
+  return libraryCallees(program, ref).find(({ library }) => library.leases?.includes(facts));
 }
 
 /** The calls of these methods anywhere in the program, except those whose receiver is known to be another object. */
@@ -41,7 +41,7 @@ export function targetsEmitter(program: Program, { facts, emitter }: ServiceLeas
   );
   if (facts.emitter === 'result' && creationInChain !== undefined) return creationInChain === emitter ? 'yes' : 'no';
   const targets = possibleValuesOf(program.evaluate({ unit, id }));
-  const ofLibrary = targets.filter((target) => target.is === 'library').filter(({ library }) => library.id === facts.library);
+  const ofLibrary = targets.filter((target) => target.is === 'library').filter(({ library }) => library.leases?.includes(facts));
   if (ofLibrary.some(({ creation }) => creation?.call === emitter)) return 'yes';
   const isUnresolved = targets.some(({ is }) => is === 'unknown' || is === 'parameter' || is === 'element');
   return isUnresolved || ofLibrary.some(({ creation }) => creation === undefined || emitter === undefined) ? 'maybe' : 'no';

@@ -1,5 +1,4 @@
 /** Is an ephemeral node a lock? Registrations and elections create such nodes too, so only names tell them apart. */
-import { leases } from '../../../../catalog/index.ts';
 import { mentionsLeader } from '../../../heuristics/lock-leadership.ts';
 import { mentionsLock } from '../../../heuristics/lock-names.ts';
 import { enclosingClassName } from '../../../ir/class-around.ts';
@@ -14,7 +13,7 @@ import { argumentRefs } from '../model/syntax.ts';
 
 /** `zk.create('/locks/stock', CreateMode.EPHEMERAL, …)` */
 export function createsLockNode(program: Program, ref: CallRef, { library, name }: OperationCallee): boolean {
-  const lease = leases.find((facts) => facts.library === library.id && facts.member === name);
+  const lease = library.leases?.find((facts) => facts.member === name);
   if (lease?.modes === undefined) return false;
   const { unit, call } = ref;
   const [path] = argumentRefs(ref);

@@ -2,7 +2,6 @@
  * Works out whether a client library retries a remote call by itself, which makes the library the innermost layer.
  * The retries come from a plugin, from an option such as `new OpenAI({ maxRetries: 5 })`, or from the library's default.
  */
-import { traits } from '../../../../catalog/index.ts';
 import type { RetryFacts } from '../../../../catalog/schema.ts';
 import { search } from '../../../dataflow/index.ts';
 import { locate } from '../../../ir/unit.ts';
@@ -52,7 +51,7 @@ export function libraryLayer(program: Program, ref: CallRef, callee: OperationCa
   const location = locate(unit, call.span);
   const layer = layerWithAttempts(configuredAttempts(retry.config), { location, what: calleeName(unit, call), by, library: retry.library });
   if (layer === undefined || layer.endless === true || (by === 'option' && layer.attempts === undefined)) return undefined;
-  const keysRetries = isKeyed(program, ref, callee) || traits.keysConfiguredRetries.test(callee.library.id);
+  const keysRetries = isKeyed(program, ref, callee) || callee.library.traits?.keysConfiguredRetries === true;
   const isKeyedWrite = keysRetries && effectOf(program, ref, callee) === 'write';
   return {
     ...layer,

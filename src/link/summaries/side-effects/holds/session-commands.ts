@@ -1,5 +1,4 @@
 /** Recognises calls that change what a connection holds: a transaction, its isolation level, its locks and its watched keys. */
-import { implicitTransactionSwitches } from '../../../../catalog/index.ts';
 import { unitsInScope } from '../../../callgraph/callers.ts';
 import { ROW_LOCK_OPTION } from '../../../heuristics/lock-queries.ts';
 import {
@@ -125,8 +124,7 @@ function lockModes(program: Program, ref: CallRef): readonly string[] {
 export function transactionRunBy(program: Program, ref: CallRef): TransactionStart | undefined {
   const operation = transactionAt(program, ref);
   if (operation === undefined && !TRANSACTION_RUNNER.test(callName(ref.unit, ref.call))) return undefined;
-  const library = libraryCallees(program, ref)[0]?.library.id ?? '';
-  const setting = Object.entries(implicitTransactionSwitches).find(([name]) => library.includes(name))?.[1];
+  const setting = libraryCallees(program, ref)[0]?.library.implicitTransactionSwitch;
   const isImplicit =
     operation?.runs === 'decorated' || (operation?.joined === true && (setting === undefined || isSwitchedOn(program, ref.unit, setting)));
   return { kind: 'transaction', level: levelOfTransaction(program, ref), ...(operation && { isImplicit: isImplicit ? 'yes' : 'no' }) };

@@ -1,5 +1,5 @@
 /** What a call gives when it misses: the catalog's fact for its library, method, options and database. */
-import { cacheMisses, missFacts, postgrestMisses, rejectedMisses, type MissFact } from '../../../../catalog/index.ts';
+import { cacheMisses, postgrestMisses, rejectedMisses, type MissFact } from '../../../../catalog/index.ts';
 import { versionLiesIn } from '../../../bind/index.ts';
 import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../heuristics/misses.ts';
 import { methodName } from '../../../ir/chain.ts';
@@ -56,7 +56,7 @@ function resultOfStatement(program: Program, access: Access): MissValue {
   // An upsert always affects a row, so it has no miss.
   if (isUnconditional && UPDATES_ON_CONFLICT.test(sql)) return UNKNOWN;
   if (failsOnDuplicate(program, access)) return cataloguedResult(program, access, rejectedMisses.duplicateInsert) ?? UNKNOWN;
-  const noRows = presumedResult(program, access) ?? cataloguedResult(program, access, missFacts[access.callee.library.id]) ?? UNKNOWN;
+  const noRows = presumedResult(program, access) ?? cataloguedResult(program, access, access.callee.library.misses) ?? UNKNOWN;
   // A refused `pg_try_advisory_lock` still returns a row.
   return isUnconditional && TRIES_LOCK.test(sql) ? withOneRow(noRows) : noRows;
 }
@@ -88,13 +88,13 @@ function applies(program: Program, access: Access, fact: MissFact): boolean {
   const { ref, callee, statement } = access;
   const { methods = [], on, sql, columnsAt, database, origin, versions } = fact;
   return (
-    methods.every((pattern) => methodsOf(access).some((method) => pattern.test(method))) &&
+    methods.every((pattern) => methodsOf(access).some((method) => new RegExp(pattern).test(method))) &&
     ref.call.arguments.length >= (fact.arguments ?? 0) &&
     (on === undefined || on === callee.on?.kind) &&
     (sql === undefined || sql.includes(DATA_STATEMENT.exec(statement.sql ?? '')?.[1]?.toLowerCase() ?? '')) &&
     (columnsAt === undefined || listsColumns(program, ref, columnsAt)) &&
     (database === undefined || database === databaseOf(program, access)?.name) &&
-    (origin === undefined || originsOf(access).some((name) => origin.test(name))) &&
+    (origin === undefined || originsOf(access).some((name) => new RegExp(origin).test(name))) &&
     (versions === undefined || versionLiesIn(program.binder.packageVersion(ref.unit.path, versions.of), versions.range) === 'yes')
   );
 }
@@ -115,7 +115,7 @@ function hasOption(
   if (options === undefined || program.property(program.evaluate(options), name).is === 'undefined') return false;
   const field = fieldIn(fieldsOf(program, options).toReversed(), name);
   const text = field === undefined ? '' : optionText(program, field.ref);
-  return text === '' ? undefined : wanted.test(text);
+  return text === '' ? undefined : new RegExp(wanted).test(text);
 }
 
 /** `db.result(sql, values, (result) => result.rowCount)` */

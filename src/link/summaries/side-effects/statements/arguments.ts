@@ -1,5 +1,5 @@
 /** Tells the arguments of an ORM call apart: the entity, the options and the rest. */
-import { statementArguments, type ArgumentFacts } from '../../../../catalog/index.ts';
+import type { ArgumentFacts } from '../../../../catalog/index.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import { fieldsOf, type Field } from '../../../values/fields.ts';
@@ -9,7 +9,7 @@ import { argumentsAt } from './callback-uses.ts';
 export function argumentFactsOf({ library, on }: OperationCallee): ArgumentFacts {
   // A model class has the kind of its base class, `Model`.
   const kind = on?.kind ?? '';
-  return statementArguments[library.id]?.[library.kinds[kind]?.extends ?? kind] ?? {};
+  return library.kinds[library.kinds[kind]?.extends ?? kind]?.arguments ?? {};
 }
 
 /** Leaves out `Card` in `manager.findOneBy(Card, { id })`. */

@@ -36,7 +36,7 @@ export function databaseOf(program: Program, { ref, callee: { library, on } }: A
     .filter(({ key }) => dialects.options.some((option) => option === key))
     .flatMap((field) => databasesAt(program, field.ref));
   return (
-    onlyDatabase([...modules.map((name) => productOfModule(name ?? '')), ...configured]) ?? impliedDatabase(program, ref.unit, library.id)
+    onlyDatabase([...modules.map((name) => productOfModule(name ?? '')), ...configured]) ?? impliedDatabase(program, ref.unit, library)
   );
 }
 

@@ -1,5 +1,4 @@
 /** Does a write's condition protect it? Only if this write, or every new holder of a lock, changes the tested value. */
-import { traits } from '../../../../catalog/index.ts';
 import { CLAIM_OWNER_COLUMN, VERSION_COLUMN } from '../../../heuristics/lock-sections.ts';
 import { AUTOMATIC_REVISION, EPOCH_COLUMN, OWNER_WORD } from '../../../heuristics/misses.ts';
 import type { WriteGuard } from '../../../program-facts.ts';
@@ -59,7 +58,7 @@ function guardOfUnwrittenColumn(program: Program, access: Access, { column, rela
   const { statement, callee } = access;
   if (AUTOMATIC_REVISION.test(column) && relation === 'equal') {
     // Outside an ORM, `updated_at` changes only if there is a trigger.
-    return column !== 'updatedat' || (statement.sql === undefined && traits.setsTimestamps.test(callee.library.id))
+    return column !== 'updatedat' || (statement.sql === undefined && callee.library.traits?.setsTimestamps === true)
       ? 'condition'
       : 'unknown';
   }
@@ -76,7 +75,7 @@ function guardOfUnwrittenColumn(program: Program, access: Access, { column, rela
 function mayWriteOtherColumns(program: Program, { ref, callee: { library }, statement }: Access, column: string): boolean {
   if (statement.written.length === 0) return true;
   if (statement.sql !== undefined) return setsInterpolatedColumns(statement.sql);
-  if (column.endsWith('version') && (library === unseenStore || traits.raisesVersion.test(library.id))) return true;
+  if (column.endsWith('version') && (library === unseenStore || library.traits?.raisesVersion === true)) return true;
   return statement.chain
     .flatMap((call) => call.arguments.flatMap(({ value: id }) => bodiesOf(program, { ...ref, id })))
     .flatMap(spreadsOf)

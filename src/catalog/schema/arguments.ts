@@ -1,0 +1,13 @@
+/** What the arguments of an ORM's methods mean. */
+export interface ArgumentFacts {
+  /** The entity's class or name may come before the other arguments. */
+  readonly entityFirst?: true;
+  /** These reads take a bare filter, without `where`. */
+  readonly filterFirst?: readonly string[];
+  /** These methods take an id. Of an object in its place, they use only `field`. */
+  readonly byId?: { readonly methods: readonly string[]; readonly field: string };
+  /** By method: the only argument that is read as options. */
+  readonly options?: Readonly<Record<string, number>>;
+  /** The method that makes the next `save()` test and raise the version. */
+  readonly requestsVersionCheck?: string;
+}
