@@ -28,6 +28,8 @@ export default {
   kinds: {
     get: { call: { is: 'remote-call', effect: 'read', judged: 'call', deadline: 'request', options: [1] } },
   },
+  // TODO the class that all its failures belong to, or 'none'. A vendor or cloud SDK also states \`store\`, and a kind that sends SQL \`pooled\`.
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -69,6 +69,7 @@ function given(required: Finder, find: Finder): Finder {
 
 const isStore = ({ peer }: DependencyModel): boolean => peer.kind === 'database' || peer.kind === 'cache';
 const isWrite = ({ role, effect }: Call): boolean => role === 'call' && effect !== 'read';
+const mayWriteRecords = (call: Call): boolean => isWrite(call) && (call.category === 'database' || call.mayBeStore === true);
 /** A client whose calls were not traced may write. */
 const mayWrite = ({ calls }: DependencyModel): boolean => calls.some(isWrite) || calls.every(({ role }) => role === 'client');
 const firstWrite = ({ calls, at }: DependencyModel): Location | Line =>
@@ -81,7 +82,7 @@ const remoteCall = either(
 /** Beside any client there may be one that is unresolved, so a name counts without a known write. */
 const anyClient = either(remoteCall, unknownPackages('store', 'queue', 'http'));
 const storeWrite = either(
-  ({ system }) => system.dependencies.filter((one) => isStore(one) && mayWrite(one)).map(firstWrite),
+  ({ system }) => system.dependencies.filter((one) => (isStore(one) ? mayWrite(one) : one.calls.some(mayWriteRecords))).map(firstWrite),
   unknownPackages('store'),
 );
 const eventHandler = given(anyClient, signs('event handler'));

@@ -89,6 +89,16 @@ export interface LibraryFacts {
   /** The kind whose methods are PostgREST queries on one table. Each is a transaction of its own, and gives `{ data, error, count }`. */
   readonly postgrest?: string;
   readonly items?: ItemFacts;
+  /**
+   * Whether services keep their own records in it, or the kinds through which they do. Required of a vendor or cloud entry that
+   * makes remote calls. 'by-product': it is the SDK of many products, and `products/` says which of them are stores.
+   */
+  readonly store?: boolean | readonly KindName[] | 'by-product' | 'unknown';
+  /**
+   * The classes that every failure of its remote calls belongs to, including a lost connection and a timeout.
+   * Required of an entry that makes remote calls. 'none': some failures are plain errors.
+   */
+  readonly baseError?: TermFacts | 'none' | 'unknown';
   readonly traits?: Traits;
   readonly urlTimeouts?: UrlTimeouts;
   /** What its conditional writes give when they match nothing. A call that no fact covers has an unknown result. */

@@ -1,9 +1,24 @@
 import { functionShapes, objectShapes } from './option-shapes.ts';
-import type { Condition, Evidence, Kind, LibraryFacts, Member, Operation } from './schema.ts';
+import type { Condition, Evidence, Kind, LibraryFacts, Member, Operation, RemoteCallOperation } from './schema.ts';
 
 /** What is wrong with a library's facts, each as `path: what`; empty when nothing is. The shape itself is the compiler's business. */
 export function validate(facts: LibraryFacts): string[] {
-  return [...identity(facts), ...references(facts), ...unused(facts), ...evidence(facts)];
+  return [...identity(facts), ...references(facts), ...unused(facts), ...omissions(facts), ...evidence(facts)];
+}
+
+/** The facts that this kind of library must state, if only as 'unknown'. */
+function omissions({ kinds, category, store, baseError }: LibraryFacts): string[] {
+  const remote = Object.entries(kinds).filter(([, kind]) => remoteCallsOf(kind).length > 0);
+  const sendsSql = (kind: Kind): boolean => remoteCallsOf(kind).some(({ effect }) => typeof effect === 'object' && 'sql' in effect);
+  const omitted = remote.filter(([, kind]) => sendsSql(kind) && kind.pooled === undefined).map(([name]) => `kinds.${name}.pooled`);
+  if (remote.length > 0 && baseError === undefined) omitted.push('baseError');
+  if (remote.length > 0 && store === undefined && (category === 'vendor' || category === 'cloud')) omitted.push('store');
+  return omitted.map((path) => `${path}: not stated; write 'unknown' if it is`);
+}
+
+function remoteCallsOf({ call, construct, members = {} }: Kind): RemoteCallOperation[] {
+  const operations = [call ?? [], construct ?? [], ...Object.values(members)].flat();
+  return operations.filter((member): member is RemoteCallOperation => 'is' in member && member.is === 'remote-call');
 }
 
 function identity(facts: LibraryFacts): string[] {
@@ -43,7 +58,8 @@ function allReferences(facts: LibraryFacts): Reference[] {
   const roots = (['exports', 'globals'] as const).flatMap((table) =>
     Object.entries(facts[table] ?? {}).map(([name, kind]): Reference => [`${table}.${name}`, 'kinds', kind]),
   );
-  return [...roots, ...Object.entries(facts.kinds).flatMap(([name, kind]) => ofKind(`kinds.${name}`, kind))];
+  const stores = typeof facts.store === 'object' ? facts.store.map((kind): Reference => ['store', 'kinds', kind]) : [];
+  return [...roots, ...stores, ...Object.entries(facts.kinds).flatMap(([name, kind]) => ofKind(`kinds.${name}`, kind))];
 }
 
 function ofKind(path: string, kind: Kind): Reference[] {

@@ -22,6 +22,7 @@ describe('`npm run new-library`', () => {
     expect(read('src/catalog/libraries/acme-http-client.ts')).toContain(
       "result: 'lab/results/acme-http-client.json#deadlines.request.byDefault'",
     );
+    expect(read('src/catalog/libraries/acme-http-client.ts')).toContain("baseError: 'unknown'");
     expect(read('lab/proofs/acme-http-client.ts')).toContain("versions: ['3.5.0']");
     expect(read('fixtures/rules/require-timeout/acme-http-client.ts')).toContain('// breaks: require-timeout');
   });

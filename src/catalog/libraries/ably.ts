@@ -24,6 +24,8 @@ export default {
       members: { publish: { ...call, effect: 'write' }, history: { ...call, effect: 'read' }, status: { ...call, effect: 'read' } },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

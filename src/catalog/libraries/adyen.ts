@@ -15,6 +15,8 @@ export default {
     Api: { construct: { is: 'client', returns: 'api', adopts: { argument: 0 } } },
     api: { deep: true, members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -27,6 +27,7 @@ export default {
     headers: [],
     evidence: [{ kind: 'types', version: '6.2.6', says: "a job's unique() sets its uniqueness condition; no option does" }],
   },
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'the backend that it is given connects to the database, and its options say how long that waits' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '6.2.6', file: 'dist/Job.js', says: 'a job that fails is run again only if define has a backoff' }] },

@@ -73,6 +73,8 @@ export default {
     Agent: { construct: { is: 'client', returns: 'agent', options: [0], deadline: 'agent', retry: 'call' } },
     agent: { members: { generate: agentCall, stream: { ...agentCall, stream: true } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     call: { byDefault: noDefault('call'), options: [abortSignal('call'), ...timeouts('call')], ...advice },
     signalOnly: { byDefault: noDefault('signalOnly'), options: [abortSignal('signalOnly'), ...ignoredTimeouts], ...advice },

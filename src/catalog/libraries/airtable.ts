@@ -17,6 +17,8 @@ export default {
     table: { members: { find: call, create: call, update: call, replace: { ...call, effect: 'idempotent' }, destroy: call, select: { is: 'value', returns: 'query' } } },
     query: { members: { all: call, firstPage: call, eachPage: call } },
   },
+  store: true,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -13,6 +13,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } },
     client: { deep: true, members: { '*': call }, notMembers: ['ws', 'config'] },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -31,6 +31,8 @@ export default {
       notMembers: ['generateSecuredApiKey', 'getSecuredApiKeyRemainingValidity', 'setClientApiKey', 'addAlgoliaAgent', 'appId', 'clearCache'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -40,6 +40,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     connection: {
       // Twice the interval that RabbitMQ proposes, and up to one more until the check runs.

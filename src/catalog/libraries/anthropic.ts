@@ -37,6 +37,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: { names: ['AnthropicError', 'APIError'], evidence: [{ kind: 'source', version: '1.25.0', file: 'core/error.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     client: {
       byDefault: {

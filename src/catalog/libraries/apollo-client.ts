@@ -36,6 +36,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     link: {
       byDefault: {

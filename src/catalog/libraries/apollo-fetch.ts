@@ -16,6 +16,7 @@ export default {
     createApolloFetch: { call: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { call: { is: 'remote-call', effect: 'unknown', judged: 'client' } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: proven('deadlines.client.byDefault') },

@@ -16,6 +16,7 @@ export default {
     client: { members: { query: { ...call, effect: 'unknown' }, version: { ...call, effect: 'read' }, beginTransaction: { ...call, effect: 'write' }, collection: { is: 'value', returns: 'collection' }, database: { is: 'value', returns: 'client' } } },
     collection: { members: { document: { ...call, effect: 'read' }, documents: { ...call, effect: 'read' }, documentExists: { ...call, effect: 'read' }, save: { ...call, effect: 'write' }, saveAll: { ...call, effect: 'write' }, update: { ...call, effect: 'idempotent' }, replace: { ...call, effect: 'idempotent' }, remove: { ...call, effect: 'idempotent' }, import: { ...call, effect: 'write' }, count: { ...call, effect: 'read' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -13,6 +13,8 @@ export default {
     Client: { instance: 'client', construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { deep: true, members: { login: { ...call, effect: 'write' }, post: { ...call, effect: 'write' }, '*': call }, notMembers: ['configureLabelers', 'configureLabelersHeader', 'configureProxyHeader', 'setHeader', 'unsetHeader', 'withProxy', 'clone', 'session', 'did', 'assertDid', 'hasSession', 'serviceUrl', 'pdsUrl', 'dispatchUrl'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

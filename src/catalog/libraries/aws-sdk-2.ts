@@ -34,6 +34,8 @@ export default {
   },
   items,
   traits: { namesAwsService: true },
+  store: 'by-product',
+  baseError: 'unknown',
   deadlines: {
     service: {
       byDefault: {

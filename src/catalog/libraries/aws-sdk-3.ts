@@ -172,6 +172,8 @@ export default {
     ],
   },
   traits: { namesAwsService: true },
+  store: 'by-product',
+  baseError: 'none',
   deadlines: {
     client,
     queues: { ...client, fix: 'requestHandler: new NodeHttpHandler({ socketTimeout: 30000 }) in the config, above the 20 s that a receive may wait for messages' },

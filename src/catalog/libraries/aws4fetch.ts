@@ -18,6 +18,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends an attempt, after 300 s', on: 'node', evidence },

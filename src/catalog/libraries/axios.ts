@@ -114,6 +114,7 @@ export default {
     interceptors: { members: { request: { kind: 'requestInterceptors' } } },
     requestInterceptors: { members: { use: { is: 'setter', argument: 0, option: '', transforms: true } } },
   },
+  baseError: { names: ['AxiosError'], evidence: [{ kind: 'source', version: '1.23.0', file: 'lib/core/AxiosError.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     request: {
       byDefault: {

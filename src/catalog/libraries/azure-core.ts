@@ -19,6 +19,8 @@ export default {
     createHttpClient: { call: { is: 'value', returns: 'httpClient' } },
     httpClient: { members: { sendRequest: { is: 'remote-call', effect: 'unknown', judged: 'client', failureIn: ['status'] } } },
   },
+  store: 'by-product',
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     // A token is given again as often as it is asked for.
     client: { members: { acquireTokenByClientCredential: ask, acquireTokenByCode: { ...ask, effect: 'write' }, acquireTokenByRefreshToken: ask, acquireTokenOnBehalfOf: ask, acquireTokenSilent: ask, acquireTokenByUsernamePassword: ask } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

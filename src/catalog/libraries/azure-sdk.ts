@@ -25,6 +25,8 @@ export default {
     Client: { construct: client_, members: { fromConnectionString: client_ } },
     client: { members: { '*': call }, notMembers: ['pipeline', 'generateSasUrl', 'parseReceiptEvent'] },
   },
+  store: 'by-product',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -45,6 +45,7 @@ export default {
     Admin: { construct: { is: 'value', returns: 'admin' } },
     admin: { members: { '*': { ...call, effect: 'by-name' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -76,6 +76,8 @@ export default {
     },
     url: {},
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -29,6 +29,8 @@ export default {
       notMembers: ['close', 'trackProgress', 'closed', 'ftp'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -29,6 +29,7 @@ export default {
     },
     job: { members: { '*': { is: 'value', returns: 'job' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

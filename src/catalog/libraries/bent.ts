@@ -24,6 +24,7 @@ export default {
     idempotent: { call: { ...request, effect: 'idempotent' } },
     write: { call: { ...request, effect: 'write' } },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -31,6 +31,8 @@ export default {
       notMembers: ['webhookNotification', 'webhookTesting', 'config'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -37,6 +37,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

@@ -71,6 +71,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

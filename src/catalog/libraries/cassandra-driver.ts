@@ -13,6 +13,7 @@ export default {
     cassandra: { members: { Client: { kind: 'Client' } } },
     Client: { construct: { is: 'client', returns: 'client', keeps: 'connections', options: [0], deadline: 'read', retry: 'query' } },
     client: {
+      pooled: 'unknown',
       members: {
         execute: query,
         eachRow: query,
@@ -28,6 +29,7 @@ export default {
       evidence: [{ kind: 'source', version: '4.10.0', file: 'lib/client.js', says: 'the query option replaces the timestamp that the server would assign' }],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     read: {
       byDefault: {

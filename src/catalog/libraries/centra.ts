@@ -21,6 +21,7 @@ export default {
     },
     request: { members: { '*': { is: 'value', returns: 'request' } }, notMembers: ['send'] },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -15,6 +15,7 @@ export default {
     client: { members: { createCollection: { ...call, returns: 'collection' }, getCollection: { ...call, returns: 'collection' }, getOrCreateCollection: { ...call, effect: 'idempotent', returns: 'collection' }, heartbeat: { ...call, effect: 'read' }, '*': call } },
     collection: { members: { query: { ...call, effect: 'read' }, peek: { ...call, effect: 'read' }, upsert: { ...call, effect: 'idempotent' }, '*': call }, notMembers: ['id', 'name', 'metadata'] },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -13,6 +13,7 @@ export default {
   exports: { D1Database: 'database', '/*#D1Database': 'database', D1DatabaseSession: 'database', D1PreparedStatement: 'statement' },
   kinds: {
     database: {
+      pooled: 'unknown',
       members: {
         prepare: { is: 'value', returns: 'statement' },
         withSession: { is: 'value', returns: 'database' },
@@ -21,12 +22,14 @@ export default {
       },
     },
     statement: {
+      pooled: 'unknown',
       prepared: 'sql',
       members: { bind: { is: 'value', returns: 'bound' }, first: { ...query, most: 1, column: 0 }, run: query, all: query, raw: query },
     },
     bound: { extends: 'statement', prepared: 'parameters' },
   },
   misses,
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a binding takes neither a timeout nor a signal' },
     retries: { is: 'not-known', tried: 'Cloudflare documents up to two retries of a read-only query; their delays were not measured' },

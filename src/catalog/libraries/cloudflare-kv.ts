@@ -14,6 +14,7 @@ export default {
   kinds: {
     namespace: { members: { get: read, getWithMetadata: read, list: { ...read, most: 1000 }, put: overwrite, delete: overwrite } },
   },
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a binding takes neither a timeout nor a signal' },
     retries: { is: 'not-known', tried: 'the types have no retry option, and the platform was not measured' },

@@ -28,6 +28,8 @@ export default {
       notMembers: ['sign_request'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     upload: {
       byDefault: {

@@ -24,6 +24,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

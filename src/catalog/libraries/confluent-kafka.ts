@@ -20,6 +20,7 @@ export default {
     },
     producer, transaction, consumer, admin,
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -33,6 +33,7 @@ export default {
     Client: { instance: 'client' },
     client: { members: { '*': { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } } },
   },
+  baseError: 'unknown',
   deadlines: {
     transport: {
       byDefault: {

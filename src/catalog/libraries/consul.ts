@@ -66,6 +66,7 @@ export default {
       evidence: [{ kind: 'source', version: '2.0.1', file: 'lib/session.js', says: 'create takes a ttl, and renew renews a session that has one' }],
     },
   ],
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -17,6 +17,8 @@ export default {
       notMembers: ['withoutUnresolvableLinks', 'withAllLocales', 'withoutLinkResolution', 'parseEntries'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -25,6 +25,7 @@ export default {
     HttpBatchClient: { construct: { is: 'client', returns: 'transport', options: [1], deadline: 'batch' } },
     transport: { members: { execute: { ...call, effect: 'unknown' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     address: { byDefault, options: [], fix: 'create(new HttpClient(url, 10000)) in the place of connect(url), or a race with a timer in versions that take no time' },
     single: { byDefault, options: [{ ...time, path: '', argument: 1 }], fix: '10000 as its second argument, or a race with a timer in versions that take none' },

@@ -20,6 +20,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -17,6 +17,8 @@ export default {
     CubeApi: { instance: 'client', construct: make },
     client: { members: { load: read, sql: read, dryRun: read, meta: { ...read, options: [0] } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: proven('deadlines.client.byDefault') },

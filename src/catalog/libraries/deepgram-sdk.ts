@@ -17,6 +17,8 @@ export default {
     Client: { call: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { deep: true, members: { transcribeUrl: { ...call, effect: 'read' }, transcribeFile: { ...call, effect: 'read' }, live: opens, agent: opens, '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { updateData: { ...call, effect: 'write' }, updateHandle: { ...call, effect: 'write' }, updateAtprotoKey: { ...call, effect: 'write' }, updatePds: { ...call, effect: 'write' }, updateRotationKeys: { ...call, effect: 'write' }, health: { ...call, effect: 'read' }, export: { ...call, effect: 'read' }, '*': call }, notMembers: ['postOpUrl', 'url'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -52,6 +52,8 @@ export default {
       notMembers: ['id', 'modem'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

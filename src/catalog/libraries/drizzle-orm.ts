@@ -35,6 +35,7 @@ export default {
     Embedded: { instance: 'local' },
     local: {},
     db: {
+      pooled: 'as-adopted',
       members: {
         select: { ...call, effect: 'read', returns: 'query' }, selectDistinct: { ...call, effect: 'read', returns: 'query' },
         insert: { ...call, effect: 'write', returns: 'query' },
@@ -55,6 +56,7 @@ export default {
   traits: { hasMutableBuilders: true },
   urlTimeouts: serverSettingsUrl,
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

@@ -34,6 +34,7 @@ export default {
       notMembers: ['close', 'on', 'once', 'off', 'diagnostic', 'connectionPool', 'transport', 'helpers', 'name'],
     },
   },
+  baseError: { names: ['ElasticsearchClientError'], evidence: [{ kind: 'source', version: '9.4.0', file: '@elastic/transport/lib/errors.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     request: {
       byDefault: {

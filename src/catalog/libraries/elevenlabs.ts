@@ -17,6 +17,8 @@ export default {
       notMembers: ['webhooks'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

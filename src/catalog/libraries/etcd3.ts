@@ -99,6 +99,7 @@ export default {
       evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/lock.js', says: 'a lock keeps its lease private, and does not report its loss' }],
     },
   ],
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -38,6 +38,7 @@ export default {
     },
     asking: { members: { '*': read } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: { kind: 'finite', ms: 120_000, coverage: 'call', evidence: [{ ...web, says: 'let timeout = 2 * 60 * 1000, raced with all attempts of a request' }] },

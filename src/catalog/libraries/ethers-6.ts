@@ -41,6 +41,7 @@ export default {
     Contract: { construct: { is: 'client', returns: 'contract', adopts: { argument: 2 } } },
     contract: { members: { '*': { ...read, effect: 'unknown' } }, notMembers: ['connect', 'attach', 'on', 'once', 'off', 'interface', 'getAddress', 'getFunction', 'filters', 'removeAllListeners'] },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -16,6 +16,8 @@ export default {
       members: { sendPushNotificationsAsync: { ...call, effect: 'write' }, getPushNotificationReceiptsAsync: { ...call, effect: 'read' } },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -15,6 +15,8 @@ export default {
     client: { members: { run: { ...ask, options: [1] }, subscribe: { ...ask, options: [1], stream: true } } },
     shared: { members: { run: own, subscribe: { ...own, stream: true } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -20,6 +20,7 @@ export default {
     fetch: { call: { ...request, deadline: 'request', url: 0 } },
     ownFetch: { call: request },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: { kind: 'none', evidence },

@@ -56,6 +56,8 @@ export default {
       },
     },
   },
+  store: 'by-product',
+  baseError: 'unknown',
   deadlines: {
     auth: {
       byDefault: {

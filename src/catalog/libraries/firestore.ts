@@ -39,6 +39,7 @@ export default {
     reference: { members: { collection, withConverter: reference, get: read, create: idempotent, set: idempotent, update: change, delete: idempotent } },
     batch: { members: { create: batch, set: batch, update: batch, delete: batch, commit: change } },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

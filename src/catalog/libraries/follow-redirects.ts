@@ -19,6 +19,7 @@ export default {
   checked: '1.16.3',
   exports: { http: 'module', https: 'module' },
   kinds: { module: { members: { request, get: { ...request, effect: 'read' } } } },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -22,6 +22,7 @@ export default {
     Gaxios: { construct: { is: 'value', returns: 'instance', options: [0], inherits: true } },
   },
   traits: { mayRejectStatus: true },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

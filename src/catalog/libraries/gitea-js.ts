@@ -14,6 +14,8 @@ export default {
     Class: { instance: 'client', construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { deep: true, members: { '*': call }, notMembers: ['setSecurityData', 'baseUrl'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

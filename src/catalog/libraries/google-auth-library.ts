@@ -30,6 +30,8 @@ export default {
     Auth: { construct: { is: 'value', returns: 'auth' } },
     auth: { members: { getClient: call, getAccessToken: call, getIdTokenClient: call, request: { ...call, effect: 'unknown' } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -18,6 +18,7 @@ export default {
     Table: { instance: 'table' },
     Job: { instance: 'job' },
     bigquery: {
+      pooled: 'unknown',
       members: {
         dataset: { is: 'value', returns: 'dataset' },
         job: { is: 'value', returns: 'job' },
@@ -28,10 +29,12 @@ export default {
       notMembers: [...local, 'date', 'datetime', 'time', 'timestamp', 'range', 'geography', 'int'],
     },
     dataset: {
+      pooled: 'unknown',
       members: { table: { is: 'value', returns: 'table' }, routine: { is: 'value', returns: 'table' }, query, '*': byName },
       notMembers: [...local, 'model', 'createQueryStream'],
     },
     table: {
+      pooled: 'unknown',
       members: {
         query,
         createReadStream: { ...byName, effect: 'read', stream: true },
@@ -42,6 +45,8 @@ export default {
     },
     job: { members: { '*': byName }, notMembers: local },
   },
+  store: 'unknown',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -50,6 +50,7 @@ export default {
     },
   },
   traits: { subscribesToTopics: true },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -45,6 +45,8 @@ export default {
     },
     url: {},
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -23,6 +23,8 @@ export default {
       notMembers: ['live'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -25,6 +25,8 @@ export default {
     },
     chat: { members: { sendMessage: call, sendMessageStream: { ...call, stream: true } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     model: {
       byDefault: {

@@ -15,6 +15,8 @@ export default {
     client: { members: { loadInfo: { ...call, effect: 'read' }, loadCells: { ...call, effect: 'read' }, addSheet: { ...call, effect: 'write', returns: 'sheet' }, updateProperties: { ...call, effect: 'idempotent' }, delete: { ...call, effect: 'idempotent' } } },
     sheet: { members: { getRows: { ...call, effect: 'read' }, addRow: { ...call, effect: 'write' }, addRows: { ...call, effect: 'write' } } },
   },
+  store: 'unknown',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -27,6 +27,8 @@ export default {
     Service: { construct: service },
     service: { deep: true, members: { '*': call }, notMembers: ['context'] },
   },
+  store: 'by-product',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

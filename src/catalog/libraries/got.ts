@@ -36,6 +36,7 @@ export default {
       members: { all: { ...request, effect: 'read' }, each: { ...request, effect: 'read' } },
     },
   },
+  baseError: { names: ['RequestError'], evidence: [{ kind: 'source', version: '14.6.6', file: 'dist/source/core/errors.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     request: {
       byDefault: {

@@ -21,6 +21,7 @@ export default {
     WorkerUtils: { instance: 'utils' },
     utils: { members: { addJob, addJobs: { ...call, effect: 'write', delivers: 'job' }, completeJobs: { is: 'ack', settles: 'done' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

@@ -16,6 +16,7 @@ export default {
     client: { members: { request: sendOnClient, rawRequest: sendOnClient, batchRequests: sendOnClient } },
     request: { call: send },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -11,6 +11,7 @@ export default {
     buildHTTPExecutor: { call: { is: 'client', returns: 'executor', options: [0], deadline: 'request' } },
     executor: { call: { is: 'remote-call', effect: 'unknown', judged: 'client' } },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

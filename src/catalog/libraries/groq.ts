@@ -22,6 +22,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: { names: ['GroqError', 'APIError'], evidence: [{ kind: 'source', version: '1.6.0', file: 'core/error.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     client: {
       byDefault: {

@@ -52,6 +52,7 @@ export default {
     Metadata: { construct: { is: 'value', returns: 'metadata' } },
     metadata: {},
   },
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

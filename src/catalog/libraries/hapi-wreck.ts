@@ -22,6 +22,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

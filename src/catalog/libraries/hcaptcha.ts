@@ -12,6 +12,8 @@ export default {
     hcaptcha: { members: { verify: { is: 'remote-call', effect: 'read', judged: 'call', deadline: 'verify' } } },
     verify: { call: { is: 'remote-call', effect: 'read', judged: 'call', deadline: 'verify' } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     verify: {
       byDefault: {

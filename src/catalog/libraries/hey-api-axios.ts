@@ -18,6 +18,7 @@ export default {
     createClient: { call: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { members: { get: read, head: read, options: read, put: idempotent, delete: idempotent, post: write, patch: write } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -15,6 +15,7 @@ export default {
     create: { call: make },
     server: { members: { web: forward, ws: { ...forward, stream: true } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -25,6 +25,7 @@ export default {
       notMembers: ['on', 'once', 'off', 'close', 'getRandomId', 'getMailboxLock'],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

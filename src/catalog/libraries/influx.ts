@@ -13,6 +13,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { members: { query: { ...call, effect: 'unknown' }, queryRaw: { ...call, effect: 'unknown' }, writePoints: { ...call, effect: 'idempotent' }, writeMeasurement: { ...call, effect: 'idempotent' }, getDatabaseNames: { ...call, effect: 'read' }, createDatabase: { ...call, effect: 'idempotent' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

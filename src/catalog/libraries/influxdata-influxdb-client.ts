@@ -17,6 +17,7 @@ export default {
     write: { members: { flush: { ...call, effect: 'idempotent' }, close: { ...call, effect: 'idempotent' } } },
   },
   traits: { buffersCalls: true },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -16,6 +16,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

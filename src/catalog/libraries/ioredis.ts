@@ -62,6 +62,7 @@ export default {
     },
   },
   traits: { execGivesNull: true },
+  baseError: 'none',
   deadlines: {
     command: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     create: { call: { is: 'client', returns: 'client', options: [0], deadline: 'request' } },
     client: { deep: true, members: { subscribe: { ...call, stream: true }, '*': call }, notMembers: ['getEndpointConfig', 'codecs', 'hashers', 'bases'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

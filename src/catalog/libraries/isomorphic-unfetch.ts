@@ -18,6 +18,7 @@ export default {
   checked: '4.0.2',
   exports: { '.': 'fetch', default: 'fetch' },
   kinds: { fetch: { call: request } },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -13,6 +13,7 @@ export default {
     Clients: { members: { http: make, https: make, tcp: make, tls: make } },
     client: { members: { request: { is: 'remote-call', effect: 'unknown', judged: 'client' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -11,6 +11,8 @@ export default {
   checked: '0.6.0',
   exports: { getParams: 'call' },
   kinds: { call: { call } },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -37,6 +37,8 @@ export default {
       },
     },
   },
+  store: 'unknown',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

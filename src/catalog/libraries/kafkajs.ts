@@ -56,6 +56,7 @@ export default {
       },
     },
   },
+  baseError: { names: ['KafkaJSError'], evidence: [{ kind: 'source', version: '2.2.4', file: 'src/errors.js', says: 'the errors for a refusal and a lost connection extend it' }] },
   deadlines: {
     request: {
       byDefault: {

@@ -17,6 +17,8 @@ export default {
       notMembers: ['setConfig', 'setAccessToken', 'setRefreshToken', 'registerTokenProvider'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -65,6 +65,7 @@ export default {
     provider: { call: { is: 'transaction', returns: 'transaction' } },
     functions: { members: { now: builder, uuid: builder } },
     schema: {
+      pooled: 'unknown',
       members: {
         hasTable: read, hasColumn: read, withSchema: { is: 'value', returns: 'schema' }, raw,
         '*': { ...erase, returns: 'schema' },
@@ -78,6 +79,7 @@ export default {
   traits: { hasMutableBuilders: true },
   urlTimeouts: pgUrl,
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

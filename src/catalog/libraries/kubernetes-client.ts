@@ -17,6 +17,8 @@ export default {
     Watch: { construct: { is: 'value', returns: 'watch' } },
     watch: { members: { watch: { is: 'remote-call', effect: 'read', judged: 'client', stream: true } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -28,6 +28,7 @@ export default {
     },
     KyInstance: { instance: 'ky' },
   },
+  baseError: 'none',
   deadlines: {
     request: {
       byDefault: {

@@ -56,6 +56,7 @@ export default {
     connectionBuilder: {},
   },
   misses,
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a query goes to the pool that the dialect is given, and its options say how long it waits' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '0.28.18', file: 'dist/cjs/query-executor/query-executor-base.js', says: 'it passes a query to the connection, once' }] },

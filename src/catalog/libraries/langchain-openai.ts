@@ -35,6 +35,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     activateLicense: 'request', deactivateLicense: 'request', validateLicense: 'request', archiveCustomer: 'request', cancelSubscription: 'request',
   },
   kinds: { request: { call } },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -24,6 +24,7 @@ export default {
     stream: { call: { ...call, stream: true } },
     call: { call },
   },
+  baseError: 'unknown',
   deadlines: {
     lnd: {
       byDefault: {

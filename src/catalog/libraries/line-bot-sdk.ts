@@ -19,6 +19,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     requestPayServiceParams: 'call',
   },
   kinds: { call: { call } },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -12,6 +12,7 @@ export default {
   kinds: {
     client: { deep: true, members: { '*': call }, notMembers: ['setConfig', 'ApiClient'] },
   },
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -13,6 +13,7 @@ export default {
     Client: { call: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { deep: true, members: { setDefaultTimeoutMs: { is: 'setter', argument: 0, option: '' }, '*': call } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -23,6 +23,7 @@ export default {
     },
     resource: { members: { '*': call } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

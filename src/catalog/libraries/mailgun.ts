@@ -15,6 +15,7 @@ export default {
     Mailgun: { construct: { is: 'value', returns: 'mailgun' } },
     mailgun: { members: { client: { kind: 'Client' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

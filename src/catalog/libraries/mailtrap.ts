@@ -14,6 +14,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { deep: true, members: { '*': call } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

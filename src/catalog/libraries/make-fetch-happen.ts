@@ -18,6 +18,7 @@ export default {
   checked: '15.0.6',
   exports: { '.': 'fetch', default: 'fetch' },
   kinds: { fetch: { call: request } },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

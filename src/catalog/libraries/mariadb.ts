@@ -31,6 +31,7 @@ export default {
       members: { query, execute: query, batch: query, getConnection: { is: 'remote-call', effect: 'read', judged: 'client', returns: 'connection' } },
     },
     connection: {
+      pooled: 'never',
       members: {
         query,
         execute: query,
@@ -43,6 +44,7 @@ export default {
     },
   },
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

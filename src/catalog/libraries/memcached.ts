@@ -28,6 +28,7 @@ export default {
       evidence: [{ kind: 'source', version: '2.2.2', file: 'lib/memcached.js', says: 'add takes key, value and lifetime' }],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

@@ -29,6 +29,7 @@ export default {
       evidence: [{ kind: 'source', version: '1.3.2', file: 'lib/memjs/memjs.js', says: 'add succeeds only if the key is not set; expires overrides that of the client' }],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

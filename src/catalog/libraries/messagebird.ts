@@ -13,6 +13,8 @@ export default {
     Client: { call: { is: 'client', returns: 'client', options: [1], deadline: 'client' } },
     client: { deep: true, members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -12,6 +12,7 @@ export default {
   checked: '0.1.4',
   exports: { '/fetch#fetch': 'fetch' },
   kinds: nodeFetch.kinds,
+  baseError: 'unknown',
   deadlines: { request: { ...request, byDefault: { kind: 'none', evidence: [isNodeFetch, ...request.byDefault.evidence] } } },
   unstated: nodeFetch.unstated,
 } as const satisfies LibraryFacts;

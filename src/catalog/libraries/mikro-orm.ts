@@ -37,18 +37,22 @@ export default {
     orm: { members: { em: { kind: 'em' }, connect: read } },
     repository: { arguments: { filterFirst: finders }, members: rows },
     em: {
+      pooled: 'unknown',
       arguments: { entityFirst: true, filterFirst: finders },
       members: {
         ...rows,
         // The entity comes first.
         nativeUpdate: { ...call, effect: { update: 2 } },
         fork: manager, getContext: manager, getRepository: { is: 'value', returns: 'repository' }, getKnex: { is: 'value', returns: 'knex' },
+        getConnection: { is: 'value', returns: 'connection' },
         flush: change, persistAndFlush: change, removeAndFlush: erase,
         execute: { ...call, effect: { sql: 0 } },
         transactional: transaction,
         begin: { is: 'transaction' }, commit: { is: 'transaction', ends: 'commit' }, rollback: { is: 'transaction', ends: 'rollback' },
       },
     },
+    // Unlike the manager, it ignores the transaction that the call runs in.
+    connection: { pooled: 'always', members: { execute: { ...call, effect: { sql: 0 }, transactionAt: 3 } } },
     knex: {},
     builder: {
       members: { execute: change, getResult: read, getResultList: read, getSingleResult: read, getCount: read, '*': builder },
@@ -56,6 +60,7 @@ export default {
     },
   },
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

@@ -42,6 +42,8 @@ export default {
     },
     url: {},
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

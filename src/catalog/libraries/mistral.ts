@@ -17,6 +17,8 @@ export default {
       members: { complete: { ...call, effect: 'read' }, stream: { ...call, effect: 'read', stream: true }, '*': call },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

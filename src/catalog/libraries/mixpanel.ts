@@ -20,6 +20,8 @@ export default {
     },
   },
   traits: { buffersCalls: true },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -79,6 +79,7 @@ export default {
     },
   },
   misses,
+  baseError: { names: ['MongoError'], evidence: [{ kind: 'source', version: '7.10.1', file: 'lib/error.js', says: 'the errors for a refusal and a lost connection extend it' }] },
   deadlines: {
     operation: {
       byDefault: {

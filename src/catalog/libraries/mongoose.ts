@@ -113,6 +113,7 @@ export default {
   traits: { setsTimestamps: true, savesArrayChanges: true, hasSchemaMethods: true },
   implicitTransactionSwitch: 'transactionAsyncLocalStorage',
   misses,
+  baseError: 'unknown',
   deadlines: {
     operation: {
       byDefault: {

@@ -24,6 +24,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     publish: {
       byDefault: {

@@ -17,22 +17,25 @@ export default {
   },
   kinds: {
     mssql: {
+      pooled: 'always',
       members: {
         connect, query: sql, ConnectionPool: { kind: 'ConnectionPool' }, Request: { kind: 'Request' }, Transaction: { kind: 'Transaction' },
       },
     },
     connect: { call: connect },
-    query: { call: sql },
+    query: { pooled: 'always', call: sql },
     ConnectionPool: { construct: connect },
     Request: { construct: request },
     Transaction: { construct: { is: 'value', returns: 'transaction' } },
     pool: {
+      pooled: 'always',
       members: {
         query: sql, batch: sql, request, transaction: { is: 'value', returns: 'transaction' },
         connect: { is: 'remote-call', effect: 'read', judged: 'client', returns: 'pool' },
       },
     },
     request: {
+      pooled: 'unknown',
       members: {
         query: sql, batch: sql, execute: { is: 'remote-call', effect: 'unknown', judged: 'client' }, bulk: { is: 'remote-call', effect: 'write', judged: 'client' },
         input: request, output: request,
@@ -45,6 +48,7 @@ export default {
     },
   },
   misses,
+  baseError: { names: ['MSSQLError'], evidence: [{ kind: 'source', version: '12.8.9', file: 'lib/error/mssql-error.js', says: 'the errors for a refusal and a lost connection extend it' }] },
   deadlines: {
     request: {
       byDefault: {

@@ -21,9 +21,11 @@ export default {
     Connection: { instance: 'connection' },
     Pool: { instance: 'pool' },
     pool: {
+      pooled: 'always',
       members: { query, getConnection: { is: 'remote-call', effect: 'read', judged: 'client', returns: 'connection' } },
     },
     connection: {
+      pooled: 'never',
       members: {
         query,
         connect: { is: 'remote-call', effect: 'read', judged: 'client' },
@@ -33,6 +35,7 @@ export default {
       },
     },
   },
+  baseError: 'none',
   deadlines: {
     query: {
       byDefault: {

@@ -44,6 +44,7 @@ export default {
       },
     },
     connection: {
+      pooled: 'never',
       members: {
         query,
         execute: query,
@@ -57,6 +58,7 @@ export default {
     },
   },
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

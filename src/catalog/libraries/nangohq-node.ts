@@ -14,6 +14,8 @@ export default {
     Client: { instance: 'client', construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { get: { ...call, effect: 'read' }, post: { ...call, effect: 'write' }, proxy: { ...call, effect: 'unknown' }, triggerAction: { ...call, effect: 'write' }, triggerSync: { ...call, effect: 'write' }, '*': call }, notMembers: ['verifyWebhookSignature', 'verifyIncomingWebhookRequest', 'serverUrl', 'secretKey'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

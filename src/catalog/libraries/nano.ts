@@ -23,6 +23,7 @@ export default {
       notMembers: ['config', 'attachment', 'multipart', 'changesReader', 'scope'],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

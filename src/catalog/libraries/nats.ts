@@ -30,6 +30,7 @@ export default {
     },
     views: {},
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -40,6 +40,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -43,6 +43,7 @@ export default {
       ],
     },
   },
+  baseError: 'unknown',
   unstated: {
     deadlines: {
       is: 'none',

@@ -41,6 +41,7 @@ export default {
     interceptors,
     requestInterceptors,
   },
+  baseError: axios.baseError,
   deadlines: {
     module: {
       byDefault,

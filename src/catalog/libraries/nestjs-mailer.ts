@@ -12,6 +12,7 @@ export default {
     Service: { instance: 'service' },
     service: { members: { sendMail: { is: 'remote-call', effect: 'write', judged: 'client', delivers: 'mail' } } },
   },
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'the transports are nodemailer\'s, with its time limits' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '2.3.10', file: 'dist/mailer.service.js', says: 'sendMail passes the message to the transporter, and propagates its errors' }] },

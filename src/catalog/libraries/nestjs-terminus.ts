@@ -24,6 +24,7 @@ export default {
     peer: { members: { pingCheck: asks, responseCheck: asks, check: asks, checkService: asks } },
     result: {},
   },
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a check of a database or microservice gives up after 1 s unless timeout says otherwise, one by HTTP waits as its HttpService does' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '12.1.0', file: 'dist/health-check/health-check-executor.service.js', says: 'each indicator is called once, all side by side' }] },

@@ -21,6 +21,7 @@ export default {
       members: { '*': { is: 'remote-call', effect: 'by-name', judged: 'call', deadline: 'call', options: [1], retry: 'middleware' } },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -24,6 +24,8 @@ export default {
     Service: { construct: { is: 'client', returns: 'service', adopts: { argument: 0 } } },
     service: { members: { '*': call } },
   },
+  store: 'unknown',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -18,6 +18,7 @@ export default {
   checked: '1.6.7',
   exports: { '.': 'fetch', default: 'fetch', fetch: 'fetch' },
   kinds: { fetch: { call: request } },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -27,6 +27,7 @@ export default {
     server: { members: { setTimeout: { is: 'value', returns: 'server', answers: ['setTimeout'] }, listen: { is: 'value', returns: 'server' } } },
   },
   traits: { buffersCalls: true },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -24,6 +24,7 @@ export default {
     },
   },
   traits: { buffersCalls: true },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -35,6 +35,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -28,6 +28,7 @@ export default {
     subscription: { members: { on: { is: 'handler', entry: 'message', runs: 1, redelivers: true, when: { argument: 'message' } } } },
     message: { members: { ack: { is: 'ack', settles: 'done' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     publish: {
       byDefault: { kind: 'finite', ms: 30_000, coverage: 'call', evidence: [{ ...source, says: 'ackTimeout defaults to DEFAULT_ACK_WAIT, 30 s' }] },

@@ -22,6 +22,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-known', tried: 'readyTimeout of ssh2 bounds the handshake only; a command ends when the other side ends it' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '13.2.1', file: 'lib/cjs/index.js', says: 'it rejects with the error of ssh2' }] },

@@ -32,6 +32,8 @@ export default {
       ],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

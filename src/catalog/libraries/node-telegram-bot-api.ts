@@ -16,6 +16,8 @@ export default {
     Bot: { construct: { is: 'client', returns: 'bot', options: [1], deadline: 'client', retry: 'client' } },
     bot: { members: { api: { kind: 'client' } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     Client: { call: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { deep: true, members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -51,6 +51,7 @@ export default {
       evidence: [{ kind: 'source', version: '1.1.3', file: 'index.js', says: 'the client emits each change of its session state' }],
     },
   ],
+  baseError: 'unknown',
   deadlines: {
     operation: {
       byDefault: {

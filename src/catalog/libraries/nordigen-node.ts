@@ -21,6 +21,8 @@ export default {
     },
     api: { members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

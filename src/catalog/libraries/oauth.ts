@@ -14,6 +14,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { get: { ...call, effect: 'read' }, put: { ...call, effect: 'idempotent' }, delete: { ...call, effect: 'idempotent' }, post: { ...call, effect: 'write' }, getOAuthAccessToken: { ...call, effect: 'write' }, getOAuthRequestToken: { ...call, effect: 'write' }, '*': call }, notMembers: ['authHeader', 'signUrl', 'setClientOptions', 'getAuthorizeUrl', 'setAgent', 'useAuthorizationHeaderforGET', 'buildAuthHeader', 'setAccessTokenName', 'setAuthMethod'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -52,6 +52,7 @@ export default {
   },
   traits: { hasMutableBuilders: true },
   misses,
+  baseError: 'unknown',
   deadlines: knex.deadlines,
   hooks: {
     insert: method('insert', ['$beforeInsert', '$afterInsert']),

@@ -35,6 +35,8 @@ export default {
       notMembers: ['hook', 'log', 'auth', 'endpoint', 'iterator', 'defaults', 'wrap'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     app: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: ofApp },

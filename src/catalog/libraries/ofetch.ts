@@ -31,6 +31,7 @@ export default {
     createFetch: { call: { is: 'value', returns: 'ofetch' } },
   },
   traits: { usesGlobalDispatcher: true },
+  baseError: 'unknown',
   deadlines: {
     native: undici.deadlines.fetch,
     request: {

@@ -21,6 +21,8 @@ export default {
     shared: { members: { chat: { ...ask, judged: 'call', deadline: 'client' }, generate: { ...ask, judged: 'call', deadline: 'client' }, embed: { ...ask, judged: 'call', deadline: 'client' }, embeddings: { ...ask, judged: 'call', deadline: 'client' } } },
   },
   traits: { usesGlobalDispatcher: true },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

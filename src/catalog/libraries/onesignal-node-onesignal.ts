@@ -16,6 +16,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -41,6 +41,8 @@ export default {
       notMembers: ['toFile', 'webhooks', 'realtime'],
     },
   },
+  store: false,
+  baseError: { names: ['OpenAIError', 'APIError'], evidence: [{ kind: 'source', version: '6.49.0', file: 'core/error.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     client: {
       byDefault: {

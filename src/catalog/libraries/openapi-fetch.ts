@@ -21,6 +21,7 @@ export default {
     },
   },
   traits: { usesGlobalDispatcher: true },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -17,6 +17,8 @@ export default {
     tokenRevocation: 'call',
   },
   kinds: { call: { call } },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

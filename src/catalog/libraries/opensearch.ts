@@ -8,6 +8,7 @@ export default {
   packages: ['@opensearch-project/opensearch'],
   versions: '>=2',
   checked: '3.9.0',
+  baseError: { names: ['OpenSearchClientError'], evidence: [{ kind: 'source', version: '3.9.0', file: 'lib/errors.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     request: {
       byDefault: {

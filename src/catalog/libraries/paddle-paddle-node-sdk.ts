@@ -14,6 +14,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { deep: true, members: { '*': call }, notMembers: ['webhooks'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -15,6 +15,8 @@ export default {
     Controller: { construct: { is: 'client', returns: 'controller', adopts: { argument: 0 } } },
     controller: { members: { '*': call } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

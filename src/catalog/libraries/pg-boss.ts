@@ -74,6 +74,7 @@ export default {
     },
   },
   urlTimeouts: pgUrl,
+  baseError: 'unknown',
   deadlines: { query: queryProvenIn('pg-boss') },
   retries: {
     job: { ...redelivery, inherits: 'client', optionByOption: true, between: 'queue', evidence: evidence('job') },

@@ -19,6 +19,7 @@ export default {
     pgp: { call: { is: 'client', returns: 'db', keeps: 'connections', options: [0], deadline: 'query', url: { argument: 0, option: 'connectionString', carriesOptions: true } } },
     IDatabase: { instance: 'db' },
     db: {
+      pooled: 'as-made',
       members: {
         query, any: query, many: query, manyOrNone: query, one: query, oneOrNone: query, none: query, result: query, multi: query, multiResult: query,
         map: query, each: query, func: { ...query, effect: 'unknown' }, proc: { ...query, effect: 'unknown' },
@@ -28,6 +29,7 @@ export default {
   },
   urlTimeouts: pgUrl,
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       options: pg.deadlines.query.options,

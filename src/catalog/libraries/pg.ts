@@ -32,10 +32,11 @@ export default {
       pooled: 'always',
       members: { query, connect: { is: 'remote-call', effect: 'read', judged: 'client', returns: 'connection' } },
     },
-    connection: { members: { query, connect: { is: 'remote-call', effect: 'read', judged: 'client' } } },
+    connection: { pooled: 'never', members: { query, connect: { is: 'remote-call', effect: 'read', judged: 'client' } } },
   },
   urlTimeouts: pgUrl,
   misses,
+  baseError: 'none',
   deadlines: {
     query: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' }, call: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { testAuthentication: { ...call, effect: 'read' }, userPinnedDataTotal: { ...call, effect: 'read' }, '*': { ...call, effect: 'idempotent' } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

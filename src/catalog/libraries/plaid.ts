@@ -15,6 +15,8 @@ export default {
     Configuration: { construct: { is: 'client', returns: 'configuration', options: [0] } },
     configuration: {},
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

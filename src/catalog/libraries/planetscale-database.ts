@@ -14,9 +14,10 @@ export default {
   kinds: {
     connect: { call: make },
     Client: { construct: make },
-    client: { members: { execute: query, connection: { is: 'value', returns: 'client' }, transaction: { is: 'transaction', runs: 0 } } },
+    client: { pooled: 'unknown', members: { execute: query, connection: { is: 'value', returns: 'client' }, transaction: { is: 'transaction', runs: 0 } } },
   },
   misses,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -20,6 +20,7 @@ export default {
     },
     Sql: { instance: 'sql' },
     sql: {
+      pooled: 'as-made',
       call: sql,
       members: {
         unsafe: sql,
@@ -35,6 +36,7 @@ export default {
   },
   urlTimeouts: serverSettingsUrl,
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

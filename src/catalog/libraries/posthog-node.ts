@@ -27,6 +27,8 @@ export default {
     },
   },
   traits: { buffersCalls: true },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -22,6 +22,7 @@ export default {
       notMembers: ['setClientOptions', 'getClientOptions'],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

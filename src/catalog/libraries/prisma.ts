@@ -50,6 +50,7 @@ export default {
     evidence: [{ kind: 'documented', address: 'https://www.prisma.io/docs/orm/overview/databases/postgresql' }],
   },
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

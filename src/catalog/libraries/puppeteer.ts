@@ -33,6 +33,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     navigation: {
       byDefault: {

@@ -23,6 +23,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -39,6 +39,7 @@ export default {
       members: { exec: unknown, exec_atomic: unknown, '*': { is: 'value', returns: 'multi' } },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

@@ -62,6 +62,7 @@ export default {
       members: { exec: unknown, execAsPipeline: unknown, execTyped: unknown, '*': { is: 'value', returns: 'multi' } },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

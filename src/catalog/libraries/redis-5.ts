@@ -38,6 +38,7 @@ export default {
     createClient: { call: client },
     createSentinel: { call: { is: 'client', returns: 'redis', keeps: 'connections', options: [0] } },
   },
+  baseError: 'unknown',
   deadlines: {
     command: {
       byDefault: {

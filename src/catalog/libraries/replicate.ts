@@ -22,6 +22,8 @@ export default {
     },
   },
   traits: { usesGlobalDispatcher: true },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

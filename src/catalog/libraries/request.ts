@@ -32,6 +32,7 @@ export default {
     },
   },
   traits: { mayRejectStatus: true },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

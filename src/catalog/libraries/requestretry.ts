@@ -24,6 +24,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: { ...deadline, byDefault: { kind: 'none', evidence: proven('byDefault') }, options: [{ ...deadline.options[0], evidence: proven('options[timeout]') }] },
   },

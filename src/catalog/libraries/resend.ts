@@ -24,6 +24,7 @@ export default {
     },
   },
   traits: { usesGlobalDispatcher: true },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

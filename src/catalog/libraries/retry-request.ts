@@ -16,6 +16,7 @@ export default {
       call: { is: 'remote-call', effect: { option: 'method', otherwise: 'GET' }, judged: 'call', deadline: 'request', retry: 'request', options: [0, 1], failureIn: ['statusCode'] },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: { kind: 'none', evidence: proven('deadlines.request.byDefault') },

@@ -13,6 +13,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { members: { parseURL: { is: 'remote-call', effect: 'read', judged: 'client' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -25,6 +25,8 @@ export default {
       },
     },
   },
+  store: 'unknown',
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

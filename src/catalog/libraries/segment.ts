@@ -15,6 +15,8 @@ export default {
     client: { members: { flush: { ...call, effect: 'idempotent' }, closeAndFlush: { ...call, effect: 'idempotent' } } },
   },
   traits: { buffersCalls: true },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

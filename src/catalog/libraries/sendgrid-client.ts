@@ -14,6 +14,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'request' } },
     client: { members: { request: { ...call, judged: 'client' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

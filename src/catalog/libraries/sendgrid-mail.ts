@@ -25,6 +25,7 @@ export default {
     MailService: { construct: { is: 'client', returns: 'own', deadline: 'send' } },
     own: { members: { send: own, sendMultiple: own, setTimeout } },
   },
+  baseError: 'unknown',
   deadlines: {
     send: {
       byDefault: {

@@ -14,6 +14,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { '*': call }, notMembers: ['setApiKey'] },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -86,6 +86,7 @@ export default {
     evidence: [...pgUrl.evidence, { kind: 'source', version: '6.37.8', file: 'lib/sequelize.js', says: 'Sequelize copies the query into dialectOptions' }],
   },
   misses,
+  baseError: { names: ['BaseError'], evidence: [{ kind: 'source', version: '6.37.8', file: 'lib/errors/base-error.js', says: 'the errors for a refusal and a lost connection extend it' }] },
   deadlines: {
     query: {
       byDefault: {

@@ -13,6 +13,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { deep: true, members: { '*': call }, notMembers: ['on', 'once', 'off'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -13,6 +13,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { members: { '*': call }, notMembers: ['apiClient'] },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

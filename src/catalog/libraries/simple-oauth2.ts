@@ -14,6 +14,8 @@ export default {
     client: { members: { getToken: { ...call, effect: 'write' }, createToken: { is: 'value', returns: 'token' }, authorizeURL: { is: 'value', returns: 'client', local: true } } },
     token: { members: { refresh: { ...call, effect: 'write' }, revoke: { ...call, effect: 'idempotent' }, revokeAll: { ...call, effect: 'idempotent' } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -16,6 +16,8 @@ export default {
     app: { members: { client: { kind: 'client' } } },
     client: web.kinds.client,
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: { kind: 'none', evidence: [handsOn, ...byDefault.evidence] },

@@ -29,6 +29,8 @@ export default {
       notMembers: ['paginate', 'chatStream', 'on'],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -13,6 +13,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [1], deadline: 'client' } },
     client: { members: { send: { ...call, effect: 'write' } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,7 @@ export default {
     createPool: { call: { is: 'client', returns: 'pool', keeps: 'connections', options: [1], deadline: 'query', retry: 'rollback' } },
     DatabasePool: { instance: 'pool' },
     pool: {
+      pooled: 'as-made',
       members: {
         query, any: query, anyFirst: query, many: query, manyFirst: query, one: query, oneFirst: query, maybeOne: query, maybeOneFirst: query, exists: query,
         stream: { ...query, stream: true },
@@ -23,6 +24,7 @@ export default {
     },
   },
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       byDefault: {

@@ -25,6 +25,8 @@ export default {
       ],
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -30,6 +30,7 @@ export default {
     },
   },
   traits: { buffersCalls: true },
+  baseError: 'unknown',
   deadlines: {
     ack: {
       byDefault: {

@@ -14,6 +14,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [1], deadline: 'client', retry: 'client' } },
     client: { members: { requestAirdrop: { ...call, effect: 'write' }, sendTransaction: { ...call, effect: 'idempotent' }, sendRawTransaction: { ...call, effect: 'idempotent' }, sendEncodedTransaction: { ...call, effect: 'idempotent' }, simulateTransaction: { ...call, effect: 'read' }, '*': call }, notMembers: ['onAccountChange', 'onLogs', 'onSlotChange', 'onProgramAccountChange', 'onSignature', 'removeAccountChangeListener', 'confirmTransaction', 'commitment', 'rpcEndpoint'] },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -21,6 +21,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-known', tried: 'readyTimeout of ssh2 bounds the handshake only; a transfer ends when the other side ends it' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '13.0.1', file: 'src/index.js', says: 'connecting once, and each operation once' }] },

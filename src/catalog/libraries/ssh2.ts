@@ -24,6 +24,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-known', tried: "readyTimeout bounds only the handshake; the listener of a command's stream must limit its duration" },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '1.17.0', file: 'lib/client.js', says: 'a connection that fails emits an error and is not opened again' }] },

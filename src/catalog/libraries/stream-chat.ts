@@ -15,6 +15,8 @@ export default {
     client: { members: { channel: { is: 'value', returns: 'channel' }, '*': call }, notMembers: ['createToken', 'on', 'off', 'verifyWebhook', 'connectUser', 'disconnectUser'] },
     channel: { members: { '*': call }, notMembers: ['on', 'off', 'cid', 'id', 'state', 'watch'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

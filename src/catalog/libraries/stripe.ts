@@ -31,6 +31,8 @@ export default {
     },
   },
   traits: { refundsRemainder: true, keysConfiguredRetries: true },
+  store: false,
+  baseError: { names: ['StripeError'], evidence: [{ kind: 'source', version: '23.4.0', file: 'cjs/Error.js', says: 'the errors for a refusal, a lost connection and a timeout extend it' }] },
   deadlines: {
     client: {
       byDefault: {

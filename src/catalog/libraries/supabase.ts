@@ -67,6 +67,8 @@ export default {
   },
   postgrest: 'table',
   traits: { hasMutableBuilders: true, usesGlobalDispatcher: true },
+  store: ['table', 'client'],
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -41,6 +41,7 @@ export default {
     },
   },
   traits: { hasMutableBuilders: true },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

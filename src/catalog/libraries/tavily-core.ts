@@ -13,6 +13,8 @@ export default {
     Client: { call: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { members: { search: ask, extract: ask, crawl: ask, map: ask, searchQNA: ask, searchContext: ask } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

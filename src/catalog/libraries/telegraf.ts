@@ -16,6 +16,8 @@ export default {
     Bot: { construct: { is: 'client', returns: 'bot', options: [1], deadline: 'client' } },
     bot: { members: { telegram: { kind: 'client' } } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

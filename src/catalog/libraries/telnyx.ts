@@ -14,6 +14,8 @@ export default {
     Client: { construct: client, call: client },
     client: { deep: true, members: { withOptions: { is: 'value', returns: 'client', options: [0], inherits: true }, '*': call }, notMembers: ['webhooks'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

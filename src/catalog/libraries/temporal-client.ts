@@ -45,6 +45,7 @@ export default {
     ScheduleClient: { construct: { is: 'client', returns: 'schedule', options: [0], adopts: { option: 'connection' } } },
     schedule: { members: { create: { ...idempotent, returns: 'handle' }, getHandle: { is: 'value', returns: 'handle' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     connection: {
       byDefault: {

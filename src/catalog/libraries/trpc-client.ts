@@ -31,6 +31,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     link: {
       byDefault: {

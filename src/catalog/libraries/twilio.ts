@@ -16,6 +16,8 @@ export default {
     twilio: { call: construct, construct, members: { Twilio: { kind: 'twilio' } } },
     client: { deep: true, call: { is: 'value', returns: 'client' }, members: { ...verbs, '*': { is: 'value', returns: 'client' } }, notMembers: ['each'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
     client: { deep: true, members: { '*': call }, notMembers: ['generateAuthLink', 'generateOAuth2AuthLink'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,7 @@ export default {
     Http: { construct: { is: 'client', returns: 'client', options: [2], deadline: 'client' } },
     client: { members: { get: { ...call, effect: 'read' }, del: { ...call, effect: 'idempotent' }, create: { ...call, effect: 'write' }, post: { ...call, effect: 'write' }, update: { ...call, effect: 'write' }, patch: { ...call, effect: 'write' }, replace: { ...call, effect: 'idempotent' }, put: { ...call, effect: 'idempotent' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -19,6 +19,7 @@ export default {
   traits: { setsTimestamps: true, savesArrayChanges: true },
   implicitTransactionSwitch: mongoose.implicitTransactionSwitch,
   misses: mongoose.misses,
+  baseError: 'unknown',
   deadlines: mongoose.deadlines,
   hooks: mongoose.hooks,
   unstated: {

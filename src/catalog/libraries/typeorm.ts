@@ -101,6 +101,7 @@ export default {
     QueryRunner: { instance: 'queryRunner' },
     Builder: { instance: 'builder' },
     BaseEntity: {
+      pooled: 'unknown',
       members: {
         ...rows, getRepository: repository, create: made, merge: made, preload: one,
         find: several, findBy: several, findByIds: several, findOne: one, findOneBy: one, findOneOrFail: one, findOneByOrFail: one,
@@ -118,8 +119,9 @@ export default {
         createQueryBuilder: builder, createQueryRunner: { is: 'value', returns: 'queryRunner' }, createEntityManager: manager, manager: { kind: 'manager' },
       },
     },
-    repository: { arguments: { filterFirst: findersBy }, members: { ...rows, manager: { kind: 'manager' }, extend: repository } },
+    repository: { pooled: 'unknown', arguments: { filterFirst: findersBy }, members: { ...rows, manager: { kind: 'manager' }, extend: repository } },
     manager: {
+      pooled: 'unknown',
       arguments: { entityFirst: true, filterFirst: findersBy },
       members: {
         // The entity comes first.
@@ -128,6 +130,7 @@ export default {
       },
     },
     queryRunner: {
+      pooled: 'never',
       members: {
         connect: read, query: sql, manager: { kind: 'manager' }, startTransaction: { is: 'transaction' },
         commitTransaction: { is: 'transaction', ends: 'commit' }, rollbackTransaction: { is: 'transaction', ends: 'rollback' },
@@ -145,6 +148,7 @@ export default {
   traits: { setsTimestamps: true, raisesVersion: true },
   urlTimeouts: pgUrl,
   misses,
+  baseError: 'unknown',
   deadlines: {
     query: {
       ...waits,

@@ -26,6 +26,8 @@ export default {
       },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -13,6 +13,7 @@ export default {
     Umzug: { construct: { is: 'value', returns: 'migrations' } },
     migrations: { members: { up: run, down: run, pending: { ...run, effect: 'read' }, executed: { ...run, effect: 'read' } } },
   },
+  baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'a migration uses the connection in its context' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '3.8.3', file: 'lib/umzug.js', says: 'a migration that fails ends the run with a MigrationError' }] },

@@ -111,6 +111,7 @@ export default {
     interceptors: { members: { retry: { is: 'retry', retry: 'retryAgent', options: [0] } } },
     setGlobalDispatcher: { call: { is: 'setter', argument: 0, option: 'dispatcher' } },
   },
+  baseError: 'none',
   deadlines: {
     fetch: {
       byDefault,

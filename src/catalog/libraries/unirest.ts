@@ -27,6 +27,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

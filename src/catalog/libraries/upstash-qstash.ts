@@ -15,6 +15,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } },
     client: { deep: true, members: { publish, publishJSON: publish, batch: publish, batchJSON: publish, enqueue: publish, enqueueJSON: publish, queue: { is: 'value', returns: 'client' }, '*': call } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

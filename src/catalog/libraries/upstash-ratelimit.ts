@@ -13,6 +13,7 @@ export default {
     Ratelimit: { construct: { is: 'client', returns: 'limiter', options: [0], through: { option: 'redis' }, deadline: 'limit' }, instance: 'limiter' },
     limiter: { members: { limit: ask } },
   },
+  baseError: 'unknown',
   deadlines: {
     limit: {
       byDefault: {

@@ -35,6 +35,7 @@ export default {
     pipeline: { members: { exec: unknown, '*': { is: 'value', returns: 'pipeline' } }, notMembers: ['length'] },
   },
   traits: { usesGlobalDispatcher: true },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -14,6 +14,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } },
     client: { members: { query: { ...call, effect: 'read' }, queryMany: { ...call, effect: 'read' }, range: { ...call, effect: 'read' }, info: { ...call, effect: 'read' }, upsert: { ...call, effect: 'idempotent' }, namespace: { is: 'value', returns: 'client' }, '*': call } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

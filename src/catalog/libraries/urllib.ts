@@ -15,6 +15,7 @@ export default {
     HttpClient: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'request' } },
     client: { members: { request: { ...request, judged: 'client' }, curl: { ...request, judged: 'client' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -25,6 +25,7 @@ export default {
       },
     },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

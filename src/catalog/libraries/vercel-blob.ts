@@ -16,6 +16,8 @@ export default {
     head: { call: { ...call, effect: 'read', options: [1] } },
     list: { call: { ...call, effect: 'read', options: [0] } },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends an attempt, after 300 s', evidence },

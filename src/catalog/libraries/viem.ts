@@ -44,6 +44,7 @@ export default {
       notMembers: ['extend', 'watchBlocks', 'watchBlockNumber', 'watchEvent', 'watchContractEvent', 'watchPendingTransactions', 'chain', 'account', 'transport', 'signMessage', 'signTypedData', 'signTransaction'],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     transport: {
       byDefault: {

@@ -21,6 +21,8 @@ export default {
       members: { connectToLocal: { kind: 'Client' }, connectToCustom: { kind: 'Client' }, connectToWeaviateCloud: { kind: 'Client' } },
     },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

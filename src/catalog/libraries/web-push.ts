@@ -10,6 +10,8 @@ export default {
   checked: '3.6.7',
   exports: { sendNotification: 'call', 'default.sendNotification': 'call' },
   kinds: { call: { call } },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     call: {
       byDefault: {

@@ -36,6 +36,7 @@ export default {
       notMembers: ['Contract', 'accounts', 'abi', 'subscribe', 'net', 'personal', 'ens'],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     provider: {
       byDefault: {

@@ -29,6 +29,7 @@ export default {
       notMembers: ['Contract', 'accounts', 'abi', 'subscribe', 'net', 'personal', 'ens'],
     },
   },
+  baseError: 'unknown',
   deadlines: {
     provider: {
       byDefault: {

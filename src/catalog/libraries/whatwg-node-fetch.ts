@@ -18,6 +18,7 @@ export default {
   checked: '0.10.13',
   exports: { fetch: 'fetch' },
   kinds: { fetch: { call: request } },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -13,6 +13,8 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [1], deadline: 'client' } },
     client: { deep: true, members: { '*': call }, notMembers: ['webhooks', 'actions'] },
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

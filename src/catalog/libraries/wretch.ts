@@ -38,6 +38,7 @@ export default {
     answer: { members: { '*': { is: 'value', returns: 'answer' } }, notMembers: ['res', 'json', 'text', 'blob', 'arrayBuffer', 'formData', 'then'] },
     retryMiddleware: { call: { is: 'retry', retry: 'middleware', options: [0] } },
   },
+  baseError: 'unknown',
   deadlines: {
     request: {
       byDefault: {

@@ -18,6 +18,7 @@ export default {
     },
   },
   traits: { buffersCalls: true },
+  baseError: 'unknown',
   deadlines: {
     handshake: {
       byDefault: {

@@ -15,6 +15,7 @@ export default {
     Type: { instance: 'client' },
     client: { members: { methodCall: { is: 'remote-call', effect: 'unknown', judged: 'client' } } },
   },
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

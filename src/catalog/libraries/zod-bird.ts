@@ -19,6 +19,8 @@ export default {
     Silent: { construct: { is: 'value', returns: 'silent' } },
     silent: {},
   },
+  store: false,
+  baseError: 'unknown',
   deadlines: {
     client: {
       byDefault: {

@@ -14,6 +14,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly most?: number | 'all';
   /** The argument that lists the prepared statements which it sends. */
   readonly statements?: number;
+  /** The argument that takes a transaction, and keeps the call on its connection. */
+  readonly transactionAt?: number;
   /** The argument that names one column, whose value is then returned in place of the row. */
   readonly column?: number;
   /** Name in `deadlines`; absent: the client's construction answers for it. */

@@ -74,10 +74,13 @@ export interface Kind {
   /** What sending it as a command does, where its name does not tell; with a key that the library makes, a new one for each call. `most`: items that the answer holds; 'all': as many as there are. */
   readonly sent?: { readonly effect: 'read' | 'idempotent' | 'write'; readonly keyed?: true; readonly most?: number | 'all' };
   /**
-   * Each call goes to whichever connection of a pool is free, so that what one leaves behind in its session is not there for the next.
-   * `as-made`: of the client itself; a transaction's handle is of this kind, too, and stays on its connection.
+   * Whether each call goes to whichever connection of a pool is free, so that the next may run in another session.
+   * Every kind that sends SQL text must state it.
+   * `as-made`: the client itself is a pool. A transaction's handle has this kind too, and stays on its connection.
+   * `as-adopted`: the same, except that a client which adopts another is a pool only if that one is.
+   * `unknown`: it was not checked, or it depends on where the value came from.
    */
-  readonly pooled?: 'always' | 'as-made';
+  readonly pooled?: 'always' | 'as-made' | 'as-adopted' | 'never' | 'unknown';
   readonly arguments?: ArgumentFacts;
   /** A prepared statement: the call that made it was given the SQL, or the parameters as its arguments. */
   readonly prepared?: 'sql' | 'parameters';

@@ -1,5 +1,5 @@
 /** The functions and types that other concepts may import. */
-export { adoptedClients } from './clients/adoption.ts';
+export { adoptedClients, adoptedValue, adoptsClient } from './clients/adoption.ts';
 export { configuredOutcome, perCallOutcome } from './clients/call-outcome.ts';
 export { opensConnection, usesOfClient } from './clients/uses.ts';
 export { deadlineFacts, isRemote, type RemoteCallee } from './model/callees.ts';

@@ -62,7 +62,10 @@ export interface PeerCall {
   readonly origin: Location;
   readonly callee: string;
   readonly library: LibraryRef;
+  /** 'database' also for the calls of a vendor's SDK that access the service's own records. */
   readonly category: Category;
+  /** The catalog does not know whether services keep their records in this vendor's product. */
+  readonly mayBeStore?: true;
   /** What its library and the options of its client say that it connects to. */
   readonly product?: Product | undefined;
   /** For an ORM whose options do not tell: the database that the schema or the installed driver implies. */

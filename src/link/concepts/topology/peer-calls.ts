@@ -69,7 +69,8 @@ export function peerCallsIn(program: Program, unit: FileUnit, guarded: ReadonlyS
         library: used,
         product,
         impliedProduct: product?.oneOf && product.kind === 'database' ? impliedDatabase(program, named.unit, library) : undefined,
-        category: library.category,
+        category: accessesRecords(callee) ? 'database' : library.category,
+        ...(library.store === 'unknown' && { mayBeStore: true as const }),
         clientClass: creation && calledName(creation.unit, creation.call),
         client: creation && locate(creation.unit, creation.call.span),
         tlsOption: tls,
@@ -93,6 +94,10 @@ export function peerCallsIn(program: Program, unit: FileUnit, guarded: ReadonlyS
   const described = new Set([...found, ...local].map(({ call }) => call));
   const declared = [...transportClientsIn(program, unit), ...declaredClientsIn(program, unit, described)];
   return [...declared.map((call) => ({ call })), ...traced];
+}
+
+function accessesRecords({ library: { store }, operation, on }: OperationCallee): boolean {
+  return operation.is === 'remote-call' && (store === true || (typeof store === 'object' && store.includes(on?.kind ?? '')));
 }
 
 function hasPeer({ category, packages }: LibraryFacts): boolean {

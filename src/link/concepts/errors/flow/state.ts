@@ -10,6 +10,7 @@ import { CONTENTS, EXPRESSION, rootOf, type Edges } from '../../../ir/operands.t
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { limits } from '../../../query/limits.ts';
+import { isImportedBaseError } from '../../../summaries/base-errors.ts';
 import { receiverOf, wordOf } from '../../../values/words.ts';
 import { completionOf, EMPTY_LIST, ERROR, fieldOf, isPending, join, UNDEFINED, UNKNOWN, type Known } from './model.ts';
 
@@ -139,7 +140,8 @@ export class FailureState {
     const [subject, other] = [evaluate(left), evaluate(right)];
     if (operator === 'instanceof') {
       const name = wordOf(this.#unit, right) ?? '';
-      return subject.is === 'error' && !OUTAGE_ERROR_CLASS.test(name) ? name === 'Error' : undefined;
+      const mayBeOutage = OUTAGE_ERROR_CLASS.test(name) || isImportedBaseError(this.#unit, right);
+      return subject.is === 'error' && !mayBeOutage ? name === 'Error' : undefined;
     }
     if (other.is !== 'constant') return undefined;
     const member = this.#unit.facts.values[left];

@@ -5,7 +5,7 @@ import { GENERIC_ERROR_CLASS, GENERIC_ERROR_FIELD } from '../../../heuristics/er
 import { methodName } from '../../../ir/chain.ts';
 import { nodesIn } from '../../../ir/nodes.ts';
 import { EXPRESSION } from '../../../ir/operands.ts';
-import type { FileUnit } from '../../../ir/unit.ts';
+import { isBaseError } from '../../../summaries/base-errors.ts';
 import { valueName } from '../../../values/name.ts';
 import { callOf, receiverOf } from '../../../values/words.ts';
 import type { Handler } from '../handler.ts';
@@ -37,7 +37,7 @@ function selectsOneKind(handler: Handler, condition: ValueId): boolean {
   return (
     foldOperands<boolean>(unit, condition, ['choice'], (value, id, selects) => {
       if (value.kind === 'binary')
-        return POSITIVE_OPERATORS.includes(value.operator) && !matchesMostErrors(unit, value) && readsError(handler, id);
+        return POSITIVE_OPERATORS.includes(value.operator) && !matchesMostErrors(handler, value) && readsError(handler, id);
       if (value.kind === 'choice') {
         // One specific side narrows `a && b`, but `a || b` is specific only if both sides are.
         const sides = value.options.map(selects);
@@ -60,11 +60,14 @@ function inspectsMessage(handler: Handler, call: CallEvent): boolean {
 }
 
 /** `error instanceof Error`, `'message' in error`, `error instanceof Stopped === false` */
-function matchesMostErrors(unit: FileUnit, test: Extract<Value, { kind: 'binary' }>): boolean {
+function matchesMostErrors({ unit, remoteCalls }: Handler, test: Extract<Value, { kind: 'binary' }>): boolean {
   const [left, right] = [unit.facts.values[test.left], unit.facts.values[test.right]];
   if (right?.kind === 'constant' && right.value === false) return true;
   if (test.operator === 'in') return left?.kind === 'constant' && GENERIC_ERROR_FIELD.test(String(left.value));
-  return test.operator === 'instanceof' && GENERIC_ERROR_CLASS.test(valueName(unit, test.right).split('.').at(-1) ?? '');
+  if (test.operator !== 'instanceof') return false;
+  const name = valueName(unit, test.right).split('.').at(-1) ?? '';
+  const coversEveryCall = remoteCalls.length > 0 && remoteCalls.every(({ callee }) => isBaseError(callee.library, name));
+  return coversEveryCall || GENERIC_ERROR_CLASS.test(name);
 }
 
 function readsError(handler: Handler, expression: ValueId | undefined): boolean {

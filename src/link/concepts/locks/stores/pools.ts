@@ -7,13 +7,15 @@ import { comesFrom, search } from '../../../dataflow/index.ts';
 import { POOL_SIZE_OPTION } from '../../../heuristics/lock-stores.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
 import type { ReachedCall } from '../../../notions/calls/index.ts';
-import type { CallRef, LibraryValue } from '../../../values/abstract.ts';
+import { absent, possibleValuesOf, type CallRef, type LibraryValue } from '../../../values/abstract.ts';
+import { argument } from '../../../values/arguments.ts';
 import { callees, libraryCallees, projectCallees } from '../../../values/callee.ts';
 import { fieldsOf } from '../../../values/fields.ts';
 import { frameOfCall } from '../../../values/frames.ts';
-import { creationOptions, optionAt } from '../../../values/option-path.ts';
+import { poolingOf } from '../../../values/pooling.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf } from '../../../values/words.ts';
+import { adoptedValue, adoptsClient, clientOf } from '../../deadlines/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { framesBinding } from '../../../callgraph/caller-frames.ts';
 import { argumentRefs } from '../model/syntax.ts';
@@ -26,18 +28,29 @@ export function isOnPool(program: Program, primitive: Primitive): boolean {
 }
 
 /** Whether the statement runs on whichever connection of a pool is free. */
-export function usesAnyConnection(program: Program, { receiver, library, ref }: Primitive): boolean {
-  if (receiver === undefined) return false;
-  const pooled = library.kinds[receiver.kind]?.pooled;
-  // With 'as-made', the client itself is a pool, but a handle of the same kind that is obtained from it is not.
-  if (pooled === undefined || (pooled === 'as-made' && !isRootClient(program, receiver))) return false;
-  if (clientLayers(program, receiver).some((client) => hasOneConnection(program, client)) || isPrivatePool(receiver, ref)) return false;
+export function usesAnyConnection(program: Program, { receiver, operation, ref }: Primitive): boolean {
+  if (receiver === undefined || !isPool(program, receiver)) return false;
+  if (clientLayers(program, receiver).some((client) => hasOneConnection(program, client))) return false;
+  // `em.getConnection()` only gives access to the pool that its client owns.
+  const owner = clientOf(program, receiver)?.value;
+  if (owner !== undefined && [receiver, owner].every((client) => isPrivatePool(client, ref))) return false;
+  const position = operation.is === 'remote-call' ? operation.transactionAt : undefined;
+  if (position !== undefined && (argument(program, ref, position) ?? absent).is !== 'undefined') return false;
   // `query(text, { transaction })` stays on the connection of the transaction.
   return !argumentRefs(ref).some((arg) => fieldsOf(program, arg).some(({ key }) => key === 'transaction'));
 }
 
-function isRootClient(program: Program, { creation }: LibraryValue): boolean {
-  return creation !== undefined && libraryCallees(program, creation).some(({ operation }) => operation.is === 'client');
+function isPool(program: Program, client: LibraryValue): boolean {
+  const pooled = poolingOf(client);
+  if (pooled === undefined || pooled === 'always') return pooled === 'always';
+  // The client itself is a pool, but a handle of the same kind that is obtained from it is not.
+  const { creation } = client;
+  const made = creation && libraryCallees(program, creation).find(({ operation }) => operation.is === 'client')?.operation;
+  if (creation === undefined || made?.is !== 'client') return false;
+  if (pooled === 'as-made' || made.adopts === undefined || !adoptsClient(program, creation, made.adopts)) return true;
+  return possibleValuesOf(adoptedValue(program, creation, made.adopts) ?? absent).every(
+    (inner) => inner.is === 'library' && poolingOf(inner) !== 'as-adopted' && isPool(program, inner),
+  );
 }
 
 /** A function creates the pool and stores it nowhere. With no other users, consecutive queries reuse its first connection. */
@@ -54,15 +67,13 @@ function isPrivatePool({ creation }: LibraryValue, acquire: CallRef): boolean {
 
 /** The client and the clients that it is built on: `new Kysely({ dialect: new PostgresDialect({ pool }) })` has three layers. */
 function clientLayers(program: Program, client: LibraryValue): readonly LibraryValue[] {
-  // `adopts.option` names the option in which a client receives the client that it is built on.
-  return search([client], {
+  return search([clientOf(program, client)?.value ?? client], {
     key: ({ creation }) => creation?.call,
     next: ({ creation }) =>
       creation === undefined
         ? []
         : libraryCallees(program, creation).flatMap(({ operation }) => {
-            const option = operation.is === 'client' ? operation.adopts?.option : undefined;
-            const inner = option === undefined ? undefined : optionAt(program, creationOptions(program, creation), option);
+            const inner = operation.is === 'client' && operation.adopts ? adoptedValue(program, creation, operation.adopts) : undefined;
             return inner?.is === 'library' ? [inner] : [];
           }),
   }).visited;
@@ -74,7 +85,7 @@ function hasOneConnection(program: Program, { creation }: LibraryValue): boolean
     creation !== undefined &&
     argumentRefs(creation)
       .flatMap((arg) => fieldsOf(program, arg))
-      .flatMap((field) => (field.key === 'pool' || field.key === 'extra' ? fieldsOf(program, field.ref) : [field]))
+      .flatMap((field) => (['pool', 'extra', 'connection'].includes(field.key) ? fieldsOf(program, field.ref) : [field]))
       .filter(({ key }) => POOL_SIZE_OPTION.test(key))
       .map(({ ref }) => program.evaluate(ref))
       .some((size) => size.is === 'constant' && size.value === 1)
@@ -98,9 +109,8 @@ function onlyPooledQuery(program: Program, start: CallRef): ReachedCall | undefi
   );
   if (query === undefined || others.some(({ ref, callee }) => ref.call !== query.ref.call || callee.on?.kind !== query.callee.on?.kind))
     return undefined;
-  const { library, on } = query.callee;
   // With a choice of receivers, as in `(transaction ?? pool).query(text)`, the connection is unknown.
-  return on !== undefined && library.kinds[on.kind]?.pooled !== undefined && callees(program, query.ref).length === 1 ? query : undefined;
+  return poolingOf(query.callee.on) !== undefined && callees(program, query.ref).length === 1 ? query : undefined;
 }
 
 /** The calls behind a call, with their callers' arguments, so that `target` is known in `send(this.pool, text)`. */

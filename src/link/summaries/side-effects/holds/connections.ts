@@ -14,6 +14,7 @@ import { projectCallees } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import { frameOf } from '../../../values/frames.ts';
 import { valueName } from '../../../values/name.ts';
+import { poolingOf } from '../../../values/pooling.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, previousCallInChain, receiverOf, wordOf } from '../../../values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
@@ -130,7 +131,7 @@ function isLongLived({ unit, call }: CallRef): boolean {
 }
 
 function isPool(client: Abstract): boolean {
-  return client.is === 'library' && client.library.kinds[client.kind]?.pooled === 'always';
+  return client.is === 'library' && poolingOf(client) === 'always';
 }
 
 function fromCall(program: Program, ref: CallRef, path: readonly string[]): readonly Step[] {

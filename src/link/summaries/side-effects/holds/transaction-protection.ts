@@ -4,6 +4,7 @@ import { methodName } from '../../../ir/chain.ts';
 import { LISTS_ROWS, SESSION_SETTING, TABLE_LOCK } from '../../../sql/isolation.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { fieldIn } from '../../../values/fields.ts';
+import { poolingOf } from '../../../values/pooling.ts';
 import type { Program } from '../../../values/program.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { connectionOf, isResolvedConnection, runsOn, type Certainty, type Connection } from './connections.ts';
@@ -86,8 +87,9 @@ function sharesConnection({ program, write }: Question, { ref }: SessionHold): C
 /** After `pool.query('BEGIN')`, the next statement may use another connection. On a shared client, requests mix their transactions. */
 function hasOwnConnection(program: Program, { ref }: Transaction, connection: Connection): Certainty {
   if (connection.every(({ kind }) => kind !== 'shared')) return 'yes';
-  const client = databaseCallee(program, ref)?.on;
-  return client?.library.kinds[client.kind]?.pooled === undefined ? 'maybe' : 'no';
+  // An adopted client may be a single connection.
+  const pooled = poolingOf(databaseCallee(program, ref)?.on);
+  return pooled === undefined || pooled === 'as-adopted' ? 'maybe' : 'no';
 }
 
 function isIsolated(question: Question, { level, earlierSettings = [] }: Transaction): Certainty {
