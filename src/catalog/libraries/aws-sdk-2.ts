@@ -1,6 +1,16 @@
 import { items } from '../shared/dynamodb.ts';
 import type { LibraryFacts } from '../schema.ts';
 
+const construct = { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' } as const;
+const retries = {
+  asked: 'option',
+  form: 'operation',
+  attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 3 },
+  delay: { byDefault: 'growing', baseMs: 100, base: 'retryDelayOptions.base', computed: 'retryDelayOptions.customBackoff' },
+  jitter: { byDefault: true },
+  evidence: [{ kind: 'proven', result: 'lab/results/aws-sdk-2.json#retries.service' }],
+} as const;
+
 export default {
   id: 'aws-sdk-2',
   title: 'AWS SDK v2',
@@ -9,6 +19,7 @@ export default {
   checked: '2.1693.0',
   exports: {
     '*': 'Service',
+    DynamoDB: 'Tables',
     config: 'config',
     Config: 'Other',
     Credentials: 'Other',
@@ -20,12 +31,15 @@ export default {
     util: 'Other',
     '/clients/*#default': 'Service',
     '/clients/*#.': 'Service',
-    '/clients/dynamodb#DocumentClient': 'Service',
+    '/clients/dynamodb#default': 'Tables',
+    '/clients/dynamodb#.': 'Tables',
+    '/clients/dynamodb#DocumentClient': 'Tables',
   },
   kinds: {
     Other: {},
     config: { members: { update: { is: 'setter', argument: 0, option: '' } } },
-    Service: { construct: { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' }, members: { DocumentClient: { kind: 'Service' } } },
+    Service: { construct },
+    Tables: { construct: { ...construct, retry: 'tables' }, members: { DocumentClient: { kind: 'Tables' } } },
     service: {
       members: { '*': { is: 'remote-call', effect: 'by-name', judged: 'client', returns: 'request' } },
       notMembers: ['getSignedUrl', 'getSignedUrlPromise', 'createPresignedPost', 'createSet', 'config', 'endpoint', 'makeRequest'],
@@ -68,13 +82,12 @@ export default {
     },
   },
   retries: {
-    service: {
-      asked: 'option',
-      form: 'operation',
-      attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 3 },
-      delay: { byDefault: 'growing', baseMs: 100, base: 'retryDelayOptions.base', computed: 'retryDelayOptions.customBackoff' },
-      jitter: { byDefault: true },
-      evidence: [{ kind: 'proven', result: 'lab/results/aws-sdk-2.json#retries.service' }],
+    service: retries,
+    tables: {
+      ...retries,
+      attempts: { ...retries.attempts, byDefault: 10 },
+      delay: { ...retries.delay, baseMs: 50 },
+      evidence: [{ kind: 'source', version: '2.1693.0', file: 'lib/services/dynamodb.js', says: 'defaultRetryCount 10, and a base of 50 ms' }],
     },
   },
   idempotency: {

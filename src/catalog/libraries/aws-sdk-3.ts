@@ -119,6 +119,18 @@ const http2 = {
 
 const invokeOnce = 'maxAttempts: 1 in the config: wait longer than the function may run, and do not invoke it again after a timeout';
 
+const retries = {
+  asked: 'option',
+  form: 'operation',
+  attempts: { paths: ['maxAttempts'], counts: 'attempts', byDefault: 3 },
+  delay: { byDefault: 'growing', baseMs: 50 },
+  jitter: { byDefault: true },
+  evidence: [
+    { kind: 'proven', result: 'lab/results/aws-sdk-3.json#retries.client' },
+    { kind: 'source', version: '3.1169.0', file: '@smithy/core/dist-es/submodules/retry/util-retry', says: 'random() * min(50 * 2^n, 20 s)' },
+  ],
+} as const;
+
 export default {
   id: 'aws-sdk-3',
   title: 'AWS SDK v3',
@@ -185,16 +197,12 @@ export default {
     functionsHttp2: { ...http2, fix: `${http2Handler(910_000)}, ${invokeOnce}` },
   },
   retries: {
-    client: {
-      asked: 'option',
-      form: 'operation',
-      attempts: { paths: ['maxAttempts'], counts: 'attempts', byDefault: 3 },
-      delay: { byDefault: 'growing', baseMs: 50 },
-      jitter: { byDefault: true },
-      evidence: [
-        { kind: 'proven', result: 'lab/results/aws-sdk-3.json#retries.client' },
-        { kind: 'source', version: '3.1169.0', file: '@smithy/core/dist-es/submodules/retry/util-retry', says: 'random() * min(50 * 2^n, 20 s)' },
-      ],
+    client: retries,
+    tables: {
+      ...retries,
+      attempts: { ...retries.attempts, byDefault: 4 },
+      delay: { ...retries.delay, baseMs: 25 },
+      evidence: [{ kind: 'source', version: '3.1189.0', file: '@aws-sdk/client-dynamodb/dist-es/DynamoDBClient.js', says: 'defaultMaxAttempts 4 and defaultBaseDelay 25; before 3.1166.0 it made 3 attempts unless a flag was set' }],
     },
   },
   idempotency: {

@@ -63,6 +63,9 @@ export default {
     },
   },
   baseError: 'unknown',
+  misses: [
+    { methods: ['^(?:setNX|hSetNX|H?SETNX)$'], gives: false, evidence: [{ kind: 'source', version: '4.7.1', file: '@redis/client/dist/lib/commands/SETNX.js', says: 'SETNX and HSETNX turn the reply into a boolean' }] },
+  ],
   deadlines: {
     command: {
       byDefault: {

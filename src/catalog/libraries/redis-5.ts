@@ -39,6 +39,12 @@ export default {
     createSentinel: { call: { is: 'client', returns: 'redis', keeps: 'connections', options: [0] } },
   },
   baseError: 'unknown',
+  misses: [
+    {
+      methods: ['^(?:setNX|hSetNX|H?SETNX)$'], versions: { of: 'redis', range: '>=5' }, gives: 0,
+      evidence: [{ kind: 'source', version: '6.4.0', file: '@redis/client/dist/lib/commands/SETNX.js', says: 'SETNX and HSETNX return the integer reply' }],
+    },
+  ],
   deadlines: {
     command: {
       byDefault: {

@@ -161,10 +161,10 @@ export default {
       attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 5 },
       delay: { byDefault: 'growing', baseMs: 500, base: 'minTimeout', factor: { path: 'timeoutFactor', byDefault: 2 }, cap: 'maxTimeout', computed: 'retry' },
       jitter: { byDefault: false },
-      methods: { path: 'methods', byDefault: ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE', 'TRACE'] },
+      methods: { path: 'methods', byDefault: ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE', 'TRACE', 'QUERY'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/undici.json#retries.retryAgent' },
-        { kind: 'source', version: '7.30.2', file: 'lib/handler/retry-handler.js' },
+        { kind: 'source', version: '8.14.1', file: 'lib/handler/retry-handler.js', says: 'it retries QUERY, which 8.1.0 did not' },
       ],
     },
   },

@@ -6,11 +6,11 @@ export { postgrestMisses } from './postgrest.ts';
 export { rejectedMisses } from './rejections.ts';
 export { countMembers, probedMembers, rowMembers } from './shape.ts';
 
-/** The server's replies, which hold for every client of a cache. */
+/** The server's replies, for the commands of a cache that its entry has no fact about. */
 export const cacheMisses: readonly MissFact[] = [
   { methods: ['^set$'], gives: null, evidence: proven('ioredis#set') },
   {
-    methods: ['^(?:h?setnx|setNX|hSetNX|s[aA]dd|H?SETNX|SADD)$'],
+    methods: ['^(?:h?setnx|s[aA]dd|SADD)$'],
     gives: 0,
     evidence: proven('ioredis#setnx', 'ioredis#hsetnx', 'ioredis#sadd'),
   },

@@ -9,6 +9,8 @@ interface ServiceGroup {
   readonly http2: string;
   /** The default handler is HTTP/2: always, or outside the versions that `unless` names. */
   readonly http2ByDefault?: { readonly unless?: Condition };
+  /** Its own name in `retries`, outside the versions that `unless` names. */
+  readonly retries?: { readonly name: string; readonly unless: Condition };
 }
 
 const ordinary = { http1: 'client', http2: 'http2' };
@@ -19,6 +21,7 @@ const since = (client: string, version: string): { readonly unless: Condition } 
 
 const groups: Readonly<Record<string, ServiceGroup>> = {
   '': { ...ordinary, services: ['*'] },
+  Tables: { ...ordinary, services: ['DynamoDB'], retries: { name: 'tables', ...since('dynamodb', '3.1166.0') } },
   Queues: { ...ordinary, http1: 'queues', services: ['SQS'] },
   Slow: { ...ordinary, http1: 'slow', services: ['S3', 'Glacier', 'RDSData', 'SWF', 'Textract'] },
   Functions: { http1: 'functions', http2: 'functionsHttp2', services: ['Lambda', 'SFN', 'BedrockAgentCore'] },
@@ -32,12 +35,13 @@ const groups: Readonly<Record<string, ServiceGroup>> = {
 };
 
 /** A handler instance decides the protocol. Plain options go to the service's default handler. */
-function constructions({ http1, http2, http2ByDefault }: ServiceGroup, returns: string): readonly ClientOperation[] {
-  const client = { is: 'client', options: [0], retry: 'client', returns } as const;
+function constructions({ http1, http2, http2ByDefault, retries }: ServiceGroup, returns: string): readonly ClientOperation[] {
+  const client = { is: 'client', options: [0], retry: retries?.name ?? 'client', returns } as const;
   const olderVersions = http2ByDefault?.unless;
   return [
     { ...client, deadline: http2, when: { option: 'requestHandler', ofKind: 'http2Handler' } },
     ...(http2ByDefault ? [{ ...client, deadline: http1, when: { option: 'requestHandler', ofKind: 'handler' } }] : []),
+    ...(retries ? [{ ...client, retry: 'client', deadline: http1, when: retries.unless }] : []),
     ...(olderVersions ? [{ ...client, deadline: http1, when: olderVersions }] : []),
     { ...client, deadline: http2ByDefault ? http2 : http1 },
   ];

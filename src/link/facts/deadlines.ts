@@ -76,6 +76,8 @@ export type NoNeed = 'same-machine' | 'passed-through';
 export interface RuntimeFault {
   readonly kind: 'collected-signal' | 'ignored-dispatcher' | 'rejected-dispatcher';
   readonly node: string;
+  /** Completes "Use …". */
+  readonly fix: string;
 }
 
 export type Deadline =

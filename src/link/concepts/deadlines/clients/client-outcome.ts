@@ -23,7 +23,7 @@ export function clientOutcome(program: Program, client: Client, { ignoresCallers
   if (facts === undefined) return absentOutcome;
   const overlaid = overlayOutcome(program, client);
   if (overlaid.kind !== 'absent') return overlaid;
-  const options = creationOptions(program, creation);
+  const options = wrapsAgent(client) ? value : creationOptions(program, creation);
   const { library } = value;
   const fromOptions = optionsOutcome(program, facts, { place: 'client', options, call: creation, library, ignoresCallers });
   const outcomes = [
@@ -38,6 +38,11 @@ export function clientOutcome(program: Program, client: Client, { ignoresCallers
   const inherited = inheritedOutcome(program, client, facts);
   if (inherited.kind !== 'absent' || hasOtherFetch(program, facts, options)) return inherited;
   return underlyingFetchOutcome(program, library, facts, creation);
+}
+
+/** `new RetryAgent(agent)` has no timeout of its own. Read as options, it gives those of the agent inside. */
+function wrapsAgent({ operation }: Client): boolean {
+  return operation.is === 'client' && operation.deadline === undefined && operation.adopts?.argument !== undefined;
 }
 
 /** `{ fetch: nodeFetch }` bypasses the global dispatcher. */

@@ -1,5 +1,5 @@
 /** Decides whether the timeout of an undici dispatcher reaches a request: something must install it, and Node must support it. */
-import { fetchDispatcher } from '../../../../catalog/index.ts';
+import { dispatcherConflicts, fetchDispatcher, type DispatcherConflict } from '../../../../catalog/index.ts';
 import { versionLiesIn } from '../../../bind/index.ts';
 import { callbackEdgeOf, callersOf, factsOf, functionOf } from '../../../callgraph/callers.ts';
 import { loadedWith, loadersOf } from '../../../callgraph/load-order.ts';
@@ -26,27 +26,29 @@ export function globalDispatcherOutcome(
   const answers = [isLoaded(program, setter.unit, unit), isCalled(program, setter)];
   if (answers.includes('no')) return absentOutcome;
   if (answers.includes('unknown')) return { kind: 'unknown', reason: 'the global dispatcher may not be installed in this process' };
-  if (target.global !== undefined) return unsupportedOutcome(program, setter.unit, 'ignored') ?? outcome;
-  // The requests of such an undici hung too, in a process that also used the built-in `fetch`.
-  const isRejected = unsupportedOutcome(program, setter.unit, 'rejected') !== undefined;
-  return isRejected ? { kind: 'unknown', reason: 'the built-in fetch may replace the global dispatcher' } : outcome;
+  if (target.global !== undefined) return unsupportedOutcome(program, setter.unit, ({ effect }) => effect === 'ignored') ?? outcome;
+  const mayBeReplaced = unsupportedOutcome(program, setter.unit, ({ replacesGlobal }) => replacesGlobal === true) !== undefined;
+  return mayBeReplaced ? { kind: 'unknown', reason: 'the built-in fetch may replace the global dispatcher' } : outcome;
 }
 
 /** `fetch(url, { dispatcher })` on the built-in `fetch`. */
 export function unlessDispatcherRejected(program: Program, unit: FileUnit, target: LibraryValue | undefined, outcome: Outcome): Outcome {
   const usesDispatcher = target?.global !== undefined && outcome.kind === 'set' && outcome.how.startsWith(`${fetchDispatcher.option}.`);
-  return usesDispatcher ? (unsupportedOutcome(program, unit, 'rejected') ?? outcome) : outcome;
+  return usesDispatcher ? (unsupportedOutcome(program, unit, ({ effect }) => effect === 'rejected') ?? outcome) : outcome;
 }
 
-function unsupportedOutcome(program: Program, unit: FileUnit, effect: 'ignored' | 'rejected'): Outcome | undefined {
+function unsupportedOutcome(program: Program, unit: FileUnit, matters: (conflict: DispatcherConflict) => boolean): Outcome | undefined {
   const node = declaredNode(program, unit);
   if (node === undefined) return undefined;
   const installed = program.binder.packageVersion(unit.path, fetchDispatcher.package);
-  const answers = [versionLiesIn(node, fetchDispatcher.node), versionLiesIn(installed, fetchDispatcher[effect])];
-  if (answers.includes('no') || !answers.includes('yes')) return undefined;
-  return answers.includes('unknown')
-    ? { kind: 'unknown', reason: `the fetch of Node ${node.range} may not support this version of undici` }
-    : { kind: 'unsupported', fault: { kind: `${effect}-dispatcher`, node: node.range } };
+  for (const conflict of dispatcherConflicts.filter(matters)) {
+    const answers = [versionLiesIn(node, conflict.node), versionLiesIn(installed, conflict.undici)];
+    if (answers.includes('no') || !answers.includes('yes')) continue;
+    return answers.includes('unknown')
+      ? { kind: 'unknown', reason: `the fetch of Node ${node.range} may not support this version of undici` }
+      : { kind: 'unsupported', fault: { kind: `${conflict.effect}-dispatcher`, node: node.range, fix: conflict.fix } };
+  }
+  return undefined;
 }
 
 function isLoaded(program: Program, module: FileUnit, user: FileUnit): Answer {

@@ -16,11 +16,7 @@ export function adjustForRuntime(program: Program, unit: FileUnit, sites: readon
 /** The usual advice and its edit would add the very signal that is collected, or leave the failing dispatcher in place. */
 function withRuntimeRemedy(site: DeadlineSite): DeadlineSite {
   if (site.deadline.kind !== 'none' || site.deadline.fault === undefined) return site;
-  const fix =
-    site.deadline.fault.kind === 'collected-signal'
-      ? 'an AbortController in place of AbortSignal.timeout, with a timer that aborts it and is cleared after the body is read'
-      : 'undici 7.27 or later';
-  return { ...site, remedy: { fix } };
+  return { ...site, remedy: { fix: site.deadline.fault.fix } };
 }
 
 /** The default message for `fetch` cites Node's built-in limits, which an edge runtime does not have. */

@@ -21,7 +21,7 @@ export function collectedOutcome(program: Program, combined: CallRef, timeout: C
   if (ends.some((use) => use.as === 'object' && use.property === 'addEventListener')) return undefined;
   const hasOtherReference = ends.some((use) => use.as === 'object' || use.as === 'argument') || mayStayInScope(combined, timeout);
   return isAffected && !hasOtherReference
-    ? { kind: 'unsupported', fault: { kind: 'collected-signal', node: node.range } }
+    ? { kind: 'unsupported', fault: { kind: 'collected-signal', node: node.range, fix: collectedTimeoutSignal.fix } }
     : { kind: 'unknown', reason: `Node ${node.range} may collect the timeout signal inside AbortSignal.any` };
 }
 

@@ -30,7 +30,7 @@ export function resultOfMiss(program: Program, access: Access): MissValue {
   if (callee.library.items !== undefined) return cataloguedResult(program, access, rejectedMisses.itemCondition) ?? UNKNOWN;
   switch (callee.library.category) {
     case 'cache':
-      return cataloguedResult(program, access, cacheMisses) ?? NOTHING;
+      return cataloguedResult(program, access, [...(callee.library.misses ?? []), ...cacheMisses]) ?? NOTHING;
     case 'database':
       return isPresumedToThrow(program, access) ? REJECTED : resultOfStatement(program, access);
     default:

@@ -120,10 +120,8 @@ function compareWith(operator: string, left: MissValue, right: unknown): boolean
 }
 
 function isEqual(left: MissValue, right: unknown, isStrict: boolean): boolean {
-  const isNumeric = typeof right === 'number' || typeof right === 'bigint';
+  const isNumeric = typeof right === 'number' || typeof right === 'bigint' || (right === false && left.is === 'constant');
   if (!isStrict && isNumeric && (left.is !== 'constant' || left.value !== null)) return numberOf(left) === Number(right);
   if (left.is !== 'constant') return left.is === 'nothing' && !right;
-  // Redis clients disagree on whether an integer reply of 0 is `false`.
-  if (left.value === 0 && right === false) return true;
   return isStrict ? left.value === right : (left.value ?? null) === (right ?? null);
 }
