@@ -20,6 +20,13 @@ describe('the catalog', () => {
     },
   );
 
+  it('has the retry defaults of the newest versions', () => {
+    const retriesOf = (id: string) => catalog.find((facts) => facts.id === id)?.retries;
+    expect(retriesOf('ky-2')?.request?.methods?.byDefault).toContain('QUERY');
+    expect(retriesOf('undici')?.retryAgent?.methods?.byDefault).toContain('QUERY');
+    expect(retriesOf('ioredis-6')?.resend?.jitter.byDefault).toBe(true);
+  });
+
   it('holds the entries that others wrap', () => {
     expect(catalog.flatMap(({ wraps }) => wraps ?? []).filter((id) => !files.includes(id))).toEqual([]);
   });
@@ -53,6 +60,16 @@ describe('validate', () => {
 
   it('accepts a sound entry', () => {
     expect(validate(facts)).toEqual([]);
+  });
+
+  it('names the facts that a kind of library must state', () => {
+    const query = { is: 'remote-call', judged: 'client', effect: { sql: 0 } } as const;
+    const client = { ...facts.kinds.client, members: { query } };
+    const vendor = { ...facts, category: 'vendor', kinds: { client } } as const;
+    expect(validate(vendor).map((error) => error.split(':')[0])).toEqual(['kinds.client.pooled', 'baseError', 'store']);
+    expect(validate({ ...vendor, kinds: { client: { ...client, pooled: 'unknown' } }, baseError: 'unknown', store: 'unknown' })).toEqual(
+      [],
+    );
   });
 
   it('names a kind that does not exist', () => {

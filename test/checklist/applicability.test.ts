@@ -18,6 +18,20 @@ app.post('/once', () => redlock.using(['a'], 5000, async () => {}));\n`;
 const post = (path: string, body = WRITE) => `app.post('${path}', async (req, res) => { ${body} res.end(); });\n`;
 const api = (code: string): Files => server('api', DB + code);
 
+describe('a vendor', () => {
+  const supabase = "import { createClient } from '@supabase/supabase-js'; const db = createClient(process.env.URL, process.env.KEY);";
+  const notion = "import { Client } from '@notionhq/client'; const notion = new Client({});";
+
+  it.each([
+    [supabase, "await db.from('clubs').update({ plan: 1 }).eq('id', 1);", 'review'],
+    [supabase, "await db.from('clubs').select();", 'n/a'],
+    [supabase, 'await db.auth.signUp(req.body);', 'n/a'],
+    [notion, 'await notion.pages.create(req.body);', 'review'],
+  ])('is a store where it may keep records: %s %s', async (client, body, verdict) => {
+    expect(itemOf(await reviewOf(server('api', client + post('/a', body))), '6.5').verdict).toBe(verdict);
+  });
+});
+
 describe('an item without a recognised site', () => {
   it('is n/a in a service with only routes and outbound reads, and says what is absent', async () => {
     const review = await reviewOf(server('api', route('/rates', get('https://rates.acme.dev'))));

@@ -91,6 +91,9 @@ describe('a dispatcher', () => {
     ['26', '^7.16.0', 'unknown', 'holds', 'holds'],
     ['>=20', '^6.0.0', 'unknown', 'unknown', 'unknown'],
     ['24', '6.29.2', 'holds', 'holds', 'holds'],
+    ['24', '8.14.1', 'holds', 'breaks', 'holds'],
+    ['>=22', '8.14.1', 'holds', 'unknown', 'holds'],
+    ['26', '8.14.1', 'holds', 'holds', 'holds'],
     [undefined, '6.29.2', 'holds', 'holds', 'holds'],
   ])('on Node %s with undici %s', async (node, version, global, option, own) => {
     const files = manifest(node, version);
