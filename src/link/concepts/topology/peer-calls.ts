@@ -96,7 +96,7 @@ export function peerCallsIn(program: Program, unit: FileUnit, guarded: ReadonlyS
   return [...declared.map((call) => ({ call })), ...traced];
 }
 
-function accessesRecords({ library: { store }, operation, on }: OperationCallee): boolean {
+function accessesRecords({ library: { store }, operation, on }: OperationCallee<PeerOperation>): boolean {
   return operation.is === 'remote-call' && (store === true || (typeof store === 'object' && store.includes(on?.kind ?? '')));
 }
 
