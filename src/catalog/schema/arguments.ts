@@ -6,6 +6,8 @@ export interface ArgumentFacts {
   readonly filterFirst?: readonly string[];
   /** These methods take an id. Of an object in its place, they use only `field`. */
   readonly byId?: { readonly methods: readonly string[]; readonly field: string };
+  /** These writes select a row and then change it by its key, without testing the filter again. `unlessUnique`: only if the filter names no unique key. */
+  readonly selectsFirst?: { readonly always: readonly string[]; readonly unlessUnique: readonly string[] };
   /** By method: the only argument that is read as options. */
   readonly options?: Readonly<Record<string, number>>;
   /** The method that makes the next `save()` test and raise the version. */

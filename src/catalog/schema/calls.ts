@@ -36,6 +36,10 @@ export type Condition =
   /** An option is there and equal; without `equals`: is there. */
   | { readonly option: string; readonly equals?: string | number | boolean | null }
   | { readonly option: string; readonly oneOf: readonly (string | number | boolean)[] }
+  /** An option is a text that is known to start with one of these. */
+  | { readonly option: string; readonly startsWith: readonly string[]; readonly equals?: never }
+  /** Some argument is, contains or wraps a value of one of these packages. */
+  | { readonly builtWith: readonly string[] }
   /** An option is a library's value of this kind. */
   | { readonly option: string; readonly ofKind: KindName; readonly equals?: never }
   /** The version of this package is known to be in the range. */

@@ -12,6 +12,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly repeatedWithKey?: true;
   /** The most items that its answer holds, whatever is asked for; 'all': as many as there are. */
   readonly most?: number | 'all';
+  /** The argument that is the prepared statement which it sends. */
+  readonly statement?: number;
   /** The argument that lists the prepared statements which it sends. */
   readonly statements?: number;
   /** The argument that takes a transaction, and keeps the call on its connection. */
@@ -77,7 +79,13 @@ export interface ClientOperation extends OperationBase {
   /** Name in `retries`, beside that of its jobs: how the connection that it makes comes back. */
   readonly reconnects?: string;
   /** The argument or option that holds a connection URL, and whether the URL can carry a timeout. Neither: the URL stands in a file that is no code. Of more arguments than `amongAtMost` none is a URL. */
-  readonly url?: { readonly argument?: number; readonly option?: string; readonly amongAtMost?: number; readonly carriesOptions: boolean };
+  readonly url?: {
+    readonly argument?: number;
+    readonly option?: string;
+    readonly amongAtMost?: number;
+    readonly carriesOptions: boolean;
+    /** It may name a local file. */ readonly mayBeFile?: true;
+  };
   /** Built on another client (an argument or option): that one owns the socket and is judged instead. */
   readonly adopts?: { readonly argument?: number; readonly option?: string };
   /** Its requests go out through another client, and its deadline bounds them: where that one is judged, it answers for what is not set here. */

@@ -9,6 +9,8 @@ export interface HandlerOperation extends OperationBase {
   readonly runs: Callback;
   /** Absent for middleware and hooks. */
   readonly route?: RouteFacts;
+  /** What it registers, where the first argument is a name and no path: `tool`. */
+  readonly registers?: string;
   /** The transport delivers again when the handler fails. */
   readonly redelivers?: boolean;
   /** It registers activities. The proxies of the workflow engine with this id call them, and set their retries. */

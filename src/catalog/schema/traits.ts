@@ -16,6 +16,8 @@ export interface Traits {
   readonly refundsRemainder?: true;
   /** Once its retries are turned on, they share an idempotency key. */
   readonly keysConfiguredRetries?: true;
+  /** It keeps its data in another product, which its class or its arguments name. */
+  readonly wrapsStore?: true;
   /** The class of a client names its AWS service. */
   readonly namesAwsService?: true;
   /** `createSubscription` and `subscription` attach a subscription to a topic. */

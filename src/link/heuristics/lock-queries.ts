@@ -20,7 +20,7 @@ export const DELETE_METHOD = heuristic(
 );
 export const DELETE_ITEM_COMMAND = heuristic(/^delete/i, ['DeleteCommand'], ['PutCommand']);
 export const INSERT_METHOD = heuristic(
-  /^(create(One|Many\w*)?|findOrCreate|(native)?insert\w*|save\w*|add\w*|persist\w*|bulk\w*)$/i,
+  /^(create(One|Many\w*|All|AndCount)?|findOrCreate|(native)?insert\w*|save\w*|add\w*|persist\w*|bulk\w*)$/i,
   ['insert', 'createMany'],
   ['createIndex'],
 );

@@ -7,7 +7,7 @@ import { argument } from '../values/arguments.ts';
 import { fieldsOf, type Field } from '../values/fields.ts';
 import { embeddedPreparation, preparingCall } from '../values/prepared-statements.ts';
 import type { Program } from '../values/program.ts';
-import { sqlParts } from '../values/sql-text.ts';
+import { sqlParts, statementMember } from '../values/sql-text.ts';
 import { callOf, receiverOf } from '../values/words.ts';
 
 export interface BoundSql {
@@ -54,7 +54,7 @@ function namedParameters(program: Program, { unit, call, frame }: CallRef): read
 
 function parametersOf(program: Program, ref: CallRef): readonly Ref[] {
   const binding = preparingCall(program, ref, 'parameters') ?? (embeddedPreparation(program, ref) && ref);
-  const given = argument(program, binding ?? ref, binding === undefined ? 1 : 0);
+  const given = argument(program, binding ?? ref, binding === undefined ? 1 : 0) ?? statementMember(program, ref, 'args');
   if (binding !== undefined && given?.is !== 'array') {
     const { unit, call, frame } = binding;
     return call.arguments.some(({ spread }) => spread) ? [] : call.arguments.map(({ value: id }) => ({ unit, id, frame }));

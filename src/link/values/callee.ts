@@ -10,6 +10,7 @@ import {
   type LibraryValue,
   type ParameterValue,
 } from './abstract.ts';
+import { packagesInArguments, startsWithOneOf } from './argument-origins.ts';
 import { argument, argumentsFrom, optionsArgument } from './arguments.ts';
 import { invocation } from './catalog-index.ts';
 import { withDependencies } from './factory-dependencies.ts';
@@ -212,11 +213,13 @@ export function meetsCatalogCondition(program: Program, ref: CallRef, operation:
   if ('arguments' in condition)
     return ref.call.arguments.length === condition.arguments && !ref.call.arguments.some(({ spread }) => spread);
   if ('argument' in condition) return argumentsFrom(program, ref, 0).some((value) => isWanted(value, condition.argument));
+  if ('builtWith' in condition) return packagesInArguments(program, ref).some((name) => condition.builtWith.includes(name));
   const options = optionsArgument(program, ref, operation.options ?? 'any');
   if ('written' in condition) return isWritten(program, options, condition.written.split('.'));
   if ('lacks' in condition) return lacks(program, options, condition.lacks);
   const option = condition.option.split('.').reduce((value, step) => memberOrAnswer(program, value, step), options);
   if ('ofKind' in condition) return isWanted(option, { kind: condition.ofKind });
+  if ('startsWith' in condition) return startsWithOneOf(option, condition.startsWith);
   if ('oneOf' in condition) return option.is === 'constant' && condition.oneOf.some((one) => one === option.value);
   if (condition.equals === undefined) return option.is !== 'undefined' && option.is !== 'unknown';
   return possibleValuesOf(option).some((one) => one.is === 'constant' && one.value === condition.equals);

@@ -12,7 +12,10 @@ export function preparingCall(program: Program, ref: CallRef, part: NonNullable<
   if (callee === undefined) return undefined;
   const { kinds } = callee.library;
   if (kinds[callee.operation.returns ?? '']?.prepared === part) return ref;
-  for (let value: LibraryValue | undefined = callee.on; value !== undefined; value = value.from) {
+  const position = callee.operation.is === 'remote-call' ? callee.operation.statement : undefined;
+  const statement = position === undefined ? callee.on : argument(program, ref, position);
+  if (statement?.is !== 'library' || statement.library !== callee.library) return undefined;
+  for (let value: LibraryValue | undefined = statement; value !== undefined; value = value.from) {
     if (kinds[value.kind]?.prepared === part) return value.creation;
   }
   return undefined;

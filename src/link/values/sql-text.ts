@@ -4,7 +4,8 @@ import { withoutSqlComments } from '../ir/templates.ts';
 import { exceeds } from '../query/truncation.ts';
 import { withoutComments } from '../sql/comments.ts';
 import { ANY_STATEMENT } from '../sql/statement-start.ts';
-import { possibleValuesOf, type CallRef, type Ref } from './abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type Ref } from './abstract.ts';
+import { argument } from './arguments.ts';
 import { callees } from './callee.ts';
 import { sqlText } from './effect.ts';
 import { embeddedPreparation, preparingCall } from './prepared-statements.ts';
@@ -64,11 +65,20 @@ function builtBy(program: Program, ref: CallRef, depth: number): string | undefi
   return undefined;
 }
 
+/** A member of the statement in `execute({ sql, args })`. Undefined for a call of another form. */
+export function statementMember(program: Program, ref: CallRef, name: 'sql' | 'args'): Abstract | undefined {
+  const statement = argument(program, ref, 0);
+  return statement?.is === 'object' && program.property(statement, 'args').is !== 'undefined'
+    ? program.property(statement, name)
+    : undefined;
+}
+
 /** The text of the first argument with `?0?`, `?1?` for the parts that are filled in, and those parts. */
 export function sqlParts(program: Program, ref: CallRef): { readonly text: string; readonly parts: readonly Ref[] } | undefined {
   const [first] = ref.call.arguments;
   if (first === undefined) return undefined;
-  for (const value of possibleValuesOf(program.evaluate({ unit: ref.unit, id: first.value, frame: ref.frame }))) {
+  const given = statementMember(program, ref, 'sql') ?? program.evaluate({ unit: ref.unit, id: first.value, frame: ref.frame });
+  for (const value of possibleValuesOf(given)) {
     if (value.is === 'constant' && typeof value.value === 'string') return { text: withoutComments(value.value), parts: [] };
     const template = value.is === 'template' ? value.ref.unit.facts.values[value.ref.id] : undefined;
     if (value.is !== 'template' || template?.kind !== 'template') continue;

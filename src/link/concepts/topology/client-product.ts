@@ -1,8 +1,10 @@
 /** The product that a client connects to, including the database behind an ORM. */
 import { dialects, type LibraryFacts, type Product } from '../../../catalog/index.ts';
+import { tokenise } from '../../heuristics/tokenise.ts';
 import { databaseNamed, databasesAt, onlyDatabase, prismaProvider } from '../../summaries/databases.ts';
-import { awsProduct, productOfModule } from '../../summaries/products.ts';
+import { awsProduct, productNamed, productOfModule } from '../../summaries/products.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
+import { packagesInArguments } from '../../values/argument-origins.ts';
 import { optionsIncludingUnresolved } from '../../values/arguments.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
@@ -19,12 +21,19 @@ export function clientProduct(
   const name = (creation && calledName(creation.unit, creation.call)) ?? '';
   const imported = productOfModule(module ?? '');
   if (library.traits?.namesAwsService === true) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');
+  if (library.traits?.wrapsStore === true) return creation && wrappedStore(program, creation, name);
   const main = productOfModule(library.packages[0] ?? '');
   // `firebase-admin` also exports the client of a database.
   const product = library.category === 'database' && imported?.kind === 'external' ? main : (imported ?? main);
   if (product?.oneOf === undefined || library.category !== 'database' || creation === undefined) return product;
   const provider = library.traits?.hasPrismaSchema === true ? prismaProvider(program, creation.unit) : undefined;
   return databaseNamed(name) ?? configuredDatabase(program, creation) ?? provider ?? product;
+}
+
+/** Redis, for `new RateLimiterRedis(…)` and for `createCache({ stores: [createKeyv(url)] })`. */
+function wrappedStore(program: Program, creation: CallRef, name: string): Product | undefined {
+  const named = [...tokenise(name).map(productNamed), ...packagesInArguments(program, creation).map(productOfModule)];
+  return named.find((product) => product?.kind === 'cache' || product?.kind === 'database');
 }
 
 /** The database that the options of an ORM name. */

@@ -7,6 +7,7 @@ import type { FileUnit } from '../../ir/unit.ts';
 import type { PollerKind } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
 import type { Abstract, FunctionValue, Ref } from '../../values/abstract.ts';
+import { stringOf } from '../../values/constant-string.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { fileEntries } from './file-routes.ts';
@@ -65,6 +66,10 @@ function registered(program: Program, unit: FileUnit, { call, callee: { operatio
     return byPath.flatMap(([path, found]) => (found.length === 0 ? [] : [{ ...base, paths: [path], handlers: found }]));
   const handlers = operation.runs === 'decorated' ? decoratedFunctions(ref) : handlerArguments(program, ref, operation);
   if (handlers.length === 0 || isOfTheServer(unit, call.arguments[0]?.value)) return [];
+  if (operation.registers !== undefined) {
+    const name = stringOf(program, { unit, id: call.arguments[0]?.value ?? -1 });
+    return [{ ...base, paths: [], handlers, ...(name !== undefined && { label: `${operation.registers} ${name}` }) }];
+  }
   return [{ ...base, paths: routePaths(program, ref, operation), handlers }];
 }
 

@@ -8,8 +8,8 @@ import type { Program } from '../../../values/program.ts';
 import type { Client } from '../model/client.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { absentIfNeverMentioned } from './unmentioned-options.ts';
-import { datasourceTexts, urlTexts, validatedVariable } from './url-texts.ts';
-import { timeoutInUrls } from './url-timeout.ts';
+import { datasourceTexts, urlTexts, validatedVariable, type UrlText } from './url-texts.ts';
+import { timeoutInUrls, unknownIfLocal } from './url-timeout.ts';
 
 /** Where the library takes the URL: as an argument, as an option, or as either. */
 type UrlPosition = NonNullable<ClientOperation['url']>;
@@ -18,6 +18,7 @@ type UrlPosition = NonNullable<ClientOperation['url']>;
 export function urlOutcomes(program: Program, client: Client): readonly Outcome[] {
   const url = client.operation.is === 'client' ? client.operation.url : undefined;
   const isOverloadWithoutUrl = client.creation.call.arguments.length > (url?.amongAtMost ?? Infinity);
+  if (url?.mayBeFile === true) return localFileOutcomes(program, client.creation, url);
   if (url?.carriesOptions !== true || isOverloadWithoutUrl) return [];
   if (url.argument === undefined && url.option === undefined) {
     // Prisma reads its URL from the schema file.
@@ -26,8 +27,7 @@ export function urlOutcomes(program: Program, client: Client): readonly Outcome[
   }
   const value = urlValue(program, client.creation, url);
   if (value === undefined) return [];
-  const variable = value.is === 'unknown' || value.is === 'external' ? validatedVariable(client.creation, url.option) : undefined;
-  const fromUrl = timeoutInUrls(program, client, urlTexts(program, client.creation, variable ?? value));
+  const fromUrl = timeoutInUrls(program, client, textsOf(program, client.creation, url, value));
   if (!possibleValuesOf(value).some(mayBeUnresolvedUrl)) return fromUrl?.kind === 'set' ? [fromUrl] : [];
   if (fromUrl !== undefined) return [fromUrl];
   const outcome: Outcome = { kind: 'unknown', reason: 'the connection URL may carry a timeout', open: 'url' };
@@ -36,6 +36,18 @@ export function urlOutcomes(program: Program, client: Client): readonly Outcome[
       ? absentIfNeverMentioned(program, client.creation.unit, url.option ?? '', value, outcome)
       : outcome,
   ];
+}
+
+/** For a URL that carries no options. The environment files may still show that it names a file. */
+function localFileOutcomes(program: Program, creation: CallRef, url: UrlPosition): readonly Outcome[] {
+  const value = urlValue(program, creation, url);
+  const local = value && unknownIfLocal(textsOf(program, creation, url, value));
+  return local === undefined ? [] : [local];
+}
+
+function textsOf(program: Program, creation: CallRef, { option }: UrlPosition, value: Abstract): readonly UrlText[] {
+  const variable = value.is === 'unknown' || value.is === 'external' ? validatedVariable(creation, option) : undefined;
+  return urlTexts(program, creation, variable ?? value);
 }
 
 /** Names the file that defines the URL. It is not a related location, because reports quote those lines and a URL may hold a password. */

@@ -16,7 +16,7 @@ import { signalOutcome } from '../timers/signals.ts';
 
 /** A timeout if every request in the function has one that covers the body, and absent if it adds none. Otherwise undecided. */
 export function injectedFetchOutcome(program: Program, fn: FunctionValue, { path }: DeadlineOption): Outcome | undefined {
-  if (!path.endsWith('fetch')) return undefined;
+  if (!path.endsWith('fetch') && path !== 'fetchFunction') return undefined;
   if (onlyForwards(program, fn)) return absentOutcome;
   const outcomes = callsWithin(fn.unit, fn.function).flatMap((call) => {
     const ref = { unit: fn.unit, call, frame: fn.frame };

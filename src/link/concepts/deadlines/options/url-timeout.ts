@@ -7,9 +7,15 @@ import type { Client } from '../model/client.ts';
 import { either, type Outcome } from '../model/outcome.ts';
 import type { UrlText } from './url-texts.ts';
 
+/** A database in a file needs no timeout, but a deployment may give the client another URL. */
+export function unknownIfLocal(urls: readonly UrlText[]): Outcome | undefined {
+  return urls.every(({ text }) => /^(?:file|sqlite):/.test(text)) ? { kind: 'unknown', reason: 'its URL names a local file' } : undefined;
+}
+
 /** Combines the timeouts of all URLs that the client may use. Undefined if any of them cannot be read. */
 export function timeoutInUrls(program: Program, { value, creation }: Client, urls: readonly UrlText[]): Outcome | undefined {
-  if (urls.every(({ text }) => /^(?:file|sqlite):/.test(text))) return { kind: 'unknown', reason: 'its URL names a local file' };
+  const local = unknownIfLocal(urls);
+  if (local !== undefined) return local;
   const facts = value.library.urlTimeouts;
   if (facts === undefined) return undefined;
   const outcomes = urls.map((url) => timeoutIn(url, facts));

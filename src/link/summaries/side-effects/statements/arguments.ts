@@ -1,10 +1,12 @@
 /** Tells the arguments of an ORM call apart: the entity, the options and the rest. */
 import type { ArgumentFacts } from '../../../../catalog/index.ts';
+import { methodName } from '../../../ir/chain.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../../values/callee.ts';
 import { fieldsOf, type Field } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { argumentsAt } from './callback-uses.ts';
+import type { Access } from './operation.ts';
 
 export function argumentFactsOf({ library, on }: OperationCallee): ArgumentFacts {
   // A model class has the kind of its base class, `Model`.
@@ -28,4 +30,14 @@ export function optionsOf(program: Program, ref: CallRef): readonly Field[] {
 export function appliesTest(callee: OperationCallee, column: string): boolean {
   const { byId } = argumentFactsOf(callee);
   return byId?.methods.includes(callee.name) !== true || column === byId.field;
+}
+
+/** Whether the filter may be tested only by an earlier SELECT, so that two writers can both pass it. */
+export function maySelectFirst({ ref, callee, statement: { chain, condition } }: Access): boolean {
+  const { always = [], unlessUnique = [] } = argumentFactsOf(callee).selectsFirst ?? {};
+  if (!unlessUnique.includes(callee.name)) return always.includes(callee.name);
+  const namesId = condition.some(
+    ({ name, operator, optional }) => name === 'id' && optional !== true && (operator === 'where' || operator === 'eq'),
+  );
+  return !namesId && !chain.some((call) => methodName(ref.unit, call) === 'whereUnique');
 }

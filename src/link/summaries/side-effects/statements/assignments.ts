@@ -1,5 +1,5 @@
 /** The values that a write stores. */
-import type { Value, ValueId } from '../../../../extract/file-facts.ts';
+import type { CallEvent, Value, ValueId } from '../../../../extract/file-facts.ts';
 import { ADDITIVE_OPERATOR } from '../../../heuristics/call-effects.ts';
 import { SAVE_METHOD } from '../../../heuristics/lock-queries.ts';
 import { setClauses } from '../../../sql/clauses.ts';
@@ -63,11 +63,18 @@ export function sqlAssignments(program: Program, bound: BoundSql): readonly Assi
 function isRelative(program: Program, ref: Ref, column: string): boolean {
   if (fieldsOf(program, ref).some(({ key }) => ADDITIVE_OPERATOR.test(key))) return true;
   if (builderSumOf(program, ref, column) !== undefined) return true;
-  const call = callOf(ref.unit, ref.id);
+  const call = sqlFragmentCall(ref);
   if (call === undefined) return returnsSumOf(ref, column);
   const name = calledName(ref.unit, call) ?? '';
   if (!call.tagged && !/^(?:raw|literal|sql)$/.test(name)) return name === 'increment';
   return addsInSql(ref.unit.facts.values[call.arguments[0]?.value ?? -1]);
+}
+
+/** The call that gives this value. For `` fns.raw`…`.returns(type) `` it is the tagged template. */
+export function sqlFragmentCall({ unit, id }: Ref): CallEvent | undefined {
+  const call = callOf(unit, id);
+  const receiver = call && calledName(unit, call) === 'returns' ? callOf(unit, receiverOf(unit, call) ?? -1) : undefined;
+  return receiver?.tagged === true ? receiver : call;
 }
 
 /** Kysely's `eb('stock', '-', amount)`, or a callback that returns it. */

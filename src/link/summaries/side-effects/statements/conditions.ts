@@ -12,6 +12,7 @@ import { disjunctionsOf } from './disjunctions.ts';
 import { differsPerAttempt, enclosingFunctionAsAttempt } from '../requests/fresh-values.ts';
 import type { Access } from './operation.ts';
 import { bodiesOf, spreadsOf } from '../requests/payload.ts';
+import { maySelectFirst } from './arguments.ts';
 import { normaliseColumnName } from './statement.ts';
 import { mayBeSameStore } from './store.ts';
 import { tableKey } from './table.ts';
@@ -30,6 +31,7 @@ export function guardOfCondition(program: Program, access: Access, ignoredColumn
       guard: test.stores === 'nothing' ? guardOfUnwrittenColumn(program, access, test) : guardOfWrittenColumn(access, test),
     }));
   if (tests.every(({ guard }) => guard === 'none')) return 'none';
+  if (maySelectFirst(access)) return 'unknown';
   const changing = tests.filter(({ guard, stores }) => guard !== 'none' || stores !== 'nothing').map(({ column }) => column);
   const bypassed = bypassedColumns(program, access, changing);
   const guards = tests.map(({ column, guard }) => (bypassed.includes(column) ? 'unknown' : guard));

@@ -11,7 +11,7 @@ import { fieldIn, fieldsOf, type Field } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { callName, callOf, wordOf } from '../../../values/words.ts';
 import { boundSql, type BoundSql } from '../../bound-sql.ts';
-import { argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
+import { argumentFactsOf, argumentsAfterEntity, maySelectFirst } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import { disjunctionsOf } from './disjunctions.ts';
 import type { Access } from './operation.ts';
@@ -32,7 +32,7 @@ export interface FilterTest extends Pick<Comparison, 'column' | 'operator' | 'op
   /** Every value that the column may be compared with. Undefined unless all of them are known. */
   readonly constants: readonly unknown[] | undefined;
   /**
-   * `required`: every matching row passes it. `alternative`: its column appears under `OR`. `unknown`: it may be under `NOT`.
+   * `required`: every matching row passes it. `alternative`: its column appears under `OR`. `unknown`: it may be under `NOT`, or not be part of the write.
    * `snapshot`: only a subquery without a lock tests it, so the row may have changed before the write.
    */
   readonly role: 'required' | 'alternative' | 'snapshot' | 'unknown';
@@ -42,7 +42,7 @@ export interface FilterTest extends Pick<Comparison, 'column' | 'operator' | 'op
 export function filterOf(program: Program, access: Access, text?: BoundSql): readonly FilterTest[] {
   const alternatives = disjunctionsOf(program, access).flat(2);
   const { sql = '', item } = access.statement;
-  const isNegatedText = negatesTest(item?.conditionText ?? whereClause(sql));
+  const isUncertain = negatesTest(item?.conditionText ?? whereClause(sql)) || maySelectFirst(access);
   const nested =
     sql === ''
       ? underSymbols(program, access).flatMap((test) => inField(program, access, test))
@@ -56,7 +56,7 @@ export function filterOf(program: Program, access: Access, text?: BoundSql): rea
     const role =
       optional === true || alternatives.includes(column) ? 'alternative' : rechecked?.includes(column) === false ? 'snapshot' : 'required';
     const constants = values.length === 0 || values.includes(undefined) ? undefined : values;
-    return { column, operator, operands, constants, role: negated === true || isNegatedText ? 'unknown' : role };
+    return { column, operator, operands, constants, role: negated === true || isUncertain ? 'unknown' : role };
   });
 }
 
@@ -177,7 +177,7 @@ function computedFields(ref: Ref): readonly Field[] {
 }
 
 const SPELLINGS: readonly (readonly [Comparison['operator'], RegExp])[] = [
-  ['=', /^(?:==?|eq|equals?|is|in(?:Array)?|isNull|match|(?:and|or)?where(?:In|Null)?)$/i],
+  ['=', /^(?:==?|eq|equals?|is|in(?:Array)?|isNull|match|(?:and|or)?where(?:In|Null|Unique)?)$/i],
   ['!=', /^(?:<>|!=|neq?|nin|(?:(?:and|or)?where|is ?)?not(?:[ -]?in(?:Array)?|Null)?)$/i],
   ['<', /^(?:<|lt|LessThan)$/],
   ['<=', /^(?:<=|lte|LessThanOrEqual)$/],

@@ -5,8 +5,8 @@ import { withoutComments } from '../../../sql/comments.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
-import { callOf, textOf } from '../../../values/words.ts';
-import { builderSumOf, type Assignment } from './assignments.ts';
+import { textOf } from '../../../values/words.ts';
+import { builderSumOf, sqlFragmentCall, type Assignment } from './assignments.ts';
 import { passedValue, argumentsAt, returnedBy } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 
@@ -59,7 +59,7 @@ function decreases(program: Program, { column, values: [value] }: Assignment, sq
   if (sum !== undefined) return sum.subtracts !== isNegative(program, sum.amount);
   const [operator] = fieldsOf(program, value);
   if (operator !== undefined) return (operator.key === 'decrement') !== isNegative(program, operator.ref);
-  const operand = callOf(value.unit, value.id)?.arguments[0]?.value ?? returnedBy(value) ?? value.id;
+  const operand = sqlFragmentCall(value)?.arguments[0]?.value ?? returnedBy(value) ?? value.id;
   const text = textOf(value.unit.facts.values[operand]);
   return text === undefined ? isNegative(program, { ...value, id: operand }) : withoutComments(text).includes('-');
 }

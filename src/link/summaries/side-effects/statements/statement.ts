@@ -17,18 +17,21 @@ import { ADDITIVE_OPERATOR, MERGING_OPERATOR } from '../../../heuristics/call-ef
 import { INCREMENT_METHOD } from '../../../heuristics/retry-writes.ts';
 import { callsIncludingCallbacks } from '../../../ir/calls.ts';
 import { chainOf, methodOf } from '../../../ir/chain.ts';
+import { arrayElements } from '../../../ir/literals.ts';
 import { isSameSyntax } from '../../../ir/same.ts';
 import { parseSql } from '../../../sql/clauses.ts';
 import { comparisonsIn } from '../../../sql/comparisons.ts';
 import { DELETE_OR_TRUNCATE, INSERT_KEYWORD } from '../../../sql/verbs.ts';
 import type { CallRef, FunctionValue, Ref } from '../../../values/abstract.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
+import { stringOf } from '../../../values/constant-string.ts';
 import { fieldIn, fieldsOf, type Field } from '../../../values/fields.ts';
 import type { Program } from '../../../values/program.ts';
 import { sqlOf } from '../../../values/sql-text.ts';
 import { calledName } from '../../../values/words.ts';
 import { appliesTest, argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
+import { fieldComparisons } from './field-comparisons.ts';
 import { itemRequest, type ItemRequest } from './item.ts';
 import { alternativeFilters } from './postgrest.ts';
 
@@ -166,7 +169,19 @@ function ownArguments(program: Program, ref: CallRef, callee: OperationCallee): 
     return { condition: flatFields(program, objects[update - 1] ?? []), written: operated(program, objects[update] ?? []) };
   const [first] = argumentsAfterEntity(ref, callee);
   const isRead = callee.operation.is === 'remote-call' && callee.operation.effect === 'read';
-  return { condition: [], written: first === undefined || isRead ? [] : operated(program, fieldsOf(program, first)) };
+  if (first === undefined || isRead) return { condition: [], written: [] };
+  // `updateFirst((row) => ({ … }))`
+  const fields = fieldsOf(program, at(first, (update === 0 ? returnedBy(first) : undefined) ?? first.id));
+  return (callee.name === 'upsert' ? upsertByKey(program, fields) : undefined) ?? { condition: [], written: operated(program, fields) };
+}
+
+/** `upsert({ create, update, conflictOn })` finds its row by the named fields of `create`, or else by `id`. */
+function upsertByKey(program: Program, fields: readonly Field[]): Parts | undefined {
+  const [create, update, keys] = ['create', 'update', 'conflictOn'].map((key) => fieldIn(fields, key)?.ref);
+  if (create === undefined || update === undefined) return undefined;
+  const names = keys === undefined ? ['id'] : (arrayElements(keys.unit, keys.id) ?? []).map((id) => stringOf(program, at(keys, id)));
+  const condition = fieldsOf(program, create).filter(({ key }) => names.includes(key));
+  return { condition: condition.map(asNamed), written: dataOf(program, fields) };
 }
 
 function asNamed({ key, ref }: Field): Named {
@@ -245,12 +260,13 @@ export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
 }
 
 /** Knex's `(q) => q.whereNull('owner').orWhere('until', '<', now)` and Kysely's `(eb) => eb.or([eb('until', '<', now), …])`. */
-function conditionInCallback(program: Program, { unit, function: id, frame }: FunctionValue): readonly Named[] {
+function conditionInCallback(program: Program, callback: FunctionValue): readonly Named[] {
+  const { unit, function: id, frame } = callback;
   const calls = callsIncludingCallbacks(unit, id).map((call) => ({ unit, call, frame }));
   const names = calls.map(({ call }) => calledName(unit, call) ?? '');
   // A subquery tests the columns of another table.
   if (names.some((name) => TABLE_METHOD.test(name))) return [];
-  const tests = calls.flatMap((ref, index): readonly Named[] => {
+  const byName = calls.flatMap((ref, index): readonly Named[] => {
     const [column, operator] = argumentsAt(ref).map((given) => program.evaluate(given));
     if (column?.is === 'function') return [];
     if (WHERE_METHOD.test(names[index] ?? '')) return conditionIn(program, ref);
@@ -258,6 +274,7 @@ function conditionInCallback(program: Program, { unit, function: id, frame }: Fu
     if (column?.is !== 'constant' || operator?.is !== 'constant' || value === undefined) return [];
     return columnsIn(String(column.value)).map((name) => ({ name, operator: String(operator.value), value }));
   });
+  const tests = [...byName, ...fieldComparisons(callback)];
   return names.some((name) => /^(?:or|not)$|^orWhere/.test(name))
     ? tests.map((test) => ({ ...test, optional: true, ...negationAmong(names) }))
     : tests;

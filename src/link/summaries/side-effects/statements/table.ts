@@ -102,12 +102,15 @@ function tableOfDefinition(program: Program, ref: Ref): string | undefined {
 }
 
 /** `prisma.job`, `model('Job', schema)`, `getRepository(Job)`, `collection('jobs')`. Without a name, the place of that call. */
-function tableOfReceiver(program: Program, { unit, call }: CallRef, receivers: readonly LibraryValue[]): string | undefined {
+function tableOfReceiver(program: Program, ref: CallRef, receivers: readonly LibraryValue[]): string | undefined {
   for (const [index, { kind, creation, from }] of receivers.entries()) {
     // `Job.scope('open')` is still the model `Job`.
     if (!TABLE_KINDS.has(kind) || (kind === 'model' && from?.kind === kind)) continue;
     if (creation === undefined || creation.call === from?.creation?.call) {
-      const member = index === 0 && from !== undefined ? unit.facts.values[receiverOf(unit, call) ?? -1] : undefined;
+      // In `db.Job.where(…).first()`, the model is the receiver of the first call.
+      const previous = receivers[index - 1];
+      const user = previous === undefined ? ref : previous.kind === 'model' ? previous.creation : undefined;
+      const member = user && from && user.unit.facts.values[receiverOf(user.unit, user.call) ?? -1];
       return member?.kind === 'member' && typeof member.property === 'string' ? member.property : undefined;
     }
     // The argument of `findById(id)` or `new Job(fields)` is no name.

@@ -13,6 +13,7 @@ import { possibleValuesOf, type CallRef, type LibraryValue, type Ref } from '../
 import { argumentRef } from '../../../values/arguments.ts';
 import type { OperationCallee } from '../../../values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../values/fields.ts';
+import { stringOf } from '../../../values/constant-string.ts';
 import type { Program } from '../../../values/program.ts';
 import { receiverOf, calledName } from '../../../values/words.ts';
 import { continuationOf } from '../../continuation.ts';
@@ -25,13 +26,14 @@ export function isUnique(program: Program, ref: CallRef, on: LibraryValue | unde
   return skipsDuplicates(program, ref, statement) || expectsDuplicates(ref) || hasUniqueIndex(program, on);
 }
 
-/** `ON CONFLICT DO NOTHING`, `.onConflict('id').ignore()`, `skipDuplicates: true`: a duplicate is no error. */
+/** `ON CONFLICT DO NOTHING`, `.onConflict('id').ignore()`, `skipDuplicates: true`, `onConflict: 'skip'`: a duplicate is no error. */
 export function skipsDuplicates(program: Program, ref: CallRef, { chain, sql = '' }: Statement): boolean {
   if (chain.some((one) => CONFLICT_METHOD.test(methodOf(ref.unit, one) ?? '') || addsOnlyNew(ref.unit, one))) return true;
   if (HANDLES_CONFLICT.test(sql) || CONDITIONAL_INSERT.test(sql)) return true;
   return ref.call.arguments
     .flatMap(({ value: id }) => fieldsOf(program, { ...ref, id }))
     .some(({ key, ref: option }) => {
+      if (key === 'onConflict') return stringOf(program, option) === 'skip';
       const value = program.catalog.terms('skips-duplicates').has(key) ? program.evaluate(option) : undefined;
       return value !== undefined && (value.is !== 'constant' || value.value === true);
     });
