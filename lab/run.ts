@@ -6,7 +6,7 @@ import { catalog } from '../src/catalog/index.ts';
 import { install } from './harness/install.ts';
 import { keptLonger, merged } from './harness/merge.ts';
 import type { FromChild } from './harness/message.ts';
-import { whyNodeIsUnsupported } from './harness/node-version.ts';
+import { skippedForNode } from './harness/node-version.ts';
 import { loadProof, proofIds, type AnyProof } from './harness/proofs.ts';
 import type { LabResult, Measurement } from './harness/result.ts';
 import { readResult, writeResult } from './harness/results.ts';
@@ -39,9 +39,9 @@ function isUnbounded(id: string): boolean {
 /** Returns whether every fact was proven. */
 async function runProof(id: string, patienceMs: number | undefined): Promise<boolean> {
   const proof = await loadProof(id);
-  const unsupported = whyNodeIsUnsupported(proof);
+  const unsupported = skippedForNode(proof);
   if (unsupported !== undefined) {
-    console.log(`${id}: not run: ${unsupported}. Put a newer Node first on the PATH. The stored result is unchanged.`);
+    console.log(`${id}: ${unsupported}`);
     return false;
   }
   const measured = await measureVersions(id, proof, patienceMs);

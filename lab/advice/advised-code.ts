@@ -5,10 +5,11 @@ import type { Options } from './case.ts';
 const EXPLANATION = / in the | in new | for PostgreSQL| before the |, once/;
 const RACE = /^Promise\.race with a timer of (\d+) ms/;
 
-/** Evaluates the code at the start of a text of advice. `a: 1, b: 2` gives an object. */
+/** Evaluates the code at the start of a text of advice. `a: 1, b: 2` gives an object, and `a=1&b=2` its `query`. */
 export function evaluateAdvice(fix: string, scope: object = {}): Options {
   if (RACE.test(fix)) return {};
   const [code = ''] = fix.split(EXPLANATION);
+  if (/^\w+=/.test(code)) return { query: new URLSearchParams(code) };
   const expression = /^\w+: /.test(code) ? `{ ${code} }` : code;
   return (compileFunction(`return (${expression});`, [], { contextExtensions: [scope] }) as () => Options)();
 }

@@ -1,7 +1,8 @@
 /** The packages that the advice is run with, one version each. */
-import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { folderOf, installInto } from '../harness/install.ts';
+import { loadFrom } from '../harness/load.ts';
+import { skippedForNode } from '../harness/node-version.ts';
+import prisma8 from '../proofs/prisma-8.ts';
 
 export const PINNED = {
   '@aws-sdk/client-bedrock-runtime': '3.1197.0',
@@ -44,7 +45,18 @@ export const PINNED = {
   typeorm: '0.3.27',
 } as const;
 
-export type PackageName = keyof typeof PINNED;
+/** Installed apart from `PINNED`, because of their peers or the Node that they need. The first package is the subject. */
+const ISOLATED = {
+  libsql: { node: '*', packages: { '@libsql/client': '0.18.0' } },
+  'mikro-orm-7': { node: '>=22.17.0', packages: { '@mikro-orm/postgresql': '7.2.16', '@mikro-orm/core': '7.2.16' } },
+  neon: { node: '*', packages: { '@neondatabase/serverless': '1.2.2', ws: '8.23.4' } },
+  'prisma-8': { node: prisma8.node ?? '*', packages: { '@prisma/orm-postgres': '8.0.1', ...prisma8.peers } },
+} as const;
+
+type IsolatedName = keyof typeof ISOLATED;
+export type PackageName = keyof typeof PINNED | IsolatedName;
+
+const isIsolated = (name: string): name is IsolatedName => Object.hasOwn(ISOLATED, name);
 
 const FOLDER = folderOf('advice', 'pinned');
 
@@ -53,14 +65,22 @@ export function installPackages(): Promise<void> {
   return installInto(FOLDER, PINNED);
 }
 
+/** Installs what a case needs besides `PINNED`. Returns why it cannot run on this Node, if so. */
+export async function installIsolated(name: PackageName | 'node'): Promise<string | undefined> {
+  if (!isIsolated(name)) return undefined;
+  const skipped = skippedForNode(ISOLATED[name]);
+  if (skipped === undefined) await installInto(folderOf('advice', name), ISOLATED[name].packages);
+  return skipped;
+}
+
 /** Imports an installed module. The caller declares the members that it uses. */
-export async function load<Module>(name: string): Promise<Module> {
-  const loader = (await import(pathToFileURL(path.join(FOLDER, 'load.mjs')).href)) as { default: (name: string) => Promise<Module> };
-  return loader.default(name);
+export function load<Module>(name: string, from?: IsolatedName): Promise<Module> {
+  return loadFrom(from === undefined ? FOLDER : folderOf('advice', from), name);
 }
 
 /** `redis@4.7.1`, also for an alias. */
 export function nameAndVersion(name: PackageName): string {
+  if (isIsolated(name)) return Object.entries(ISOLATED[name].packages)[0]?.join('@') ?? name;
   const version = PINNED[name];
   return version.startsWith('npm:') ? version.slice('npm:'.length) : `${name}@${version}`;
 }

@@ -7,7 +7,7 @@ import { advisedMs, withDuration } from '../../src/catalog/index.ts';
 import { start, type Daemon } from '../daemons/start.ts';
 import type { AdviceCase, ServerName } from './case.ts';
 import { cases } from './cases/index.ts';
-import { installPackages, nameAndVersion } from './packages.ts';
+import { installIsolated, installPackages, nameAndVersion } from './packages.ts';
 import { adviceOf, failedTrials, writeAdviceResult, type Run } from './results.ts';
 import { SHORT_MS, type Job } from './trials.ts';
 
@@ -29,9 +29,8 @@ export async function main(names: readonly string[]): Promise<number> {
     console.error(`No such case: ${unknown.join(', ')}. Choose from: ${Object.keys(cases).join(', ')}.`);
     return 2;
   }
-  const queue = Object.entries(cases).filter(([name]) => names.length === 0 || names.includes(name));
-
   await installPackages();
+  const queue = await runnableCases(names);
   try {
     for (const name of ['postgres', 'redis'] as const) {
       if (queue.some(([, { server }]) => server === name)) daemons.set(name, await start(name));
@@ -46,6 +45,17 @@ export async function main(names: readonly string[]): Promise<number> {
   }
   // test/lab/advice.test.ts judges the stored results.
   return 0;
+}
+
+/** Installs the chosen cases, and names those that need a newer Node. */
+async function runnableCases(names: readonly string[]): Promise<[string, AdviceCase][]> {
+  const runnable: [string, AdviceCase][] = [];
+  for (const [name, library] of Object.entries(cases).filter(([one]) => names.length === 0 || names.includes(one))) {
+    const skipped = await installIsolated(library.package);
+    if (skipped === undefined) runnable.push([name, library]);
+    else console.log(`${name}: ${skipped}`);
+  }
+  return runnable;
 }
 
 async function runCase(name: string, library: AdviceCase): Promise<void> {

@@ -12,6 +12,19 @@ export interface Upstream {
 
 const JSON_REPLY = JSON.stringify({ data: {}, resource: 'payment', id: 'tr_1234567890' });
 const S3_REPLY = '<Result><UploadId>1</UploadId></Result>';
+const NEON_REPLY = JSON.stringify({ fields: [], rows: [] });
+const LIBSQL_REPLY = JSON.stringify({
+  results: [
+    { type: 'ok', response: { type: 'execute', result: { cols: [], rows: [], affected_row_count: 0 } } },
+    { type: 'ok', response: { type: 'close' } },
+  ],
+});
+/** By the start of the path. */
+const REPLIES = [
+  ['/bucket/', S3_REPLY],
+  ['/sql', NEON_REPLY],
+  ['/v2/pipeline', LIBSQL_REPLY],
+] as const;
 /** An empty message in a gRPC frame. */
 const GRPC_REPLY = Buffer.alloc(5);
 
@@ -29,7 +42,7 @@ export async function startStandIn(name: ServerName): Promise<Upstream> {
       response.setHeader('content-type', name === 'grpc' ? 'application/grpc' : 'application/json');
       response.setHeader('etag', '"1"');
       if (name === 'grpc') response.addTrailers({ 'grpc-status': '0' });
-      const text = request.url?.startsWith('/bucket/') === true ? S3_REPLY : JSON_REPLY;
+      const text = REPLIES.find(([path]) => request.url?.startsWith(path) === true)?.[1] ?? JSON_REPLY;
       response.end(name === 'grpc' ? GRPC_REPLY : text);
     });
     request.resume();

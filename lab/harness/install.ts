@@ -13,7 +13,7 @@ export function folderOf(id: string, version: string): string {
 
 /** Installs what a proof needs, once. A folder that is there is complete: it gets its name last. */
 export async function install(id: string, proof: AnyProof, version: string): Promise<void> {
-  const dependencies = { ...(isBuiltIn(proof.install) ? {} : { [proof.install]: version }), ...proof.with };
+  const dependencies = { ...(isBuiltIn(proof.install) ? {} : { [proof.install]: version }), ...proof.with, ...proof.peers };
   await installInto(folderOf(id, version), dependencies, proof.scripts === true);
 }
 

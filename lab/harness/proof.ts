@@ -14,6 +14,8 @@ export interface Proof<Library, With = Readonly<Record<string, never>>> {
   readonly node?: string;
   /** Other packages that it needs, name to exact version. */
   readonly with?: Readonly<Record<string, string>>;
+  /** Packages that are installed beside it and that the proof does not import. */
+  readonly peers?: Readonly<Record<string, string>>;
   /** Modules beside the main one, by their whole name: `wretch/addons/abort`; they come with the others. */
   readonly parts?: readonly string[];
   /** Its install scripts have to run (native parts). */

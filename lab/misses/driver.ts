@@ -4,6 +4,8 @@ export type Server = 'postgres' | 'mysql' | 'mongodb' | 'redis';
 export interface Driver {
   readonly server: Server;
   readonly packages: Readonly<Record<string, string>>;
+  /** The Node versions that it supports, if that excludes one on which this project runs. */
+  readonly node?: string;
   /** It is installed apart from the other drivers of its server, whose versions differ. */
   readonly isolated?: true;
   /** Module code that connects to `process.env.DB`. */

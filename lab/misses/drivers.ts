@@ -1,4 +1,5 @@
 import type { Driver } from './driver.ts';
+import { ormDrivers } from './orm-drivers.ts';
 import { sqlDrivers } from './sql-drivers.ts';
 
 const FILTER = "{ _id: id, status: 'paid' }";
@@ -38,6 +39,7 @@ const mongoose = (version: string): Driver => ({
 
 export const drivers: Readonly<Record<string, Driver>> = {
   ...sqlDrivers,
+  ...ormDrivers,
   mongodb: mongodb('6.22.0'),
   'mongodb-5': mongodb('5.9.2'),
   mongoose: mongoose('8.24.15'),

@@ -9,6 +9,7 @@ import { mongod } from '../daemons/mongod.ts';
 import { mysqld } from '../daemons/mysqld.ts';
 import { missing, start } from '../daemons/start.ts';
 import { folderOf, installInto } from '../harness/install.ts';
+import { skippedForNode } from '../harness/node-version.ts';
 import type { Driver, Server } from './driver.ts';
 import { drivers } from './drivers.ts';
 import { readMissResult, writeMissResult, type MissResult } from './results.ts';
@@ -53,6 +54,10 @@ export async function main(names: readonly string[], update: boolean): Promise<n
   let exitCode = 0;
   for (const [server, store] of chosen) {
     for await (const [name, result] of measure(server, store)) {
+      if (typeof result === 'string') {
+        console.log(`${name}: ${result}`);
+        continue;
+      }
       const isSame = isDeepStrictEqual(result, readMissResult(name));
       console.log(`${name}: ${isSame ? 'as stored' : `differs from the stored result: ${JSON.stringify(result.gives)}`}`);
       if (update) writeMissResult(name, result);
@@ -62,12 +67,18 @@ export async function main(names: readonly string[], update: boolean): Promise<n
   return exitCode;
 }
 
-async function* measure(server: string, { daemon, url, seed }: Store): AsyncGenerator<readonly [string, MissResult]> {
+/** Yields each driver's result, or why it was not run. */
+async function* measure(server: string, { daemon, url, seed }: Store): AsyncGenerator<readonly [string, MissResult | string]> {
   const own = Object.entries(drivers).filter(([, driver]) => driver.server === server);
   const shared = Object.fromEntries(own.flatMap(([, { isolated, packages }]) => (isolated ? [] : Object.entries(packages))));
   const { port, stop } = await start(daemon);
   try {
     for (const [index, [name, driver]] of own.entries()) {
+      const skipped = skippedForNode(driver);
+      if (skipped !== undefined) {
+        yield [name, skipped];
+        continue;
+      }
       const folder = folderOf('misses', driver.isolated ? `only-${name}` : server);
       await installInto(folder, driver.isolated ? driver.packages : shared);
       const gives = runTrials(path.join(folder, `${name}.mjs`), driver, index === 0 ? seed : '', url(port));
@@ -82,6 +93,9 @@ function runTrials(file: string, { setup, trials }: Driver, seed: string, url: s
   const members = Object.entries(trials).map(([name, code]) => `'${name}': (id) => ${code},`);
   writeFileSync(file, [setup, seed, 'export const trials = {', ...members, '};'].join('\n'));
   const scripts = ['../../bench/run.mjs', 'child.ts'].map((script) => path.join(import.meta.dirname, script));
-  execFileSync(process.execPath, [...scripts, file, probedMembers.join(',')], { env: { ...process.env, DB: url }, timeout: 60_000 });
+  execFileSync(process.execPath, [...scripts, file, probedMembers.join(',')], {
+    env: { ...process.env, DB: url, DO_NOT_TRACK: '1' },
+    timeout: 60_000,
+  });
   return JSON.parse(readFileSync(`${file}.json`, 'utf8')) as MissResult['gives'];
 }

@@ -15,6 +15,8 @@ export const isolationFacts: Readonly<Record<string, IsolationFacts>> = {
   MySQL: { byDefault: false, atRepeatableRead: false, levelIsSet: 'before' },
   'SQL Server': { byDefault: false, atRepeatableRead: true },
   CockroachDB: { byDefault: true, atRepeatableRead: true },
+  // https://www.sqlite.org/isolation.html: every transaction is serializable.
+  libSQL: { byDefault: true, atRepeatableRead: true },
   // The second writer of a document gets a write conflict.
   MongoDB: { byDefault: true, atRepeatableRead: true },
 };

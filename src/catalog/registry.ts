@@ -47,6 +47,7 @@ import brevo_ from './libraries/brevo.ts';
 import bson_ from './libraries/bson.ts';
 import bull_ from './libraries/bull.ts';
 import bullmq_ from './libraries/bullmq.ts';
+import cacheManager_ from './libraries/cache-manager.ts';
 import cassandraDriver_ from './libraries/cassandra-driver.ts';
 import centra_ from './libraries/centra.ts';
 import chromadb_ from './libraries/chromadb.ts';
@@ -170,6 +171,7 @@ import ldapjs_ from './libraries/ldapjs.ts';
 import ldapts_ from './libraries/ldapts.ts';
 import lemonsqueezy_ from './libraries/lemonsqueezy.ts';
 import liaoliaotsNestjsRedis_ from './libraries/liaoliaots-nestjs-redis.ts';
+import libsql_ from './libraries/libsql.ts';
 import lifeomicAttempt_ from './libraries/lifeomic-attempt.ts';
 import lightning_ from './libraries/lightning.ts';
 import lineBotSdk_ from './libraries/line-bot-sdk.ts';
@@ -188,6 +190,9 @@ import mailgunJs_ from './libraries/mailgun-js.ts';
 import mailtrap_ from './libraries/mailtrap.ts';
 import makeFetchHappen_ from './libraries/make-fetch-happen.ts';
 import mariadb_ from './libraries/mariadb.ts';
+import mcpSdk_ from './libraries/mcp-sdk.ts';
+import mcpSdk2_ from './libraries/mcp-sdk-2.ts';
+import mcpServer_ from './libraries/mcp-server.ts';
 import medusa_ from './libraries/medusa.ts';
 import meilisearch_ from './libraries/meilisearch.ts';
 import memcached_ from './libraries/memcached.ts';
@@ -198,6 +203,7 @@ import microfleetIoredisLock_ from './libraries/microfleet-ioredis-lock.ts';
 import microsoftGraphClient_ from './libraries/microsoft-graph-client.ts';
 import middy_ from './libraries/middy.ts';
 import mikroOrm_ from './libraries/mikro-orm.ts';
+import mikroOrm7_ from './libraries/mikro-orm-7.ts';
 import minio_ from './libraries/minio.ts';
 import mistral_ from './libraries/mistral.ts';
 import mistral1_ from './libraries/mistral-1.ts';
@@ -221,6 +227,7 @@ import nats_ from './libraries/nats.ts';
 import ndustrialDistributedLock_ from './libraries/ndustrial-distributed-lock.ts';
 import needle_ from './libraries/needle.ts';
 import neo4jDriver_ from './libraries/neo4j-driver.ts';
+import neon_ from './libraries/neon.ts';
 import nestjsAxios_ from './libraries/nestjs-axios.ts';
 import nestjsBull_ from './libraries/nestjs-bull.ts';
 import nestjsBullmq_ from './libraries/nestjs-bullmq.ts';
@@ -306,6 +313,7 @@ import postgres_ from './libraries/postgres.ts';
 import posthogNode_ from './libraries/posthog-node.ts';
 import postmark_ from './libraries/postmark.ts';
 import prisma_ from './libraries/prisma.ts';
+import prisma8_ from './libraries/prisma-8.ts';
 import prismaAdapterPg_ from './libraries/prisma-adapter-pg.ts';
 import promisePool_ from './libraries/promise-pool.ts';
 import promiseRetry_ from './libraries/promise-retry.ts';
@@ -316,6 +324,7 @@ import puppeteer_ from './libraries/puppeteer.ts';
 import pusher_ from './libraries/pusher.ts';
 import qdrant_ from './libraries/qdrant.ts';
 import radash_ from './libraries/radash.ts';
+import rateLimiterFlexible_ from './libraries/rate-limiter-flexible.ts';
 import razorpay_ from './libraries/razorpay.ts';
 import redis3_ from './libraries/redis-3.ts';
 import redis4_ from './libraries/redis-4.ts';
@@ -476,6 +485,7 @@ export const libraries: readonly LibraryFacts[] = [
   bson_,
   bull_,
   bullmq_,
+  cacheManager_,
   cassandraDriver_,
   centra_,
   chromadb_,
@@ -599,6 +609,7 @@ export const libraries: readonly LibraryFacts[] = [
   ldapts_,
   lemonsqueezy_,
   liaoliaotsNestjsRedis_,
+  libsql_,
   lifeomicAttempt_,
   lightning_,
   lineBotSdk_,
@@ -617,6 +628,9 @@ export const libraries: readonly LibraryFacts[] = [
   mailtrap_,
   makeFetchHappen_,
   mariadb_,
+  mcpSdk_,
+  mcpSdk2_,
+  mcpServer_,
   medusa_,
   meilisearch_,
   memcached_,
@@ -627,6 +641,7 @@ export const libraries: readonly LibraryFacts[] = [
   microsoftGraphClient_,
   middy_,
   mikroOrm_,
+  mikroOrm7_,
   minio_,
   mistral_,
   mistral1_,
@@ -650,6 +665,7 @@ export const libraries: readonly LibraryFacts[] = [
   ndustrialDistributedLock_,
   needle_,
   neo4jDriver_,
+  neon_,
   nestjsAxios_,
   nestjsBull_,
   nestjsBullmq_,
@@ -735,6 +751,7 @@ export const libraries: readonly LibraryFacts[] = [
   posthogNode_,
   postmark_,
   prisma_,
+  prisma8_,
   prismaAdapterPg_,
   promisePool_,
   promiseRetry_,
@@ -745,6 +762,7 @@ export const libraries: readonly LibraryFacts[] = [
   pusher_,
   qdrant_,
   radash_,
+  rateLimiterFlexible_,
   razorpay_,
   redis3_,
   redis4_,

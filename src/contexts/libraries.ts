@@ -231,6 +231,7 @@ const SERVER: Names = [
   'kysely',
   'drizzle-orm',
   '@prisma/client',
+  '@prisma/orm-postgres',
   '@mikro-orm/',
   'bookshelf',
   'slonik',

@@ -97,7 +97,8 @@ function hasOnlyOneOffScripts({ fields: manifest, all }: Manifest): boolean {
 }
 
 /** A package with a database client may be a worker that is started through `bin`. */
-const STORES = /^(pg|postgres|mysql2?|mongodb|mongoose|redis|ioredis|typeorm|sequelize|knex|drizzle-orm|@prisma\/client|@mikro-orm\/core)$/;
+const STORES =
+  /^(pg|postgres|mysql2?|mongodb|mongoose|redis|ioredis|typeorm|sequelize|knex|drizzle-orm|@prisma\/(client|orm-postgres)|@mikro-orm\/core)$/;
 
 /** It prompts the user, or is an MCP server that an editor runs over standard input. */
 function isInteractiveTool(production: readonly string[]): boolean {

@@ -4,6 +4,7 @@ import { httpCases } from './http.ts';
 import { postgresCases } from './postgres.ts';
 import { redisCases } from './redis.ts';
 import { rpcCases } from './rpc.ts';
+import { serverlessSqlCases } from './serverless-sql.ts';
 
 /** Every case, by the name of its result file. */
-export const cases: Cases = { ...postgresCases, ...redisCases, ...awsCases, ...httpCases, ...rpcCases };
+export const cases: Cases = { ...postgresCases, ...redisCases, ...awsCases, ...httpCases, ...rpcCases, ...serverlessSqlCases };

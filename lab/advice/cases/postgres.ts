@@ -1,12 +1,13 @@
 /** pg and the libraries built on it, on a real server. */
 import assert from 'node:assert/strict';
 import type { Class, Fn } from '../../harness/proof.ts';
-import type { Cases, Client, Query } from '../case.ts';
+import { emptyContract, send, type ContractBuilder, type Database } from '../../proofs/prisma-8.ts';
+import type { AdviceCase, Cases, Client, Query } from '../case.ts';
 import { load } from '../packages.ts';
 
 type Methods<Name extends string> = Readonly<Record<Name, Fn>>;
 
-interface Pool {
+export interface Pool {
   readonly end: Fn;
   query(sql: string): Promise<{ rows: unknown[] }>;
   connect(): Promise<{ query: Fn; release(discard: boolean): void }>;
@@ -35,7 +36,7 @@ function echo(query: Query): Client['call'] {
 }
 
 /** BEGIN, ROLLBACK in catch and release in finally. */
-function poolClient(pool: Pool, discardOnError: boolean): Client {
+export function poolClient(pool: Pool, discardOnError: boolean): Client {
   return {
     call: echo((sql) => pool.query(sql)),
     close: () => pool.end(),
@@ -54,6 +55,19 @@ function poolClient(pool: Pool, discardOnError: boolean): Client {
         client.release(discard);
       }
     },
+  };
+}
+
+function mikroOrm(from?: 'mikro-orm-7'): AdviceCase['open'] {
+  return async ({ port, advised }) => {
+    type Orm = Methods<'close'> & { em: { fork(): Methods<'execute' | 'transactional'> } };
+    const { MikroORM } = await load<{ MikroORM: { init(options: object): Promise<Orm> } }>('@mikro-orm/postgresql', from);
+    const orm = await MikroORM.init({ clientUrl: urlOf(port), discovery: { warnWhenNoEntities: false }, ...advised() });
+    return {
+      call: echo((sql) => orm.em.fork().execute(sql)),
+      transaction: (work) => orm.em.fork().transactional((tx: Methods<'execute'>) => work((sql) => tx.execute(sql))),
+      close: () => orm.close(),
+    };
   };
 }
 
@@ -163,14 +177,29 @@ export const postgresCases: Cases = {
     package: '@mikro-orm/postgresql',
     advice: ['mikro-orm', 'query'],
     server: 'postgres',
+    open: mikroOrm(),
+  },
+  'mikro-orm-7': {
+    package: 'mikro-orm-7',
+    advice: ['mikro-orm-7', 'query'],
+    server: 'postgres',
+    rejected: { [`driverOptions: { connection: { ${BOTH_TIMEOUTS} } }`]: 'slow' },
+    open: mikroOrm('mikro-orm-7'),
+  },
+  'prisma-8': {
+    package: 'prisma-8',
+    advice: ['prisma-8', 'query'],
+    server: 'postgres',
+    rejected: { 'statement_timeout=5000': 'silent' },
     async open({ port, advised }) {
-      type Orm = Methods<'close'> & { em: { fork(): Methods<'execute' | 'transactional'> } };
-      const { MikroORM } = await load<{ MikroORM: { init(options: object): Promise<Orm> } }>('@mikro-orm/postgresql');
-      const orm = await MikroORM.init({ clientUrl: urlOf(port), discovery: { warnWhenNoEntities: false }, ...advised() });
+      type Create = (options: object) => Database & Methods<'transaction' | 'close'>;
+      const { default: postgres } = await load<{ default: Create }>('@prisma/orm-postgres/runtime', 'prisma-8');
+      const contract = emptyContract(await load<ContractBuilder>('@prisma/orm-postgres/contract-builder', 'prisma-8'));
+      const db = postgres({ contract, url: `${urlOf(port)}?${(advised().query as URLSearchParams).toString()}` });
       return {
-        call: echo((sql) => orm.em.fork().execute(sql)),
-        transaction: (work) => orm.em.fork().transactional((tx: Methods<'execute'>) => work((sql) => tx.execute(sql))),
-        close: () => orm.close(),
+        call: echo((sql) => send(db, sql, { token: 'pg/text@1' })),
+        transaction: (work) => db.transaction((tx: Database) => work((sql) => send(tx, sql))),
+        close: () => db.close(),
       };
     },
   },

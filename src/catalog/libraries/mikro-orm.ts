@@ -22,7 +22,7 @@ export default {
   id: 'mikro-orm',
   title: 'MikroORM',
   packages: ['@mikro-orm/core', '@mikro-orm/postgresql', '@mikro-orm/mysql', '@mikro-orm/mariadb', '@mikro-orm/mssql'],
-  versions: '>=5 <7',
+  versions: '>=4 <7',
   category: 'database',
   checked: '6.6.16',
   exports: {

@@ -52,6 +52,19 @@ export const planetscale: readonly MissFact[] = [
   { gives: { rowsAffected: 0, rows: [] }, evidence: [{ kind: 'types', version: '1.20.2', says: 'ExecutedQuery' }] },
 ];
 
+const neonTypes: readonly Evidence[] = [{ kind: 'types', version: '1.2.2', says: 'NeonQueryFunction and QueryResult' }];
+
+export const neon: readonly MissFact[] = [
+  { on: 'sql', methods: ['^query$'], options: [[2, 'fullResults', '^true$']], gives: 'unknown', evidence: [] },
+  { on: 'sql', gives: [], evidence: neonTypes },
+  { on: 'configuredSql', gives: 'unknown', evidence: [] },
+  { gives: PG_RESULT, evidence: neonTypes },
+];
+
+export const libsql: readonly MissFact[] = [
+  { methods: ['^execute$'], gives: { rowsAffected: 0, rows: [] }, evidence: [{ kind: 'types', version: '0.18.0', says: 'ResultSet' }] },
+];
+
 const d1Types: readonly Evidence[] = [{ kind: 'types', version: '5.20261223.1', says: 'D1PreparedStatement and D1Result' }];
 const D1_RESULT = { gives: { success: true, meta: { changes: 0 }, results: [] }, evidence: d1Types };
 

@@ -59,5 +59,29 @@ export const prisma: readonly MissFact[] = [
 ];
 
 export const mikroOrm: readonly MissFact[] = [
-  { methods: ['^native(?:Update|Delete)$'], gives: 0, evidence: [{ kind: 'types', version: '6.6.16', says: 'both resolve to a number' }] },
+  {
+    methods: ['^native(?:Update|Delete)$'],
+    gives: 0,
+    evidence: [
+      { kind: 'types', version: '6.6.16', says: 'both resolve to a number' },
+      ...proven('mikro-orm-7#nativeUpdate', 'mikro-orm-7#nativeDelete'),
+    ],
+  },
+];
+
+export const prisma8: readonly MissFact[] = [
+  { methods: ['^(?:update|delete)First$'], gives: null, evidence: proven('prisma-8#updateFirst', 'prisma-8#deleteFirst') },
+  {
+    methods: ['^(?:create|update|delete)All$'],
+    gives: [],
+    evidence: proven('prisma-8#createAll', 'prisma-8#updateAll', 'prisma-8#deleteAll'),
+  },
+  { methods: ['AndCount$'], gives: 0, evidence: proven('prisma-8#createAndCount', 'prisma-8#updateAndCount', 'prisma-8#deleteAndCount') },
+  {
+    methods: ['^(?:update|delete)$'],
+    gives: null,
+    evidence: [{ kind: 'types', version: '8.0.0-rc.13', says: 'both resolve to a row or null' }],
+  },
+  { methods: ['^execute$'], gives: { affectedRows: 0 }, evidence: proven('prisma-8#execute') },
+  { methods: QUERY, gives: [], evidence: proven('prisma-8#query') },
 ];

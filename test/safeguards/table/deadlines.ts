@@ -75,6 +75,18 @@ const requireTimeout: readonly Safeguard[] = [
   },
   {
     rule: 'require-timeout',
+    reason: 'statement_timeout in the connection URL',
+    code: `
+      import postgres from '@prisma/orm-postgres/runtime';
+      const db = postgres({ url: 'postgres://db/shop?statement_timeout=5000' }); // site
+      export const products = () => db.orm.public.Product.all();`,
+    twins: [
+      { fault: 'ineffective value', replace: { '=5000': '=0' }, verdict: 'breaks' },
+      { fault: 'never read', replace: { statement_timeout: 'socket_timeout' }, verdict: 'breaks' },
+    ],
+  },
+  {
+    rule: 'require-timeout',
     reason: 'an abort signal',
     code: `
       export async function stock(url: string) {

@@ -1,0 +1,69 @@
+import type { LibraryFacts } from '../schema.ts';
+import { libsql as misses } from '../misses/drivers.ts';
+import { timerRace } from '../shared/timer-race.ts';
+
+const call = { is: 'remote-call', judged: 'client' } as const;
+const query = { ...call, effect: { sql: 0 } } as const;
+const statements = { execute: query, executeMultiple: query, batch: { ...call, effect: 'unknown' } } as const;
+const client = { is: 'client', returns: 'client', options: [0], url: { option: 'url', carriesOptions: false, mayBeFile: true } } as const;
+const overSocket = { ...client, deadline: 'socket' } as const;
+
+export default {
+  id: 'libsql',
+  title: '@libsql/client',
+  packages: ['@libsql/client'],
+  category: 'database',
+  checked: '0.18.0',
+  exports: {
+    createClient: 'createClient', '/node#createClient': 'createClient', '/web#createClient': 'createClient', '/http#createClient': 'createClient',
+    '/ws#createClient': 'createSocketClient',
+  },
+  kinds: {
+    createClient: {
+      call: [
+        { is: 'value', returns: 'local', options: [0], when: { option: 'url', startsWith: ['file:', ':memory:'] } },
+        { ...overSocket, when: { option: 'url', startsWith: ['ws:', 'wss:'] } },
+        { ...client, deadline: 'query' },
+      ],
+    },
+    createSocketClient: { call: overSocket },
+    local: {},
+    client: { pooled: 'always', members: { ...statements, migrate: statements.batch, transaction: { is: 'transaction', returns: 'transaction' } } },
+    transaction: { pooled: 'never', members: { ...statements, commit: { is: 'transaction', ends: 'commit' }, rollback: { is: 'transaction', ends: 'rollback' } } },
+  },
+  misses,
+  baseError: 'none',
+  deadlines: {
+    query: {
+      byDefault: {
+        kind: 'none',
+        says: 'only the fetch underneath ends it, after 300 s',
+        on: 'node',
+        evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#deadlines.query.byDefault' }],
+      },
+      options: [
+        { path: 'fetch', at: 'client', form: 'function', coverage: 'call', evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#deadlines.query.options[fetch]' }] },
+        {
+          path: 'timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt',
+          ineffective: 'it is the busy timeout of a local file, and a remote client ignores it',
+          serves: 'with a file: URL, it bounds the wait for a lock',
+          evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#deadlines.query.options[timeout]' }],
+        },
+      ],
+      fix: 'fetch: (request) => fetch(request, { signal: AbortSignal.timeout(5000) }) in the config',
+    },
+    socket: {
+      byDefault: {
+        kind: 'none',
+        says: 'a statement on a silent server waits forever',
+        evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#deadlines.socket.byDefault' }],
+      },
+      options: [],
+      ...timerRace('over a WebSocket it takes no timeout'),
+    },
+  },
+  unstated: {
+    retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#unstated.retries' }] },
+  },
+  notes: ['With a file: or :memory: URL it runs inside the process, and is not judged.'],
+} as const satisfies LibraryFacts;

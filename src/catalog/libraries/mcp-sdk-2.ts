@@ -1,0 +1,23 @@
+import mcpSdk, { requestDeadline } from './mcp-sdk.ts';
+import type { LibraryFacts } from '../schema.ts';
+
+const { members } = mcpSdk.kinds.client;
+
+export default {
+  ...mcpSdk,
+  id: 'mcp-sdk-2',
+  title: 'MCP SDK 2',
+  packages: ['@modelcontextprotocol/client'],
+  checked: '2.6.0',
+  exports: { Client: 'Client' },
+  kinds: {
+    ...mcpSdk.kinds,
+    client: {
+      members: { ...members, callTool: { ...members.callTool, options: [1] }, request: { ...members.request, options: [1, 2] }, discover: members.ping },
+    },
+  },
+  deadlines: { request: requestDeadline('mcp-sdk-2') },
+  unstated: {
+    retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/mcp-sdk-2.json#unstated.retries' }] },
+  },
+} as const satisfies LibraryFacts;

@@ -1,0 +1,53 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const request = { is: 'remote-call', judged: 'call', deadline: 'request', options: [1] } as const;
+const read = { ...request, effect: 'read' } as const;
+const idempotent = { ...request, effect: 'idempotent' } as const;
+
+/** The deadline of a request, as the proof of this entry shows it. */
+export function requestDeadline(id: string) {
+  const proven = (fact: string) => [{ kind: 'proven', result: `lab/results/${id}.json#deadlines.request.${fact}` }] as const;
+  return {
+    byDefault: { kind: 'finite', ms: 60_000, coverage: 'call', evidence: proven('byDefault') },
+    options: [
+      { path: 'timeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'call', zero: 'at-once', evidence: proven('options[timeout]') },
+      { path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call', evidence: proven('options[signal]') },
+      {
+        path: 'maxTotalTimeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'call',
+        ineffective: 'it is checked only when a progress notification resets the timeout',
+        serves: 'it limits how long resetTimeoutOnProgress may extend a request',
+        evidence: proven('options[maxTotalTimeout]'),
+      },
+    ],
+    fix: 'timeout: 30000 in the request options, which are the last argument',
+  } as const;
+}
+
+export default {
+  id: 'mcp-sdk',
+  title: 'MCP SDK',
+  packages: ['@modelcontextprotocol/sdk'],
+  category: 'rpc',
+  checked: '1.32.3',
+  exports: { '/client*#Client': 'Client' },
+  kinds: {
+    Client: { construct: { is: 'client', returns: 'client' } },
+    client: {
+      members: {
+        // A result schema comes before the options.
+        callTool: { ...request, effect: 'unknown', options: [2] },
+        request: { ...request, effect: 'unknown', options: [2] },
+        ping: { ...read, options: [0] },
+        connect: read, complete: read, getPrompt: read, readResource: read,
+        listTools: read, listPrompts: read, listResources: read, listResourceTemplates: read,
+        setLoggingLevel: idempotent, subscribeResource: idempotent, unsubscribeResource: idempotent,
+      },
+    },
+  },
+  baseError: 'none',
+  deadlines: { request: requestDeadline('mcp-sdk') },
+  unstated: {
+    retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/mcp-sdk.json#unstated.retries' }] },
+  },
+  notes: ['A tool that fails does not reject callTool: the result has isError set.'],
+} as const satisfies LibraryFacts;

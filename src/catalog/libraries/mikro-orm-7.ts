@@ -1,0 +1,52 @@
+import mikroOrm from './mikro-orm.ts';
+import pg from './pg.ts';
+import type { LibraryFacts } from '../schema.ts';
+import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+
+const { kinds } = mikroOrm;
+const read = kinds.em.members.find;
+const reads = { countBy: read, stream: { ...read, stream: true } } as const;
+const [queryTimeout, statementTimeout, , connectTimeout] = pg.deadlines.query.options;
+
+function proven(path: string) {
+  return { path, evidence: [{ kind: 'proven', result: `lab/results/mikro-orm-7.json#deadlines.query.options[${path}]` }] } as const;
+}
+
+export default {
+  ...mikroOrm,
+  id: 'mikro-orm-7',
+  title: 'MikroORM 7',
+  packages: [...mikroOrm.packages, '@mikro-orm/sql', '@mikro-orm/decorators'],
+  versions: '>=7',
+  checked: '7.2.16',
+  exports: { ...mikroOrm.exports, '/legacy#Transactional': 'decorator', '/es#Transactional': 'decorator' },
+  kinds: {
+    ...kinds,
+    repository: { ...kinds.repository, members: { ...kinds.repository.members, ...reads } },
+    em: { ...kinds.em, members: { ...kinds.em.members, ...reads, repo: kinds.em.members.getRepository } },
+  },
+  deadlines: {
+    query: {
+      byDefault: {
+        kind: 'none',
+        says: 'it has no timeout of its own, and neither have the drivers beneath it',
+        evidence: [{ kind: 'proven', result: 'lab/results/mikro-orm-7.json#deadlines.query.byDefault' }],
+      },
+      options: [
+        { ...queryTimeout, at: 'client', ...proven('driverOptions.query_timeout') },
+        { ...statementTimeout, ...proven('driverOptions.statement_timeout') },
+        { ...connectTimeout, ...proven('driverOptions.connectionTimeoutMillis') },
+      ],
+      fix: `driverOptions: { ${ormTimeouts} } for PostgreSQL`,
+      suggest: { ...suggestOrmTimeouts('driverOptions.'), argument: 0 },
+      processDefaults: pgDefaults,
+    },
+  },
+  unstated: {
+    retries: { is: 'none', evidence: [{ kind: 'source', version: '7.2.16', file: '@mikro-orm/sql/AbstractSqlConnection.js', says: 'a query that fails rejects' }] },
+  },
+  notes: [
+    'driverOptions go straight to the pool of the driver. With driverOptions.connection, as version 6 took it, every query on PostgreSQL fails.',
+    'Timeouts in the query of clientUrl are dropped: only its TLS parameters reach the driver.',
+  ],
+} as const satisfies LibraryFacts;
