@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-function project(packages, files) {
+function project(packages: string, files: Record<string, string>) {
   const dependencies = Object.fromEntries(packages.split(' ').map((name) => [name, '*']));
   return scratch({ 'package.json': JSON.stringify({ name: 'shop', scripts: { start: 'tsx main.ts' }, dependencies }), ...files });
 }
 
-async function reviewOf(root, ...flags) {
-  return JSON.parse((await fallacies(root, 'review', '--format', 'json', ...flags)).stdout);
+async function reviewOf(root: string, ...flags: string[]) {
+  return JSON.parse((await fallacies(root, 'review', '--format', 'json', ...flags)).stdout) as Required<Review>;
 }
 
-async function routesOf(packages, files) {
+async function routesOf(packages: string, files: Record<string, string>) {
   const { services } = await reviewOf(project(packages, files));
   return services.flatMap(({ entryPoints }) => entryPoints.map(({ name }) => name)).filter((name) => /^([A-Z]+|Query|resolve) /.test(name));
 }
@@ -58,7 +59,7 @@ describe('the prefix of a router', () => {
   });
 
   it('belongs to the NestJS application that imports the controller', async () => {
-    const application = (name) => `import { Controller, Get } from '@nestjs/common'; import { NestFactory } from '@nestjs/core';
+    const application = (name: string) => `import { Controller, Get } from '@nestjs/common'; import { NestFactory } from '@nestjs/core';
       const Api = (path) => Controller('api/' + path); @Api('${name}') class Web { @Get() list() {} }
       const app = await NestFactory.create({ controllers: [Web] }); app.setGlobalPrefix('${name}s'); await app.listen(1);`;
     const routes = await routesOf('@nestjs/common @nestjs/core', { 'main.ts': application('pot'), 'other/main.ts': application('jug') });
@@ -80,11 +81,11 @@ it('lists the routes that a framework serves itself', async () => {
 it('places each route of a chain on its own line', async () => {
   const code = `import { Hono } from 'hono'; export default new Hono()\n.get('/a', (c) => c.text(''))\n.get('/b', (c) => c.text(''));`;
   const { services } = await reviewOf(project('hono', { 'main.ts': code }));
-  expect(services[0].entryPoints.map(({ at }) => at.line)).toEqual([2, 3]);
+  expect(services[0]?.entryPoints.map(({ at }) => at.line)).toEqual([2, 3]);
 });
 
 it("gives tsoa's controllers only to the service that registers them", async () => {
-  const server = (code) => `import express from 'express'; const app = express(); ${code} app.listen(1);`;
+  const server = (code: string) => `import express from 'express'; const app = express(); ${code} app.listen(1);`;
   const { services } = await reviewOf(
     project('express tsoa', {
       'package.json': JSON.stringify({
@@ -143,11 +144,11 @@ it.each([
 ])('links a route to a client that %s', async (_, packages, code) => {
   const { services, serviceDependencies } = await reviewOf(project(packages, { 'main.ts': code }));
   const failing = serviceDependencies.flatMap(({ failsWith }) => failsWith).flatMap(({ entryPoints }) => entryPoints);
-  expect(failing.map((index) => services[0].entryPoints[index].name)).toEqual(['GET /jugs']);
+  expect(failing.map((index) => services[0]?.entryPoints[index]?.name)).toEqual(['GET /jugs']);
 });
 
 describe('the blind spot for routes', () => {
-  async function reasonsFor(code) {
+  async function reasonsFor(code: string) {
     const { blindSpots } = await reviewOf(project('express', { 'main.ts': `import { web, Get } from 'other'; ${EXPRESS}${code}` }));
     return blindSpots.filter(({ kind }) => kind === 'routes not found').map(({ reason }) => reason);
   }
@@ -174,13 +175,13 @@ describe('the blind spot for routes', () => {
 });
 
 it('shows nothing as new when only the name of a route has changed', async () => {
-  const code = (mount) => `import axios from 'axios'; import Stripe from 'stripe'; ${EXPRESS} const stripe = new Stripe('');
+  const code = (mount: string) => `import axios from 'axios'; import Stripe from 'stripe'; ${EXPRESS} const stripe = new Stripe('');
     a.post('/pay', async (request, response) => response.json(await stripe.charges.create({}), await axios.get('https://a.dev', { timeout: 90000 })));
     app.listen(2).setTimeout(1000); app.use(${mount}a);`;
   const earlier = await reviewOf(project('express axios stripe', { 'main.ts': code('') }));
   const root = project('express axios stripe', { 'main.ts': code(`['/v1', '/v2'], `), 'earlier.json': JSON.stringify(earlier) });
   const { changes, entries } = await reviewOf(root, '--since', 'earlier.json');
-  expect([earlier.entries[0].name, entries[0].name]).toEqual(['POST /pay', 'POST /v1/pay']);
+  expect([earlier.entries[0]?.name, entries[0]?.name]).toEqual(['POST /pay', 'POST /v1/pay']);
   expect(changes).toMatchObject({ new: [], fixed: [] });
   expect(changes.unchanged).toBeGreaterThan(0);
 });
