@@ -21,6 +21,7 @@ import { backgroundWork } from './sections/background-work.ts';
 import { entryTable } from './sections/entry-table.ts';
 import { lockInventory } from './sections/lock-inventory.ts';
 import { lookedAt } from './sections/looked-at.ts';
+import { meetingQuestions } from './sections/meeting.ts';
 import { questions } from './sections/questions.ts';
 import { edgeRows, serviceRows } from './sections/service-tables.ts';
 import { judgeWithAnswers } from './verdicts/apply-answers.ts';
@@ -51,6 +52,8 @@ export function buildReview(
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
   const background = backgroundWork(reviewed);
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
+  const open = openHotspotsOf({ guidelines: judged });
+  const meeting = meetingQuestions(open, reviewed);
   return {
     $schema: `${meta.tool.homepage}/schema/review.schema.json`,
     version: 1,
@@ -74,7 +77,8 @@ export function buildReview(
     chains: reviewed.system.chains.map(({ services, cycle }) => ({ services, cycle })),
     systemRisks: ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk)),
     blindSpots: blindSpots(reviewed.gaps, items),
-    questions: questions(openHotspotsOf({ guidelines: judged }), unanswered, reviewed),
+    ...(meeting.length > 0 && { meeting }),
+    questions: questions(open, unanswered, reviewed),
     ...(written && { answers }),
     ...(ofHotspots.length > 0 && { hotspotAnswers }),
     ...(recorded.length > 0 && { reviewerRisks: ranked.filter(isReviewerRisk) }),

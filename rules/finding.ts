@@ -1,4 +1,4 @@
-import type { HotspotKind, Location, DelayChange, OptionChange, OptionEdit, Related, Suggestion, UnsafeSuggestion } from '../src/link/program-facts.ts';
+import type { DelayChange, HotspotKind, Location, OptionChange, OptionEdit, Related, RepeatedWrite, Suggestion, UnsafeSuggestion } from '../src/link/program-facts.ts';
 
 export type Severity = 'critical' | 'high' | 'medium' | 'low';
 
@@ -129,6 +129,8 @@ export interface Hotspot {
   readonly items: readonly string[];
   /** What is at stake if the answer is no. */
   readonly stakes?: Stakes;
+  /** The most harmful write that runs again, if the question is about one. */
+  readonly repeats?: RepeatedWrite;
   /** Shared by the hotspots that are shown as one question, such as the fan-outs over one list. Comparable only within one run. */
   readonly cause?: string;
   /** Survives moved lines, like that of a finding. */

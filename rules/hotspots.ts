@@ -22,7 +22,11 @@ export interface HotspotInput {
 }
 
 type Raised = Omit<Hotspot, 'fingerprint' | 'suppression'> & Pick<HotspotSite, 'negligible'>;
-type Candidate = Omit<HotspotSite, 'kind'> & { readonly kind: keyof typeof SOURCES };
+type Candidate = Omit<HotspotSite, 'kind'> & {
+  readonly kind: keyof typeof SOURCES;
+  /** The source whose observation fits the subject, if that is another. */
+  readonly observedAs?: keyof typeof SOURCES;
+};
 
 /** The hotspots of one file. `broken` also holds the findings of other files, whose evidence may lie in this one. */
 export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[], broken: readonly Judgement[]): readonly Raised[] {
@@ -81,7 +85,7 @@ export function rulesAnswering({ source, rule }: Raised): readonly string[] {
 }
 
 function ask(
-  { kind, variant, subject, location, extent, cause, negligible = false }: Candidate,
+  { kind, observedAs, variant, subject, repeats, location, extent, cause, negligible = false }: Candidate,
   file: HotspotInput,
   broken: readonly Judgement[],
 ): Raised | undefined {
@@ -95,7 +99,7 @@ function ask(
   const atLimit = file.judgements.filter((judgement) => isHere(judgement) && isUnknownAtLimit(judgement));
   const rule = open.find((id) => !atLimit.some((judgement) => judgement.rule === id)) ?? open[0];
   if (rule === undefined) return undefined;
-  const question = [observation(subject), ...open.map((id) => questions[id])].join(' ');
+  const question = [(observedAs ? SOURCES[observedAs].observation : observation)(subject), ...open.map((id) => questions[id])].join(' ');
   return {
     rule,
     source: kind,
@@ -103,6 +107,7 @@ function ask(
     question,
     items: items ?? open.flatMap(firstItemOf),
     negligible,
+    ...(repeats && { repeats }),
     ...(cause !== undefined && { cause }),
   };
 }
@@ -152,11 +157,18 @@ function isAskedAtCallers({ section }: LockAcquisition): boolean {
 function retriedWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('require-idempotency-key')) return [];
   return [...sites.retries, ...sites.resent].flatMap(({ location, runs, stored }): Candidate[] => {
-    const write = runs.find(isUnkeyedWrite);
-    if (write === undefined || stored !== undefined) return [];
-    const kind = write.presumed === true || write.doubt === 'kind' ? 'retried-post' : 'retried-write';
-    return [{ kind, subject: write.callee, location, extent: location }];
+    const writes = runs.filter(isUnkeyedWrite);
+    const [first] = writes;
+    if (first === undefined || stored !== undefined) return [];
+    const worst = writes.find(({ isMostHarmful }) => isMostHarmful) ?? first;
+    // The source is part of the fingerprint, so the first write decides it.
+    const kind = sourceOfWrite(first);
+    return [{ kind, observedAs: sourceOfWrite(worst), subject: worst.callee, repeats: worst.repeats, location, extent: location }];
   });
+}
+
+function sourceOfWrite({ presumed, doubt }: RepeatedEffect): Candidate['kind'] {
+  return presumed === true || doubt === 'kind' ? 'retried-post' : 'retried-write';
 }
 
 function storedRetries({ sites, ran }: HotspotInput, broken: readonly Judgement[]): readonly Raised[] {
@@ -203,7 +215,13 @@ function writeBacks({ sites, ran }: HotspotInput): readonly Candidate[] {
 function webhookWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('require-idempotency-key')) return [];
   const suspects = (sites.webhookRepeats ?? []).filter(({ outcome }) => outcome.kind === 'suspect');
-  return suspects.map(({ callee, location }) => ({ kind: 'consumer-write', subject: callee, location, extent: location }));
+  return suspects.map(({ callee, repeats, location }) => ({
+    kind: 'consumer-write',
+    subject: repeats?.call ?? callee,
+    repeats,
+    location,
+    extent: location,
+  }));
 }
 
 function isUnkeyedWrite({ effect, key, harmlessDuplicate }: RepeatedEffect): boolean {
@@ -230,7 +248,9 @@ function fanouts({ sites, ran }: HotspotInput): readonly Candidate[] {
 function schedules({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('no-cron-on-every-replica')) return [];
   return (sites.schedules ?? []).flatMap(({ location, work }): Candidate[] =>
-    work.kind === 'duplicated' ? [{ kind: 'unguarded-schedule', subject: work.callee, location, extent: location }] : [],
+    work.kind === 'duplicated'
+      ? [{ kind: 'unguarded-schedule', subject: work.repeats.call, repeats: work.repeats, location, extent: location }]
+      : [],
   );
 }
 

@@ -181,6 +181,23 @@ export interface BlindSpot {
 }
 
 /** A question for the meeting about one place in this repository. */
+/** An open hotspot that the opening page asks about. */
+export interface MeetingQuestion {
+  /** Its fingerprint. */
+  readonly hotspot: string;
+  /** The start of that, which `fallacies answer` accepts. */
+  readonly id: string;
+  /** One sentence: the entry point, and what would happen twice or never. */
+  readonly what: string;
+  readonly question: string;
+  readonly at: Place;
+  readonly items: readonly string[];
+  /** The write that would run again. */
+  readonly write?: Place;
+  readonly entryPoint?: string;
+  readonly service?: string;
+}
+
 export interface Question {
   readonly item: string;
   /** The items of one guideline that were left undecided and share this question, `item` first. */

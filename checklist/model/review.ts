@@ -7,7 +7,7 @@ import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts'
 import type { ReviewChanges, ReviewScope } from './review-changes.ts';
 import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
 import type { GuidelineReview } from './review-items.ts';
-import type { BlindSpot, Chain, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
+import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
 import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
 
 export type { Place } from './place.ts';
@@ -54,6 +54,8 @@ export interface Review {
   /** Distinct kinds of failure, the worst first. The opening page shows those marked `firstPage`. */
   readonly systemRisks?: readonly SystemRisk[];
   readonly blindSpots?: readonly BlindSpot[];
+  /** At most three, the most important first; absent if there are none. */
+  readonly meeting?: readonly MeetingQuestion[];
   /** At most ten. */
   readonly questions?: readonly Question[];
   readonly scope?: ReviewScope;

@@ -123,7 +123,12 @@ function ownership({ directory }: ServiceModel, { path }: Place): number {
 }
 
 /** The nearest in the directory tree first, as the best example. */
-function entriesReaching(service: ServiceModel, key: string, calls: readonly PeerCall[], context: CodeContext | undefined): ServiceEntry[] {
+export function entriesReaching(
+  service: ServiceModel,
+  key: string,
+  calls: readonly PeerCall[],
+  context: CodeContext | undefined,
+): ServiceEntry[] {
   const consumed = service.consumers
     .filter(({ at, location, queue }) =>
       [at, location, queue?.visibilityTimeoutMs.at].some((place) => place !== undefined && keyOf(place) === key),

@@ -9,6 +9,7 @@ import { detailSections, questionList, riskItem } from './review/details.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
 import type { Markup, Section } from './review/markup.ts';
+import { MEETING, meetingItems } from './review/meeting.ts';
 import { andMore, DRAFT_NOTE, openingPage } from './review/opening-page.ts';
 import { VERDICT_LEGEND } from './review/phrases.ts';
 import { REVIEWER_RISKS, reviewerRiskList } from './review/risks.ts';
@@ -21,6 +22,7 @@ export function toMarkdown(review: Review): string {
   const markup = markdownMarkup(review);
   const page = openingPage(review);
   const drafts = markup.list(page.drafts.map((risk) => riskItem(risk, markup)));
+  const meeting = markup.list(meetingItems(review, markup));
   const questions = questionList(review, markup);
   const reviewerRisks = reviewerRiskList(review, markup);
   const blindSpots = page.blindSpots.map(({ kind, path, count }) => ({ content: `${text(kind)}: ${code(path)}${andMore(count)}` }));
@@ -36,6 +38,7 @@ export function toMarkdown(review: Review): string {
         true,
       ) || page.noRisks,
     ),
+    meeting === '' ? '' : section(`## ${MEETING}`, meeting),
     drafts === '' ? '' : section(`## ${page.draftHeading}`, DRAFT_NOTE, drafts),
     page.moreRisks,
     section('## Evidence', evidenceBlock(review, markup), text(page.verdictNotes.join(' '))),

@@ -3,6 +3,7 @@ import { createPalette, type Palette } from './palette.ts';
 import { changeCounts, changeNotes, entryHeadline } from './review/changes.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
+import { MEETING, placesLine } from './review/meeting.ts';
 import { andMore, DRAFT_NOTE, openingPage, topDrafts, topRisks, type OpeningPage } from './review/opening-page.ts';
 import { firstSentence, oneLine, placeLabel } from './review/phrases.ts';
 import { citedLine, headlineOf, isFromReviewer, peopleOf, placePrefix, placesOf, reasonOf, type RiskPlace } from './review/risks.ts';
@@ -100,7 +101,7 @@ function mapLines(review: Review, palette: Palette): readonly Line[] {
   );
 }
 
-/** The top risks, the worst drafts, then every other reviewer's risk: a paragraph for each. */
+/** The top risks, the meeting's questions, the worst drafts, then every other reviewer's risk: a paragraph for each. */
 function riskParagraphs(review: Review, page: OpeningPage, palette: Palette): readonly (readonly Line[])[] {
   const heading = (text: string): Line => indented(palette.bold(text), 0);
   const top = topRisks(review);
@@ -114,9 +115,19 @@ function riskParagraphs(review: Review, page: OpeningPage, palette: Palette): re
   return [
     [heading(page.riskHeading), ...first],
     ...rest,
+    meetingLines(review, palette),
     ...block([heading(page.draftHeading), indented(palette.dim(DRAFT_NOTE), 2)], drafts),
     ...block([heading('More risks from reviewers')], others),
   ];
+}
+
+function meetingLines({ meeting = [] }: Review, palette: Palette): readonly Line[] {
+  const lines = meeting.flatMap((asked) => [
+    { text: `   - ${palette.bold(visible(asked.what))}`, indent: 5 },
+    indented(visible(asked.question), 5),
+    indented(placesLine(asked, { place: (at) => palette.cyan(visible(placeLabel(at))), code: visible }), 5),
+  ]);
+  return lines.length === 0 ? [] : [indented(palette.bold(MEETING), 0), ...lines];
 }
 
 function riskLines(risk: RankedRisk, marker: string, palette: Palette): readonly Line[] {

@@ -1,4 +1,4 @@
-import { compareStakes } from '../../../rules/ranking.ts';
+import { compareForMeeting } from '../../../rules/meeting-order.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { baselineAt } from '../../engine/baseline.ts';
 import { InputError } from '../../base/input-error.ts';
@@ -201,7 +201,7 @@ function render(
     timeoutGroups: timeoutGroupsOf(analysis),
     width,
     source,
-    openHotspots: openHotspots.toSorted(compareStakes),
+    openHotspots: openHotspots.toSorted(compareForMeeting),
     onlyFile,
   });
 }

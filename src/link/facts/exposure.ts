@@ -25,3 +25,15 @@ export interface ExposedCall {
   /** `value` moves money, a balance or stock. `cumulative` is any other write that has a second effect if it runs twice. */
   readonly change: 'value' | 'cumulative' | 'other' | 'none';
 }
+
+/** A write that a retry, a redelivery or a second replica repeats. */
+export interface RepeatedWrite {
+  /**
+   * The most harmful first. `credit` changes a balance or stock. `bulk` sends a message for each element of a list, and `message`
+   * sends one. `incidental` is a log, an alert, a cache or a write after a failure.
+   */
+  readonly kind: 'payment' | 'credit' | 'bulk' | 'creation' | 'message' | 'other' | 'incidental';
+  /** As written. */
+  readonly call: string;
+  readonly location: Location;
+}

@@ -1,4 +1,5 @@
 /** Code that resembles a hazard, where nothing is proved. */
+import type { RepeatedWrite } from './exposure.ts';
 import type { Location } from './place.ts';
 
 export type HotspotKind =
@@ -22,6 +23,8 @@ export interface HotspotSite {
   readonly location: Location;
   /** The call or name to ask about, as written. */
   readonly subject: string;
+  /** The most harmful write that runs again. */
+  readonly repeats?: RepeatedWrite | undefined;
   /** A verdict that overlaps this range is about the same code. */
   readonly extent: Location;
   /** It is not asked about. It still counts in the fingerprints of identical code in its function. */

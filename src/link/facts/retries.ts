@@ -1,4 +1,5 @@
 /** The site types for retries and for the side effects that they repeat. */
+import type { RepeatedWrite } from './exposure.ts';
 import type { DelayChange, OptionChange } from './changes.ts';
 import type { LibraryRef, PlainEffect } from './deadlines.ts';
 import type { Location, Related, Unknown } from './place.ts';
@@ -158,6 +159,10 @@ export interface RepeatedEffect {
   readonly takesNoKey?: true;
   /** A duplicate is only noise: telemetry, a log record or an alert to operators. */
   readonly harmlessDuplicate?: boolean;
+  /** What a duplicate does, for a write without a key. */
+  readonly repeats?: RepeatedWrite;
+  /** No other of the retry's `repeats` is worse. */
+  readonly isMostHarmful?: true;
   /** Nothing that follows it can fail the attempt. */
   readonly last?: true;
 }

@@ -1,4 +1,5 @@
 /** In-process schedules, and how many replicas run them. */
+import type { RepeatedWrite } from './exposure.ts';
 import type { Location, Related, Unknown } from './place.ts';
 
 export interface Replicas {
@@ -21,6 +22,8 @@ export interface DuplicatedWork {
   readonly kind: 'duplicated';
   readonly callee: string;
   readonly related: readonly Related[];
+  /** The most harmful of the duplicated writes. */
+  readonly repeats: RepeatedWrite;
   /** Why it may still run once, or do no harm. */
   readonly doubt: string | undefined;
 }

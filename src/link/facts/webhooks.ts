@@ -1,4 +1,5 @@
 /** What a webhook's handler does about redelivery and failure. */
+import type { RepeatedWrite } from './exposure.ts';
 import type { Location } from './place.ts';
 
 export interface WebhookSite {
@@ -6,6 +7,8 @@ export interface WebhookSite {
   readonly sender: string;
   /** The side effect, as written. */
   readonly callee: string;
+  /** What a duplicate does. */
+  readonly repeats?: RepeatedWrite | undefined;
   /** It writes to Cloudflare D1, whose only transaction is a batch. */
   readonly inD1?: boolean;
   /** The response is sent before the side effect starts. */

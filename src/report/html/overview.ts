@@ -2,6 +2,7 @@
 import type { Review } from '../../../checklist/index.ts';
 import { changeCounts } from '../review/changes.ts';
 import type { Markup } from '../review/markup.ts';
+import { MEETING, placesLine } from '../review/meeting.ts';
 import { andMore, DRAFT_NOTE, type OpeningPage } from '../review/opening-page.ts';
 import { EVIDENCE_LEGEND } from '../review/phrases.ts';
 import { element } from './element.ts';
@@ -9,7 +10,7 @@ import { evidenceCard } from './evidence.ts';
 import { mapFigure } from './map.ts';
 import { riskCard } from './risks.ts';
 
-/** Services and their map, then the risks beside the evidence and blind spots, then the drafts. */
+/** Services and their map, then the risks beside the evidence and blind spots, then the questions and the drafts. */
 export function overview(review: Review, page: OpeningPage, markup: Markup): string {
   const { text, code, strong, paragraph, list } = markup;
   const risks =
@@ -36,9 +37,24 @@ export function overview(review: Review, page: OpeningPage, markup: Markup): str
       element('div', {}, titled('risks', page.riskHeading, risks, moreRisks), hasFewRisks ? unseen : ''),
       element('div', {}, titled('verdicts', 'Evidence', evidenceCard(review), notes), hasFewRisks ? '' : unseen),
     ),
+    meetingBlock(review, markup),
     drafts,
     element('p', { class: 'muted' }, text(review.statement)),
   );
+}
+
+function meetingBlock({ meeting = [] }: Review, markup: Markup): string {
+  const { text, paragraph } = markup;
+  const cards = meeting.map((asked) =>
+    element(
+      'li',
+      {},
+      element('h3', {}, text(asked.what)),
+      paragraph(text(asked.question)),
+      element('p', { class: 'muted' }, placesLine(asked, markup)),
+    ),
+  );
+  return cards.length === 0 ? '' : titled('meeting', MEETING, element('ul', { class: 'drafts card' }, ...cards));
 }
 
 /** A section of the page with its heading. */

@@ -103,6 +103,7 @@ summary, [data-outage] { cursor: pointer; }
 .risks > li::before { content: counter(risk); position: absolute; top: .5rem; left: 1.1rem; color: var(--muted); font-size: 1.25rem; }
 .risks p, .drafts p { margin: .2rem 0; }
 .drafts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr)); border: 1px dashed var(--edge); }
+#meeting .drafts { border-style: solid; overflow-wrap: anywhere; }
 .drafts > li { padding: .7rem 1rem; }
 .drafts > li + li { border-top: 0; }
 .reviewer-risks > li { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 1.5rem; padding: .7rem 1rem; }
@@ -172,7 +173,7 @@ td:has(code) { min-width: 12rem; }
   /* The map would fill the first screen, so the changes and risks go before it. */
   #overview { display: grid; grid-template-columns: minmax(0, 1fr); }
   .columns, .columns > div { display: contents; }
-  #overview > p:first-child, #risks, #proposed { order: -1; }
+  #overview > p:first-child, #risks, #meeting, #proposed { order: -1; }
   .checklist li { grid-template-columns: 5rem minmax(0, 1fr); }
   .grounds { grid-column: 2; }
   .canvas svg { min-width: 36rem; }

@@ -1,9 +1,10 @@
 /** Writes that a broker or a caller may repeat, with no retry in the code. */
 import { operationsIn } from '../../callgraph/search.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import type { HotspotSite } from '../../program-facts.ts';
+import type { HotspotSite, RepeatedWrite } from '../../program-facts.ts';
 import { outgoingOfFunction } from '../../summaries/outgoing.ts';
 import { duplicateCheckOf } from '../../summaries/side-effects/duplicate-check.ts';
+import { mostHarmful, repeatedWriteOf } from '../../summaries/side-effects/harm.ts';
 import { hasFreshTarget } from '../../summaries/side-effects/idempotency/fresh-target.ts';
 import { enclosingFunctionAsAttempt, handlerAsAttempt, type Attempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import { functionsEntered, sideEffectsOfFunction } from '../../summaries/side-effects/reached.ts';
@@ -24,26 +25,26 @@ export function consumerWrites(program: Program, unit: FileUnit): readonly Hotsp
   const workflows = new Map(tasks.map(({ handler, resumed }) => [handler, resumed?.fn]));
   return consumers.flatMap(({ site: { location, redelivery }, handler }): HotspotSite[] => {
     if (handler === undefined || redelivery.kind === 'none') return [];
-    const write = firstDuplicate(program, handler, workflows.get(handler))?.ref;
-    if (write === undefined) return [];
+    const repeats = worstDuplicate(program, handler, workflows.get(handler));
+    if (repeats === undefined) return [];
     const cause = `${handler.unit.path} ${handler.function}`;
-    return [{ kind: 'consumer-write', subject: calleeName(write.unit, write.call), location, extent: location, cause }];
+    return [{ kind: 'consumer-write', subject: repeats.call, repeats, location, extent: location, cause }];
   });
 }
 
 /** In a large handler the search with arguments ends early. The call-graph summary reaches further. */
-function firstDuplicate(program: Program, handler: FunctionValue, workflow = handler): SideEffect | undefined {
+function worstDuplicate(program: Program, handler: FunctionValue, workflow = handler): RepeatedWrite | undefined {
   const { effects, complete } = sideEffectsOfFunction(program, handler);
-  const found = effects.find((reached) => {
+  const found = effects.filter((reached) => {
     const attempt = handlerAsAttempt(handler, [workflow, ...functionsEntered(reached)]);
     if (!mayDuplicate(reached.effect) && !hasKeyPerDelivery(program, reached.effect, attempt)) return false;
     return duplicateCheckOf(program, reached, { effects, complete }, attempt) !== 'stops';
-  })?.effect;
-  if (found !== undefined || complete) return found;
-  return outgoingOfFunction(program, handler, 'any')
+  });
+  const further = (complete ? [] : outgoingOfFunction(program, handler, 'any'))
     .filter(({ ref }) => !effects.some(({ effect }) => effect.ref.call === ref.call && mayDuplicate(effect)))
-    .map(({ ref, callee }) => sideEffectOf(program, ref, callee))
-    .find(mayDuplicate);
+    .map(({ ref, callee }) => ({ effect: sideEffectOf(program, ref, callee), hops: [] }))
+    .filter(({ effect }) => mayDuplicate(effect));
+  return mostHarmful([...found, ...further].map((reached) => ({ repeats: repeatedWriteOf(program, reached) })))?.repeats;
 }
 
 /** The handler generates the key, and passes it to the function that makes the call. */

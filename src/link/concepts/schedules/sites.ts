@@ -9,6 +9,7 @@ import type { ScheduledWork, ScheduleSite } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { schedulesIn, type Schedule } from '../../summaries/entries/schedules.ts';
 import { isNonIdempotent } from '../../summaries/side-effects/requests/non-idempotent.ts';
+import { mostHarmful, repeatedWriteOf } from '../../summaries/side-effects/harm.ts';
 import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import { addressText } from '../../summaries/side-effects/requests/safe-posts.ts';
 import { effectOfRepeating } from '../../summaries/side-effects/side-effect.ts';
@@ -64,12 +65,13 @@ function workOf(program: Program, unit: FileUnit, schedule: Schedule): Scheduled
   const hasWork = effects.length > 0 || confined.size > 0;
   if (form === 'timer' && !hasWork && complete) return undefined;
   if (isExclusive(program, { unit, call })) return { kind: 'safe', reason: 'only one replica starts it' };
-  let open: ScheduledWork | undefined;
-  for (const effect of effects.filter((one) => !isAlsoReachedThroughWrapper(one, effects, schedule))) {
-    const work = duplicateOf(program, effect, schedule);
-    if (work?.kind === 'duplicated' && work.doubt === undefined) return work;
-    if (open?.kind !== 'duplicated') open = work ?? open;
-  }
+  const all = effects
+    .filter((one) => !isAlsoReachedThroughWrapper(one, effects, schedule))
+    .flatMap((one) => duplicateOf(program, one, schedule) ?? []);
+  const duplicated = all.filter((work) => work.kind === 'duplicated');
+  const first = duplicated.find(({ doubt }) => doubt === undefined) ?? duplicated[0];
+  if (first !== undefined) return { ...first, repeats: (mostHarmful(duplicated) ?? first).repeats };
+  const open = all.at(-1);
   if (open !== undefined) return open;
   return complete && hasWork
     ? { kind: 'safe', reason: 'its work is safe to repeat, or confined to one replica' }
@@ -117,7 +119,14 @@ function duplicateOf(program: Program, { effect, hops }: ReachedEffect, { call }
     adds && (effect.guard === 'none' || operation === 'send' || onlyAdds)
       ? path.map((hop) => possibleExclusion(program, hop)).find((one) => one !== undefined)
       : `${callee} may be safe to repeat`;
-  return { kind: 'duplicated', callee, doubt, related: [{ location: locate(ref.unit, ref.call.span), message: 'runs on each replica' }] };
+  const repeats = repeatedWriteOf(program, { effect, hops });
+  return {
+    kind: 'duplicated',
+    callee,
+    doubt,
+    repeats,
+    related: [{ location: locate(ref.unit, ref.call.span), message: 'runs on each replica' }],
+  };
 }
 
 /** `queue.add(name, data, { jobId })`. */

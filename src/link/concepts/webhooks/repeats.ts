@@ -10,6 +10,7 @@ import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { hasWebhookHint, possibleWebhooks, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../summaries/entries/webhooks.ts';
+import { mostHarmful, repeatedWriteOf } from '../../summaries/side-effects/harm.ts';
 import { hasFreshTarget } from '../../summaries/side-effects/idempotency/fresh-target.ts';
 import { countsByOne } from '../../summaries/side-effects/requests/harmless-duplicates.ts';
 import { assessIdempotencyKey } from '../../summaries/side-effects/idempotency/idempotency.ts';
@@ -39,7 +40,18 @@ export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly Web
   ];
   const sites = sitesAt(unit, entries, (entry) => repeatsOf(program, unit, entry));
   const worstLast = sites.toReversed().sort((a, b) => RANK.indexOf(a.outcome.kind) - RANK.indexOf(b.outcome.kind));
-  return [...new Map(worstLast.map((site) => [site.location.start.offset, site])).values()];
+  return [...new Map(worstLast.map((site) => [site.location.start.offset, site])).values()].map((site) =>
+    namingWorst(
+      site,
+      sites.filter(({ location }) => location.start.offset === site.location.start.offset),
+    ),
+  );
+}
+
+/** A question keeps its place, and names the most harmful of the writes that it stands for. */
+function namingWorst(site: WebhookSite, others: readonly WebhookSite[]): WebhookSite {
+  const suspects = site.outcome.kind === 'suspect' ? others.filter(({ outcome }) => outcome.kind === 'suspect') : [];
+  return { ...site, repeats: (mostHarmful(suspects) ?? site).repeats };
 }
 
 /** A controller or service that calls a sender's SDK to verify is a handler, wherever its route is registered. */
@@ -76,11 +88,15 @@ function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): reado
       location: locate(unit, spanIn(unit, entry, step)),
       sender,
       callee: step.name,
+      repeats: repeatedWriteOf(program, step),
       ...(step.effect.callee.library.binding === 'd1' && { inD1: true }),
       outcome: outcomeOf(program, entry, step, steps),
       related: [{ location: locate(step.effect.ref.unit, step.effect.ref.call.span), message: `${step.name} is repeated` }],
     }));
-  if (entry.delivery === UNVERIFIED) return sites.filter(({ outcome }) => outcome.kind === 'suspect').slice(0, 1);
+  if (entry.delivery === UNVERIFIED) {
+    const first = sites.find(({ outcome }) => outcome.kind === 'suspect');
+    return first === undefined ? [] : [namingWorst(first, sites)];
+  }
   const unresolved: Outcome = { kind: 'unknown', reason: 'part of the webhook handler could not be resolved' };
   if (complete) return sites;
   if (sites.length > 0) return sites.map((site) => (site.outcome.kind === 'safe' ? { ...site, outcome: unresolved } : site));

@@ -111,7 +111,7 @@ function isRefresh(program: Program, own: Code, { ref }: SideEffect, { target, c
 }
 
 /** A chain such as `redis.multi().set(…).exec` is named by its library and its last method: `ioredis exec`. */
-function shortName({ ref, callee }: SideEffect): string {
+export function shortName({ ref, callee }: SideEffect): string {
   const name = calleeName(ref.unit, ref.call);
   const isLongChain = name.startsWith('…') || name.split('()').length > 2;
   return isLongChain ? `${callee.library.title} ${lastSegment(name)}` : name;

@@ -8,12 +8,14 @@ import { isInCatch } from '../../../ir/enclosing.ts';
 import { nearestFunctionName } from '../../../ir/functions.ts';
 import { locate } from '../../../ir/unit.ts';
 import { arrayCallbackOf, functionsRunBy, runsCallbacks, unreadWorkOf } from '../../../notions/calls/index.ts';
-import type { RepeatedEffect } from '../../../program-facts.ts';
+import type { RepeatedEffect, RepeatedWrite } from '../../../program-facts.ts';
 import { limits } from '../../../query/limits.ts';
 import { presumedCallees } from '../../../summaries/presumed.ts';
+import { mostHarmful, repeatedWriteOf } from '../../../summaries/side-effects/harm.ts';
 import { takesNoKey } from '../../../summaries/side-effects/idempotency/idempotency.ts';
 import type { Attempt } from '../../../summaries/side-effects/requests/fresh-values.ts';
 import { addressText, isHarmlessByName } from '../../../summaries/side-effects/requests/safe-posts.ts';
+import { sideEffectOf } from '../../../summaries/side-effects/side-effect.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
 import type { Callee, OperationCallee } from '../../../values/callee.ts';
 import { libraryRef } from '../../../values/effect.ts';
@@ -72,7 +74,9 @@ export class EffectSearch {
   }
 
   result(): Effects {
-    return { runs: [...this.effectsByLocation.values()], runsKnown: this.isComplete };
+    const runs = [...this.effectsByLocation.values()];
+    const worst = mostHarmful(runs);
+    return { runs: runs.map((run) => (run === worst ? { ...run, isMostHarmful: true } : run)), runsKnown: this.isComplete };
   }
 
   /** Visits the function's direct calls. A closure in it is visited only where a call runs it. */
@@ -206,6 +210,9 @@ export class EffectSearch {
         callee: calleeName(ref.unit, ref.call),
         library: libraryRef(program, callee.library, ref.unit.path),
         ...harm,
+        ...(needsCheck &&
+          harm.effect === 'write' &&
+          harm.harmlessDuplicate !== true && { repeats: this.repeatedWrite(ref, callee, state) }),
         ...(takesNoKey(callee) && { takesNoKey: true }),
         ...(!state.laterCallMayFail && { last: true }),
       });
@@ -213,6 +220,13 @@ export class EffectSearch {
       // One shared helper may send both an alert and a payment.
       effectsByLocation.set(locationKey, { ...previous, harmlessDuplicate: harm.harmlessDuplicate === true });
     }
+  }
+
+  private repeatedWrite(ref: CallRef, callee: OperationCallee, { calls }: PathState): RepeatedWrite {
+    const belowRetry = calls.filter(({ unit, call }) =>
+      this.stack.includes(functionKey({ is: 'function', unit, function: call.function })),
+    );
+    return repeatedWriteOf(this.program, { effect: sideEffectOf(this.program, ref, callee), hops: calls.slice(0, -1) }, belowRetry);
   }
 
   /** The function names that hint at the purpose of a call, innermost first. */

@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const PRELUDE = `import mail from '@sendgrid/mail'; import { WebClient } from '@slack/web-api'; import axios from 'axios'; import { Queue } from 'bullmq';
+import { Kafka } from 'kafkajs'; import { Pool } from 'pg'; import { ready } from 'elsewhere';
+const pool = new Pool({ query_timeout: 5000 }); const slack = new WebClient(); const dead = new Queue('dead');
+const consumer = () => new Kafka({ brokers: [process.env.KAFKA] }).consumer({ groupId: 'shop' });`;
+
+const SLACK = `await slack.chat.postMessage({ channel: 'ops', text: 'hi' });`;
+const MAIL = `await mail.send({ to: message.to, subject: 'Hello' });`;
+const CREDIT = `await pool.query('UPDATE accounts SET balance = balance + $1 WHERE id = $2', [message.amount, message.id]);`;
+const CREATION = `await pool.query('INSERT INTO orders (sku) VALUES ($1)', [message.sku]);`;
+const BULK = `for (const to of message.list) await mail.send({ to, subject: 'News' });`;
+
+/** One line. The unresolved check keeps the rule from deciding. */
+function consumerOf(topic: string, work: string): string {
+  return `{ const one = consumer(); await one.subscribe({ topic: '${topic}' }); await one.run({ eachMessage: async ({ message }) => { if (!(await ready(message))) return; ${work} } }); }`;
+}
+
+const CLAIM = `import { requeue } from 'elsewhere'; setInterval(async () => {
+  const { rows } = await pool.query("SELECT id FROM jobs WHERE status = 'pending' LIMIT 5");
+  for (const { id } of rows) {
+    await pool.query("UPDATE jobs SET status = 'processing' WHERE id = $1", [id]);
+    await ready(id);
+    await pool.query("UPDATE jobs SET status = 'done' WHERE id = $1", [id]);
+  }
+}, 5000);`;
+
+function project(...lines: string[]): string {
+  return scratch({
+    'package.json': JSON.stringify({ name: 'shop', scripts: { start: 'tsx main.ts' } }),
+    'main.ts': [PRELUDE, ...lines].join('\n'),
+  });
+}
+
+async function reviewOf(root: string): Promise<Review> {
+  return JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review;
+}
+
+async function consumerHotspot(work: string) {
+  const { hotspots } = await checkJson(project(consumerOf('orders', work)), '--show', 'hotspots');
+  return hotspots?.find(({ source }) => source === 'consumer-write');
+}
+
+describe("a consumer's hotspot", () => {
+  it.each([
+    ['credit', 'pool.query', SLACK + CREDIT],
+    ['message', 'mail.send', `try { await ready(); } catch { await dead.add('failed', message); } ${MAIL}`],
+    ['bulk', 'mail.send', CREATION + BULK],
+    ['creation', 'pool.query', MAIL + CREATION],
+    ['message', 'mail.send', `await pool.query('INSERT INTO audit_logs (text) VALUES ($1)', [message]); ${MAIL}`],
+  ])('names the most harmful write, a %s', async (kind, call, work) => {
+    const hotspot = await consumerHotspot(work);
+    expect(hotspot?.repeats).toMatchObject({ kind, call });
+    expect(hotspot?.question).toContain(call);
+  });
+
+  it('keeps its fingerprint when it names another write', async () => {
+    const [before, after] = [await consumerHotspot(SLACK), await consumerHotspot(SLACK + CREDIT)];
+    expect(after?.question).not.toBe(before?.question);
+    expect(after?.fingerprint).toBe(before?.fingerprint);
+  });
+});
+
+describe('Ask in the meeting', () => {
+  const WORK = [consumerOf('orders', CREATION), consumerOf('news', BULK), consumerOf('hello', MAIL), consumerOf('top-ups', CREDIT)];
+
+  it('has three questions: a claim, then repeated work by harm', async () => {
+    const { meeting = [] } = await reviewOf(project(...WORK, CLAIM));
+    expect(meeting.map(({ what }) => what)).toEqual([
+      expect.stringMatching(/poller in shop may process a row twice/),
+      'The top-ups consumer in shop may change a balance or stock twice.',
+      'The news consumer in shop may send to a whole list twice.',
+    ]);
+  });
+
+  it('leaves out a single mail, a fan-out and a pause', async () => {
+    const others = `export const load = (ids) => Promise.all(ids.map((id) => axios.get('https://a.dev/' + id, { timeout: 1 })));
+      export async function later(ms) { try { await load([]); } catch { await new Promise((done) => setTimeout(done, ms)); } }`;
+    const root = project(consumerOf('hello', MAIL), others);
+    const { hotspots = [] } = await checkJson(root, '--preset', 'all', '--show', 'hotspots');
+    expect(hotspots.map(({ source }) => source)).toEqual(expect.arrayContaining(['consumer-write', 'unknown-fanout', 'failure-pause']));
+    expect((await reviewOf(root)).meeting).toBeUndefined();
+    expect((await fallacies(root, 'review')).stdout).not.toContain('Ask in the meeting');
+  });
+
+  it.each(['summary', 'md', 'html'])('stands on the opening page of %s, with the place and id', async (format) => {
+    const root = project(consumerOf('top-ups', CREDIT));
+    const [asked] = (await reviewOf(root)).meeting ?? [];
+    const { stdout } = await fallacies(root, 'review', '--format', format);
+    const block = stdout.slice(stdout.indexOf('Ask in the meeting')).slice(0, 700).replaceAll('\\', '').replaceAll(/\s+/g, ' ');
+    for (const part of [asked?.what, 'Is it safe to run twice?', 'main.ts:5', asked?.id]) expect(block).toContain(part);
+  });
+
+  it('drops a question once it is answered by its id', async () => {
+    const root = project(consumerOf('top-ups', CREDIT));
+    const [asked] = (await reviewOf(root)).meeting ?? [];
+    const { code, stderr } = await fallacies(
+      root,
+      'answer',
+      asked?.id ?? '',
+      'yes',
+      '--why',
+      'ready() claims the message.',
+      '--by',
+      'payments',
+    );
+    expect([code, stderr]).toEqual([0, '']);
+    expect((await reviewOf(root)).meeting).toBeUndefined();
+  });
+
+  it('gives check the same order', async () => {
+    const { stdout } = await fallacies(project(...WORK), 'check', '--rule', 'require-idempotency-key');
+    expect([...stdout.matchAll(/main\.ts:(\d+):\d+ {2}hotspot/g)].map(([, line]) => Number(line))).toEqual([8, 6, 5]);
+  });
+});
