@@ -53,7 +53,8 @@ export function buildReview(
   const background = backgroundWork(reviewed);
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
   const open = openHotspotsOf({ guidelines: judged });
-  const meeting = meetingQuestions(open, reviewed);
+  const ofAnalysis = ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk));
+  const meeting = meetingQuestions(open, ofAnalysis, reviewed);
   return {
     $schema: `${meta.tool.homepage}/schema/review.schema.json`,
     version: 1,
@@ -75,7 +76,7 @@ export function buildReview(
     serviceDependencies: edgeRows(reviewed),
     topics: reviewed.system.topics,
     chains: reviewed.system.chains.map(({ services, cycle }) => ({ services, cycle })),
-    systemRisks: ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk)),
+    systemRisks: ofAnalysis,
     blindSpots: blindSpots(reviewed.gaps, items),
     ...(meeting.length > 0 && { meeting }),
     questions: questions(open, unanswered, reviewed),

@@ -2,7 +2,7 @@
 import { compareForMeeting, consequenceOf } from '../../rules/meeting-order.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
-import type { MeetingQuestion, ReviewedHotspot } from '../model/review.ts';
+import type { MeetingQuestion, ReviewedHotspot, SystemRisk } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';
 import { entryLabel, type ServiceEntry } from '../risks/entry-label.ts';
 import { entriesReaching, placeKey } from '../risks/risk-sites.ts';
@@ -10,9 +10,20 @@ import type { Reviewed } from '../scope/reviewed.ts';
 
 const MAX_QUESTIONS = 3;
 
-/** Hotspots about one claim, one cause or one write are one question. */
-export function meetingQuestions(open: readonly ReviewedHotspot[], reviewed: Reviewed): readonly MeetingQuestion[] {
-  const ordered = open.toSorted((a, b) => compareForMeeting(a, b) || comparePlaces(placeOf(a.location), placeOf(b.location)));
+/** Hotspots about one claim, one cause or one write are one question. A payment that a top risk names is not asked about. */
+export function meetingQuestions(
+  open: readonly ReviewedHotspot[],
+  risks: readonly SystemRisk[],
+  reviewed: Reviewed,
+): readonly MeetingQuestion[] {
+  const isStated = ({ source, location: { path, start }, items }: ReviewedHotspot): boolean =>
+    source === 'keyless-payment' &&
+    risks.some(
+      (risk) => risk.firstPage && risk.at.path === path && risk.at.line === start.line && risk.items.some((item) => items.includes(item)),
+    );
+  const ordered = open
+    .filter((hotspot) => !isStated(hotspot))
+    .sort((a, b) => compareForMeeting(a, b) || comparePlaces(placeOf(a.location), placeOf(b.location)));
   const asked = new Set<string>();
   const questions: MeetingQuestion[] = [];
   for (const hotspot of ordered) {

@@ -133,6 +133,28 @@ describe('the HTML report', () => {
     expect((await page.locator('#checklist').boundingBox())?.y).toBeLessThan(sheet.height);
   });
 
+  it('still fits that sheet with five risks and three long questions', async () => {
+    const at = { path: 'src/modules/notification/services/email.service.ts', line: 146, column: 1 };
+    const asked = {
+      hotspot: '0'.repeat(32),
+      id: '00000000',
+      what: 'The booking-cleanup schedule (cleanupExpiredBookings) in notifications may send to a whole list twice.',
+      question:
+        'This schedule calls this.transporter.sendMail, and no lock, claim or leader is known to guard it. Does only one instance run it, or is a duplicate harmless?',
+      at,
+      write: { ...at, line: 9 },
+      items: ['7.5'],
+    };
+    const sheet = { width: 703, height: 965 };
+    const page = await open(
+      await toHtml({ ...review, meeting: [asked, asked, asked] }, { source: () => undefined, rulePage: () => undefined }),
+      { viewport: sheet },
+    );
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('#risks li, #meeting li').count()).toBe(8);
+    expect((await page.locator('#checklist').boundingBox())?.y).toBeLessThan(sheet.height);
+  });
+
   it.each(sampleOf(['A4', 'Letter']))('prints at most five %s sheets, and the details only on request', async (format) => {
     const page = await open(answeredHtml());
     const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;

@@ -16,17 +16,18 @@ const BULK = `for (const to of message.list) await mail.send({ to, subject: 'New
 
 /** One line. The unresolved check keeps the rule from deciding. */
 function consumerOf(topic: string, work: string): string {
-  return `{ const one = consumer(); await one.subscribe({ topic: '${topic}' }); await one.run({ eachMessage: async ({ message }) => { if (!(await ready(message))) return; ${work} } }); }`;
+  return `void (async () => { const one = consumer(); await one.subscribe({ topic: '${topic}' }); await one.run({ eachMessage: async ({ message }) => { if (!(await ready(message))) return; ${work} } }); })();`;
 }
 
-const CLAIM = `import { requeue } from 'elsewhere'; setInterval(async () => {
-  const { rows } = await pool.query("SELECT id FROM jobs WHERE status = 'pending' LIMIT 5");
+const CLAIM = `setInterval(async () => {
+  const { rows } = await pool.query("SELECT id FROM jobs WHERE status = 'pending' LIMIT 5 FOR UPDATE SKIP LOCKED");
   for (const { id } of rows) {
-    await pool.query("UPDATE jobs SET status = 'processing' WHERE id = $1", [id]);
+    await pool.query("UPDATE jobs SET status = 'processing', started_at = now() WHERE id = $1 AND status = 'pending'", [id]);
     await ready(id);
     await pool.query("UPDATE jobs SET status = 'done' WHERE id = $1", [id]);
   }
-}, 5000);`;
+}, 5000);
+setInterval(() => pool.query("UPDATE jobs SET status = 'pending' WHERE status = 'processing' AND started_at < now() - interval '5 minutes'"), 60000);`;
 
 function project(...lines: string[]): string {
   return scratch({
@@ -70,7 +71,7 @@ describe('Ask in the meeting', () => {
   it('has three questions: a claim, then repeated work by harm', async () => {
     const { meeting = [] } = await reviewOf(project(...WORK, CLAIM));
     expect(meeting.map(({ what }) => what)).toEqual([
-      expect.stringMatching(/poller in shop may process a row twice/),
+      expect.stringMatching(/jobs poller.* in shop may process a row twice/),
       'The top-ups consumer in shop may change a balance or stock twice.',
       'The news consumer in shop may send to a whole list twice.',
     ]);
@@ -101,6 +102,7 @@ describe('Ask in the meeting', () => {
       root,
       'answer',
       asked?.id ?? '',
+      '--answer',
       'yes',
       '--why',
       'ready() claims the message.',

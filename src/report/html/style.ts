@@ -199,6 +199,12 @@ td:has(code) { min-width: 12rem; }
   #details .card, .section { padding: 0; border: 0; }
   .map { display: block; }
   .canvas svg { max-height: 56mm; }
+  /* The map and the evidence make room for the questions. */
+  #overview:has(#meeting) .canvas svg { max-height: 40mm; }
+  #overview:has(#meeting) .columns { grid-template-columns: minmax(0, 6fr) minmax(0, 5fr); }
+  #meeting .drafts { display: block; }
+  #meeting li { padding-block: .15rem; font-size: .85rem; }
+  #meeting li > * { display: inline; margin-right: .4em; font-size: inherit; }
   .risks > li, .drafts > li, .reviewer-risks > li { padding-block: .25rem; }
   .card h3 { font-size: .95rem; }
   #overview h2 { margin-top: .8rem; }
