@@ -88,7 +88,7 @@ function isStartedByRunner(program: Program, { routing }: LibraryFacts, { path }
   return runner !== undefined && /(?:^|\/)app\.\w+$/.test(path) && program.binder.packageVersion(path, runner) !== undefined;
 }
 
-const knownPrefixes = defineQuery((_program: Program, _library: LibraryFacts) => new Map<string, readonly string[]>());
+const knownPrefixes = defineQuery<[LibraryFacts], Map<string, readonly string[]>>(() => new Map());
 
 /** Memoises. A cycle of mounts adds no prefix, since each iteration would make the path longer. */
 function once(program: Program, library: LibraryFacts, key: string, compute: () => readonly string[]): readonly string[] {
