@@ -1,6 +1,7 @@
 /** Decides whether a client gets a timeout from its connection URL: `postgres://db/shop?statement_timeout=5000`. */
 import type { ClientOperation } from '../../../../catalog/schema.ts';
 import type { Deadline, DeadlineSite } from '../../../program-facts.ts';
+import { HOLE } from '../../../summaries/environment-values.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
 import { creationOptions, optionAt } from '../../../values/option-path.ts';
@@ -38,10 +39,13 @@ export function urlOutcomes(program: Program, client: Client): readonly Outcome[
   ];
 }
 
-/** For a URL that carries no options. The environment files may still show that it names a file. */
+/** For a URL that carries no options. The environment files may still show that it names a file, and without them its default. */
 function localFileOutcomes(program: Program, creation: CallRef, url: UrlPosition): readonly Outcome[] {
   const value = urlValue(program, creation, url);
-  const local = value && unknownIfLocal(textsOf(program, creation, url, value));
+  if (value === undefined) return [];
+  const texts = textsOf(program, creation, url, value);
+  const fallback = texts.every(({ text }) => text === HOLE) ? possibleValuesOf(value).find(({ is }) => is === 'constant') : undefined;
+  const local = unknownIfLocal(fallback === undefined ? texts : urlTexts(program, creation, fallback));
   return local === undefined ? [] : [local];
 }
 
