@@ -18,6 +18,36 @@ describe('a package that is not in the catalog', () => {
     expect(verdicts(await reviewOf(importing(name)), '3.8', '7.1', '4.1')).toEqual([consumers, locks, 'n/a']);
   });
 
+  it.each([
+    ['sdk.extendLease({ name, years: 1 })', []],
+    ['sdk.renewLease({ leaseId: name, duration: 12 })', []],
+    ['sdk.lockRate(name)', []],
+    ['sdk.getTeamLeader(name)', []],
+    ['sdk.getTopic(name)', []],
+    ['sdk.createSubscriber({ name })', []],
+    ['sdk.publishArticle(name)', []],
+    ['sdk.retryPayment(name)', []],
+    ['sdk.invoices.retry(name)', []],
+    ['sdk.transaction(name)', []],
+    ['sdk.lock(name)', ['lock']],
+    ['sdk.acquireLease(name)', ['lock']],
+    ['sdk.extendLease({ name, ttlMs: 1000 })', ['lock']],
+    ['sdk.underOrderLock(name, async () => {})', ['lock']],
+    ['sdk.locks.extendLease(name)', ['lock']],
+    ['sdk.publish(name, {})', ['queue']],
+    ['sdk.sendToQueue(name, {})', ['queue']],
+    ['sdk.events.publishOrderPaid(name)', ['queue']],
+    ['sdk.onTopic(name, async () => {})', ['queue']],
+    ['sdk.retry(req.work)', ['retry']],
+    ['sdk.withRetry(req.work)', ['retry']],
+    ['sdk.retryPayment(name, { maxAttempts: 3 })', ['retry']],
+    ['sdk.transaction(async () => {})', ['store']],
+  ])('with the call %s is a blind spot for %j', async (call, kinds) => {
+    const code = `import sdk from '@acme/estate';\napp.post('/a', async (req, res) => { const { name } = req.body; res.json(await ${call}); });`;
+    const { blindSpots = [] } = await reviewOf(server('api', code, { '@acme/estate': '1.0.0' }));
+    expect(blindSpots.map(({ kind }) => kind)).toEqual(kinds.map((kind) => `unknown ${kind} package`));
+  });
+
   it('is named, but not in the review of another service', async () => {
     const files = { ...importing('rsmq'), ...server('web', '', { rsmq: '1.0.0' }) };
     const review = await reviewOf(files);

@@ -50,6 +50,13 @@ export const DELIVERY_VERB = heuristic(
   [' publish '],
   [' send '],
 );
+/** Names that are about messaging as a whole. `getTopic` and `publishArticle` only contain one of its words. */
+export const MESSAGING_PHRASE = heuristic(
+  /^ (?:publish|subscribe) (?:$|(?:to|batch|all|many|async|json) )|^ (?:enqueue|dequeue|queue|send (?:batch )?(?:messages?|events?)) |^ (?:publish|subscribe) .*\b(?:messages?|events?|jobs?) | (?:to|from) (?:\w+ )?(?:queue|outbox) | (?:publish|send) to (?:\w+ )?topic |^ (?:(?:create|start|assert|declare) )?(?:queue|consumer|producer) $| (?:kafka|rabbit|amqp|sqs|sns|nats|pub ?sub|(?:event|message) bus|message (?:\w+ )?(?:sender|receiver|listener|handler)) /,
+  [' publish ', ' publish order event ', ' send to queue ', ' create consumer '],
+  [' publish article ', ' get topic ', ' create subscriber ', ' get queue position '],
+);
+export const EVENT_OWNER = heuristic(/ events? /, [' acme events '], [' prevent ']);
 export const RECEIVING_VERB = heuristic(
   / (?:subscribe|consume|listen|listener|receiver?|worker|process|processor) /,
   [' consume '],
@@ -84,6 +91,13 @@ export const LOCK_OR_LEADER_WORDS = heuristic(
   [' with lock '],
   [' block '],
 );
+/** Names that are about locking as a whole. `extendLease` and `lockRate` only contain one of its words. */
+export const LOCK_PHRASE = heuristic(
+  /^ (?:\w+ )?(?:red)?locks? $|^ (?:try|with|obtain|take|release|elect|become|wait for|run (?:with|as|if)) | (?:distributed|advisory|election|leadership) /,
+  [' lock ', ' extend lock ', ' with lease ', ' elect leader '],
+  [' extend lease ', ' lock rate ', ' get team leader '],
+);
+export const TTL_KEY = heuristic(/ ttl /, [' ttl ms '], [' duration ']);
 export const LOCK_VERB = heuristic(/ (?:acquire|exclusive|exclusively|mutex|semaphore) /, [' run exclusive '], [' require ']);
 export const OTHER_LOCK = heuristic(
   / (?:un)?lock (?:account|user|card|file) | (?:file|async) lock /,
@@ -98,6 +112,12 @@ export const RELEASING_NAME = heuristic(
 );
 
 export const RETRY_NOUN = heuristic(/ (?:retry|retries|retryable|retrying|retrier|back ?off) /, [' with retry '], [' retrieve ']);
+/** Names that are about retrying as a whole. `retryPayment` only contains one of its words. */
+export const RETRY_PHRASE = heuristic(
+  / (?:back ?off|retrying|retrier|retryable) | with (?:\w+ )?retr(?:y|ies) |^ retry (?:async|promise|operation|call|request|fetch|until|on|if|with) /,
+  [' fetch with retry ', ' retry async '],
+  [' retry payment ', ' get retries '],
+);
 export const ATTEMPTS_KEY = heuristic(
   /^ (?:max )?(?:retry|retries|attempts|tries|retry (?:count|limit|attempts)) $/,
   [' max attempts '],
@@ -148,10 +168,29 @@ export function kindsOfUse(words: UseWords): readonly PackageKind[] {
   return [...(main === undefined ? [] : ([main] as const)), ...(main !== 'lock' && isRetry(use) ? (['retry'] as const) : [])];
 }
 
-function isMessaging({ name, owner, form, isNoun, isWaited, isAsync, argumentCount, callback, text, hasKey }: Use): boolean {
+/** One word of a method's name may belong to the business domain, so the rest of the name or the call has to agree with it. */
+function confirmsMessaging({ name, owner, isNoun, callback, hasKey }: Use): boolean {
+  if (isNoun || callback !== undefined || hasKey(MESSAGING_KEY)) return true;
+  return MESSAGING_PHRASE.test(name) || MESSAGING_NOUN.test(owner) || (DELIVERY_VERB.test(name) && EVENT_OWNER.test(owner));
+}
+
+function confirmsLock({ name, owner, isNoun, callback, hasKey }: Use): boolean {
+  if (isNoun || callback !== undefined || hasKey(TTL_KEY)) return true;
+  return LOCK_PHRASE.test(name) || LOCK_VERB.test(name) || LOCK_OR_LEADER_WORDS.test(owner) || STORE_NOUN.test(owner);
+}
+
+/** A package's own `retry(work)` may get a callback that is unresolved, unlike `invoices.retry(id)`. */
+function confirmsRetry({ name, owner, owners, callback, hasKey }: Use): boolean {
+  if (callback !== undefined || hasKey(ATTEMPTS_KEY)) return true;
+  return RETRY_PHRASE.test(name) || RETRY_NOUN.test(owner) || (name === ' retry ' && owners.length === 1);
+}
+
+function isMessaging(use: Use): boolean {
+  const { name, owner, form, isNoun, isWaited, isAsync, argumentCount, callback, text, hasKey } = use;
   if (MESSAGING_METHOD.test(name)) return true;
   // A bare `new Queue()` is a data structure.
   if (isNoun && MESSAGING_NOUN.test(name) && (name !== ' queue ' || text !== undefined)) return true;
+  if (!confirmsMessaging(use)) return false;
   if (DELIVERY_VERB.test(name) && (isWaited || argumentCount > 1 || (MESSAGING_NOUN.test(owner) && !owner.endsWith(' queue '))))
     return isWaited || text !== undefined || callback === undefined || MESSAGING_NOUN.test(owner);
   if (isAsync && MESSAGING_NOUN.test(owner + name)) return true;
@@ -160,26 +199,30 @@ function isMessaging({ name, owner, form, isNoun, isWaited, isAsync, argumentCou
   return form === 'base' || form === 'decorator' || callback?.some((one) => MESSAGE_PARAMETER.test(spacedWords(one))) === true;
 }
 
-function isStore({ name, owner, form, isNoun, isWaited, mayBeSync, isAsync, text }: Use): boolean {
+function isStore({ name, owner, form, isNoun, isWaited, mayBeSync, isAsync, argumentCount, callback, text }: Use): boolean {
   if (isNoun) return STORE_NOUN.test(name) || (form === 'decorator' && STORE_METHOD.test(name));
   if (isAsync && text === 'sql') return true;
   if (!isWaited) return false;
-  if (STORE_METHOD.test(name)) return true;
+  // `transaction(id)` looks up a payment.
+  const isLookup = name === ' transaction ' && argumentCount > 0 && callback === undefined;
+  if (STORE_METHOD.test(name) && !isLookup) return true;
   if (STORE_NOUN.test(owner)) return !mayBeSync || STORE_VERB.test(name);
   return !mayBeSync && CONTAINER_NOUN.test(owner) && STORE_VERB.test(name);
 }
 
-function isLock({ name, owner, form, isNoun, isAsync, argumentCount, callback, text, hasKey }: Use): boolean {
+function isLock(use: Use): boolean {
+  const { name, owner, form, isNoun, isAsync, argumentCount, callback, text, hasKey } = use;
   if (OTHER_LOCK.test(owner + name) || (!isNoun && !isAsync)) return false;
   // A lock between processes needs a key or a connection, and `mutex.lock()` has neither.
   const hasSubject = argumentCount > (callback === undefined ? 0 : 1);
-  if (LOCK_OR_LEADER_WORDS.test(name)) return hasSubject || form === 'decorator' || name.trim().includes(' ');
+  if (LOCK_OR_LEADER_WORDS.test(name)) return confirmsLock(use) && (hasSubject || form === 'decorator' || name.trim().includes(' '));
   if (LOCK_OR_LEADER_WORDS.test(owner)) return hasSubject;
   return LOCK_VERB.test(name) && (text !== undefined || hasKey(EXPIRY_KEY));
 }
 
-function isRetry({ name, owner, form, isNoun, isAsync, callback, hasKey }: Use): boolean {
-  if (RETRY_NOUN.test(name) && (isNoun || isAsync)) return true;
+function isRetry(use: Use): boolean {
+  const { name, owner, form, isNoun, isAsync, callback, hasKey } = use;
+  if (RETRY_NOUN.test(name) && (isNoun || (isAsync && confirmsRetry(use)))) return true;
   if (callback !== undefined && RETRY_NOUN.test(owner)) return true;
   // On a model, `attempts` is a column.
   const isConfigured = isNoun && form !== 'base';
