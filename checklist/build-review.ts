@@ -25,6 +25,7 @@ import { meetingQuestions } from './sections/meeting.ts';
 import { questions } from './sections/questions.ts';
 import { edgeRows, serviceRows } from './sections/service-tables.ts';
 import { judgeWithAnswers } from './verdicts/apply-answers.ts';
+import { withDismissedHotspots } from './verdicts/dismissed-hotspots.ts';
 import { countEvidence } from './verdicts/evidence-counts.ts';
 
 const STATEMENT = 'This review is evidence for the people who decide. It does not say that the system is correct.';
@@ -41,7 +42,8 @@ export function buildReview(
   const file = written ?? { items: [] };
   const { hotspots: ofHotspots = [], triage: decisions = [] } = file;
   const settled = settleHotspots(hotspots, ofHotspots, meta.date);
-  const reviewed = selectReviewed(analysis, meta, system, settled, run, decisions.filter(isDismissal));
+  const selected = selectReviewed(analysis, meta, system, settled, run, decisions.filter(isDismissal));
+  const reviewed = withDismissedHotspots(selected, ofHotspots);
   const recorded = reviewerRisks(file, reviewed);
   const { items, answers } = judgeWithAnswers(reviewed, file.items, ofHotspots, recorded);
   const judged = guidelines.map((guideline) => judgeGuideline(guideline, items));

@@ -55,9 +55,16 @@ const VERDICT_BY_STATUS = { settled: 'holds', accepted: 'accepted', confirmed: '
 
 /** What people decided about hotspots, as evidence. */
 export function hotspotEvidence(hotspots: readonly ReviewedHotspot[]): readonly Evidence[] {
-  return hotspots.flatMap(({ status, notApplicable, rule, location, question, note = '', services }) => {
+  return hotspots.flatMap(({ status, notApplicable, dismissedBy, rule, location, question, note = '', services }): readonly Evidence[] => {
     if (status === 'open' || notApplicable) return [];
-    return [{ ...placeOf(location), verdict: VERDICT_BY_STATUS[status], rule, note: `${question} ${note}`, ...(services && { services }) }];
+    const site = {
+      ...placeOf(location),
+      verdict: VERDICT_BY_STATUS[status],
+      rule,
+      note: `${question} ${note}`,
+      ...(services && { services }),
+    };
+    return [dismissedBy === undefined ? site : { ...site, verdict: 'accepted', dismissedBy }];
   });
 }
 

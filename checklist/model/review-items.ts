@@ -53,6 +53,8 @@ export interface ReviewedHotspot extends Hotspot {
   readonly status: 'open' | 'settled' | 'accepted' | 'confirmed';
   /** It is settled by the answer n/a, and so is no evidence. */
   readonly notApplicable?: true;
+  /** It is settled by the dismissal of a risk at its site: the id of that entry in `Review.triage`. */
+  readonly dismissedBy?: string;
   /** The answer or suppression, or why the suppression does not count. */
   readonly note?: string;
   readonly services?: readonly string[];

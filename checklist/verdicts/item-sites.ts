@@ -26,9 +26,15 @@ export function sitesOf(item: Item, reviewed: Reviewed): readonly Evidence[] {
   const unanswered = sites.filter(
     (site) => site.verdict !== 'unknown' || !answered.some(({ location }) => comparePlaces(site, placeOf(location)) === 0),
   );
+  // The dismissed site stands for the hotspot that it settled.
+  const ofHotspots = hotspotEvidence(answered).filter(
+    (one) =>
+      one.dismissedBy === undefined ||
+      ![...sites, ...checked].some((site) => site.dismissedBy === one.dismissedBy && comparePlaces(site, one) === 0),
+  );
   const worst = new Map<string, Evidence>();
   const unjudged = item.everyCall ? [...unseenClients(reviewed), ...bindingCalls(reviewed)] : [];
-  for (const site of [...unanswered, ...hotspotEvidence(answered), ...unjudged, ...checked]) {
+  for (const site of [...unanswered, ...ofHotspots, ...unjudged, ...checked]) {
     // One line of a manifest can say several things, each about several services.
     const key = [site.path, site.line, site.column, site.services ? site.note : '', site.dismissedBy].join('\n');
     const other = worst.get(key);
