@@ -22,6 +22,7 @@ import { entryTable } from './sections/entry-table.ts';
 import { lockInventory } from './sections/lock-inventory.ts';
 import { lookedAt } from './sections/looked-at.ts';
 import { meetingQuestions } from './sections/meeting.ts';
+import { openCauses } from './sections/open-causes.ts';
 import { questions } from './sections/questions.ts';
 import { edgeRows, serviceRows } from './sections/service-tables.ts';
 import { judgeWithAnswers } from './verdicts/apply-answers.ts';
@@ -53,6 +54,7 @@ export function buildReview(
   const ranked = rankRisks(found, recorded);
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
   const background = backgroundWork(reviewed);
+  const causes = openCauses(items, answers, reviewed);
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
   const open = openHotspotsOf({ guidelines: judged });
   const ofAnalysis = ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk));
@@ -82,6 +84,7 @@ export function buildReview(
     blindSpots: blindSpots(reviewed.gaps, items),
     ...(meeting.length > 0 && { meeting }),
     questions: questions(open, unanswered, reviewed),
+    ...(causes.length > 0 && { openCauses: causes }),
     ...(written && { answers }),
     ...(ofHotspots.length > 0 && { hotspotAnswers }),
     ...(recorded.length > 0 && { reviewerRisks: ranked.filter(isReviewerRisk) }),

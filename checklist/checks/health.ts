@@ -2,7 +2,7 @@
 import type { ProbeModel, ServiceModel, Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { breaks, holds, homeOf, longRunning, unknown } from './evidence.ts';
+import { breaks, holds, homeOf, longRunning, needsManifest, unknown } from './evidence.ts';
 
 /** Every long-running service answers a health check. */
 export function healthEndpoints(reviewed: Reviewed): readonly Evidence[] {
@@ -53,7 +53,7 @@ function constantRoute({ entries }: ServiceModel): ServiceModel['entries'][numbe
 
 function withoutProbes(service: ServiceModel): Evidence {
   const route = servesTraffic(service) && service.platform !== 'procfile' ? constantRoute(service) : undefined;
-  if (route === undefined) return unknown(homeOf(service), `No Kubernetes manifest says how ${service.name} is probed.`, service);
+  if (route === undefined) return needsManifest(homeOf(service), `No Kubernetes manifest says how ${service.name} is probed.`, service);
   return breaks('no-health-check', route.location, `${route.paths.join(', ')} of ${service.name} always reports success.`, service);
 }
 

@@ -90,6 +90,20 @@ export interface Evidence extends Place {
   readonly reviewerRisk?: string;
   /** For what is accepted because it was dismissed: the id of its entry in `Review.triage`. */
   readonly dismissedBy?: string;
+  /** For what is unknown because no manifest describes the service. */
+  readonly needsManifest?: true;
+}
+
+/** Two or more open items that wait on the same thing. */
+export interface OpenCause {
+  readonly kind: 'blind-spot' | 'hotspot' | 'no-manifest' | 'unknown-site' | 'unrecognised' | 'not-checked' | 'needs-person';
+  /** What they wait on. */
+  readonly what: string;
+  /** What closes them. Commands and settings are in backticks. */
+  readonly step: string;
+  readonly places: readonly Pick<Place, 'path' | 'line'>[];
+  /** An item is in at most one cause. */
+  readonly items: readonly string[];
 }
 
 export interface OpenQuestion {

@@ -6,7 +6,7 @@ import type { Finding } from '../../rules/finding.ts';
 import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts';
 import type { ReviewChanges, ReviewScope } from './review-changes.ts';
 import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
-import type { GuidelineReview } from './review-items.ts';
+import type { GuidelineReview, OpenCause } from './review-items.ts';
 import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
 import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
 
@@ -56,6 +56,8 @@ export interface Review {
   readonly blindSpots?: readonly BlindSpot[];
   /** At most three, the most important first; absent if there are none. */
   readonly meeting?: readonly MeetingQuestion[];
+  /** Absent if no open items share a cause. */
+  readonly openCauses?: readonly OpenCause[];
   /** At most ten. */
   readonly questions?: readonly Question[];
   readonly scope?: ReviewScope;

@@ -118,7 +118,8 @@ function unreachedCode({ unreached, services }: SystemModel, only: ServiceModel 
     const contents = new Intl.ListFormat('en-GB').format(holds.map((kind) => `${kind}s`));
     const reason = `No service was seen to import ${subject}, with ${contents}. The rules still judge the code.`;
     const checks = holds.flatMap((kind) => NEEDS_SERVICE[kind]);
-    return { path: own[0]?.path ?? directory, kind: 'unreached code', reason, hides: [], checks };
+    const remedy = 'List the entry file that runs this code in the `services` setting.';
+    return { path: own[0]?.path ?? directory, kind: 'unreached code', reason, remedy, hides: [], checks };
   });
 }
 
@@ -206,7 +207,8 @@ export function blindSpots(gaps: readonly Gap[], judged: readonly ItemReview[]):
   const ids = judged.filter(({ verdict, sites }) => verdict === 'partial' && sites.unknown === 0).map(({ id }) => id);
   const blocked = guidelines.flatMap(({ items }) => items).filter(({ id }) => ids.includes(id));
   return gaps.map((gap) => {
-    const { path, line, kind, reason } = gap;
+    const { path, line, kind, name, remedy } = gap;
+    const reason = name === undefined || remedy === undefined ? gap.reason : `${gap.reason} To describe it, run: fallacies explain ${name}`;
     return {
       path,
       ...(line !== undefined && { line }),

@@ -8,6 +8,8 @@ export interface Gap extends Omit<BlindSpot, 'blocks'> {
   readonly checks?: readonly CheckName[];
   /** The ids of further items that it blocks. */
   readonly items?: readonly string[];
+  /** What removes it, as a sentence. Commands and settings are in backticks. */
+  readonly remedy?: string;
   /** The package, when it is one. */
   readonly name?: string;
 }

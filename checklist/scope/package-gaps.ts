@@ -39,13 +39,13 @@ export function unknownPackages({ unknownImports }: SystemModel, only: ServiceMo
     if (kind === 'missing' || gaps.has(key)) continue;
     const { noun, what, hides, items, untilDeclared = [] } = BEHIND_PACKAGE[kind];
     const isUnjudged = inScope.some((one) => one.kind === kind && one.name === name && one.hasUnjudgedCalls === true);
-    const advice = isUnjudged ? ` To describe it, run: fallacies explain ${name}` : '';
     gaps.set(key, {
       path: location.path,
       line: location.start.line,
       kind: `unknown ${noun} package`,
       name,
-      reason: `${name} looks like a ${noun} package and is not in the catalog, so its ${what} may be missed.${advice}`,
+      reason: `${name} looks like a ${noun} package and is not in the catalog, so its ${what} may be missed.`,
+      ...(isUnjudged && { remedy: `Run \`fallacies explain ${name}\` and add its draft to \`clients\` in the settings.` }),
       hides,
       items: isUnjudged ? [...items, ...untilDeclared] : items,
     });

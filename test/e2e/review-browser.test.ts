@@ -169,7 +169,7 @@ describe('the HTML report', () => {
       'Risks from reviewers',
       'Questions',
     ]);
-    expect(await page.locator('#checklist li:visible').count()).toBe(61);
+    expect(await page.locator('#checklist a[href^="#item-"]:visible').count()).toBe(61);
     expect(await page.locator('#reviewer-risks mark:visible').count()).toBe(RISK_TITLES.length);
   });
 

@@ -38,6 +38,7 @@ describe('the review as Markdown', () => {
       'Top risks',
       'Evidence',
       'Blind spots',
+      'Open items by cause',
       'Details',
     ]);
     expect(plain).toContain('| G1 Assume communication will fail | 0 | 1 | 0 | 5 | ❌ fail |');
@@ -88,7 +89,7 @@ describe('the review as Markdown', () => {
     ).toBe(true);
     expect(
       tokens.flatMap((token) => (token.type === 'heading' ? [(token as Tokens.Heading).depth] : [])).filter((depth) => depth < 3),
-    ).toHaveLength(7);
+    ).toHaveLength(8);
   });
 
   it('links places to the forge where it is known', () => {

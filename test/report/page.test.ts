@@ -109,7 +109,8 @@ describe('a small service', () => {
     for (const { location, fingerprint } of review.findings) {
       expect(occurrences(text, `main.js:${location.start.line}\` (id \`${fingerprint.slice(0, 8)}\`)`)).toBe(1);
     }
-    expect(text.match(/\*\*\d+\.\d+ /g)).toHaveLength(61);
+    const byCause = [...text.matchAll(/^Under Open items by cause: (.+)\.$/gm)].flatMap(([, ids = '']) => ids.split(', '));
+    expect(text.match(/\*\*\d+\.\d+ /g)).toHaveLength(61 - byCause.length);
     expect(text).not.toContain(review.tool.homepage);
   });
 

@@ -137,8 +137,9 @@ summary, [data-outage] { cursor: pointer; }
 .checklist h3 { padding-block: .45rem; background: var(--inset); }
 .checklist li { grid-template-columns: 5rem minmax(0, 1fr) minmax(0, 2fr); font-size: .9rem; }
 .checklist li + li { border-top: 1px solid var(--inset); }
-.checklist li > a { color: inherit; }
+.checklist li > a, .checklist .cause a[href^="#"] { color: inherit; }
 .checklist li > a:not(:hover) { text-decoration: none; }
+.checklist h3 a { margin-left: .5rem; font-size: .8rem; font-weight: 400; }
 .checklist code { font-size: .75rem; }
 .grounds { color: var(--muted); }
 #actions .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }

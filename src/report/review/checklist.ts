@@ -5,6 +5,7 @@ import { groupBy } from './group-by.ts';
 import { listHotspots } from './hotspots.ts';
 import { failureLabel, idOf } from './item-evidence.ts';
 import type { ListItem, Markup, Section } from './markup.ts';
+import { isStatedByCause, OPEN_CAUSES } from './open-causes.ts';
 import { firstOf } from './phrases.ts';
 
 const EXCERPTS_PER_ITEM = 25;
@@ -15,12 +16,12 @@ export function guidelineSections(review: Review, markup: Markup): readonly Sect
   const describe = markup.concise
     ? conciseItems(review, markup)
     : (items: readonly ItemReview[]): readonly ListItem[] => items.map((item) => describeItem(item, review, markup));
-  return review.guidelines.map(({ number, title, verdict, items }) => ({
-    id: `g${number}`,
-    title: `G${number} ${title}`,
-    verdict,
-    blocks: [markup.list(describe(items))],
-  }));
+  return review.guidelines.map(({ number, title, verdict, items }) => {
+    const stated = markup.concise ? items.filter((item) => isStatedByCause(item, review)) : [];
+    const reference = stated.length > 0 ? [markup.paragraph(`Under ${OPEN_CAUSES}: ${stated.map(({ id }) => id).join(', ')}.`)] : [];
+    const blocks = [markup.list(describe(items.filter((item) => !stated.includes(item)))), ...reference];
+    return { id: `g${number}`, title: `G${number} ${title}`, verdict, blocks };
+  });
 }
 
 function describeItem(item: ItemReview, review: Review, markup: Markup): ListItem {

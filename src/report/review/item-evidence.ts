@@ -68,7 +68,7 @@ export function reviewerRiskAt(
 }
 
 /** The item's drafts and stale entries: `proposed answer`, `recheck risk`. */
-function pendingEntries(
+export function pendingEntries(
   { id, hotspots = [] }: ItemReview,
   { answers = [], hotspotAnswers = [], reviewerRisks = [] }: Review,
 ): readonly string[] {
