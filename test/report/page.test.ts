@@ -76,7 +76,7 @@ describe('drafts and answers', () => {
 
   it('shows a draft once, and denies no risk, if there are only drafts', () => {
     const reviewerRisks = (review.reviewerRisks ?? []).filter(({ proposed }) => proposed).map((risk) => ({ ...risk, firstPage: true }));
-    const text = PAGES.summary({ ...review, systemRisks: [], reviewerRisks });
+    const text = PAGES.summary({ ...review, systemRisks: [], meeting: [], reviewerRisks });
     expect(text).toMatch(/No risk is confirmed yet\.\s+Proposed\n/);
     expect(text.match(/Draft \w+/g)).toHaveLength(4);
   });
