@@ -25,6 +25,7 @@ import { meetingQuestions } from './sections/meeting.ts';
 import { openCauses } from './sections/open-causes.ts';
 import { questions } from './sections/questions.ts';
 import { edgeRows, serviceRows } from './sections/service-tables.ts';
+import { workerTable } from './sections/worker-table.ts';
 import { judgeWithAnswers } from './verdicts/apply-answers.ts';
 import { withDismissedHotspots } from './verdicts/dismissed-hotspots.ts';
 import { countEvidence } from './verdicts/evidence-counts.ts';
@@ -55,6 +56,7 @@ export function buildReview(
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
   const background = backgroundWork(reviewed);
   const causes = openCauses(items, answers, reviewed);
+  const workers = reviewed.contain('listing the background work', () => workerTable(reviewed));
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
   const open = openHotspotsOf({ guidelines: judged });
   const ofAnalysis = ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk));
@@ -73,6 +75,7 @@ export function buildReview(
     entries: entryTable(reviewed),
     locks: lockInventory(reviewed),
     ...(background.length > 0 && { background }),
+    ...(workers && { workers }),
     looked: lookedAt(analysis, meta, reviewed),
     findings: reviewed.findings,
     ...(meta.service !== undefined && { service: reviewed.system.services[0]?.name ?? meta.service }),

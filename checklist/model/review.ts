@@ -9,6 +9,7 @@ import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts
 import type { GuidelineReview, OpenCause } from './review-items.ts';
 import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
 import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
+import type { Worker } from './review-workers.ts';
 
 export type { Place } from './place.ts';
 export type * from './review-answers.ts';
@@ -18,6 +19,7 @@ export type * from './review-decisions.ts';
 export type * from './review-items.ts';
 export type * from './review-system.ts';
 export type * from './review-tables.ts';
+export type * from './review-workers.ts';
 
 /** Unless noted, the optional lists are absent only from stored reports of earlier releases. */
 export interface Review {
@@ -39,6 +41,8 @@ export interface Review {
   readonly locks: readonly Lock[];
   /** Absent if there is none. */
   readonly background?: readonly BackgroundWork[];
+  /** All background work, pollers included; the most harmful first. */
+  readonly workers?: readonly Worker[];
   readonly looked: LookedAt;
   /** Sorted by path, line, column, rule; suppressed ones too. */
   readonly findings: readonly Finding[];

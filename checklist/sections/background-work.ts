@@ -5,7 +5,14 @@ import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
 import type { BackgroundFact, BackgroundWork } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 
-export function backgroundWork({ sites }: Reviewed): readonly BackgroundWork[] {
+export function backgroundWork(reviewed: Reviewed): readonly BackgroundWork[] {
+  return backgroundSites(reviewed)
+    .map(backgroundRow)
+    .sort((a, b) => comparePlaces(a.driver?.at ?? a.source.at, b.driver?.at ?? b.source.at));
+}
+
+/** Each claim and stored retry is joined to its poller, if it has one. */
+export function backgroundSites({ sites }: Reviewed): readonly BackgroundSite[] {
   const all = sites.flatMap(({ background = [] }) => background);
   const rows = all.filter(({ isPoller }) => isPoller);
   for (const site of all.filter(({ isPoller }) => !isPoller)) {
@@ -14,14 +21,14 @@ export function backgroundWork({ sites }: Reviewed): readonly BackgroundWork[] {
     if (row === undefined) rows.push(site);
     else rows[rows.indexOf(row)] = { ...row, claim: row.claim ?? site.claim, retry: row.retry ?? site.retry };
   }
-  return rows.map(rowOf).sort((a, b) => comparePlaces(a.driver?.at ?? a.source.at, b.driver?.at ?? b.source.at));
+  return rows;
 }
 
 function isSame(a: { readonly location: Location } | undefined, b: typeof a): boolean {
   return a !== undefined && b !== undefined && siteKey(a.location) === siteKey(b.location);
 }
 
-function rowOf({ location, source, name, driver, claim, lockedAt, retry }: BackgroundSite): BackgroundWork {
+export function backgroundRow({ location, source, name, driver, claim, lockedAt, retry }: BackgroundSite): BackgroundWork {
   return {
     ...(driver && { driver: driverOf(driver) }),
     source: { kind: source, ...(name !== '' && { name }), at: placeOf(location) },
@@ -37,9 +44,9 @@ function driverOf({ kind, at, periodMs, startNotSeen }: BackgroundDriver): NonNu
   return { kind, text, at: placeOf(at), ...(periodMs !== undefined && { periodMs }), ...(startNotSeen && { startNotSeen }) };
 }
 
-const NOT_SEEN: BackgroundFact = { state: 'not-seen', text: 'not seen' };
-const UNKNOWN: BackgroundFact = { state: 'unknown', text: 'unknown' };
-const seen = (text: string, at: Location): BackgroundFact => ({ state: 'seen', text, at: placeOf(at) });
+export const NOT_SEEN: BackgroundFact = { state: 'not-seen', text: 'not seen' };
+export const UNKNOWN: BackgroundFact = { state: 'unknown', text: 'unknown' };
+export const seen = (text: string, at: Parameters<typeof placeOf>[0]): BackgroundFact => ({ state: 'seen', text, at: placeOf(at) });
 
 function recoveryOf(recovery: Location | 'none' | 'unknown'): BackgroundFact {
   if (recovery === 'none') return NOT_SEEN;

@@ -3,8 +3,8 @@ import type { Slot } from './brokers.ts';
 import type { DeliveryFacts } from './schema/delivery.ts';
 
 export interface WorkflowFacts extends DeliveryFacts {
-  /** The option that limits retries, and the value that turns them off. */
-  readonly attempts: Slot & { readonly once: number };
+  /** The option that limits retries, the value that turns them off, and its default. */
+  readonly attempts: Slot & { readonly once: number; readonly byDefault?: number };
   /** Without that option, the project's configuration decides whether anything is retried. */
   readonly defaultInConfig?: { readonly files: readonly string[]; readonly option: string; readonly unless: Slot };
   /** The object whose methods make steps. Code outside them runs again whenever the function resumes. */
@@ -22,7 +22,7 @@ export const workflowEngines: ReadonlyMap<string, WorkflowFacts> = new Map<strin
     {
       title: 'Inngest',
       ...retried,
-      attempts: { argument: 0, option: 'retries', once: 0 },
+      attempts: { argument: 0, option: 'retries', once: 0, byDefault: 4 },
       stepTools: 'step',
       schedules: [
         { argument: 1, option: 'cron' },

@@ -27,6 +27,7 @@ export function markdownMarkup({ repository }: Pick<Review, 'repository'>): Mark
     bar: () => '',
     excerpt: () => '',
     paragraph: (content) => content,
+    fold: (title, block) => `<details>\n<summary>${text(title)}</summary>\n\n${block}\n\n</details>`,
     list: (items, ordered = false) => listLines(items, ordered).join('\n'),
     table: (head, rows) =>
       rows.length === 0

@@ -49,6 +49,7 @@ export function buildSystem(input: SystemInput): SystemModel {
     chains: chainsOf(connections),
     requests: requests.filter(({ routes }) => routes.length > 0),
     stores,
+    otherWorkersIn: (path) => input.topology.otherWorkersIn(path),
     contextOf: (location) => input.topology.contextOf(location),
     decisions: input.decisions,
     blindSpots: [...deployment.blindSpots, ...untracedServices(deployment.services), ...unjoined],

@@ -40,6 +40,7 @@ export interface SystemModel {
   /** Requests whose route in another service is known. */
   readonly requests: readonly ServiceRequest[];
   readonly stores: readonly Store[];
+  readonly otherWorkersIn?: (path: string) => readonly EntryReach[];
   readonly contextOf?: (location: Location) => CodeContext;
   /** The names of the services that may run the code at a place. Empty for shared code that none of its importers is seen to call. */
   readonly servicesAt: (place: Line & { readonly column: number }) => readonly string[];

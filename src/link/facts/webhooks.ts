@@ -13,7 +13,8 @@ export interface WebhookSite {
   readonly inD1?: boolean;
   /** The response is sent before the side effect starts. */
   readonly answeredFirst?: boolean;
-  /** 'suspect' is unknown, and worth a question. */
-  readonly outcome: { readonly kind: 'unsafe' } | { readonly kind: 'safe' | 'unknown' | 'suspect'; readonly reason: string };
+  /** 'suspect' is unknown, and worth a question. `isChecked`: the handler seems to look for a duplicate first. */
+  readonly outcome:
+    { readonly kind: 'unsafe' } | { readonly kind: 'safe' | 'unknown' | 'suspect'; readonly reason: string; readonly isChecked?: true };
   readonly related: readonly { readonly location: Location; readonly message: string }[];
 }

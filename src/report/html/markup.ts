@@ -45,6 +45,7 @@ export function htmlMarkup(
     bar: evidenceBar,
     excerpt,
     paragraph: (content) => element('p', {}, content),
+    fold: (title, block) => element('details', { class: 'fold' }, element('summary', {}, escapeHtml(title)), block),
     list,
     table,
   };

@@ -43,6 +43,8 @@ export interface Markup {
   /** Empty where the format or the file has no excerpts. */
   readonly excerpt: (place: Place) => string;
   readonly paragraph: (content: string) => string;
+  /** A block that is collapsed under a title of plain text. */
+  readonly fold: (title: string, block: string) => string;
   /** Lists and tables with no entries are empty strings. */
   readonly list: (items: readonly ListItem[], ordered?: boolean) => string;
   readonly table: (head: readonly string[], rows: readonly Row[]) => string;

@@ -1,2 +1,3 @@
-export { pollerEntriesIn } from './pollers.ts';
+export { periodOf, scheduleText } from './period.ts';
+export { pollerEntriesIn, pollersIn, startOf } from './pollers.ts';
 export { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';

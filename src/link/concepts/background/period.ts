@@ -14,13 +14,28 @@ export function periodOf(program: Program, { kind, periods }: Repeater): number 
   return others.every((other) => other === first) ? first : undefined;
 }
 
-/** Of a cron expression, or of a constant such as `CronExpression.EVERY_10_SECONDS`. */
-function cronPeriod(program: Program, ref: Ref): number | undefined {
+/** The cron expression of a schedule, or the name of a constant such as `CronExpression.EVERY_WEEKDAY`. */
+export function scheduleText(program: Program, { kind, periods: [ref] }: Repeater): string | undefined {
+  if (kind !== 'schedule' || ref === undefined) return undefined;
+  const value = ref.unit.facts.values[ref.id];
+  return (
+    cronExpression(program, ref) ??
+    (value?.kind === 'member' && /^[A-Z\d_]+$/.test(String(value.property)) ? String(value.property) : undefined)
+  );
+}
+
+function cronExpression(program: Program, ref: Ref): string | undefined {
   const given = program.evaluate(ref);
   const [text, other] = possibleValuesOf(given.is === 'object' ? program.property(given, 'cronTime') : given).filter(
     (one) => one.is !== 'environment',
   );
-  if (text?.is === 'constant' && other === undefined) return evenSpacing(String(text.value).trim().split(/\s+/));
+  return text?.is === 'constant' && other === undefined ? String(text.value).trim() : undefined;
+}
+
+/** Of a cron expression, or of a constant such as `CronExpression.EVERY_10_SECONDS`. */
+function cronPeriod(program: Program, ref: Ref): number | undefined {
+  const text = cronExpression(program, ref);
+  if (text !== undefined) return evenSpacing(text.split(/\s+/));
   const value = ref.unit.facts.values[ref.id];
   const [, count = '1', unit = ''] =
     /^EVERY_(?:(\d+)_)?([A-Z]+?)S?(?:_AT_\w+)?$/.exec(value?.kind === 'member' ? String(value.property) : '') ?? [];

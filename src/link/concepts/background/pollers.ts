@@ -114,7 +114,7 @@ export const pollerEntriesIn = defineQuery((program: Program, unit: FileUnit): r
   }),
 );
 
-function startOf(program: Program, ref: CallRef): 'start-up' | 'handler' | 'unknown' {
+export function startOf(program: Program, ref: CallRef): 'start-up' | 'handler' | 'unknown' {
   const isHandler = (fn: FunctionRef): boolean => {
     const event = literalAt(fn.unit, callbackEdgeOf(fn)?.call.arguments[0]?.value);
     return PER_CLIENT_EVENT.test(String(event)) || handlersAround(program, ref.unit).has(factsOf(fn));

@@ -1,5 +1,7 @@
 /** What later concepts may use of this one. */
 export { consumerAt, consumersIn, indirectConsumersIn } from './consumers.ts';
-export { activityCalls, workflowTasksIn } from './workflow-tasks.ts';
+export { activityCalls, workflowTasksIn, type WorkflowTask } from './workflow-tasks.ts';
 export { returnsFailedItems } from './failed-items.ts';
+export { hasRepeatingJob } from './repeating-jobs.ts';
+export { secondRunOf, type RunGuard, type SecondRun } from './second-run.ts';
 export { isRouteDeliveredOnce } from './single-delivery.ts';

@@ -20,6 +20,8 @@ export interface WorkflowTask extends Consumer {
   readonly span: Span;
   /** The options or the engine's default prove that a failure is retried. */
   readonly isRetried: boolean;
+  /** Absent if unresolved, or if the engine's default is not a number. */
+  readonly attempts?: { readonly count: number; readonly isDefault: boolean } | undefined;
   /** Its retry options form a retry construct, which already lists what it repeats. */
   readonly hasRetrySite: boolean;
   /** The function around the steps, if the engine runs it from its start on every resume and retry. */
@@ -110,7 +112,14 @@ function taskOf(program: Program, ref: CallRef, engine: WorkflowFacts, { name, s
   const runsOnce = attempts.is === 'constant' && attempts.value === engine.attempts.once;
   const consume: ConsumeFacts = { topic: [], ack: 'on-return', redelivery: runsOnce ? 'none' : 'configured', deadLetter: 'built-in' };
   const isRetried = attempts.is === 'constant' ? !runsOnce : attempts.is === 'undefined' && engine.defaultInConfig === undefined;
-  return { ...hostedConsumer({ name: engine.title, consume }, name, locate(ref.unit, span), fn), span, isRetried, hasRetrySite: false };
+  const given = attempts.is === 'constant' ? attempts.value : attempts.is === 'undefined' ? engine.attempts.byDefault : undefined;
+  return {
+    ...hostedConsumer({ name: engine.title, consume }, name, locate(ref.unit, span), fn),
+    span,
+    isRetried,
+    hasRetrySite: false,
+    attempts: typeof given === 'number' ? { count: given + 1 - engine.attempts.once, isDefault: attempts.is === 'undefined' } : undefined,
+  };
 }
 
 function asSteps(tasks: readonly WorkflowTask[]): readonly WorkflowTask[] {

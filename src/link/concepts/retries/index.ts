@@ -24,3 +24,4 @@ export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effe
 export { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
 export { retriesOf } from './sites.ts';
 export { nacksIn } from './requeue/nacked.ts';
+export { defaultJobPolicy, jobPolicies, type JobPolicy } from './options/job-policies.ts';

@@ -47,7 +47,7 @@ export function deliveryOfConsumer(site: ConsumerSite): EntryDelivery {
   return combined([ofConsumer(site)]);
 }
 
-function combined(sources: readonly Source[]): EntryDelivery {
+export function combined(sources: readonly Source[]): EntryDelivery {
   const known = FIELDS.flatMap((field) =>
     sources
       .flatMap((source) => source[field] ?? [])
@@ -64,7 +64,7 @@ function deliveredWebhooks(program: Program, unit: FileUnit): readonly Delivered
 }
 
 /** An activity is retried if any proxy that calls it retries. */
-function ofActivity(program: Program, unit: FileUnit, { by, call, handlers }: Entry): readonly Source[] {
+export function ofActivity(program: Program, unit: FileUnit, { by, call, handlers }: Entry): readonly Source[] {
   const callee = by === 'job' && call !== undefined ? calleeOf(program, { unit, call }) : undefined;
   const operation = callee?.is === 'operation' ? callee.operation : undefined;
   const engine = operation?.is === 'handler' ? workflowEngines.get(operation.activitiesOf ?? '') : undefined;

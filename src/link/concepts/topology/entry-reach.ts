@@ -2,6 +2,7 @@
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { BUILDS_RESPONSE, REQUEST_HOOK, STATUS_PROPERTY, TAKES_STATUS_FIRST, TAKES_STATUS_SECOND } from '../../heuristics/entry-points.ts';
 import { API_PATH_PREFIX, HEALTH_HANDLER, HEALTH_PATH } from '../../heuristics/health-checks.ts';
+import { NON_POST_ROUTE, WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import { nodesIn } from '../../ir/nodes.ts';
 import { contains } from '../../ir/span.ts';
@@ -11,6 +12,7 @@ import { isClockOperation } from '../../notions/clock/index.ts';
 import type { Entry } from '../../summaries/entries/entries.ts';
 import { pathSays } from '../../summaries/entries/route-purpose.ts';
 import { nameOfEntry } from '../../summaries/entries/name-of-entry.ts';
+import { webhooksIn } from '../../summaries/entries/webhooks.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees, libraryCalleeOf } from '../../values/callee.ts';
@@ -33,7 +35,7 @@ export function reachOfEntry(
   entry: Entry,
   anchored: ReadonlyMap<CallEvent, readonly PeerCall[]>,
   onBindings: ReadonlySet<CallEvent>,
-): EntryReach {
+): Omit<EntryReach, 'work'> {
   const { by, paths, handlers, call, loop, poller } = entry;
   const outside = new Set(
     loop && handlers.flatMap((fn) => callsRunNow(unit, fn.function)).filter(({ span }) => !contains(loop.span, span)),
@@ -55,6 +57,7 @@ export function reachOfEntry(
     handlerName: handlerName(entry),
     by,
     ...(poller && { poller }),
+    webhook: by === 'request' ? webhookOf(program, unit, entry, name, served) : undefined,
     location: locate(unit, entry.span),
     ...(call && served.length > 0 && previousCallInChain(unit, call) && { namedAt: locate(unit, nameSpanOf(unit, call)) }),
     paths: served.length > 0 ? served : paths,
@@ -73,6 +76,18 @@ export function reachOfEntry(
     returnsFailedItems: by === 'message' && handlers.some((handler) => returnsFailedItems(program, handler)),
     lostUpdates: handlers.flatMap((handler) => lostUpdatesIn(program, handler)),
   };
+}
+
+function webhookOf(program: Program, unit: FileUnit, entry: Entry, name: string, served: readonly string[]): EntryReach['webhook'] {
+  const isVerified = webhooksIn(program, unit).some(({ span }) => span[0] === entry.span[0] && span[1] === entry.span[1]);
+  if (isVerified) return 'verified';
+  const isNamed =
+    [...served, ...entry.paths].some((path) => WEBHOOK_ROUTE.test(path)) && !served.some((path) => WEBHOOK_MANAGEMENT.test(path));
+  const [method = ''] = name.split(' ');
+  // `POST /webhooks` may create an outgoing webhook, which only its handler's name shows.
+  const addsToList = served.some((path) => path.endsWith('s')) && WEBHOOK_MANAGEMENT.test(handlerName(entry) ?? '');
+  const isForOthers = NON_POST_ROUTE.test(entry.what) || NON_POST_ROUTE.test(method) || addsToList;
+  return isNamed && served.length > 0 && !isForOthers ? 'named' : undefined;
 }
 
 function displayName(unit: FileUnit, entry: Entry): string {

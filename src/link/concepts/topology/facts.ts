@@ -6,6 +6,8 @@ import type { Span } from '../../../extract/file-facts.ts';
 import type { ConsumerSite, EntryLatency, LibraryRef, Location, PlainEffect, PollerKind, RepeatedEffect } from '../../program-facts.ts';
 import type { CodeSubscription, ServiceLinks } from '../../facts/service-links.ts';
 import type { PackageKind, UseWords } from '../../heuristics/package-uses.ts';
+import type { RunGuard, SecondRun } from '../messaging/index.ts';
+import type { JobPolicy } from '../retries/index.ts';
 import type { PackageOrigin } from './package-origin.ts';
 import type { DeclaredBinding } from '../../values/declared-bindings.ts';
 import type { ImportedVersionGap } from '../../values/version-gaps.ts';
@@ -21,6 +23,8 @@ export interface Topology {
   /** The file starts a NestJS microservice that needs no broker. */
   servesDirectly(path: string): boolean;
   entriesIn(path: string): readonly EntryReach[];
+  /** Timers, pollers and webhook handlers that are not among the entry points. */
+  otherWorkersIn(path: string): readonly EntryReach[];
   /** The handlers that Cloudflare calls in a Worker, named as they are exported. */
   workerEntriesIn(path: string): readonly EntryReach[];
   /** An exported function as an entry point, for a handler that only a manifest names. */
@@ -93,7 +97,7 @@ export interface PeerCall {
   readonly payment: { readonly key: RepeatedEffect['key']; readonly option: string } | undefined;
 }
 
-export type { DeclaredBinding };
+export type { DeclaredBinding, JobPolicy, RunGuard };
 
 /** What surrounds a piece of code, and what it calls. */
 export interface CodeContext {
@@ -122,6 +126,10 @@ export interface EntryReach {
   readonly registeredAt?: Location;
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;
+  /** It verifies a sender's signature, or only its path suggests a webhook. */
+  readonly webhook?: 'verified' | 'named' | undefined;
+  /** Computed when asked. Undefined if that was abandoned. */
+  readonly work: () => EntryWork | undefined;
   readonly location: Location;
   /** The method's name, for a route in a chain of calls. All of those share the start of `location`. */
   readonly namedAt?: Location;
@@ -149,6 +157,20 @@ export interface EntryReach {
   /** It returns the failed messages of a batch as `batchItemFailures`. */
   readonly returnsFailedItems: boolean;
   readonly lostUpdates: readonly LostUpdate[];
+}
+
+/** What the table of background work says about a handler. */
+export interface EntryWork {
+  /** One for each handler, or for each step of a workflow. */
+  readonly runs: readonly SecondRun[];
+  /** The workflow engine that runs it. */
+  readonly engine: string | undefined;
+  readonly periodMs: number | undefined;
+  /** The cron expression. */
+  readonly schedule: string | undefined;
+  /** Its queue or workflow engine starts it on a schedule. */
+  readonly isScheduledJob: boolean;
+  readonly policies: readonly JobPolicy[];
 }
 
 /** A value is read from a store, changed in memory and written back under the same key, with no condition. */

@@ -89,6 +89,7 @@ function listenerEntry(
   return {
     ...whole,
     latency: subclassLatency(whole, own, latencyOfEntry(program, unit, entry)),
+    work: () => reachOf(unit, entry).work(),
     lostUpdates: (only === handler ? own : [whole, ...own]).flatMap(({ lostUpdates }) => lostUpdates),
     delivery: inherited && deliveryOf(program, registration.unit, inherited),
     handlerName: subclass.name,

@@ -24,12 +24,14 @@ import {
 import { contextAt, NO_CONTEXT } from './code-context.ts';
 import { deliveryOfConsumer } from './entry-delivery.ts';
 import { reachOfEntry } from './entry-reach.ts';
+import { workOfEntry } from './entry-work.ts';
 import type { DeclaredBinding, EntryReach, PeerCall, Topology } from './facts.ts';
 import { lifecycleIn } from './lifecycle.ts';
 import { listenerEntriesIn } from './listener-entries.ts';
 import { mayRunTest } from './may-run.ts';
 import { NO_OUTLINE, outlineOf } from './module-outline.ts';
 import { servesDirectly } from './nest-transports.ts';
+import { otherWorkersIn } from './other-workers.ts';
 import { guardedCalls, peerCallsIn } from './peer-calls.ts';
 import { workerEntriesIn } from './platform-entries.ts';
 import { signsIn } from './signs.ts';
@@ -69,7 +71,10 @@ export function topologyOf(
   const reads = declared.length === 0 ? [] : paths.flatMap((path) => inFile(path, (unit) => bindingReadsIn(unit, declared)));
   const bindingCalls = byBinding(reads).flatMap((group) => inFile(group[0]?.unit.path ?? '', () => bindingCallsFrom(program, group)));
   const onBindings = new Set(bindingCalls.flatMap(({ anchor }) => anchor ?? []));
-  const reachOf = (unit: FileUnit, entry: Entry): EntryReach => reachOfEntry(program, unit, entry, byAnchor, onBindings);
+  const reachOf = (unit: FileUnit, entry: Entry): EntryReach => ({
+    ...reachOfEntry(program, unit, entry, byAnchor, onBindings),
+    work: () => inFile(unit.path, () => [workOfEntry(program, unit, entry)])[0],
+  });
   // A call on a store whose binding is unresolved would add a second, unnamed peer.
   const namedStores = new Set(declared.map(({ kind }) => workerBindings[kind].title));
   const libraryCalls = paths
@@ -125,6 +130,7 @@ export function topologyOf(
       ),
     ),
     listenersIn: remembering((path) => inFile(path, (unit) => listenerEntriesIn(program, unit, reachOf))),
+    otherWorkersIn: remembering((path) => inFile(path, (unit) => otherWorkersIn(program, unit, reachOf))),
     workerEntriesIn: (path) =>
       inFile(path, (unit) => workerEntriesIn(program, unit).map((entry) => ({ ...reachOf(unit, entry), name: entry.what }))),
     exportedEntry: (path, name, by) =>

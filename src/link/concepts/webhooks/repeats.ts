@@ -116,7 +116,11 @@ function outcomeOf(program: Program, entry: WebhookEntry, step: Step, steps: rea
   }
   const deduplication = deduplicationOf(program, step, steps, listsAllWrites(program, entry));
   if (deduplication === 'likely' || entry.detectsRetries === true) {
-    return { kind: 'unknown', reason: 'the handler checks for duplicates, but the check is not proved to stop all of them' };
+    return {
+      kind: 'unknown',
+      reason: 'the handler checks for duplicates, but the check is not proved to stop all of them',
+      isChecked: true,
+    };
   }
   const reason = deduplication === 'possible' ? 'an earlier check may stop a duplicate' : doubtAbout(program, entry, step);
   return reason === undefined ? { kind: 'unsafe' } : { kind: 'suspect', reason };

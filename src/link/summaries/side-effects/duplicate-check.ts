@@ -42,12 +42,23 @@ export type DuplicateCheck = (typeof CHECKS)[number] | 'none';
 
 /** The best of the claims and lookups before `write`. `work` lists all the side effects of the attempt. */
 export function duplicateCheckOf(program: Program, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): DuplicateCheck {
+  return bestDuplicateCheck(program, write, work, attempt)?.check ?? 'none';
+}
+
+/** The same, with the claim or lookup that it is about. */
+export function bestDuplicateCheck(
+  program: Program,
+  write: ReachedEffect,
+  work: ReachedEffects,
+  attempt: Attempt,
+): { readonly check: Exclude<DuplicateCheck, 'none'>; readonly by: ReachedEffect } | undefined {
   const found = work.effects
     .filter((earlier) => isStored(program, earlier.effect) && precedes(earlier, write))
-    .map((earlier) =>
-      earlier.effect.operation === 'read' ? judgeLookup(program, earlier, write, work) : judgeClaim(program, earlier, write, work, attempt),
-    );
-  return CHECKS.find((check) => found.includes(check)) ?? 'none';
+    .map((by) => ({
+      by,
+      check: by.effect.operation === 'read' ? judgeLookup(program, by, write, work) : judgeClaim(program, by, write, work, attempt),
+    }));
+  return CHECKS.flatMap((check) => found.filter((one) => one.check === check).map(({ by }) => ({ check, by })))[0];
 }
 
 /** `if (!(await redis.set(key, '1', 'NX'))) return;`, an insert under a unique key, or an update that changes the status it requires. */

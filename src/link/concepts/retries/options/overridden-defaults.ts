@@ -58,7 +58,7 @@ function countOptions(program: Program, { facts, options }: OptionSite): readonl
 }
 
 /** Evaluates `queue.add(name, data, options)` with the arguments of each caller of the enclosing function. */
-function sitesPerCaller(program: Program, ref: CallRef): readonly OptionSite[] {
+export function sitesPerCaller(program: Program, ref: CallRef): readonly OptionSite[] {
   const fn = functionOf(ref);
   return callersOf(program, fn).flatMap((caller) => optionSites(program, { ...ref, frame: program.frame(fn, caller) }));
 }

@@ -1,0 +1,26 @@
+/** The part of a review that lists all background work. */
+import type { Place } from './place.ts';
+import type { BackgroundFact } from './review-tables.ts';
+
+/** Code that runs without a user waiting for it, and that may run twice. No list of facts is empty. */
+export interface Worker {
+  readonly kind: 'job' | 'consumer' | 'schedule' | 'workflow' | 'webhook' | 'poller';
+  /** Its queue, topic, route or function. */
+  readonly name: string;
+  /** The function that does the work, if it has a name of its own. */
+  readonly handler?: string;
+  readonly at: Place;
+  /** The reviewed services that may run it. */
+  readonly services: readonly string[];
+  /** Its broker, schedule or sender, and what it polls. */
+  readonly driver: readonly BackgroundFact[];
+  readonly attempts: readonly BackgroundFact[];
+  /** Between attempts. */
+  readonly delay: readonly BackgroundFact[];
+  /** The most harmful write that a second run would make again. */
+  readonly repeats: readonly BackgroundFact[];
+  /** Keys, checks, claims and locks. That one was seen does not prove that it covers every write. */
+  readonly guards: readonly BackgroundFact[];
+  /** Where failed work ends, and what recovers a claim. */
+  readonly failure: readonly BackgroundFact[];
+}

@@ -1,0 +1,151 @@
+/** The cells that say what starts a worker, how often it is retried, and where a failure ends. */
+import { duration } from '../../rules/define-rule.ts';
+import type { EntryWork, JobPolicy } from '../../src/link/index.ts';
+import type { Acknowledgement, WebhookSite } from '../../src/link/program-facts.ts';
+import type { ConsumerModel } from '../../src/system/index.ts';
+import { placeOf } from '../model/place.ts';
+import type { BackgroundFact, Worker } from '../model/review.ts';
+import { backgroundRow, NOT_SEEN, seen, UNKNOWN } from './background-work.ts';
+import type { FoundWorker } from './worker-list.ts';
+
+type Facts = readonly BackgroundFact[];
+
+const NO_LIMIT = 'no limit';
+
+export function driverOf({ entry, at, consumers, polls }: FoundWorker, work: EntryWork | undefined): Facts {
+  const rows = polls.map(backgroundRow);
+  const sources = rows.map(({ source }) => seen(`polls ${source.kind} ${source.name ?? ''}`.trim(), source.at));
+  if (consumers.length > 0) {
+    const schedule = work?.isScheduledJob === true ? ', on a schedule' : '';
+    const tables = sources.filter((_, index) => rows[index]?.source.kind === 'table');
+    return [
+      ...consumers.map(({ broker, location, trigger, at: line }) => seen(broker + schedule, trigger?.at ?? location ?? line)),
+      ...tables,
+    ];
+  }
+  const sender = work?.engine ?? entry?.delivery?.sources[0];
+  if (entry?.webhook === 'named') return [seen('a route named like a webhook; sender not seen', at), ...sources];
+  if (entry?.webhook === 'verified') return [seen(`${sender ?? 'signed'} requests`, at), ...sources];
+  const driver = rows[0]?.driver;
+  if (entry === undefined || entry.poller || entry.by === 'request')
+    return [driver ? seen(driver.text, driver.at) : { ...NOT_SEEN, text: 'timer or schedule not seen' }, ...sources];
+  const parts = [
+    sender ?? (entry.by === 'cron' ? 'schedule' : `a ${entry.by}`),
+    work?.periodMs === undefined ? work?.schedule : `every ${duration(work.periodMs)}`,
+    work?.isScheduledJob === true ? 'on a schedule' : undefined,
+    entry.delivery?.runsOnEveryReplica === true ? 'on every replica' : undefined,
+  ];
+  return [seen(parts.filter((part) => part !== undefined).join(', '), at), ...sources];
+}
+
+export function retriesOf(worker: FoundWorker, work: EntryWork | undefined): Pick<Worker, 'attempts' | 'delay'> {
+  const { entry, at, consumers, polls } = worker;
+  const stored = polls.filter(({ retry }) => retry).map(backgroundRow);
+  const library = consumers[0]?.broker ?? work?.engine ?? entry?.delivery?.sources[0] ?? 'the library';
+  const policies = decidingPolicies(work?.policies ?? []);
+  const isOnce = entry?.delivery?.redelivery === 'never' || consumers.some(({ redelivery }) => redelivery === 'none');
+  const own = policies.length > 0 && !isOnce ? policies.map((policy) => ofPolicy(policy, library)) : consumers.map(ofConsumer);
+  if (own.length === 0 && entry?.delivery?.redelivery !== undefined) {
+    own.push({ attempts: seen(entry.delivery.redelivery === 'automatic' ? `${library} decides` : '1', at), delay: NOT_SEEN });
+  }
+  const all = [...own, ...stored];
+  return { attempts: all.map(({ attempts }) => attempts), delay: all.map(({ delay }) => delay) };
+}
+
+/** A job without options takes those of its queue, so a default counts only where nothing sets any. */
+function decidingPolicies(policies: readonly JobPolicy[]): readonly JobPolicy[] {
+  const set = policies.filter(({ origin }) => origin === 'option');
+  const open = policies.filter(({ attempts }) => attempts.kind !== 'finite' || attempts.count !== 1);
+  return set.length > 0 ? set : open.length > 0 ? open : policies;
+}
+
+interface Retries {
+  readonly attempts: BackgroundFact;
+  readonly delay: BackgroundFact;
+}
+
+function ofPolicy({ origin, location, attempts, delay, firstDelayMs }: JobPolicy, library: string): Retries {
+  const unknown = { ...UNKNOWN, ...(location && { at: placeOf(location) }) };
+  if (attempts.kind === 'unknown') return { attempts: unknown, delay: NOT_SEEN };
+  const limit =
+    attempts.kind === 'endless'
+      ? NO_LIMIT
+      : attempts.count === undefined
+        ? 'limited'
+        : attempts.count === 1
+          ? '1'
+          : `at most ${attempts.count}`;
+  if (location === undefined)
+    return { attempts: { state: 'not-seen', text: `not seen; the default of ${library} is ${limit}` }, delay: NOT_SEEN };
+  const fact = seen(origin === 'default' && limit !== 'limited' ? `${limit} (default of ${library})` : limit, location);
+  if (delay === undefined || limit === '1') return { attempts: fact, delay: NOT_SEEN };
+  if (delay.kind === 'unknown') return { attempts: fact, delay: unknown };
+  const from = firstDelayMs === undefined ? '' : ` from ${duration(firstDelayMs)}`;
+  const text =
+    delay.kind === 'growing' ? `growing${from}` : delay.kind === 'constant' && delay.ms !== undefined ? duration(delay.ms) : delay.kind;
+  return { attempts: fact, delay: seen(text, location) };
+}
+
+function ofConsumer({ broker, redelivery, redeliveryMs, queue, deletesAfterRetries, at }: ConsumerModel): Retries {
+  if (redelivery === 'none') return { attempts: seen('1', at), delay: NOT_SEEN };
+  const delay = redeliveryMs === undefined ? NOT_SEEN : seen(duration(redeliveryMs), at);
+  const count = queue?.maxReceiveCount?.value ?? (deletesAfterRetries === undefined ? undefined : deletesAfterRetries + 1);
+  if (redelivery === 'unlimited') return { attempts: seen(NO_LIMIT, at), delay };
+  if (redelivery === 'limited') return { attempts: seen(count === undefined ? 'limited' : `at most ${count}`, at), delay };
+  return { attempts: redelivery === 'unknown' ? { state: 'not-seen', text: `not seen; ${broker} may redeliver` } : NOT_SEEN, delay };
+}
+
+/** The sites are those of this worker's code. */
+export function failureOf(
+  { entry, at, consumers, polls }: FoundWorker,
+  work: EntryWork | undefined,
+  attempts: Facts,
+  acks: readonly Acknowledgement[],
+  webhooks: readonly WebhookSite[],
+): { readonly facts: Facts; readonly losesWork: boolean } {
+  const losses = [
+    ...acks.flatMap(lossOf),
+    ...webhooks.flatMap(({ outcome, callee, location }) =>
+      outcome.kind === 'safe'
+        ? []
+        : seen(`${outcome.kind === 'unsafe' ? 'lost' : 'may be lost'}: answers with success even if ${callee} fails`, location),
+    ),
+  ];
+  const recoveries = polls
+    .filter(({ claim }) => claim)
+    .map(backgroundRow)
+    .map(({ recovery }) => ({ ...recovery, text: `recovery after a crash: ${recovery.text}` }));
+  const { sources: [sender] = [], redelivery } = entry?.delivery ?? {};
+  const endless = attempts
+    .filter(({ text }) => text.startsWith(NO_LIMIT))
+    .map((fact) => ({ ...fact, text: 'never: it is retried without limit' }));
+  const ends = [...(endless.length > 0 ? endless : consumers.flatMap(endOf))];
+  if (ends.length === 0 && work?.engine !== undefined) ends.push(seen(`as a failed run in ${work.engine}`, at));
+  if (ends.length === 0 && entry?.webhook && sender !== undefined && redelivery !== undefined) {
+    const ofWebhook =
+      redelivery === 'automatic' ? `an error response goes back to ${sender}` : `${sender} does not send it again by itself`;
+    ends.push(seen(ofWebhook, at));
+  }
+  const lost = losses.find(({ text }) => text.startsWith('lost'));
+  return {
+    facts: [...(lost ? [lost] : [...losses.slice(0, 1), ...ends]), ...recoveries],
+    losesWork: lost !== undefined || polls.some(({ claim }) => claim?.recovery === 'none'),
+  };
+}
+
+function lossOf({ timing, location, discards }: Acknowledgement): Facts {
+  if (timing.kind === 'on-delivery') return [seen('lost: acknowledged on delivery', location)];
+  if (!('work' in timing)) return [];
+  if (discards) return [seen(`rejected if ${timing.work} fails`, location)];
+  const how = timing.kind === 'swallowed' ? `even if ${timing.work} fails` : `before ${timing.work} ends`;
+  return [seen(`lost: marked as done ${how}`, location)];
+}
+
+function endOf({ broker, deadLetter, redelivery, deletesAfterRetries, queue, at }: ConsumerModel): Facts {
+  if (deadLetter === 'unknown') return [{ state: 'not-seen', text: 'dead-letter queue not seen' }];
+  if (deadLetter === 'yes') {
+    if (queue?.isDeadLetterQueue === true && queue.deadLetter.value !== true) return [seen('back in this dead-letter queue', at)];
+    return [seen(redelivery === 'limited' ? 'in a dead-letter queue' : `as a failed job in ${broker}`, at)];
+  }
+  return redelivery === 'none' || deletesAfterRetries !== undefined ? [seen('lost: the message is dropped', at)] : [];
+}

@@ -1,0 +1,151 @@
+/** One row for each job, consumer, schedule, workflow, webhook and poller. */
+import type { EntryWork } from '../../src/link/index.ts';
+import type { Location } from '../../src/link/program-facts.ts';
+import { comparePlaces, compareText, siteKey } from '../model/place.ts';
+import type { BackgroundFact, Worker } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+import { backgroundRow, NOT_SEEN, seen } from './background-work.ts';
+import { driverOf, failureOf, retriesOf } from './worker-delivery.ts';
+import { findWorkers, isWithin, type FoundWorker } from './worker-list.ts';
+import { guardsOf, harmOf, repeatsOf, worstWrite } from './worker-repeats.ts';
+
+/** By the harm of the repeated write. Among equals, those that lose work come first, and then those without a guard. */
+export function workerTable(reviewed: Reviewed): readonly Worker[] {
+  const sites = sitesOf(reviewed);
+  const isUnguarded = ({ guards }: Worker): number => Number(guards.every(({ state }) => state !== 'seen'));
+  return findWorkers(reviewed)
+    .map((worker) => rowOf(worker, sites))
+    .sort(
+      (a, b) =>
+        a.harm - b.harm ||
+        isUnguarded(b.row) - isUnguarded(a.row) ||
+        comparePlaces(a.row.at, b.row.at) ||
+        compareText(a.row.name, b.row.name),
+    )
+    .map(({ row }) => row);
+}
+
+interface Located {
+  readonly location: Location;
+}
+
+/** Returns a function that selects the sites in a worker's registration or in the functions that it reaches. */
+function selecting<Site extends Located>(sites: readonly Site[], { system }: Reviewed): (worker: FoundWorker) => readonly Site[] {
+  const placed = sites.map((site) => ({ site, functions: system.contextOf?.(site.location).functions.slice(-1) ?? [] }));
+  return ({ entry, consumers }) =>
+    placed
+      .filter(
+        ({ site: { location }, functions }) =>
+          consumers.some((consumer) => consumer.location && siteKey(consumer.location) === siteKey(location)) ||
+          (entry !== undefined &&
+            ((consumers.length === 0 && isWithin(location, entry.location)) || functions.some((span) => entry.functions.has(span)))),
+      )
+      .map(({ site }) => site);
+}
+
+function sitesOf(reviewed: Reviewed) {
+  const { sites, hotspots } = reviewed;
+  const locks = sites.flatMap((file) => file.locks).filter(({ purpose, purposeUnknown }) => purpose !== 'cooldown' && !purposeUnknown);
+  return {
+    hotspots: hotspots.filter(({ repeats }) => repeats),
+    ownHotspots: selecting(
+      hotspots.filter(({ repeats, source }) => repeats && source !== 'retried-write' && source !== 'retried-post'),
+      reviewed,
+    ),
+    locks: selecting(locks, reviewed),
+    acks: selecting(
+      sites.flatMap((file) => file.acknowledgements),
+      reviewed,
+    ),
+    schedules: sites.flatMap((file) => file.schedules ?? []),
+    webhookRepeats: selecting(
+      sites.flatMap((file) => file.webhookRepeats ?? []),
+      reviewed,
+    ),
+    webhookFailures: selecting(
+      sites.flatMap((file) => file.webhookFailures ?? []),
+      reviewed,
+    ),
+  };
+}
+
+function rowOf(worker: FoundWorker, sites: ReturnType<typeof sitesOf>): { readonly row: Worker; readonly harm: number } {
+  const { entry, at, services, polls } = worker;
+  const work = entry?.work();
+  const runs = work?.runs ?? [];
+  const webhooks = entry?.webhook ? sites.webhookRepeats(worker) : [];
+  // The hotspot of a queue's retry stands at its options, and may be shared by several workers.
+  const duplicates = new Set(runs.flatMap((run) => run.duplicates.map(({ repeats }) => siteKey(repeats.location))));
+  const atOptions = sites.hotspots.filter(
+    ({ location, repeats }) =>
+      repeats &&
+      duplicates.has(siteKey(repeats.location)) &&
+      work?.policies.some((policy) => policy.location && isWithin(location, policy.location)),
+  );
+  const named = [...sites.ownHotspots(worker), ...atOptions, ...webhooks.filter(({ outcome }) => outcome.kind === 'unsafe')];
+  const write = worstWrite(
+    named.flatMap(({ repeats }) => repeats ?? []),
+    runs,
+  );
+  const claims = polls
+    .map(backgroundRow)
+    .flatMap(({ claim }) => (claim.state === 'seen' ? { ...claim, text: `claim: ${claim.text}` } : []));
+  const locks = sites
+    .locks(worker)
+    .filter(({ location }) => !polls.some(({ claim }) => claim && siteKey(claim.location) === siteKey(location)))
+    .slice(0, 1)
+    .map(({ location }) => seen('a lock, against overlap only', location));
+  const isClaim = ({ at: place }: BackgroundFact): boolean =>
+    claims.some((claim) => claim.at && place && comparePlaces(claim.at, place) === 0);
+  const guards = guardsOf(write, runs, webhooks).filter((guard) => !isClaim(guard));
+  const confined = sites.schedules.flatMap(({ location, work: scheduled }) =>
+    entry && siteKey(location) === siteKey(entry.location) && scheduled.kind === 'safe' && !scheduled.reason.includes('safe to repeat')
+      ? seen(scheduled.reason, location)
+      : [],
+  );
+  const { attempts, delay } = retriesOf(worker, work);
+  const failure = failureOf(worker, work, attempts, sites.acks(worker), entry?.webhook ? sites.webhookFailures(worker) : []);
+  const name = nameOf(worker);
+  const row: Worker = {
+    kind: kindOf(worker, work),
+    name,
+    ...(entry?.handlerName !== undefined && !name.includes(entry.handlerName) && entry.by !== 'request' && { handler: entry.handlerName }),
+    at,
+    services,
+    driver: cell(driverOf(worker, work)),
+    attempts: cell(attempts),
+    delay: cell(delay),
+    repeats: [repeatsOf(write, runs, entry)],
+    guards: cell([...guards, ...claims, ...locks, ...confined]),
+    failure: cell(failure.facts),
+  };
+  return { row, harm: failure.losesWork ? Math.min(harmOf(write), LOST_WORK) - 0.5 : harmOf(write) };
+}
+
+/** Lost work ranks after repeated payments, credits and bulk messages. */
+const LOST_WORK = 3;
+
+/** Each text once. Facts that were seen replace a bare "not seen". */
+function cell(facts: readonly BackgroundFact[]): readonly BackgroundFact[] {
+  const distinct = facts.filter(
+    (fact, index) => fact.text !== NOT_SEEN.text && facts.findIndex(({ text }) => text === fact.text) === index,
+  );
+  return distinct.length > 0 ? distinct : [NOT_SEEN];
+}
+
+function kindOf({ entry, consumers }: FoundWorker, work: EntryWork | undefined): Worker['kind'] {
+  if (work?.engine !== undefined) return 'workflow';
+  if (entry?.webhook !== undefined) return 'webhook';
+  if (entry?.by === 'job' || consumers.some(({ redelivery }) => redelivery === 'job-options')) return 'job';
+  if (entry?.by === 'message' || consumers.length > 0) return 'consumer';
+  return entry?.by === 'cron' && entry.poller === undefined ? 'schedule' : 'poller';
+}
+
+function nameOf({ entry, consumers, polls: [poll] }: FoundWorker): string {
+  const topics = [...new Set(consumers.flatMap((consumer) => consumer.topics))].join(', ');
+  if (topics !== '') return topics;
+  if (entry === undefined) return consumers[0]?.broker ?? `poll ${poll?.name ?? ''}`.trim();
+  if (entry.by === 'job' && entry.ownPaths.length > 0) return entry.ownPaths.join(', ');
+  const isNamedByHandler = entry.by === 'cron' && !entry.poller && entry.delivery?.runsOnEveryReplica === true;
+  return (isNamedByHandler ? entry.handlerName : undefined) ?? entry.name;
+}

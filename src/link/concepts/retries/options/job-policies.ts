@@ -1,0 +1,65 @@
+/** Which retry options apply to the jobs of a handler? The code that adds a job sets them, or its queue does. */
+import type { LibraryFacts } from '../../../../catalog/schema.ts';
+import { factsOf } from '../../../callgraph/callers.ts';
+import { locate, type FileUnit } from '../../../ir/unit.ts';
+import type { Delay, Location } from '../../../program-facts.ts';
+import { defineQuery, programOrFile } from '../../../query/query.ts';
+import { absent, type FunctionValue } from '../../../values/abstract.ts';
+import type { Program } from '../../../values/program.ts';
+import { jobHandlers } from '../effects/job-handlers.ts';
+import type { AttemptLimit, RetryConfig } from './config.ts';
+import { configuredDelay, configuredDelayTimes } from './effective-delay.ts';
+import { allJobsRunOnce, sitesPerCaller } from './overridden-defaults.ts';
+import { reportedRetryOption } from './report-location.ts';
+import { optionSitesInScope, retryConfigOf, type OptionSite } from './site.ts';
+import { attemptsWithPredicate } from './stop-conditions.ts';
+
+export interface JobPolicy {
+  /** 'default': no option was found where jobs are added. 'assumed': neither the queue nor such a place was found. */
+  readonly origin: 'option' | 'default' | 'assumed';
+  readonly location?: Location | undefined;
+  readonly attempts: AttemptLimit;
+  readonly delay?: Delay;
+  readonly firstDelayMs?: number | undefined;
+}
+
+/** One policy for each queue and each call that adds a job for these handlers. */
+export function jobPolicies(program: Program, from: FileUnit, handlers: readonly FunctionValue[]): readonly JobPolicy[] {
+  return jobSites(program, from).flatMap(({ site, handled }): readonly JobPolicy[] => {
+    const handler = handlers.find((fn) => handled.some((other) => factsOf(other) === factsOf(fn)));
+    if (handler === undefined || allJobsRunOnce(program, site, handler)) return [];
+    const option = reportedRetryOption(program, site);
+    const location = option?.unit && option.span ? locate(option.unit, option.span) : locate(site.ref.unit, site.ref.call.span);
+    return [{ origin: option === undefined ? 'default' : 'option', location, ...scheduleOf(retryConfigOf(program, site)) }];
+  });
+}
+
+/** What the library does with a job that has no options. */
+export function defaultJobPolicy(program: Program, { retries = {} }: LibraryFacts): JobPolicy | undefined {
+  const facts = Object.values(retries).find(({ form, attempts }) => form === 'redelivery' && attempts.paths.length > 0);
+  return facts && { origin: 'assumed', ...scheduleOf({ program, facts, options: absent }) };
+}
+
+function scheduleOf(config: RetryConfig): Omit<JobPolicy, 'origin'> {
+  return {
+    attempts: attemptsWithPredicate(config),
+    delay: configuredDelay(config).delay,
+    firstDelayMs: configuredDelayTimes(config).first,
+  };
+}
+
+const jobSites = defineQuery(
+  (program: Program, from: FileUnit): readonly { readonly site: OptionSite; readonly handled: readonly FunctionValue[] }[] => {
+    const isOfJobs = ({ facts }: OptionSite): boolean => facts.form === 'redelivery' && facts.attempts.paths.length > 0;
+    return optionSitesInScope(program, from)
+      .filter(isOfJobs)
+      .flatMap((site) => {
+        // A wrapper gets its queue or its options from its callers.
+        const isOpen = jobHandlers(program, site).length === 0 || attemptsWithPredicate(retryConfigOf(program, site)).kind === 'unknown';
+        const perCaller = isOpen ? sitesPerCaller(program, site.ref).filter(isOfJobs) : [];
+        return perCaller.length > 0 ? perCaller : [site];
+      })
+      .map((site) => ({ site, handled: jobHandlers(program, site) }));
+  },
+  { key: programOrFile },
+);

@@ -1,0 +1,43 @@
+/** When the handler of an entry point runs again, and what it then repeats. */
+import { contains } from '../../ir/span.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { Entry } from '../../summaries/entries/entries.ts';
+import { libraryCalleeOf } from '../../values/callee.ts';
+import type { Program } from '../../values/program.ts';
+import { periodOf, repeatersIn, scheduleText } from '../background/index.ts';
+import { hasRepeatingJob, secondRunOf, workflowTasksIn, type WorkflowTask } from '../messaging/index.ts';
+import { defaultJobPolicy, jobPolicies, type JobPolicy } from '../retries/index.ts';
+import { ofActivity } from './entry-delivery.ts';
+import type { EntryWork } from './facts.ts';
+
+export function workOfEntry(program: Program, unit: FileUnit, entry: Entry): EntryWork {
+  const { by, handlers, span } = entry;
+  const repeater = repeatersIn(program, unit).find((one) => one.span[0] === span[0]);
+  const tasks = workflowTasksIn(program, unit).filter((task) => contains(span, task.span));
+  const steps = tasks.flatMap(({ handler, resumed }) => (handler ? secondRunOf(program, handler, resumed?.fn) : []));
+  return {
+    periodMs: repeater && periodOf(program, repeater),
+    schedule: repeater && scheduleText(program, repeater),
+    isScheduledJob: tasks.some(({ scheduled }) => scheduled) || (by === 'job' && handlers.some((fn) => hasRepeatingJob(program, fn, unit))),
+    policies: by === 'request' || repeater ? [] : policiesOf(program, unit, entry, tasks[0]),
+    // A workflow may also write outside its steps.
+    runs: [...steps, ...handlers.map((handler) => secondRunOf(program, handler))],
+    engine: tasks[0]?.site.broker ?? ofActivity(program, unit, entry)[0]?.title,
+  };
+}
+
+function policiesOf(
+  program: Program,
+  unit: FileUnit,
+  { handlers, call, span }: Entry,
+  task: WorkflowTask | undefined,
+): readonly JobPolicy[] {
+  if (task?.attempts !== undefined) {
+    const { count, isDefault } = task.attempts;
+    return [{ origin: isDefault ? 'default' : 'option', location: locate(unit, span), attempts: { kind: 'finite', by: 'count', count } }];
+  }
+  const found = jobPolicies(program, unit, handlers);
+  const library = call && libraryCalleeOf(program, { unit, call })?.library;
+  const assumed = found.length === 0 && library ? defaultJobPolicy(program, library) : undefined;
+  return assumed ? [assumed] : found;
+}
