@@ -114,7 +114,7 @@ function isHidden({ rule, item, service, at }: Change, lacking: Review, having: 
   return undecided(lacking) > undecided(having);
 }
 
-function isUnread({ looked }: Review, file: string): boolean {
+export function isUnread({ looked }: Review, file: string): boolean {
   return looked.warnings.some(({ path, about }) => path === file && about === undefined);
 }
 

@@ -3,6 +3,7 @@ import { comparePlaces } from '../model/place.ts';
 import type { Change, NotCompared, Review, ReviewChanges, ReviewScope } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
 import { countEvidence } from '../verdicts/evidence-counts.ts';
+import { additionsSince } from './additions.ts';
 import { covers, rulesOf, whyNotFixed, whyNotNew, withOtherVariant, type CurrentFiles } from './comparable.ts';
 import { compareFailures } from './failures.ts';
 import { withCurrentNames } from './renamed-services.ts';
@@ -26,6 +27,7 @@ export function compareReviews(stored: Review, current: Review, files: CurrentFi
   if (differences.length > 0) notes.push('Verdicts are not compared.');
   if (name !== current.repository.name) notes.push(`The earlier review is of ${name}, this one of ${current.repository.name}.`);
   if (earlier.date > current.date) notes.push('The earlier review has a later date than this one.');
+  const additions = additionsSince(earlier, current);
   return {
     since: { date: earlier.date, ...(commit !== undefined && { commit }) },
     new: appeared.changes,
@@ -39,7 +41,8 @@ export function compareReviews(stored: Review, current: Review, files: CurrentFi
       from: countEvidence(earlier.guidelines[index]?.items ?? []),
       to: countEvidence(items),
     })),
-    notes,
+    ...additions,
+    notes: [...notes, ...additions.notes],
   };
 }
 

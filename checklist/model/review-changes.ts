@@ -2,6 +2,7 @@
 import type { Severity } from '../../rules/finding.ts';
 import type { Place } from './place.ts';
 import type { EvidenceCounts, ItemVerdict } from './review-items.ts';
+import type { Worker } from './review-workers.ts';
 
 /** What a later comparison needs to know besides `Review.service` and `Review.looked`. */
 export interface ReviewScope {
@@ -26,6 +27,10 @@ export interface ReviewChanges {
   readonly evidence?: readonly { readonly guideline: number; readonly from: EvidenceCounts; readonly to: EvidenceCounts }[];
   /** What reviewers recorded, which `new`, `fixed` and `unchanged` leave out. Absent if there is nothing to compare. */
   readonly reviewers?: ReviewerChanges;
+  /** Absent if another release made the earlier review. */
+  readonly newDependencies?: readonly { readonly service: string; readonly peer: string; readonly at?: Place }[];
+  /** In the order of `Review.workers`. Absent if another release made the earlier review. */
+  readonly newWorkers?: readonly Pick<Worker, 'kind' | 'name' | 'at' | 'services'>[];
   /** Sentences that qualify the comparison. */
   readonly notes: readonly string[];
 }

@@ -15,6 +15,8 @@ const dependency = object(
   { service: text, peer: text, libraries: list(text), at: list(object({ path: text })) },
   { peerProduct: text, peerAliases: list(text) },
 );
+const facts = list(object({ state: text, text }));
+const worker = object({ kind: text, name: text, at: place, driver: facts, repeats: facts }, { handler: text });
 const traits = object({ scope: text, code: text, target: text }, { reaches: text });
 const hotspot = object({ fingerprint: text, status: text, question: text, items: list(text), location }, { services: list(text) });
 const citation = object({ path: text, line: integer }, { excerpt: object({ firstLine: integer, lines: list(text) }) });
@@ -60,6 +62,7 @@ const STORED_REVIEW = object(
     blindSpots: list(object({ path: text })),
     services: list(object({ name: text }, { variant: object({ judged: text }) })),
     serviceDependencies: list(dependency),
+    workers: list(worker),
     systemRisks: list(object({}, { rank: integer })),
     reviewerRisks: list(reviewerRisk),
     triage: list(triage),

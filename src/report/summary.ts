@@ -75,6 +75,15 @@ function changeLines({ changes }: Review, palette: Palette): readonly Line[] {
       const where = palette.cyan(visible(placeLabel(change.at)));
       return { text: `  ${colour(label.padEnd(labelWidth))} ${where} ${visible(sentence)}`, indent: labelWidth + 3 };
     });
+  const additions = [
+    (changes.newDependencies ?? []).map(({ service, peer, at }) => ({ at, what: `Dependency: ${service} → ${peer}` })),
+    (changes.newWorkers ?? []).map(({ kind, name, at }) => ({ at, what: `Worker: ${name} (${kind})` })),
+  ].flatMap((all) =>
+    all.slice(0, MAX_CHANGES).map(({ at, what }): Line => {
+      const where = at ? `${palette.cyan(visible(placeLabel(at)))} ` : '';
+      return { text: `  ${palette.yellow('added'.padEnd(labelWidth))} ${where}${visible(what)}`, indent: labelWidth + 3 };
+    }),
+  );
   return [
     indented(palette.bold(visible(changeCounts(changes))), 0),
     ...listed('new', palette.red, reviewers?.new),
@@ -83,6 +92,7 @@ function changeLines({ changes }: Review, palette: Palette): readonly Line[] {
     ...listed('fixed', palette.green, changes.fixed),
     ...listed('closed', palette.green, reviewers?.closed),
     ...listed('dismissed', palette.magenta, reviewers?.dismissed),
+    ...additions,
     ...changeNotes(changes).map((note) => indented(visible(note), 2)),
   ];
 }

@@ -4,7 +4,8 @@ import { limitedTable, type Markup, type Row, type Section } from './markup.ts';
 import { oneLine, placeLabel } from './phrases.ts';
 
 /** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged. 1 dismissed.` */
-export function changeCounts({ since, new: added, fixed, unchanged, notCompared, reviewers }: ReviewChanges): string {
+export function changeCounts(changes: ReviewChanges): string {
+  const { since, new: added, fixed, unchanged, notCompared, reviewers, newDependencies = [], newWorkers = [] } = changes;
   const ifAny = (total: number | undefined, label: string): readonly string[] => (total ? [`${total} ${label}`] : []);
   const skipped = notCompared.reduce((sum, { count }) => sum + count, 0);
   const recorded = reviewers?.new ?? [];
@@ -19,7 +20,11 @@ export function changeCounts({ since, new: added, fixed, unchanged, notCompared,
   ];
   // These can overlap with the totals: a dismissed failure is also unchanged.
   const decisions = [...ifAny(reviewers?.dismissed.length, 'dismissed'), ...ifAny(reviewers?.recheck.length, 'to recheck')].join(', ');
-  return `Since ${since.date}: ${totals.join(', ')}.${decisions && ` ${decisions}.`}`;
+  const additions = [
+    ...ifAny(newDependencies.length, newDependencies.length === 1 ? 'new dependency' : 'new dependencies'),
+    ...ifAny(newWorkers.length, newWorkers.length === 1 ? 'new worker' : 'new workers'),
+  ].join(', ');
+  return `Since ${since.date}: ${totals.join(', ')}.${decisions && ` ${decisions}.`}${additions && ` ${additions}.`}`;
 }
 
 /** `[proposed] The cursor skips rows` */
@@ -44,11 +49,21 @@ export function changeSections({ changes }: Review, markup: Markup): readonly Se
   // These places are in the earlier commit, so a link would lead to the wrong line.
   const fixed = changes.fixed.map((change) => row(change, code(placeLabel(change.at))));
   const verdicts = changes.verdicts.map(({ item, from, to }) => ({ cells: [text(item), text(from), verdict(to)] }));
+  const dependencies = (changes.newDependencies ?? []).map(({ service, peer, at }) => ({
+    services: [service, peer],
+    cells: [text(`${service} → ${peer}`), at ? place(at) : '–'],
+  }));
+  const workers = (changes.newWorkers ?? []).map(({ kind, name, at, services }) => ({
+    services,
+    cells: [code(name), text(kind), place(at)],
+  }));
   const blocks = [
     ...changeNotes(changes).map((note) => markup.paragraph(text(note))),
     ...reviewerTables(changes, markup),
     ...limitedTable(markup, ['New', 'Where', 'Severity', 'Item'], added),
     ...limitedTable(markup, ['Fixed', 'Where it was', 'Severity', 'Item'], fixed),
+    ...limitedTable(markup, ['New dependency', 'Where'], dependencies),
+    ...limitedTable(markup, ['New worker', 'Kind', 'Where'], workers),
     markup.table(['Item', 'Earlier verdict', 'Verdict now'], verdicts),
   ];
   return [{ id: 'changes', title: `Changes since ${changes.since.date}`, blocks }];

@@ -1,0 +1,231 @@
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { Review, Worker } from '../../checklist/index.ts';
+import { toMarkdown } from '../../src/report/index.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { violations } from '../support/schemas.ts';
+import { scratch } from '../support/scratch.ts';
+
+const SETUP = `import { Pool } from 'pg'; import express from 'express'; import cron from 'node-cron'; import Stripe from 'stripe';
+import { Queue, Worker } from 'bullmq'; import { Kafka } from 'kafkajs'; import { Inngest } from 'inngest'; import { WebSocket } from 'ws';
+const db = new Pool(); const app = express(); const stripe = new Stripe(process.env.KEY); app.listen(80);
+const note = (text) => db.query('INSERT INTO notes (text) VALUES ($1)', [text]);`;
+
+const BILLING = `const billing = new Queue('billing', { defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 2000 } } });
+app.post('/orders', async (req, res) => { await billing.add('charge', req.body); res.end(); });
+new Worker('billing', async (job) => {
+  await note('charging');
+  await stripe.charges.create({ amount: job.data.amount, currency: 'eur' });
+});`;
+
+const POLLER = `async function tick() {
+  const { rows } = await db.query("UPDATE jobs SET status = 'running', locked_at = now() WHERE status = 'pending' RETURNING *");
+  for (const row of rows) {
+    await fetch('https://mail.acme.dev/send', { method: 'POST', body: row.body });
+    await db.query("UPDATE jobs SET status = 'done' WHERE id = $1", [row.id]);
+  }
+}
+setInterval(tick, 2000);`;
+
+const WEBHOOK = `app.post('/stripe', async (req, res) => {
+  const event = stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], process.env.SECRET);
+  await db.query('UPDATE accounts SET balance = balance + $1 WHERE id = $2', [event.data.object.amount, event.data.object.customer]);
+  res.end();
+});`;
+
+const CONSUMER = `const consumer = new Kafka({}).consumer({ groupId: 'g' }); await consumer.subscribe({ topic: 'orders' });
+await consumer.run({ eachMessage: async ({ message }) => { await note(message.value); } });`;
+
+const WORKFLOW = `new Inngest({ id: 'shop' }).createFunction({ id: 'welcome' }, { event: 'joined' }, async ({ step }) => {
+  await step.run('first', () => note('a'));
+  await step.run('second', () => note('b'));
+});`;
+
+const NIGHTLY = `async function nightly() { await note('night'); } cron.schedule('0 3 * * 1-5', nightly);`;
+
+const service = (...parts: string[]) => scratch({ 'server.ts': [SETUP, ...parts].join('\n') });
+
+async function reviewOf(root: string, ...flags: string[]): Promise<Review> {
+  const review = JSON.parse((await fallacies(root, 'review', '--format', 'json', ...flags)).stdout) as Review;
+  expect(violations('review', review)).toEqual([]);
+  return review;
+}
+
+const cells = ({ driver, attempts, delay, repeats, guards, failure }: Worker) =>
+  [driver, attempts, delay, repeats, guards, failure].map((facts) => facts.map(({ text }) => text).join('; '));
+
+describe('the table of workers', () => {
+  it('has one row for each worker, by harm, and a place for each fact that was seen', async () => {
+    const socket = `new WebSocket('wss://feed.acme.dev').on('message', (data) => note(data));`;
+    const { workers = [], background } = await reviewOf(service(NIGHTLY, CONSUMER, WORKFLOW, POLLER, WEBHOOK, BILLING, socket));
+    expect(workers.map(({ kind }) => kind)).toEqual(['job', 'webhook', 'poller', 'schedule', 'consumer', 'workflow']);
+    expect(workers.map(cells)).toMatchInlineSnapshot(`
+      [
+        [
+          "BullMQ",
+          "at most 5",
+          "growing from 2 s",
+          "a payment: stripe.charges.create",
+          "not seen",
+          "as a failed job in BullMQ",
+        ],
+        [
+          "Stripe requests",
+          "Stripe decides",
+          "not seen",
+          "a change of a balance or stock: db.query",
+          "not seen",
+          "an error response goes back to Stripe",
+        ],
+        [
+          "interval, every 2 s; polls table jobs",
+          "not seen",
+          "not seen",
+          "only if its guard fails, a creation: fetch",
+          "claim: sets running",
+          "recovery after a crash: not seen",
+        ],
+        [
+          "node-cron, 0 3 * * 1-5, on every replica",
+          "not seen",
+          "not seen",
+          "a creation: db.query",
+          "not seen",
+          "not seen",
+        ],
+        [
+          "Kafka",
+          "no limit",
+          "not seen",
+          "a creation: db.query",
+          "not seen",
+          "never: it is retried without limit",
+        ],
+        [
+          "Inngest",
+          "at most 5 (default of Inngest)",
+          "not seen",
+          "a creation: db.query",
+          "not seen",
+          "as a failed run in Inngest",
+        ],
+      ]
+    `);
+    const facts = workers.flatMap((one) => [one.driver, one.attempts, one.delay, one.repeats, one.guards, one.failure].flat());
+    expect(facts.filter(({ state, at }) => state === 'seen' && at === undefined)).toEqual([]);
+    expect(background).toHaveLength(1);
+  });
+
+  it('names the write that the hotspot names', async () => {
+    const review = await reviewOf(
+      service(`new Worker('billing', async (job) => { await note('a'); await stripe.charges.create({ amount: job.data.amount }); });`),
+    );
+    const hotspots = review.guidelines.flatMap(({ items }) => items).flatMap((item) => item.hotspots ?? []);
+    expect(hotspots.find(({ source }) => source === 'consumer-write')?.repeats?.call).toBe('stripe.charges.create');
+    expect(review.workers).toMatchObject([
+      { attempts: [{ text: 'not seen; the default of BullMQ is 1' }], repeats: [{ text: 'a payment: stripe.charges.create' }] },
+    ]);
+  });
+
+  it('shows a key only if no other write repeats', async () => {
+    const charge = 'await stripe.charges.create({ amount: 1 }, { idempotencyKey: job.data.id });';
+    const { workers = [] } = await reviewOf(
+      service(`new Worker('keyed', async (job) => { ${charge} });`, `new Worker('mixed', async (job) => { ${charge} await note('a'); });`),
+    );
+    expect(workers.map((one) => [one.name, ...cells(one).slice(3, 5)])).toEqual([
+      ['mixed', 'a creation: db.query', 'not seen'],
+      ['keyed', 'not seen', 'an idempotency key'],
+    ]);
+  });
+
+  it('says where a failure is lost', async () => {
+    const { workers = [] } = await reviewOf(
+      service(`new Worker('notes', async (job) => { try { await note(job.data); } catch (error) { console.error(error); } });`),
+    );
+    expect(workers.map((one) => cells(one)[5])).toEqual([expect.stringMatching(/^lost: marked as done even if/)]);
+  });
+
+  it('folds the rows after the tenth', async () => {
+    const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('<b>${index}', async (job) => note(job.data));`));
+    for (const format of ['md', 'html']) {
+      const { stdout } = await fallacies(root, 'review', '--format', format);
+      const [shown = '', folded = ''] = stdout.slice(stdout.indexOf('Background work (12)')).split('<summary>2 more workers</summary>');
+      expect([shown, folded].map((part) => part.match(/as a failed job in BullMQ/g)?.length)).toEqual([10, 2]);
+      if (format === 'html') expect(stdout).not.toContain('<b>1');
+    }
+  });
+
+  it('lists the workers of one service with --service, and a shared worker once', async () => {
+    const app = (name: string) => ({
+      [`${name}/package.json`]: JSON.stringify({ name, scripts: { start: 'node main.js' } }),
+      [`${name}/main.js`]: `${SETUP}\nimport '../shared/sweep.js';\nnew Worker('${name}', async (job) => note(job.data));`,
+    });
+    const root = scratch({
+      ...app('mail'),
+      ...app('pay'),
+      'shared/sweep.js': `import cron from 'node-cron'; cron.schedule('* * * * *', function sweep() {});`,
+    });
+    const listed = async (...flags: string[]) =>
+      (await reviewOf(root, ...flags)).workers?.map(({ name, services }) => `${name}: ${services.join()}`);
+    expect(await listed()).toEqual(['mail: mail', 'pay: pay', 'sweep: mail,pay']);
+    expect(await listed('--service', 'pay')).toEqual(['pay: pay', 'sweep: pay']);
+  });
+
+  it('shows the pollers of a stored review that has no workers', async () => {
+    const { workers, ...stored } = await reviewOf(service(POLLER));
+    expect(workers).toHaveLength(1);
+    expect(toMarkdown(stored)).toMatch(/Background work \(1\)[^]*\| Claim \| Recovery \|[^]*sets running/);
+  });
+});
+
+describe('review --since', () => {
+  const CRM = `app.get('/crm', () => fetch(process.env.CRM_URL + '/people'));`;
+  const edit = (root: string, file: string, change: (text: string) => string) => {
+    writeFileSync(path.join(root, file), change(readFileSync(path.join(root, file), 'utf8')));
+  };
+  async function saved(root: string, ...flags: string[]): Promise<string> {
+    await fallacies(root, 'review', '--format', 'json', '--output', 'before.json', ...flags);
+    return root;
+  }
+  const changesOf = async (root: string) => (await reviewOf(root, '--since', 'before.json')).changes;
+
+  it('lists new dependencies and workers in each format', async () => {
+    const root = await saved(service(NIGHTLY));
+    edit(root, 'server.ts', (text) => `${text}\n${CONSUMER}`);
+    expect(await changesOf(root)).toMatchObject({
+      newDependencies: [{ peer: 'Kafka' }],
+      newWorkers: [{ kind: 'consumer', name: 'orders' }],
+    });
+    for (const format of ['summary', 'checklist', 'md', 'html']) {
+      const { stdout } = await fallacies(root, 'review', '--since', 'before.json', '--format', format);
+      expect(stdout.replace(/\s+/g, ' ')).toContain('1 new dependency, 1 new worker.');
+      if (format !== 'checklist') expect(stdout).toMatch(/(?:New dependency|Dependency:)[^]*→ Kafka[^]*(?:New worker|Worker:)[^]*orders/);
+    }
+  });
+
+  it('does not list what was renamed or moved', async () => {
+    const root = await saved(service(NIGHTLY, BILLING, CRM));
+    edit(root, 'server.ts', (text) =>
+      `\n\n${text}`.replaceAll('nightly', 'daily').replaceAll("'billing'", "'pay'").replace('CRM_URL', 'CRM_BASE'),
+    );
+    renameSync(path.join(root, 'server.ts'), path.join(root, 'main.ts'));
+    expect(await changesOf(root)).toMatchObject({ newDependencies: [], newWorkers: [] });
+  });
+
+  it('does not list what the earlier review left out', async () => {
+    const root = await saved(scratch({ 'server.ts': `${SETUP}\nimport './jobs.ts';`, 'jobs.ts': `${SETUP}\n${CONSUMER}` }), 'server.ts');
+    expect(await changesOf(root)).toMatchObject({ newDependencies: [], newWorkers: [] });
+  });
+
+  it.each([
+    ['has no workers', (review: Review) => ({ ...review, workers: undefined })],
+    ['is of another release', (review: Review) => ({ ...review, workers: [], tool: { ...review.tool, version: '0.0.1' } })],
+  ])('lists nothing if the earlier review %s', async (_, change) => {
+    const root = await saved(service(BILLING));
+    edit(root, 'before.json', (text) => JSON.stringify(change(JSON.parse(text) as Review)));
+    const changes = await changesOf(root);
+    expect([changes?.newWorkers, changes?.newDependencies]).toEqual([undefined, undefined]);
+    expect(changes?.notes.join()).toContain('Dependencies and workers are not compared');
+  });
+});
