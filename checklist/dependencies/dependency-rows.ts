@@ -1,3 +1,4 @@
+import { productNamed } from '../../src/link/index.ts';
 import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
 import { listedEntries, type DependencyModel, type SystemModel } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
@@ -5,6 +6,7 @@ import type { AffectedEntryPoints, ServiceDependency } from '../model/review.ts'
 import { idempotencyOf } from './dependency-table.ts';
 import { latencyOf } from './latency.ts';
 import { retriesFor } from './retries-of-dependency.ts';
+import { sharedServers } from './shared-servers.ts';
 import { timeoutsOf } from './timeouts-of-dependency.ts';
 
 const MAX_PLACES = 20;
@@ -24,6 +26,7 @@ export function dependencyRows(
     constructs.flatMap((construct) => construct.runs.map((effect) => ({ construct, effect }))),
     ({ effect }) => effect.location,
   );
+  const servers = sharedServers(system.dependencies.map(({ peer }) => peer));
 
   return new Map(
     system.dependencies.map((dependency) => {
@@ -43,6 +46,7 @@ export function dependencyRows(
       const runs = all.flatMap(({ location }) => runsAt(location)).filter(({ construct }) => service.files.has(construct.location.path));
       const payments = calls.flatMap(({ payment, ...call }) => (payment ? [{ ...call, key: payment.key }] : []));
       const latency = latencyOf(latencies);
+      const server = servers.get(peer.name);
       const row: ServiceDependency = {
         service: service.name,
         peer: peer.name,
@@ -51,6 +55,8 @@ export function dependencyRows(
         ...(peer.role && { peerRole: peer.role }),
         ...(peer.product !== undefined && { peerProduct: peer.product }),
         peerAliases: dependency.aliases ?? [],
+        ...(server !== undefined && { peerServer: server }),
+        ...((payments.length > 0 || productNamed(peer.product ?? '')?.role === 'payments') && { payments: true }),
         kind,
         libraries: unique(
           [...all, ...consumers]

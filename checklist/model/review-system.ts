@@ -57,7 +57,7 @@ export type PeerKind = 'service' | 'database' | 'cache' | 'broker' | 'external' 
 /** Everything that one service does with one peer: a row of the dependency table, and an edge of the map. */
 export interface ServiceDependency {
   readonly service: string;
-  /** `Stripe`, `MongoDB (orders-db)`, or a service's name. Equal names are one node of the map. Holds no credentials. */
+  /** `Stripe`, `MongoDB (orders-db)`, or a service's name. Equal names are one peer. Holds no credentials. */
   readonly peer: string;
   readonly peerKind: PeerKind;
   /** Refines `peerKind`: a queue of jobs, a search index, or a store of files. */
@@ -68,6 +68,10 @@ export interface ServiceDependency {
   readonly peerProduct?: string;
   /** Hosts and client packages by which other reports can name this peer. */
   readonly peerAliases?: readonly string[];
+  /** Set if other peers are on the same server, as `Redis` and `BullMQ on Redis` are. The map draws them as one node. */
+  readonly peerServer?: string;
+  /** The peer is a payment provider, or a call to it moves money. */
+  readonly payments?: true;
   readonly kind: Dependency['kind'];
   /** Titles of the client libraries. */
   readonly libraries: readonly string[];

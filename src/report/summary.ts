@@ -105,7 +105,8 @@ function mapLines(review: Review, palette: Palette): readonly Line[] {
     [...groupBy(ofService, ({ direction }) => direction).values()].map((group, index) => {
       const [{ service, direction }] = group;
       const name = (index === 0 ? visible(service.label) : '').padEnd(column);
-      const peers = group.map((edge) => visible(peersOfEdge(edge)) + (edge.inferred ? ' (inferred)' : '')).join(', ');
+      const groupsLast = group.toSorted((a, b) => Number(a.peer.isGroup) - Number(b.peer.isGroup));
+      const peers = groupsLast.map((edge) => visible(peersOfEdge(edge)) + (edge.inferred ? ' (inferred)' : '')).join(', ');
       return { text: `  ${palette.cyan(name)} ${ARROWS[direction]} ${peers}`, indent: column + 5 };
     }),
   );

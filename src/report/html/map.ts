@@ -50,7 +50,8 @@ export function mapFigure(review: Review): string {
 
   const options: (readonly [number, string])[] = [];
   function addOption(node: MapNode, label: string, names: readonly string[]): number {
-    const title = names.length === 1 ? `If ${names.join()} fails` : `If all of these fail: ${firstOf(names, 8)}`;
+    const subject = names.length === 1 ? names.join() : label;
+    const title = node.isGroup && names.length > 1 ? `If all of these fail: ${firstOf(names, 8)}` : `If ${subject} fails`;
     const index = addOutage(
       node.id,
       title,
@@ -62,7 +63,7 @@ export function mapFigure(review: Review): string {
   }
 
   function selectable(node: MapNode): Attributes {
-    if (node.names.length > 1) for (const name of node.names) addOption(node, name, [name]);
+    if (node.isGroup) for (const name of node.names) addOption(node, name, [name]);
     const outage = addOption(node, node.label, node.names);
     return { id: node.id, class: `node ${node.kind}`, role: 'button', tabindex: 0, 'aria-pressed': 'false', 'data-outage': outage };
   }
@@ -153,8 +154,8 @@ function captionOf(node: MapNode, review: Review): Caption {
   return [truncate(visible(name), MAX_CHARACTERS), truncate(visible(detail), MAX_CHARACTERS)];
 }
 
-function describeNode({ names, kind }: MapNode, { services = [], serviceDependencies = [] }: Review): string {
-  if (names.length > 1) return names.join(', ');
+function describeNode({ names, kind, isGroup }: MapNode, { services = [], serviceDependencies = [] }: Review): string {
+  if (names.length > 1) return isGroup ? names.join(', ') : kind;
   const service = services.find(({ name }) => name === names[0]);
   if (kind === 'unknown') return 'unresolved';
   if (kind === 'coordination') return 'coordination service';

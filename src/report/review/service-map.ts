@@ -17,6 +17,8 @@ export interface MapNode {
   readonly kind: NodeKind;
   /** The services or peers that it stands for. */
   readonly names: readonly string[];
+  /** It stands for several systems, and not for the peers on one server. */
+  readonly isGroup: boolean;
 }
 
 export interface MapEdge {
@@ -40,7 +42,9 @@ export interface ServiceMap {
 }
 
 interface Member {
-  readonly name: string;
+  readonly label: string;
+  /** One service or peer, or the peers on one server. */
+  readonly names: readonly string[];
   readonly kind: NodeKind;
   /** Grows with the dependencies that it takes part in, and the entry points behind them. */
   readonly weight: number;
@@ -59,18 +63,27 @@ const GROUP_LABELS: Readonly<Record<NodeKind, string>> = {
 
 const DRAWN_AS = { queue: 'broker', search: 'database', storage: 'database' } as const;
 
-/** Maps services, then stores and queues, then folded vendors. */
-export function serviceMap({ services: declared = [], serviceDependencies = [] }: Review): ServiceMap {
+/** Maps services, then stores and queues, then folded vendors. The peers of top risks and of payments are never grouped. */
+export function serviceMap({ services: declared = [], serviceDependencies = [], systemRisks = [] }: Review): ServiceMap {
   const dependencies = worthDrawing(serviceDependencies, declared);
   const members = membersOf(dependencies, declared);
+  const prominent = new Set([
+    ...systemRisks.filter(({ firstPage }) => firstPage).flatMap(({ service, peer }) => [service, peer]),
+    ...dependencies.filter(({ payments }) => payments).map(({ peer }) => peer),
+  ]);
+  const isProminent = ({ names }: Member): boolean => names.some((name) => prominent.has(name));
+  const prominentFirst = (all: readonly Member[]): readonly Member[] =>
+    all.toSorted((a, b) => Number(isProminent(b)) - Number(isProminent(a)));
+  const peerNodes = (all: readonly Member[], limit: number, prefix: string): readonly MapNode[] =>
+    nodesOf(all, prominentFirst(all).slice(0, Math.max(limit, all.filter(isProminent).length)), prefix);
   const ofKind = (...kinds: readonly NodeKind[]): readonly Member[] => members.filter(({ kind }) => kinds.includes(kind));
   const peers = [
-    ...nodesOf(ofKind('database', 'cache', 'broker', 'coordination', 'registry'), MAX_STORES, 'p'),
-    ...nodesOf(ofKind('external'), MAX_VENDORS, 'v'),
-    ...nodesOf(ofKind('unknown'), Math.max(0, MAX_VENDORS - ofKind('external').length), 'u'),
+    ...peerNodes(ofKind('database', 'cache', 'broker', 'coordination', 'registry'), MAX_STORES, 'p'),
+    ...peerNodes(ofKind('external'), MAX_VENDORS, 'v'),
+    ...peerNodes(ofKind('unknown'), MAX_VENDORS - ofKind('external').length, 'u'),
   ];
   for (let limit = MAX_SERVICES; ; limit -= 1) {
-    const services = nodesOf(ofKind('service'), limit, 's');
+    const services = nodesOf(ofKind('service'), prominentFirst(ofKind('service')).slice(0, limit), 's');
     const all = edgesOf(dependencies, [...services, ...peers]);
     if (all.length <= MAX_EDGES) return { nodes: [...services, ...peers], edges: all, listed: [] };
     // Arrows from every service to the same few stores would hide those between services.
@@ -83,7 +96,7 @@ export function serviceMap({ services: declared = [], serviceDependencies = [] }
 /** The far end of an edge. A service may use only some members of a group. */
 export function peersOfEdge({ peer, dependencies }: MapEdge): string {
   const names = [...new Set(dependencies.map((dependency) => dependency.peer))];
-  if (names.length === peer.names.length) return peer.label;
+  if (!peer.isGroup || names.length === peer.names.length) return peer.label;
   return names.length === 1 ? truncate(names.join(), MAX_LABEL) : `${names.length} of ${peer.label}`;
 }
 
@@ -101,31 +114,45 @@ function worthDrawing(dependencies: readonly ServiceDependency[], services: read
 
 /** The heaviest first. */
 function membersOf(dependencies: readonly ServiceDependency[], declared: readonly Service[]): readonly Member[] {
+  const onServer = groupBy(dependencies, ({ peer, peerServer }) => peerServer ?? peer);
   const ends = dependencies.flatMap((dependency): Member[] => {
-    const { service, peer, peerKind, peerType, peerRole } = dependency;
+    const { service, peer, peerServer } = dependency;
     const weight = 1 + blastRadius(dependency);
     return [
-      { name: service, kind: 'service', weight },
-      { name: peer, kind: peerRole ?? (peerType === undefined ? peerKind : DRAWN_AS[peerType]), weight },
+      { label: service, names: [service], kind: 'service', weight },
+      { ...serverOf(onServer.get(peerServer ?? peer) ?? [dependency]), weight },
     ];
   });
   const services = declared
     .filter(({ analysed, kind }) => analysed && kind !== 'unassigned')
-    .map(({ name }): Member => ({ name, kind: 'service', weight: 0 }));
-  return [...groupBy([...ends, ...services], ({ name }) => name).values()]
+    .map(({ name }): Member => ({ label: name, names: [name], kind: 'service', weight: 0 }));
+  return [...groupBy([...ends, ...services], ({ label }) => label).values()]
     .map((same) => ({ ...same[0], weight: same.reduce((sum, { weight }) => sum + weight, 0) }))
     .sort((a, b) => b.weight - a.weight);
 }
 
-/** A node for each of the first `limit` members, and one for each kind among the rest. */
-function nodesOf(members: readonly Member[], limit: number, prefix: string): readonly MapNode[] {
-  const single = members.slice(0, limit);
-  const groups = [...single.map((member) => [member] as const), ...groupBy(members.slice(limit), ({ kind }) => kind).values()];
+/** `Redis with BullMQ (cache)` for the peers on one server. */
+function serverOf(dependencies: readonly [ServiceDependency, ...ServiceDependency[]]): Omit<Member, 'weight'> {
+  const store = dependencies.find(({ peerType }) => peerType !== 'queue') ?? dependencies[0];
+  const { peer, peerServer = peer, peerKind, peerType, peerRole } = store;
+  const kind = peerRole ?? (peerType === undefined ? peerKind : DRAWN_AS[peerType]);
+  const names = [...new Set(dependencies.map((dependency) => dependency.peer))];
+  if (names.length === 1) return { label: peer, names, kind };
+  const queues = [...new Set(dependencies.filter((one) => one.peerType === 'queue').flatMap(({ peerProduct }) => peerProduct ?? []))];
+  const label = queues.length === 0 ? peerServer : peerServer.replace(/(?= \()|$/, () => ` with ${queues.join(', ')}`);
+  return { label, names, kind };
+}
+
+/** A node for each of the `shown` members, and one for each kind among the rest. */
+function nodesOf(members: readonly Member[], shown: readonly Member[], prefix: string): readonly MapNode[] {
+  const single = members.filter((member) => shown.includes(member));
+  const rest = members.filter((member) => !shown.includes(member));
+  const groups = [...single.map((member) => [member] as const), ...groupBy(rest, ({ kind }) => kind).values()];
   return groups.map((group, index) => {
-    const [{ name, kind }] = group;
+    const [{ label: name, kind }] = group;
     const more = single.some((member) => member.kind === kind) ? 'more ' : '';
     const label = group.length === 1 ? truncate(name, MAX_LABEL) : `${group.length} ${more}${GROUP_LABELS[kind]}`;
-    return { id: `${prefix}${index}`, label, kind, names: group.map((member) => member.name) };
+    return { id: `${prefix}${index}`, label, kind, names: group.flatMap(({ names }) => names), isGroup: group.length > 1 };
   });
 }
 
