@@ -50,9 +50,9 @@ export const coordinationIsExpensive: Guideline = {
     },
     {
       id: '6.5',
-      title: 'A check that guards money or stock is atomic with its write',
-      question: 'Can only one of two concurrent requests pass a check that guards money or stock?',
-      rules: [{ rule: 'no-check-then-act' }],
+      title: 'A read that decides a write is atomic with it',
+      question: 'Can only one of two concurrent requests pass a check that guards money or stock, and is no update lost?',
+      rules: [{ rule: 'no-check-then-act' }, { rule: 'no-lost-update', againstOnly: true }],
       scope: { appliesWith: ['write to a store'], looksFor: 'tests of a stored status or limit that guard money or stock' },
     },
   ],

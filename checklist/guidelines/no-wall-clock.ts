@@ -55,10 +55,7 @@ export const noWallClock: Guideline = {
       id: '4.6',
       title: 'Logical clocks or versions where causality matters',
       question: 'Do versions or sequence numbers order the updates that can conflict?',
-      rules: [
-        { rule: 'no-wall-clock-ordering', decides: ['order', 'last-write-wins', 'version', 'watermark'] },
-        { rule: 'no-lost-update' },
-      ],
+      rules: [{ rule: 'no-wall-clock-ordering', decides: ['order', 'last-write-wins', 'version', 'watermark'] }],
       check: 'logicalClocks',
       needsPerson: true,
       open: {

@@ -13,7 +13,7 @@ export default defineRule<object, MessageId>({
   fallacy: 'latency is zero',
   severity: 'high',
   preset: 'strict',
-  items: ['4.6'],
+  items: ['6.5'],
   messages: {
     rows: {
       what: '{callee} overwrites {field} with a value computed from an earlier read of it.',

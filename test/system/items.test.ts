@@ -217,8 +217,6 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
     ['pass', 'the update repeats the limit', posting(db, takeOne('stock', 'AND stock > 0'))],
     ['fail', 'only the read tests the limit', posting(db, takeOne('stock'))],
     ['review', 'decoy: the counter holds no value', posting(db, takeOne('reminders'))],
-  ],
-  '4.6': [
     [
       'fail',
       'read, change, write back',
