@@ -10,7 +10,17 @@ export interface ServiceEntry {
 
 const HTTP_METHOD = /^(?:get|post|put|patch|delete|head)$/i;
 const GENERIC_NAME = /^(?:index|main|default|run|handler|lambda|route|page|src|\[.*)$/;
-const TRIGGERS = { request: 'handler', message: 'consumer', job: 'job', cron: 'schedule' } as const;
+/** The second noun is for a name that already has the first. */
+const NOUNS = {
+  request: ['handler', 'endpoint'],
+  message: ['consumer', 'handler'],
+  job: ['job', 'worker'],
+  cron: ['schedule', 'job'],
+  poller: ['poller', 'loop'],
+} as const;
+/** Such a name says only that this is background work. */
+const NAME_OF_ROLE = /^(?:(?:worker|job|queue|consumer|process|processor|handle|handler|cron|schedule|scheduler|poller)s?\.?)+$/i;
+const CRON_EXPRESSION = /\*|^[\d,/ ?-]+$/;
 
 const qualifiersByService = new WeakMap<ServiceModel, ReadonlyMap<EntryModel, string>>();
 
@@ -21,16 +31,16 @@ export function entryLabel({ service, entry }: ServiceEntry): string {
     qualifiersOf(
       service.entries,
       (one) => shortLabel(service, one),
-      ({ qualifier, name, handlerName }) => [qualifier, name.split(' ')[0], handlerName],
+      ({ qualifier, name, handlerName }) => [qualifier, name.replace(/^new /, '').split(' ')[0], handlerName],
     );
   qualifiersByService.set(service, qualifiers);
   return qualified(shortLabel(service, entry), qualifiers.get(entry));
 }
 
 function shortLabel(service: ServiceModel, model: EntryModel): string {
-  const { sharedName: name = model.name, qualifier, by, location, poller, registeredAt } = model;
+  const { sharedName: name = model.name, qualifier, by, location, poller, registeredAt, handlerName } = model;
   const consumer = service.consumers.find(({ entry }) => entry?.name === name && siteKey(entry.location) === siteKey(location));
-  const [callee = '', ...rest] = name.split(' ');
+  const [callee = '', ...rest] = name.replace(/^new /, '').split(' ');
   const given = rest.join(' ');
   if (by === 'request' && given !== '') {
     const verb = callee.slice(callee.lastIndexOf('.') + 1).replace(/^onRequest/, '');
@@ -41,9 +51,21 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
   }
   const isExported = service.functions.some(({ entry }) => entry?.exportName === name) && !GENERIC_NAME.test(name);
   const lambda = service.functions.find((one) => one.name === qualifier);
-  const fallback = lambda?.name ?? (isExported || registeredAt ? name : moduleName(location.path));
-  const own = given === '' || given.includes('*') ? fallback : given.replace(/^\//, '');
-  return `the ${consumer?.topics[0] ?? own} ${poller ? 'poller' : TRIGGERS[by]}`;
+  // A platform's schedule follows the path that it requests.
+  const own = given.replace(/ \([^()]*\*[^()]*\)$/, '').replace(/^\//, '');
+  const candidates = [
+    consumer?.topics[0],
+    CRON_EXPRESSION.test(own) ? undefined : own,
+    lambda?.name,
+    (isExported || registeredAt) && given === '' ? name : undefined,
+    by === 'request' || GENERIC_NAME.test(handlerName ?? '') ? undefined : handlerName,
+    moduleName(location.path),
+  ];
+  const subject = candidates.find((one) => one !== undefined && one !== '' && (by === 'request' || !NAME_OF_ROLE.test(one)));
+  const [noun, other] = NOUNS[poller ? 'poller' : by];
+  if (subject === undefined) return `the ${by === 'job' ? other : noun} in ${location.path}`;
+  const unused = [noun, other].find((word) => !subject.toLowerCase().includes(word));
+  return unused === undefined ? subject : `the ${subject} ${unused}`;
 }
 
 /** The last part of a path that says something: `orders` for `orders/src/index.ts`. */

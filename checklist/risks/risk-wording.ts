@@ -1,4 +1,5 @@
 /** Words a risk in the terms of the system: service, peer and entry point. */
+import { cures } from '../../rules/cures.ts';
 import { entriesLabel, peerLabel } from './entry-label.ts';
 import type { RiskSite } from './risk-sites.ts';
 
@@ -40,7 +41,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-pinned-dns/pinnedInstance': 'asks the registry once and keeps the address',
   'no-remote-call-in-loop': 'waits for {peer} once for each element of a list',
   'no-remote-call-in-transaction': 'waits for {peer} inside a database transaction',
-  'no-remote-call-in-transaction/sends': 'sends a {delivers} to {library} before its database transaction commits',
+  'no-remote-call-in-transaction/sends': 'sends a {delivers} through {library} before its database transaction commits',
   'no-remote-call-in-transaction/underLock': 'waits for {peer} while it holds a lock',
   'no-retry-on-permanent-error': 'retries {retried} after any error, even a permanent one',
   'no-stale-coordination-read': 'decides on coordination state from {store} that may be stale',
@@ -70,6 +71,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-idempotency-key/outsideStep': 'repeats a write to {peer} whenever a workflow resumes',
   'require-idempotency-key/redelivered': 'repeats a write to {peer} whenever a job is redelivered',
   'require-idempotency-key/webhook': 'repeats a write to {peer} whenever a {sender} webhook is redelivered',
+  'require-idempotency-key/webhookD1': 'repeats a write to {peer} whenever a {sender} webhook is redelivered',
   'require-jitter': 'retries {retried} without jitter',
   'require-lease-renewal': 'never renews its leadership lease',
   'require-lease-renewal/lossIgnored': 'keeps leading after it has lost its lease',
@@ -111,6 +113,9 @@ export function headline(site: RiskSite): string {
   return phrase.includes(',') ? `In ${where}, ${subject} ${phrase}.` : `${subject} ${phrase}, in ${where}.`;
 }
 
+const UNSENT_EVENT = 'The sender does not repeat the event, so failed work is lost.';
+const REPEATED_EVENT = 'A slow or failed response makes the sender repeat the event.';
+
 /** By `rule/message`, where the consequence of its kind of risk does not fit. */
 const CONSEQUENCES: Readonly<Record<string, string>> = {
   'no-remote-call-in-transaction/sends': 'The receiver can act before the commit, or on a change that is rolled back.',
@@ -118,7 +123,33 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'no-wall-clock-ordering/cursor': 'Rows that share a time or commit late are never read.',
   'require-backoff/spent': 'A short outage uses up every attempt, and the work is never done.',
   'no-wall-clock-id/ownRow': 'Two writers can each take the row for their own.',
+  'no-early-ack/webhook': UNSENT_EVENT,
+  'no-early-ack/webhookBeforeWork': UNSENT_EVENT,
+  'require-idempotency-key/webhook': REPEATED_EVENT,
+  'require-idempotency-key/webhookD1': REPEATED_EVENT,
+  'require-idempotency-key/redelivered': 'A job that fails after the write repeats it.',
+  'require-idempotency-key/outsideStep': 'Every resume repeats the write.',
+  'require-idempotency-key/constant': 'The receiver takes a new operation for a duplicate.',
 };
+
+/** By `rule/message`, where the fix of its kind of risk is for another party or another fault. */
+const FIXES: Readonly<Record<string, string>> = {
+  'no-early-ack/webhook': cures.lateAcknowledgement.variants.webhook,
+  'no-early-ack/webhookBeforeWork': cures.lateAcknowledgement.variants.storeFirst,
+  'no-floating-publish/leftRunning': cures.awaitSend.variants.beforeReturn,
+  'no-wall-clock-id/ownRow': cures.insertResult.fix,
+  'no-wall-clock-id/repetition': cures.idempotencyKey.variants.event,
+  'no-wall-clock-ordering/watermark': cures.cursor.fix,
+  'no-wall-clock-ordering/cursor': cures.cursor.fix,
+  'require-idempotency-key/webhook': cures.deduplication.fix,
+  'require-idempotency-key/webhookD1': cures.deduplication.variants.d1,
+  'require-idempotency-key/outsideStep': cures.idempotencyKey.variants.step,
+};
+
+/** Undefined where that of the kind applies. */
+export function fixAt({ judgement }: RiskSite): string | undefined {
+  return judgement && FIXES[`${judgement.rule}/${judgement.messageId ?? ''}`];
+}
 
 /** Undefined where that of the kind applies. */
 export function consequenceAt({ judgement }: RiskSite): string | undefined {

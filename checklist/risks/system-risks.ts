@@ -6,7 +6,7 @@ import type { Reviewed } from '../scope/reviewed.ts';
 import { entryLabel, peerLabel } from './entry-label.ts';
 import { compareRisks, scoreOf, stakesAt } from './risk-score.ts';
 import { placeKey, riskSites, type RiskSite } from './risk-sites.ts';
-import { consequenceAt, headline } from './risk-wording.ts';
+import { consequenceAt, fixAt, headline } from './risk-wording.ts';
 
 const MAX_PLACES = 20;
 
@@ -66,7 +66,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     severity: lead.severity,
     what: headline(lead),
     consequence: consequenceAt(lead) ?? kind.consequence,
-    fix: kind.fix,
+    fix: fixAt(lead) ?? kind.fix,
     at: placeOf(evidence),
     also: places.slice(1, MAX_PLACES + 1),
     count: places.length,
