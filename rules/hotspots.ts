@@ -8,6 +8,7 @@ import { guardsCacheFill, isInDevelopmentScript } from './hotspot-noise.ts';
 import { SOURCES, UNUSED_CODE_QUESTION, VARIANTS } from './hotspot-sources.ts';
 import { isMigration } from './low-severity.ts';
 import { oneForEachCause } from './one-cause.ts';
+import { isAnsweredBy, questionAboutLack } from './pause-questions.ts';
 import { rules } from './registry.ts';
 import { doubtsAbout } from './stored-retries.ts';
 import { isUnknownAtLimit } from './truncated.ts';
@@ -85,7 +86,7 @@ export function rulesAnswering({ source, rule }: Raised): readonly string[] {
 }
 
 function ask(
-  { kind, observedAs, variant, subject, repeats, location, extent, cause, negligible = false }: Candidate,
+  { kind, observedAs, variant, subject, repeats, location, extent, cause, policy, negligible = false }: Candidate,
   file: HotspotInput,
   broken: readonly Judgement[],
 ): Raised | undefined {
@@ -99,14 +100,19 @@ function ask(
   const atLimit = file.judgements.filter((judgement) => isHere(judgement) && isUnknownAtLimit(judgement));
   const rule = open.find((id) => !atLimit.some((judgement) => judgement.rule === id)) ?? open[0];
   if (rule === undefined) return undefined;
-  const question = [(observedAs ? SOURCES[observedAs].observation : observation)(subject), ...open.map((id) => questions[id])].join(' ');
+  const unanswered = open.filter((id) => !isAnsweredBy(policy, id));
+  const asked = unanswered.length > 0 ? unanswered : open;
+  // An answer also decides what a rule left unknown here.
+  const isJudgedHere = (id: string): boolean => file.judgements.some((judgement) => judgement.rule === id && isHere(judgement));
+  const observed = (observedAs ? SOURCES[observedAs].observation : observation)(subject);
+  const question = [observed, ...asked.map((id) => questionAboutLack(policy, id) ?? questions[id])].join(' ');
   return {
     rule,
     source: kind,
     location,
     question,
-    items: items ?? open.flatMap(firstItemOf),
-    negligible,
+    items: items ?? open.filter((id) => asked.includes(id) || isJudgedHere(id)).flatMap(firstItemOf),
+    negligible: negligible || unanswered.length === 0,
     ...(repeats && { repeats }),
     ...(cause !== undefined && { cause }),
   };

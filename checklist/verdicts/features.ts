@@ -172,7 +172,7 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
       )
       .map(({ origin }) => origin),
   retry: retryPlaces,
-  'name of a retry': either(retryName, hotspotsOf('3.2')),
+  'name of a retry': either(retryName, signs('safeguarded pause'), ...['3.2', '3.3', '3.1'].map(hotspotsOf)),
   'repeated work': repeatedWork,
   lock,
   claim,

@@ -16,6 +16,13 @@ export type HotspotKind =
   | 'clock-key'
   | 'clock-order';
 
+/** What the code shows about a pause between attempts. A missing field is unknown. */
+export interface PausePolicy {
+  readonly growth?: boolean;
+  readonly jitter?: boolean;
+  readonly limit?: true;
+}
+
 export interface HotspotSite {
   readonly kind: HotspotKind;
   /** A form of that kind with a question of its own. */
@@ -27,6 +34,7 @@ export interface HotspotSite {
   readonly repeats?: RepeatedWrite | undefined;
   /** A verdict that overlaps this range is about the same code. */
   readonly extent: Location;
+  readonly policy?: PausePolicy;
   /** It is not asked about. It still counts in the fingerprints of identical code in its function. */
   readonly negligible?: boolean;
   /** Sites of one kind with the same cause are shown as one question. */

@@ -7,16 +7,16 @@ import { exitsOf } from '../../ir/exits.ts';
 import { testOfRegion } from '../../ir/guards.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { isSleep, pausesLocally } from '../../notions/sleep/index.ts';
-import type { HotspotSite } from '../../program-facts.ts';
+import type { HotspotSite, PausePolicy } from '../../program-facts.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
-import { unresolvedHelperRetries } from '../retries/index.ts';
+import { pausePolicy, unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';
 
 /** Each is placed at the loop around it, if there is one. */
 export function failurePauses(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  return unit.facts.calls.flatMap((call) => {
+  const sites = unit.facts.calls.flatMap((call) => {
     const isTimer = calledName(unit, call) === 'setTimeout' && schedulesWork(unit, call);
     if (!isTimer && call.used !== 'awaited') return [];
     const loop = enclosing(unit, call)
@@ -26,8 +26,22 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
     const pauses = call.construct ? pausesLocally : isSleep;
     if (!isTimer && !pauses(program, { unit, call })) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
-    return [siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call))];
+    const site = siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call));
+    return [{ ...site, policy: pausePolicy(program, { unit, call }, isTimer) }];
   });
+  // One hotspot stands for all the pauses of a function.
+  return sites.map((site) => {
+    const siblings = sites.filter(({ extent }) => extent.start.offset === site.extent.start.offset);
+    return { ...site, policy: siblings.map(({ policy }) => policy).reduce(commonPolicy) };
+  });
+}
+
+function commonPolicy(a: PausePolicy, b: PausePolicy): PausePolicy {
+  return {
+    ...(a.growth !== undefined && a.growth === b.growth && { growth: a.growth }),
+    ...(a.jitter !== undefined && a.jitter === b.jitter && { jitter: a.jitter }),
+    ...(a.limit && b.limit && { limit: true }),
+  };
 }
 
 /** `retry(load, { retries: 3, delay: 1000 })` on an unresolved helper, with no mention of jitter. */

@@ -15,6 +15,7 @@ export { configuredAttempts } from './options/attempt-limit.ts';
 export { configuredDelayTimes } from './options/effective-delay.ts';
 export { optionSites } from './options/site.ts';
 export type { DelayTimes } from './policy/delay.ts';
+export { pausePolicy } from './pause-policy.ts';
 export { effectBeforeFailure, REDELIVERY_ON_THROW, type RedeliveryTriggers } from './requeue/effects-before-failure.ts';
 export { implicitRetry } from './library-defaults.ts';
 export { proxiedActivities } from './effects/activity-proxies.ts';

@@ -214,6 +214,7 @@ export interface Sign {
     | 'compared update times'
     | 'clock in a name'
     | 'timer'
+    | 'safeguarded pause'
     | 'event handler'
     | 'webhook';
   readonly location: Location;

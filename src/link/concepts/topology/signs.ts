@@ -18,12 +18,14 @@ import { WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts'
 import { enclosing } from '../../ir/enclosing.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { mayBeCurrentTime } from '../../notions/clock/index.ts';
+import { isSleep, pausesLocally } from '../../notions/sleep/index.ts';
 import { isSqlStatement } from '../../sql/statement-start.ts';
 import { webhooksIn } from '../../summaries/entries/webhooks.ts';
 import { callees } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, stringsIn, textOf, wordOf, wordsWithin } from '../../values/words.ts';
 import { callsOfRun, repeatersIn, type Repeater } from '../background/index.ts';
+import { pausePolicy } from '../retries/index.ts';
 import type { EntryReach, Sign } from './facts.ts';
 
 interface Spanned {
@@ -60,6 +62,7 @@ export function signsIn(program: Program, unit: FileUnit, entries: readonly Entr
         strings.find(({ text }) => /^(?:BEGIN|START TRANSACTION)\b/.test(text)),
     ],
     ['event handler', calls.find((call) => handlesEvent(unit, call))],
+    ['safeguarded pause', calls.find((call) => isSafeguardedPause(program, unit, call))],
     ['waiting loop', calls.find((call) => waitsForEach(unit, call))],
     ['compared update times', values.find((value) => comparesUpdateTimes(unit, value))],
     ['clock in a name', values.find((value) => namePartsOf(unit, value).some((part) => startsWithTime(program, unit, part)))],
@@ -72,6 +75,15 @@ export function signsIn(program: Program, unit: FileUnit, entries: readonly Entr
       ({ location }): Sign => ({ kind: 'webhook', location }),
     ),
   ];
+}
+
+/** A pause with backoff, jitter and a limit raises no hotspot, yet shows that the code retries. */
+function isSafeguardedPause(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const isTimer = calledName(unit, call) === 'setTimeout' && call.used !== 'awaited';
+  const pauses = call.construct ? pausesLocally : isSleep;
+  if (!isTimer && (call.used !== 'awaited' || !pauses(program, { unit, call }))) return false;
+  const { growth, jitter, limit } = pausePolicy(program, { unit, call }, isTimer);
+  return growth === true && jitter === true && limit === true;
 }
 
 /** Any `await` counts, since the client behind it may be unresolved. */

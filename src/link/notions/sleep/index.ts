@@ -4,4 +4,4 @@ export { isExponential } from './exponential.ts';
 export { isSleep, pausesLocally } from './only-sleeps.ts';
 export { awaitedIn } from './promises.ts';
 export { isNamedAsSeconds } from './timers.ts';
-export { hasWait, reachesWait, waitsOf, wrapsWait } from './wait.ts';
+export { hasWait, reachesWait, waitsOf, waitsOfCall, wrapsWait } from './wait.ts';

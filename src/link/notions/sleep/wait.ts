@@ -78,7 +78,8 @@ function waitsOfValue(program: Program, ref: Ref, search: Search): readonly Wait
   return call === undefined ? [] : waitsOfCall(program, { ...ref, call }, deeper(search));
 }
 
-function waitsOfCall(program: Program, ref: CallRef, search: Search): readonly Wait[] {
+/** Like {@link waitsOf}, for the result of a call. */
+export function waitsOfCall(program: Program, ref: CallRef, search = FIND_ALL): readonly Wait[] {
   const promise = chainedPromise(ref);
   if (promise !== undefined) return [...waitsOfValue(program, { ...ref, id: promise }, search), ...callbackWaits(program, ref, search)];
   const resolved = collect(search, callees(program, ref), (callee) => waitsOfCallee(program, ref, callee, search));
