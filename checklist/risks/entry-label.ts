@@ -63,7 +63,7 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
   ];
   const subject = candidates.find((one) => one !== undefined && one !== '' && (by === 'request' || !NAME_OF_ROLE.test(one)));
   const [noun, other] = NOUNS[poller ? 'poller' : by];
-  if (subject === undefined) return `the ${by === 'job' ? other : noun} in ${location.path}`;
+  if (subject === undefined) return `the ${by === 'job' ? other : noun} in ${location.path.split('/').slice(-2).join('/')}`;
   const unused = [noun, other].find((word) => !subject.toLowerCase().includes(word));
   return unused === undefined ? subject : `the ${subject} ${unused}`;
 }

@@ -57,6 +57,12 @@ describe('background work in a sentence', () => {
     const review = await reviewOf(service('shipping', `import { Worker } from 'bullmq'; import cron from 'node-cron';\n${code}`));
     expect(riskOf(review, 'no-timeout')?.what).toBe(`shipping calls stock.acme.dev with no timeout, in ${label}.`);
   });
+
+  it('is known by its file if no name says more', async () => {
+    const code = `import { Worker } from 'bullmq'; const worker = new Worker(config.queue, async () => { ${CALL} });`;
+    const review = await reviewOf({ ...service('shipping', "import './mail/worker.js';"), 'shipping/mail/worker.js': code });
+    expect(riskOf(review, 'no-timeout')?.what).toContain('in the worker in mail/worker.js.');
+  });
 });
 
 it('tells the receiver of a webhook to record the event id', async () => {
