@@ -52,16 +52,16 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
   const isExported = service.functions.some(({ entry }) => entry?.exportName === name) && !GENERIC_NAME.test(name);
   const lambda = service.functions.find((one) => one.name === qualifier);
   // A platform's schedule follows the path that it requests.
-  const own = given.replace(/ \([^()]*\*[^()]*\)$/, '').replace(/^\//, '');
+  const own = given.replace(/ \([^()*]*\*[^()]*\)$/, '').replace(/^\//, '');
   const candidates = [
-    consumer?.topics[0],
     CRON_EXPRESSION.test(own) ? undefined : own,
     lambda?.name,
     (isExported || registeredAt) && given === '' ? name : undefined,
     by === 'request' || GENERIC_NAME.test(handlerName ?? '') ? undefined : handlerName,
     moduleName(location.path),
   ];
-  const subject = candidates.find((one) => one !== undefined && one !== '' && (by === 'request' || !NAME_OF_ROLE.test(one)));
+  const source = consumer?.topics[0] ?? (poller && own !== '' && !CRON_EXPRESSION.test(own) ? own : undefined);
+  const subject = source ?? candidates.find((one) => one !== undefined && one !== '' && (by === 'request' || !NAME_OF_ROLE.test(one)));
   const [noun, other] = NOUNS[poller ? 'poller' : by];
   if (subject === undefined) return `the ${by === 'job' ? other : noun} in ${location.path.split('/').slice(-2).join('/')}`;
   const unused = [noun, other].find((word) => !subject.toLowerCase().includes(word));

@@ -52,6 +52,7 @@ describe('background work in a sentence', () => {
     ['the sendReceipt job', `async function sendReceipt() { ${CALL} } const worker = new Worker(config.queue, sendReceipt);`],
     ['the shipping job', `const worker = new Worker(config.queue, async () => { ${CALL} });`],
     ['the mail-jobs worker', `new Worker('mail-jobs', async () => { ${CALL} });`],
+    ['the jobs worker', `new Worker('jobs', async () => { ${CALL} });`],
     ['the sweep schedule', `async function sweep() { ${CALL} } cron.schedule('*/5 * * * *', sweep);`],
   ])('is %s', async (label, code) => {
     const review = await reviewOf(service('shipping', `import { Worker } from 'bullmq'; import cron from 'node-cron';\n${code}`));
