@@ -53,6 +53,7 @@ export const coordinationIsExpensive: Guideline = {
       title: 'A read that decides a write is atomic with it',
       question: 'Can only one of two concurrent requests pass a check that guards money or stock, and is no update lost?',
       rules: [{ rule: 'no-check-then-act' }, { rule: 'no-lost-update', againstOnly: true }],
+      movedRule: { rule: 'no-lost-update', from: '4.6' },
       scope: { appliesWith: ['write to a store'], looksFor: 'tests of a stored status or limit that guard money or stock' },
     },
   ],

@@ -34,6 +34,8 @@ export interface Item {
   readonly open?: OpenPart;
   /** Name of what makes facts and artefacts lean the answer, see verdicts/leans.ts. */
   readonly lean?: LeanName;
+  /** A rule that answered another item in a released version. Stored answers to that item still cover its sites. */
+  readonly movedRule?: { readonly rule: string; readonly from: string };
 }
 
 export type Subject = 'dependency' | 'retry' | 'lock' | 'clock';

@@ -35,7 +35,8 @@ export function judgeWithAnswers(
     .flatMap(({ items }) => items)
     .map((item) => {
       const ofAcceptances = item.suppressions === 'have owner and expiry' ? acceptances : [];
-      return judgeItem(item, reviewed, [...evidenceOfRisks(item.id, needsOwnEvidence), ...ofAcceptances]);
+      const earlier = given.find((one) => one.item === item.movedRule?.from && one.answer !== 'no' && !whyInvalid(one, reviewed.date));
+      return judgeItem(item, reviewed, [...evidenceOfRisks(item.id, needsOwnEvidence), ...ofAcceptances], earlier);
     });
   const answers = given.map((answer) => {
     const item = judged.find(({ id }) => id === answer.item);
@@ -77,7 +78,7 @@ function acceptance(answer: ItemAnswer, date: string): Evidence {
 
 type Status = Pick<ReviewedAnswer, 'status' | 'problem'>;
 
-function statusOf(given: ItemAnswer, item: ItemReview | undefined, { date, system, allServices }: Reviewed): Status {
+function statusOf(given: ItemAnswer, item: ItemReview | undefined, { date, system, allServices, findings }: Reviewed): Status {
   const reject = (status: Status['status'], reason: string): Status => ({
     status,
     problem: `${subjectOf(given)} ${reason}.`,
@@ -91,8 +92,13 @@ function statusOf(given: ItemAnswer, item: ItemReview | undefined, { date, syste
   if (against) return reject('contradicted', `is contradicted by ${against.path}:${against.line}`);
   if (item.verdict === 'fail' || item.verdict === 'partial' || item.verdict === 'review') return { status: 'applied' };
   // A leftover acceptance would cover the next failure. A review of one part cannot tell that it is left over.
-  const isLeftOver = given.answer === 'accepted' && system.services === allServices;
+  const isLeftOver = given.answer === 'accepted' && system.services === allServices && !coversMovedRule(given, findings);
   return isLeftOver ? reject('unneeded', 'has nothing left to accept; remove it') : { status: 'unneeded' };
+}
+
+function coversMovedRule({ item }: ItemAnswer, findings: Reviewed['findings']): boolean {
+  const moved = guidelines.flatMap(({ items }) => items).flatMap(({ movedRule }) => (movedRule?.from === item ? movedRule.rule : []));
+  return findings.some(({ rule }) => moved.includes(rule));
 }
 
 const CONTRADICTED_BY: Readonly<Record<Answer['answer'], readonly Evidence['verdict'][]>> = {

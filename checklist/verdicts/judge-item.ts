@@ -1,19 +1,28 @@
+import { attribution } from '../answers/answer-validity.ts';
 import type { Item } from '../guidelines/item.ts';
 import { anyOf, scopeOf } from '../guidelines/preconditions.ts';
-import type { Evidence, ItemReview, ReviewedHotspot, SiteCount } from '../model/review.ts';
+import type { Evidence, ItemAnswer, ItemReview, ReviewedHotspot, SiteCount } from '../model/review.ts';
 import { gapsAffecting } from '../scope/blind-spots.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { findFeature } from './features.ts';
 import { sitesOf } from './item-sites.ts';
 import { leanOf } from './leans.ts';
 
-/** Answers one item from the sites that speak for it, and any `further` evidence. */
-export function judgeItem(item: Item, reviewed: Reviewed, further: readonly Evidence[] = []): ItemReview {
+/** Answers one item from the sites that speak for it, and any `further` evidence. `earlier` is a valid answer to the item that its moved rule came from. */
+export function judgeItem(item: Item, reviewed: Reviewed, further: readonly Evidence[] = [], earlier?: ItemAnswer): ItemReview {
   const { id, title, question } = item;
   const failing = further.filter(({ verdict }) => verdict === 'breaks');
-  const evidence = [...failing, ...sitesOf(item, reviewed), ...further.filter((site) => !failing.includes(site))];
+  const moved = item.movedRule?.rule;
+  const own = sitesOf(item, reviewed).map((site): Evidence =>
+    earlier?.answer === 'accepted' && site.rule === moved && site.verdict === 'breaks' ? { ...site, verdict: 'accepted' } : site,
+  );
+  const evidence = [...failing, ...own, ...further.filter((site) => !failing.includes(site))];
   const sites = countSites(evidence);
-  const hotspots = reviewed.hotspots.filter(({ items }) => items.includes(id));
+  const hotspots = reviewed.hotspots
+    .filter(({ items }) => items.includes(id))
+    .map((one): ReviewedHotspot =>
+      earlier && one.rule === moved && one.status === 'open' ? { ...one, status: 'settled', note: attribution(earlier) } : one,
+    );
   const found = withHotspots(item, answer(item, sites, hotspots, reviewed), hotspots);
   const because = found.because + dismissalNote(evidence);
   const judged = { id, title, question, sites, evidence, ...found, because, ...(hotspots.length > 0 && { hotspots }) };

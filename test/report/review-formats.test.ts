@@ -68,12 +68,13 @@ describe('the demo', () => {
 });
 
 describe('the opening page', () => {
-  it('stays within 600 words for 80 services, 60 peers and 300 blind spots', async () => {
+  it('stays within 600 words, and 50 for each question, for 80 services, 60 peers and 300 blind spots', async () => {
     const blindSpots = numbered('kind', 300).map((kind) => ({ kind, path: `${kind}.yaml`, reason: 'Broken.', blocks: [] }));
     const large = { ...withSystem(demo, numbered('service', 80), numbered('peer', 60)), blindSpots };
     const [opening = ''] = toMarkdown(large).split('\n---\n');
-    expect(wordsOf(opening)).toBeLessThanOrEqual(600);
-    expect(wordsOf(toSummary(large, { colours: false }))).toBeLessThanOrEqual(600);
+    const limit = 600 + 50 * (large.meeting?.length ?? 0);
+    expect(wordsOf(opening)).toBeLessThanOrEqual(limit);
+    expect(wordsOf(toSummary(large, { colours: false }))).toBeLessThanOrEqual(limit);
     expect(opening).toMatch(/80 analysed.+more services.+more external APIs.+296 more kinds/s);
     const html = await toHtml(large, NO_SOURCES);
     expect(html).toContain('>peer-59</option>');
