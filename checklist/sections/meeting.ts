@@ -7,6 +7,7 @@ import { shortId } from '../model/short-id.ts';
 import { entryLabel, type ServiceEntry } from '../risks/entry-label.ts';
 import { entriesReaching, placeKey } from '../risks/risk-sites.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
+import { findWorkers, runsCodeAt } from './worker-list.ts';
 
 const MAX_QUESTIONS = 3;
 
@@ -40,13 +41,13 @@ export function meetingQuestions(
 function questionOf(hotspot: ReviewedHotspot, consequence: string, reviewed: Reviewed): MeetingQuestion {
   const { fingerprint, question, location, repeats, items, services = [] } = hotspot;
   const entry = entryOf(hotspot, reviewed);
-  const label = entry && entryLabel(entry);
+  const label = entry ? entryLabel(entry) : workflowOf(hotspot, reviewed);
   const service = entry?.service.name ?? services[0];
-  const subject = `${label ?? 'code with no traced entry point'}${service === undefined ? '' : ` in ${service}`}`;
+  const subject = `${label ?? `the code of ${location.path.split('/').slice(-2).join('/')}`}${service === undefined ? '' : ` in ${service}`}`;
   return {
     hotspot: fingerprint,
     id: shortId(fingerprint),
-    what: `${subject.replace(/^(?:the|code) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))} ${consequence}.`,
+    what: `${subject.replace(/^the /, 'The ')} ${consequence}.`,
     question,
     at: placeOf(location),
     items,
@@ -54,6 +55,16 @@ function questionOf(hotspot: ReviewedHotspot, consequence: string, reviewed: Rev
     ...(label !== undefined && { entryPoint: label }),
     ...(service !== undefined && { service }),
   };
+}
+
+/** A workflow is a worker and no entry point. One in the hotspot's file is preferred, since the retry options are its own. */
+function workflowOf({ location, repeats }: ReviewedHotspot, reviewed: Reviewed): string | undefined {
+  const callers = findWorkers(reviewed).flatMap(({ entry }) =>
+    entry?.by === 'job' && runsCodeAt(entry, repeats?.location ?? location, reviewed) ? [entry] : [],
+  );
+  const workflow = callers.find((entry) => entry.location.path === location.path) ?? callers[0];
+  if (workflow === undefined) return undefined;
+  return /workflow/i.test(workflow.name) ? `the ${workflow.name} function` : `the ${workflow.name} workflow`;
 }
 
 /** The retry of a job is written where the job is added, so the worker that reaches the write is preferred to that producer. */

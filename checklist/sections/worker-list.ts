@@ -1,6 +1,6 @@
 /** Finds each worker of the reviewed services once, with the consumers and polls that belong to it. */
-import type { EntryReach } from '../../src/link/index.ts';
-import type { BackgroundSite, Location } from '../../src/link/program-facts.ts';
+import type { EntryReach, EntryWork } from '../../src/link/index.ts';
+import type { BackgroundSite, Location, RepeatedWrite } from '../../src/link/program-facts.ts';
 import { isRunOnlyByOthers, type ConsumerModel, type ServiceModel } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Place } from '../model/review.ts';
@@ -38,7 +38,7 @@ export function findWorkers(reviewed: Reviewed): readonly FoundWorker[] {
       entry !== undefined && siteKey(entry.location) === siteKey(poll.driver?.at ?? poll.location);
     const isReader = ({ entry, consumers }: FoundWorker): boolean =>
       consumers.some(({ location }) => location && siteKey(location) === siteKey(poll.location)) ||
-      (!poll.isPoller && runs(entry, poll.location, reviewed));
+      (!poll.isPoller && runsCodeAt(entry, poll.location, reviewed));
     const isSameDriver = ({ polls }: FoundWorker): boolean =>
       polls.some(({ driver }) => driver && poll.driver && siteKey(driver.at) === siteKey(poll.driver.at));
     const owner = workers.find(isDriver) ?? workers.find(isReader) ?? workers.find(isSameDriver);
@@ -53,8 +53,28 @@ export function findWorkers(reviewed: Reviewed): readonly FoundWorker[] {
   return workers;
 }
 
+/** The subclasses of one base class share its handler, and that handler's summary has the writes of them all. */
+export function isOwnWrite({ entry }: FoundWorker, { location }: RepeatedWrite): boolean {
+  return entry?.registeredAt === undefined || [...entry.reaches].some((call) => siteKey(call.location) === siteKey(location));
+}
+
+/** Without the writes and job options of the workers that share its registration. */
+export function ownWork(worker: FoundWorker, all: readonly FoundWorker[]): EntryWork | undefined {
+  const [work, shared] = [worker.entry?.work(), worker.entry?.registeredAt];
+  if (work === undefined || shared === undefined) return work;
+  const otherFiles = all
+    .filter(({ entry }) => entry?.registeredAt && siteKey(entry.registeredAt) === siteKey(shared))
+    .map(({ at }) => at.path)
+    .filter((path) => path !== worker.at.path && path !== shared.path);
+  return {
+    ...work,
+    policies: work.policies.filter(({ location }) => location === undefined || !otherFiles.includes(location.path)),
+    runs: work.runs.map((run) => ({ ...run, duplicates: run.duplicates.filter(({ repeats }) => isOwnWrite(worker, repeats)) })),
+  };
+}
+
 /** Whether the code at a location is part of a function that the entry point reaches. */
-function runs(entry: EntryReach | undefined, location: Location, { system }: Reviewed): boolean {
+export function runsCodeAt(entry: EntryReach | undefined, location: Location, { system }: Reviewed): boolean {
   if (entry === undefined) return false;
   return system.contextOf?.(location).functions.some((span) => entry.functions.has(span)) === true;
 }

@@ -6,15 +6,16 @@ import type { BackgroundFact, Worker } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { backgroundRow, NOT_SEEN, seen } from './background-work.ts';
 import { driverOf, failureOf, retriesOf } from './worker-delivery.ts';
-import { findWorkers, isWithin, type FoundWorker } from './worker-list.ts';
+import { findWorkers, isOwnWrite, isWithin, ownWork, type FoundWorker } from './worker-list.ts';
 import { guardsOf, harmOf, repeatsOf, worstWrite } from './worker-repeats.ts';
 
 /** By the harm of the repeated write. Among equals, those that lose work come first, and then those without a guard. */
 export function workerTable(reviewed: Reviewed): readonly Worker[] {
   const sites = sitesOf(reviewed);
   const isUnguarded = ({ guards }: Worker): number => Number(guards.every(({ state }) => state !== 'seen'));
-  return findWorkers(reviewed)
-    .map((worker) => rowOf(worker, sites))
+  const workers = findWorkers(reviewed);
+  return workers
+    .map((worker) => rowOf(worker, ownWork(worker, workers), sites))
     .sort(
       (a, b) =>
         a.harm - b.harm ||
@@ -69,9 +70,12 @@ function sitesOf(reviewed: Reviewed) {
   };
 }
 
-function rowOf(worker: FoundWorker, sites: ReturnType<typeof sitesOf>): { readonly row: Worker; readonly harm: number } {
+function rowOf(
+  worker: FoundWorker,
+  work: EntryWork | undefined,
+  sites: ReturnType<typeof sitesOf>,
+): { readonly row: Worker; readonly harm: number } {
   const { entry, at, services, polls } = worker;
-  const work = entry?.work();
   const runs = work?.runs ?? [];
   const webhooks = entry?.webhook ? sites.webhookRepeats(worker) : [];
   // The hotspot of a queue's retry stands at its options, and may be shared by several workers.
@@ -84,7 +88,7 @@ function rowOf(worker: FoundWorker, sites: ReturnType<typeof sitesOf>): { readon
   );
   const named = [...sites.ownHotspots(worker), ...atOptions, ...webhooks.filter(({ outcome }) => outcome.kind === 'unsafe')];
   const write = worstWrite(
-    named.flatMap(({ repeats }) => repeats ?? []),
+    named.flatMap(({ repeats }) => (repeats && isOwnWrite(worker, repeats) ? repeats : [])),
     runs,
   );
   const claims = polls

@@ -182,6 +182,8 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
   'stored lease': either(
     background((site) => site.claim !== undefined && site.claim.recovery !== 'none'),
     given(storeWrite, signs('lease')),
+    // A lock that no recogniser understands may have a lease.
+    (reviewed) => (either(lock, claim)(reviewed).length > 0 ? [] : given(storeWrite, signs('lock'))(reviewed)),
   ),
   'quorum service': dependencies(({ peer }) => peer.role === 'coordination'),
   'lock beside a cache': given(

@@ -67,6 +67,8 @@ describe('an item without a recognised site', () => {
     ['7.1', 'poller without a claim', POLLER],
     ['7.1', 'working status without a claim', post('/a', `${WRITE} req.job.phase = 'processing';`)],
     ['7.3', 'name of a lock', post('/a', `${WRITE} res.json(req.job.lockedBy);`)],
+    ['7.3', 'name of a lock', post('/a', `${WRITE} await req.store.run('SELECT * FROM queue FOR UPDATE SKIP LOCKED');`)],
+    ['4.5', 'stored lease', post('/a', `${WRITE} await req.store.run('SELECT * FROM queue FOR UPDATE SKIP LOCKED');`)],
   ])('%s is left to review beside a %s', async (id, feature, code) => {
     expect(itemOf(await reviewOf(api(code)), id)).toMatchObject({
       verdict: 'review',

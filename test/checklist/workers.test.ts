@@ -146,6 +146,64 @@ describe('the table of workers', () => {
     expect(workers.map((one) => cells(one)[5])).toEqual([expect.stringMatching(/^lost: marked as done even if/)]);
   });
 
+  it('gives each Temporal workflow the retries and writes of its activities, and names it in the meeting', async () => {
+    const review = await reviewOf(
+      scratch({
+        'server.ts': `${SETUP}\nimport './workflows.js';`,
+        'activities.ts': `import Stripe from 'stripe'; const stripe = new Stripe(process.env.KEY);
+          export async function charge(amount) { await stripe.charges.create({ amount }); }
+          export async function look(id) { return stripe.charges.retrieve(id); }`,
+        'workflows.ts': `import { proxyActivities } from '@temporalio/workflow'; import type * as activities from './activities.js';
+          const { charge } = proxyActivities<typeof activities>({ startToCloseTimeout: '1m' });
+          const twice = proxyActivities<typeof activities>({ startToCloseTimeout: '1m', retry: { maximumAttempts: 2 } });
+          export async function order(amount) { await charge(amount); }
+          export async function audit(id) { await twice.look(id); }
+          export function double(amount) { return amount * 2; }`,
+      }),
+    );
+    expect(review.workers?.map((one) => [one.kind, one.name, cells(one)[1], cells(one)[3]])).toEqual([
+      ['workflow', 'order', 'no limit (default of Temporal)', 'a payment: stripe.charges.create'],
+      ['workflow', 'audit', 'at most 2', 'not seen'],
+    ]);
+    expect(review.meeting?.map(({ entryPoint }) => entryPoint)).toEqual(['the order workflow']);
+  });
+
+  it('keeps apart the subclasses of one worker class, and counts each as the consumer of its queue', async () => {
+    const subclass = (name: string, work: string) => `import Stripe from 'stripe'; import { Base } from './base.js';
+      const stripe = new Stripe(process.env.KEY);
+      export class ${name} extends Base {
+        constructor() { super('${name}'); }
+        async process(job) { await ${work}; }
+        async enqueue(data) { await this.queue.add('run', data, { attempts: ${name.length} }); }
+      }`;
+    const review = await reviewOf(
+      scratch({
+        'server.ts': `${SETUP}\nimport { Pay } from './pay.js'; import { Audit } from './audit.js';
+          const [pay, audit] = [new Pay(), new Audit()];
+          app.post('/a', async (req, res) => { await pay.enqueue(req.body); await audit.enqueue(req.body); res.end(); });`,
+        'base.ts': `import { Queue, Worker } from 'bullmq';
+          export abstract class Base {
+            protected queue: Queue;
+            constructor(name: string) { this.queue = new Queue(name); new Worker(name, async (job) => { await this.process(job); }); }
+            abstract process(job): Promise<void>;
+          }`,
+        'pay.ts': subclass('Pay', 'stripe.charges.create(job.data)'),
+        'audit.ts': subclass('Audit', 'stripe.charges.retrieve(job.data.id)'),
+      }),
+    );
+    const [pay, audit] = ['Pay', 'Audit'].map((name) => JSON.stringify(review.workers?.find((one) => one.name.includes(name))));
+    expect(pay).toContain('a payment: stripe.charges.create');
+    expect(audit).not.toContain('pay.ts');
+    expect(JSON.stringify(review)).not.toContain('no consumer was found');
+  });
+
+  it('lists a timer that sets itself again if it writes', async () => {
+    const timer = (name: string, work: string) =>
+      `async function ${name}() { try { await ${work}; } finally { setTimeout(${name}, 5000); } }\n${name}();`;
+    const { workers = [] } = await reviewOf(service(timer('beat', "note('alive')"), timer('warm', "fetch('https://rates.acme.dev')")));
+    expect(workers.map((one) => cells(one)[3])).toEqual(['a creation: db.query']);
+  });
+
   it('folds the rows after the tenth', async () => {
     const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('<b>${index}', async (job) => note(job.data));`));
     for (const format of ['md', 'html']) {

@@ -24,6 +24,8 @@ export interface WorkflowTask extends Consumer {
   readonly attempts?: { readonly count: number; readonly isDefault: boolean } | undefined;
   /** Its retry options form a retry construct, which already lists what it repeats. */
   readonly hasRetrySite: boolean;
+  /** A workflow calls it through a proxy. */
+  readonly isActivity?: true;
   /** The function around the steps, if the engine runs it from its start on every resume and retry. */
   readonly resumed?: ResumedFunction | undefined;
 }
@@ -56,7 +58,7 @@ export const workflowTasksIn = defineQuery(
         const activities = proxiedActivities(program, ref).map(({ fn, span = call.calleeSpan }): Work => {
           return { name: factsOf(fn)?.name ?? calleeName(unit, call), span, fn };
         });
-        return asSteps(activities.map((work) => ({ ...taskOf(program, ref, engine, work), hasRetrySite })));
+        return asSteps(activities.map((work) => ({ ...taskOf(program, ref, engine, work), hasRetrySite, isActivity: true })));
       }
       const [fn] = handlerArguments(program, ref, operation);
       const scheduled = operation.entry === 'cron' || engine.schedules.some((slot) => valueAt(program, ref, slot).is === 'constant');

@@ -23,7 +23,7 @@ export interface Topology {
   /** The file starts a NestJS microservice that needs no broker. */
   servesDirectly(path: string): boolean;
   entriesIn(path: string): readonly EntryReach[];
-  /** Timers, pollers and webhook handlers that are not among the entry points. */
+  /** Timers, pollers, workflows and webhook handlers that are not among the entry points. */
   otherWorkersIn(path: string): readonly EntryReach[];
   /** The handlers that Cloudflare calls in a Worker, named as they are exported. */
   workerEntriesIn(path: string): readonly EntryReach[];

@@ -19,6 +19,7 @@ import { enclosing } from '../../ir/enclosing.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { mayBeCurrentTime } from '../../notions/clock/index.ts';
 import { isSleep, pausesLocally } from '../../notions/sleep/index.ts';
+import { EXCLUSIVE_ROW_LOCK } from '../../sql/isolation.ts';
 import { isSqlStatement } from '../../sql/statement-start.ts';
 import { webhooksIn } from '../../summaries/entries/webhooks.ts';
 import { callees } from '../../values/callee.ts';
@@ -45,10 +46,11 @@ export function signsIn(program: Program, unit: FileUnit, entries: readonly Entr
   const names = [...namesIn(unit), ...statements];
   const named = (pattern: RegExp, list: readonly Name[]): Spanned | undefined => list.find(({ text }) => pattern.test(spacedWords(text)));
   const isWorking = (id: ValueId = -1): boolean => CLAIMED_STATE.test(textOf(values[id]) ?? wordOf(unit, id) ?? '');
+  const rowLock = statements.find(({ text }) => EXCLUSIVE_ROW_LOCK.test(text));
   const first: readonly (readonly [Sign['kind'], Spanned | undefined])[] = [
     // As a key, `retries` is an option of a library, which the catalog describes.
     ['retry', named(RETRY_SIGN, names)],
-    ['lock', named(LOCK_SIGN, [...names, ...keys])],
+    ['lock', named(LOCK_SIGN, [...names, ...keys]) ?? rowLock],
     ['lease', named(LEASE_SIGN, [...names, ...keys])],
     [
       'working status',
