@@ -9,7 +9,9 @@ import type { UrlText } from './url-texts.ts';
 
 /** A database in a file needs no timeout, but a deployment may give the client another URL. */
 export function unknownIfLocal(urls: readonly UrlText[]): Outcome | undefined {
-  return urls.every(({ text }) => /^(?:file|sqlite|:memory):/.test(text)) ? { kind: 'unknown', reason: 'its URL names a local file' } : undefined;
+  return urls.every(({ text }) => /^(?:file|sqlite|:memory):/.test(text))
+    ? { kind: 'unknown', reason: 'its URL names a local file' }
+    : undefined;
 }
 
 /** Combines the timeouts of all URLs that the client may use. Undefined if any of them cannot be read. */
