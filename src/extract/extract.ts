@@ -1,5 +1,6 @@
 import { commentsOf } from './comments.ts';
 import type { BindingFacts, CallEvent, CallId, FileFacts, Language, Span } from './file-facts.ts';
+import { withoutLongData } from './long-data.ts';
 import { parse, syntaxErrorsOf, ts } from './parse.ts';
 import type { Binding } from './scopes.ts';
 import { blankOutside, lineStartsOf } from './source-text.ts';
@@ -20,7 +21,7 @@ export function extract(source: SourceText): FileFacts {
   const text = source.code === undefined ? source.text : blankOutside(source.text, source.code);
   const lineStarts = lineStartsOf(source.text);
   try {
-    return read(text, source.language, lineStarts);
+    return read(withoutLongData(text), source.language, lineStarts);
   } catch (error) {
     // Parser and walk call themselves for nested code; a stack that overflows is a RangeError.
     if (error instanceof RangeError) return unreadable(text, source.language, lineStarts);

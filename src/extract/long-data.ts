@@ -1,0 +1,62 @@
+/** Removes the end of long literal data before parsing, since each element costs hundreds of bytes as syntax and facts. */
+import type { Span } from './file-facts.ts';
+
+/** In characters: what an array or object must exceed to be cut, and how much of its start is kept. */
+const LONG = 200_000;
+const KEPT = 20_000;
+/** Stands for the removed elements. The analysis assumes nothing about parsed text, so whatever depends on them is unknown. */
+const REST = '...JSON.parse($)';
+const DATA_TOKEN =
+  /\s+|[,:[\]{}]|-?\.?\d[\w.]*(?:(?<=e)[+-]\d+)?|"(?:[^"\\\n]|\\.){0,9999}"|'(?:[^'\\\n]|\\.){0,9999}'|(?:true|false|null|undefined)\b|[\w$]+(?=:)/y;
+const OPENING = /[[{]/g;
+/** A type can look like data, and has no spread of members. */
+const DECLARES_TYPE = /\b(?:type|interface|enum|declare)\s[^;{}]*$/;
+
+interface Container {
+  readonly start: number;
+  /** The offset after its first comma beyond the kept part. */
+  cut?: number;
+}
+
+/** Every offset stays as it is. */
+export function withoutLongData(text: string): string {
+  if (text.length < LONG) return text;
+  let result = '';
+  for (const [from, to] of longData(text)) result += text.slice(result.length, from) + REST.padEnd(to - from);
+  return result + text.slice(result.length);
+}
+
+/** The ranges to remove, in order and without overlap. */
+function longData(text: string): readonly Span[] {
+  const ranges: Span[] = [];
+  for (let at = 0; ;) {
+    OPENING.lastIndex = at;
+    const start = OPENING.exec(text)?.index;
+    if (start === undefined) return ranges;
+    const found: Span[] = [];
+    at = scanData(text, start, found);
+    if (found.length > 0 && !DECLARES_TYPE.test(text.slice(Math.max(0, start - 200), start))) ranges.push(...found);
+  }
+}
+
+/** Reads from an opening bracket until it closes or the data ends, and returns that offset. Containers that closed before then count. */
+function scanData(text: string, start: number, ranges: Span[]): number {
+  const open: Container[] = [];
+  let at = start;
+  do {
+    DATA_TOKEN.lastIndex = at;
+    if (!DATA_TOKEN.test(text)) break;
+    const [first, inner] = [text[at], open.at(-1)];
+    if (first === '[' || first === '{') open.push({ start: at });
+    else if (first === ',' && inner !== undefined && at - inner.start > KEPT) inner.cut ??= at + 1;
+    else if (first === ']' || first === '}') {
+      const cut = open.pop()?.cut ?? at;
+      if (at - cut > LONG - KEPT) {
+        while ((ranges.at(-1)?.[0] ?? -1) > cut) ranges.pop();
+        ranges.push([cut, at]);
+      }
+    }
+    at = DATA_TOKEN.lastIndex;
+  } while (open.length > 0);
+  return at;
+}
