@@ -12,6 +12,13 @@ const PATTERNS: readonly RegExp[] = [
     'dgi',
   ),
   new RegExp(String.raw`\b(?:createHmac|jwt\.sign|jwt\.verify|auth|login)\((?:\{[^{}]{0,200}\}|[^,(){}]{1,80}),\s{0,80}${STRING}`, 'dg'),
+  // new Sequelize('shop', 'app', 'x'), Buffer.from('app:x'), redis-server --requirepass x
+  new RegExp(String.raw`\bSequelize\((?:[^,(){}]{1,80},){2}\s{0,80}${STRING}`, 'dg'),
+  new RegExp(
+    String.raw`\b(?:Buffer\.from|btoa)\(\s{0,80}(?<quote>['"\x60])[^'"\x60:\s]{0,100}:(?<secret>(?:\\.|(?!\k<quote>)[^\\\n])*)`,
+    'dg',
+  ),
+  /--(?:requirepass|masterauth)['"]?(?:,|\s+-\s)?\s{0,80}['"]?(?<secret>[^\s'"`,\]=][^\s'"`]*)/dg,
   // Query strings, connection strings and unquoted values.
   new RegExp(String.raw`(?:${NAME}|[?&](?:key|sig))=(?<secret>[^\s&;'"\x60=>][^\s&;'"\x60]*)`, 'dgi'),
   new RegExp(String.raw`(?:#|// ).{0,80}?${NAME}: (?<secret>\S+)`, 'dgi'),

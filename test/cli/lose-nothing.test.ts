@@ -53,6 +53,11 @@ it.each([
   "use('postgres://app:hunter2@db/a');",
   "use(env.API_KEY ?? 'hunter2');",
   "use('/a?token=hunter2');",
+  "use(new Sequelize('shop', env.USER, 'hunter2', { host }));",
+  "use(Buffer.from('app:hunter2').toString('base64'));",
+  'use(btoa(`${user}:hunter2`));',
+  "use('redis-server --requirepass hunter2 --port 6379');",
+  "use(['--requirepass', 'hunter2']);",
 ])('masks the secret of %s in a code frame', async (line) => {
   const root = scratch({ 'package.json': '{}', 'src/index.js': `${line}\nawait fetch('https://a.test/');\nsetStatus('paid');\n` });
   const { stdout } = await fallacies(root, 'check');
