@@ -30,6 +30,28 @@ describe('fallacies fix', () => {
     expect(await fix(root)).toMatchObject({ code: 0, stdout: 'No file was changed. No findings left.\n' });
   }, 30_000);
 
+  it.each([
+    ["'https://stock.acme.dev/a'", "'https://stock.acme.dev/b'", 2500],
+    ['`${process.env.STOCK}/a`', '`${process.env.STOCK}/b/${id}`', 2500],
+    ['`${process.env.STOCK}/a`', '`${process.env.MAIL}/b`', 5000],
+    ["'https://stock.acme.dev/a'", "'https://mail.acme.dev/b'", 5000],
+    ['`https://${id}.acme.dev/a`', '`https://${id}.acme.dev/b`', 5000],
+    ['`${id}/a`', '`${id}/b`', 5000],
+  ])('beside a timed call of %s, gives %s %i ms, in the message and the edit', async (timed, untimed, ms) => {
+    const timedCall = (limit: number) => `export const t${limit} = (id) => fetch(${timed}, { signal: AbortSignal.timeout(${limit}) });`;
+    const root = service({ 'a.js': [timedCall(800), timedCall(2500), `export const b = (id) => fetch(${untimed});`].join('\n') });
+    const { findings } = await analyse({ root, contexts: ['server'], rules: ['require-timeout'] });
+    expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining(`AbortSignal.timeout(${ms})`)]);
+    await fix(root);
+    expect(read(root).split('\n')[2]).toContain(`AbortSignal.timeout(${ms})`);
+  });
+
+  it('wraps its notes to the terminal, and never the diff', async () => {
+    const { stdout } = await runCli(['fix', '--dry-run'], { cwd: service(), analyse, env: { COLUMNS: '40' } });
+    expect(stdout).toContain('\n export const load = (url) => fetch(url, {\n');
+    expect(stdout).toContain('Review the diff: each timeout must be\n  longer');
+  });
+
   it.each<[string, (text: string) => Buffer]>([
     ['CRLF', (text) => Buffer.from(text.replaceAll('\n', '\r\n'))],
     ['a byte-order mark', (text) => Buffer.from(`\uFEFF${text}`)],

@@ -68,6 +68,18 @@ describe('jitter for a hand-written delay', () => {
     expect(await delaysOf(edited, 1)).toEqual(before.map((ms) => Math.min(Math.ceil(ms * 1.5), 2 ** 31 - 1)));
   });
 
+  it.each([
+    ['100 * 2 ** attempt', '3', false],
+    ['options.base * 2 ** attempt', '3', false],
+    ['attempt * 100', '3', false],
+    ['100 * 2 ** attempt', '30', true],
+    ['100 * 2 ** attempt', 'options.attempts', true],
+  ])('caps %s over %s attempts only if a timer could overflow', async (delay, attempts, isCapped) => {
+    const { edited } = await fix(loop(`await sleep(${delay});`).replace('attempt < 5', `attempt < ${attempts}`));
+    expect(edited).toContain('Math.random()');
+    expect(edited.includes('2 ** 31 - 1')).toBe(isCapped);
+  });
+
   it('edits the fallback, and not the branch for Retry-After', async () => {
     const { edited } = await fix(loop('if (error.retryAfter) await sleep(error.retryAfter * 1000); else await sleep(100 * 2 ** attempt);'));
     expect(await delaysOf(edited, 1, 2)).toEqual([2000, 2000, 2000, 2000, 2000]);

@@ -1,12 +1,13 @@
 import type { FileContext } from '../../../rules/finding.ts';
 import type { Preset } from '../../engine/result.ts';
 import { Workspace } from '../../engine/workspace.ts';
-import { toWarnings } from '../../report/index.ts';
+import { toWarnings, wrap } from '../../report/index.ts';
 import type { ExitCode } from '../io.ts';
 import { progressTo } from '../progress.ts';
 import { parseRuleIds } from '../rule-info.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
+import { terminalWidth } from '../terminal-width.ts';
 import { fails, type Threshold } from '../threshold.ts';
 import { describeFixes, describeIncomplete, describeScope, describeUnchecked, diffOf } from './output.ts';
 import { planFixes, type FixContext } from './plan-fixes.ts';
@@ -52,7 +53,8 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const edited = [...plan.texts.keys()];
   const unchecked = edited.filter((path) => types.unchecked.has(path));
   const typeNotes = describeUnchecked(unchecked) + describeIncomplete(edited.filter((path) => types.incomplete.has(path)));
-  await io.stdout.write(describeFixes(plan, files, dryRun) + typeNotes + describeScope(root, io.cwd, edited));
+  const notes = describeFixes(plan, files, dryRun) + typeNotes + describeScope(root, io.cwd, edited);
+  await io.stdout.write(notes.replace(/.+/g, (line) => wrap(line, terminalWidth(io), '  ')));
   await io.stderr.write(toWarnings(plan.after.warnings, plan.after.notes));
   return fails(plan.after.findings, options.failOn) ? 1 : 0;
 }

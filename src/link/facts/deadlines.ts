@@ -112,7 +112,7 @@ export type Deadline =
 /** A call that needs a duration of its own. A `transfer` is an upload, a download or a stream. */
 export type SpecialCall = 'payment' | 'keyless-payment' | 'transfer' | 'slow';
 
-/** The duration that the author wrote in an ignored or misspelt option. Without `ms`, it is only known at run time. */
+/** The duration that the author wrote in an ignored or misspelt option, or on another call to the same peer. Without `ms`, it is only known at run time. */
 export interface WrittenDuration {
   readonly option: string;
   readonly ms?: number;

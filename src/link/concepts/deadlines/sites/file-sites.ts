@@ -6,6 +6,7 @@ import type { CallRef } from '../../../values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf } from '../../../values/words.ts';
+import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
 import { withWrittenDuration } from '../advice/written-duration.ts';
 import { ineffectiveAt } from '../ineffective/options.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
@@ -51,7 +52,8 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
       if (site !== undefined) librarySites.set(call, deferToCallerSites(program, ref, site));
     }
   }
-  deadlines.push(...mergeAlternativeClients(unit, librarySites), ...moduleImportSites(program, unit));
+  const advised = withNeighbouringDurations(program, unit, librarySites);
+  deadlines.push(...mergeAlternativeClients(unit, advised), ...moduleImportSites(program, unit));
   return { deadlines: adjustForRuntime(program, unit, deadlines), ineffective };
 }
 

@@ -57,7 +57,7 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
     attempts: unlessEndedByThrow(unit, region.span, { attempts, retries }),
     delay: isWorkflowStep ? { kind: 'unknown', reason: 'the engine that runs it adds its own delay' } : delay,
     jitter,
-    ...(jitter.kind === 'no' && jitterEdit({ program, iteration, scope: { unit }, failing: paths.failurePaths })),
+    ...(jitter.kind === 'no' && jitterEdit({ program, iteration, scope: { unit }, failing: paths.failurePaths }, attempts)),
     purpose,
     ...rollbackFacts(program, unit, paths.failurePaths),
     // Such a loop may count hops, pages or list entries instead of attempts.

@@ -11,20 +11,35 @@ import { awaitedCall, callName, callOf } from '../../../values/words.ts';
 import type { Path } from '../conditions/path.ts';
 import { mayBeExactDelay } from '../delays/exact-delay.ts';
 import { MAX_TIMER_MS } from '../delays/shape.ts';
-import { delayOf, type Timer } from './delay.ts';
+import { delayOf, delayTimesOf, type Timer } from './delay.ts';
 import type { RetryPaths } from './failure-paths.ts';
 
 /** One change for each wait that lacks jitter, or none at all if one of them cannot be edited. */
-export function jitterEdit(retry: RetryPaths, timer?: Timer): Pick<RetryConstruct, 'delayChanges'> {
+export function jitterEdit(retry: RetryPaths, attempts: RetryConstruct['attempts'], timer?: Timer): Pick<RetryConstruct, 'delayChanges'> {
   const changes = new Map<number, DelayChange>();
   for (const path of retry.failing) {
     const { delay, jitter } = delayOf(retry.program, retry.iteration, retry.scope, [path], timer);
     if (delay.kind === 'none' || jitter.kind !== 'no') continue;
     const change = timer === undefined ? changeOfWait(retry, path) : changeOfTimer(retry, timer);
     if (change === undefined) return {};
-    changes.set(change.span[0], change);
+    changes.set(change.span[0], {
+      ...change,
+      mayOverflow: change.mayOverflow && lastDelay(retry, path, attempts, timer) > MAX_TIMER_MS / 2,
+    });
   }
   return changes.size === 0 ? {} : { delayChanges: [...changes.values()] };
+}
+
+/** Assumed where the first delay is unresolved or zero, and where the factor of a growing delay is unresolved. */
+const LONG_FIRST_MS = 60_000;
+const STEEP_FACTOR = 10;
+
+/** A high estimate of the delay after the last attempt. Infinity if the number of attempts is unresolved. */
+function lastDelay({ program, iteration, scope }: RetryPaths, path: Path, attempts: RetryConstruct['attempts'], timer?: Timer): number {
+  if (attempts.kind !== 'finite' || attempts.count === undefined) return Infinity;
+  const { first = 0, growth, factor = STEEP_FACTOR } = delayTimesOf(program, iteration, scope, [path], timer);
+  const start = first > 0 ? first : LONG_FIRST_MS;
+  return growth === 'same' || growth === 'linear' ? start * attempts.count : start * factor ** attempts.count;
 }
 
 /** `setTimeout(connect, delay)` */

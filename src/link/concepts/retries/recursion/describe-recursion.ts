@@ -57,7 +57,11 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
     delay: doubt === undefined ? delay : { kind: 'unknown', reason: doubt },
     jitter,
     ...(jitter.kind === 'no' &&
-      jitterEdit({ program, iteration: retry.iteration, scope: { unit }, failing: failurePaths }, closingTimer(program, unit, cycle))),
+      jitterEdit(
+        { program, iteration: retry.iteration, scope: { unit }, failing: failurePaths },
+        attempts,
+        closingTimer(program, unit, cycle),
+      )),
     purpose,
     ...rollbackFacts(program, unit, failurePaths),
     lifetime: bound.shutdown || purpose === 'connection' ? 'process' : 'request',
