@@ -5,6 +5,7 @@ import { findingsOf, fixFirst } from './fix-first.ts';
 import { count } from './markdown-text.ts';
 import { colourOf, createPalette, type Palette } from './palette.ts';
 import { groupBy } from './review/group-by.ts';
+import { printedId } from './review/phrases.ts';
 import { summaryLine } from './summary-line.ts';
 import { terminalEntries, type EntryOptions } from './terminal-entries.ts';
 import { listItem, placeOf, placeText } from './terminal-text.ts';
@@ -70,7 +71,7 @@ function line(finding: Finding, palette: Palette): string {
 function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): readonly string[] {
   if (hotspots.length === 0) return ['No open hotspots.'];
   const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
-  const advice = 'To settle one, add a fallacies-ignore comment, or answer its fingerprint under `hotspots` in design-review.yml.';
+  const advice = 'To settle one, add a fallacies-ignore comment, or run: fallacies answer ID --answer yes --why REASON';
   return [...blocks, wrap(`${count(hotspots.length, 'hotspot')}. ${advice}`, width)];
 }
 
@@ -82,18 +83,22 @@ function hotspotBlock([first, ...others]: readonly ReviewedHotspot[], palette: P
   if (first === undefined) return '';
   const alsoAt = others.map((one) => {
     const rule = one.rule === first.rule ? '' : one.rule;
-    return [`also ${placeText(placeOf(one))}`, rule, palette.dim(one.fingerprint), visible(one.note ?? '')].filter(Boolean).join('  ');
+    return [`also ${placeText(placeOf(one))}`, rule, idOf(one, palette), visible(one.note ?? '')].filter(Boolean).join('  ');
   });
   return [...hotspotLines(first, palette), ...alsoAt].map((text, index) => wrap(index === 0 ? text : `  ${text}`, width, '  ')).join('\n');
 }
 
 function hotspotLines(hotspot: ReviewedHotspot, palette: Palette): readonly string[] {
-  const { rule, question, note, fingerprint } = hotspot;
+  const { rule, question, note } = hotspot;
   return [
     `${placeText(placeOf(hotspot))}  ${palette.cyan('hotspot')}  ${rule}`,
     visible(note === undefined ? question : `${question} ${note}`),
-    palette.dim(fingerprint),
+    idOf(hotspot, palette),
   ];
+}
+
+function idOf({ fingerprint }: ReviewedHotspot, palette: Palette): string {
+  return palette.dim(`id ${printedId(fingerprint)}`);
 }
 
 function unknownLines(unknown: readonly UnknownSite[] = []): readonly string[] {

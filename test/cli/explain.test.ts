@@ -12,6 +12,21 @@ describe('explain', () => {
     expect((await runCli(['explain', `fallacies/${id}`])).stdout).toBe(stdout);
   });
 
+  it.each(['no-early-ack', 'require-timeout', 'fencing', 'ioredis'])('wraps the prose of %s, and loses no word', async (name) => {
+    const { stdout: piped } = await runCli(['explain', name]);
+    const { stdout } = await runCli(['explain', name], { env: { COLUMNS: '60' } });
+    expect(stdout.split(/\s+/)).toEqual(piped.split(/\s+/));
+    const code = /^```[^]*?^```/gm;
+    expect(stdout.match(code)).toEqual(piped.match(code));
+    const prose = stdout.replace(code, '').split('\n');
+    expect(prose.filter((line) => line.length > 60 && !/^(?:\||#| {4})/.test(line) && line.trim().includes(' '))).toEqual([]);
+  });
+
+  it('keeps the acknowledgement in the short right example of no-early-ack', async () => {
+    const { stdout } = await runCli(['explain', 'no-early-ack']);
+    expect(stdout.slice(stdout.indexOf('\nRight:'), stdout.indexOf('\n---'))).toContain('channel.ack(message)');
+  });
+
   it('says what is known of a library, and why it is believed', async () => {
     const { stdout } = await runCli(['explain', 'axios']);
     expect(stdout).toContain('makes clients: create()');

@@ -47,7 +47,16 @@ describe('hotspots', () => {
     const { stdout } = await fallacies(root, 'check', '--show', 'hotspots');
     expect(stdout.match(/short\?/g)).toHaveLength(1);
     expect(stdout).toContain('also src/main.js:2');
-    expect(report.hotspots?.map(({ fingerprint }) => stdout.includes(fingerprint))).toEqual([true, true]);
+    expect(report.hotspots?.map(({ fingerprint }) => stdout.includes(`id ${fingerprint.slice(0, 8)}\n`))).toEqual([true, true]);
+  });
+
+  it('are settled by the command and the id that the terminal prints', async () => {
+    const root = project();
+    const { stdout } = await fallacies(root, 'check', '--show', 'hotspots');
+    const [, id = ''] = /^ {2}id (\w+)$/m.exec(stdout) ?? [];
+    const [, command = ''] = /run: fallacies (.+)/.exec(stdout) ?? [];
+    expect(await fallacies(root, ...command.replace('ID', id).split(' '), '--by', 'platform')).toMatchObject({ code: 0 });
+    expect(await listed(root)).toEqual([]);
   });
 
   it('are counted in the summary, for the given paths', async () => {

@@ -4,6 +4,7 @@ import { InputError } from '../../base/input-error.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { explainRuleOrLibrary, explainTerm, librariesNamed, suggestName } from './explain.ts';
+import { wrapOutline } from './wrap-prose.ts';
 
 const POSITION = /:\d+(?::\d+)?$/;
 /** `./a`, `a.ts` or `src/a.js`. A bare `a.js` may be a misspelt package. */
@@ -14,9 +15,10 @@ const NOT_A_PACKAGE = /^(?:fallacies\/|no-|require-|[\d.]+$)/;
 /** `explain NAME`: a rule or library, else a file or `file:line`, else a package that the code uses and any other term. */
 export async function explainName(name: string, session: Session): Promise<void> {
   const { io } = session;
-  const page = explainRuleOrLibrary(name);
-  if (page !== undefined) return io.stdout.write(page + (await explainVersions(name, io.cwd)));
-  const term = explainTerm(name, terminalWidth(io));
+  const width = terminalWidth(io);
+  const page = explainRuleOrLibrary(name, width);
+  if (page !== undefined) return io.stdout.write(page + wrapOutline(await explainVersions(name, io.cwd), width));
+  const term = explainTerm(name, width);
   const file = name.replace(POSITION, '');
   if (term === undefined && (PATH.test(file) || existsSync(path.resolve(io.cwd, file))))
     return explainPlace(file, name.slice(file.length), session);

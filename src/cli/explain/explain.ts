@@ -7,15 +7,20 @@ import { describeLibrary } from './describe-library.ts';
 import { describeTopics, topicNames } from './describe-topics.ts';
 import { listRules } from './list-rules.ts';
 import { withOverview } from './rule-overview.ts';
+import { wrapMarkdown, wrapOutline } from './wrap-prose.ts';
 
 /** The page of a rule, or what the catalog knows of a library; of each range of versions when there are several. */
-export function explainRuleOrLibrary(name: string): string | undefined {
+export function explainRuleOrLibrary(name: string, width?: number): string | undefined {
   const id = name.replace(/^fallacies\//, '');
-  if (rules.some((rule) => rule.id === id)) return withOverview(rulePage(id));
+  if (rules.some((rule) => rule.id === id)) return wrapMarkdown(withOverview(rulePage(id)), width);
   const found = librariesNamed(name);
   if (found.length === 0) return undefined;
   const shared = sharedTimeouts.filter((one) => one.name === name);
-  return [...shared.map(describeSharedTimeout), ...found.map(describeLibrary), ...listMatchingRules(name)].join('\n');
+  return [
+    ...shared.map((one) => describeSharedTimeout(one, width)),
+    ...found.map((one) => wrapOutline(describeLibrary(one), width)),
+    ...listMatchingRules(name),
+  ].join('\n');
 }
 
 /** The entries with this id, global or package. */
@@ -29,7 +34,7 @@ export function librariesNamed(name: string): readonly LibraryFacts[] {
 export function explainTerm(name: string, width: number | undefined): string | undefined {
   const topics = describeTopics(name, width);
   const [rule, ...others] = rulesMatching(name);
-  if (topics.length === 0 && others.length === 0) return rule && withOverview(rulePage(rule.id));
+  if (topics.length === 0 && others.length === 0) return rule && wrapMarkdown(withOverview(rulePage(rule.id)), width);
   return [...topics, ...listMatchingRules(name)].join('\n');
 }
 
@@ -43,8 +48,14 @@ function listMatchingRules(part: string): readonly string[] {
   return matching.length === 0 ? [] : [`Rules that match '${part}' (see fallacies explain <rule>):\n${listRules('terminal', matching)}`];
 }
 
-function describeSharedTimeout({ name, code, notes }: SharedTimeout): string {
-  return [`One timeout for every ${name} call`, '', code.replace(/^(?=.)/gm, '    '), ...notes.map((note) => `  ${note}`), ''].join('\n');
+function describeSharedTimeout({ name, code, notes }: SharedTimeout, width: number | undefined): string {
+  return [
+    `One timeout for every ${name} call`,
+    '',
+    code.replace(/^(?=.)/gm, '    '),
+    ...notes.map((note) => wrapOutline(`  ${note}`, width)),
+    '',
+  ].join('\n');
 }
 
 /** `@aws-sdk/client-*` stands for `@aws-sdk/client-s3`. */

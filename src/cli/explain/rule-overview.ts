@@ -37,6 +37,8 @@ function excerpt(lines: readonly string[], other: readonly string[]): string {
   const within = (distance: number): readonly string[] =>
     lines
       .map((line, index) => (changed.some((change) => Math.abs(change - index) <= distance) ? line : GAP))
+      // A gap of one line saves no room.
+      .map((line, index, all) => (all[index - 1] !== GAP && all[index + 1] !== GAP ? (lines[index] ?? line) : line))
       .filter((line, index, all) => line !== GAP || all[index - 1] !== GAP);
   const fitting = [lines, ...[4, 3, 2, 1].map(within)].find(({ length }) => length <= PREFERRED_LINES);
   const shortest = fitting ?? within(0.5);
