@@ -111,13 +111,13 @@ describe('the review of the bundled repository', () => {
     expect(
       review.entries.map(({ name, latency, requests: { seen, more } }) => `${name}: ${latency.text} (${seen}${more ? ' or more' : ''})`),
     ).toEqual([
-      'app.post /orders: at least 15 s, 2 × 5 s + 5 × ∞ + 5 s; unbounded: payments.post has no timeout (8)',
-      'app.post /orders/:id/capture: at least 5 s; unbounded: payments.post has no timeout (2 or more)',
-      'app.get /quotes: unbounded: fetch has no timeout (1)',
-      'app.get /customers/:id/orders: 15 s = 3 × 5 s (3)',
-      'health.get /health/live: 5 s (1)',
-      'health.get /health/ready: 5 s (1)',
-      'app.get /orders/:id/parcels: 3 s (1)',
+      'POST /orders: at least 15 s, 2 × 5 s + 5 × ∞ + 5 s; unbounded: payments.post has no timeout (8)',
+      'POST /orders/:id/capture: at least 5 s; unbounded: payments.post has no timeout (2 or more)',
+      'GET /quotes: unbounded: fetch has no timeout (1)',
+      'GET /customers/:id/orders: 15 s = 3 × 5 s (3)',
+      'GET /health/live: 5 s (1)',
+      'GET /health/ready: 5 s (1)',
+      'GET /orders/:id/parcels: 3 s (1)',
     ]);
   });
 

@@ -6,6 +6,7 @@ import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { explainImportedVersions } from './explain-versions.ts';
+import { wrapOutline } from './wrap-prose.ts';
 
 /** Analyses again, with every rule, and prints why a file is judged or is not, and what came of each site in it. */
 export async function explainFile(given: string, { io, engine }: Session): Promise<void> {
@@ -30,6 +31,7 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
   const file = files.find(({ path }) => path === paths[0]);
   if (file === undefined)
     throw new InputError(`${given} was not analysed: pass a single source file that is not excluded by .gitignore or the settings`);
-  await io.stdout.write(toFileVerdicts({ file, judgements, findings }, { colours: wantsColours(io), width: terminalWidth(io) }));
-  await io.stdout.write(explainImportedVersions(analysis, file.judged ? [file.path] : []));
+  const width = terminalWidth(io);
+  const verdicts = toFileVerdicts({ file, judgements, findings }, { colours: wantsColours(io), width });
+  await io.stdout.write(verdicts + wrapOutline(explainImportedVersions(analysis, file.judged ? [file.path] : []), width));
 }

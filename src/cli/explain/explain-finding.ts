@@ -9,6 +9,7 @@ import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { explainImportedVersions } from './explain-versions.ts';
+import { wrapOutline } from './wrap-prose.ts';
 
 /** Shorter beginnings of a fingerprint name too much. */
 const shortest = 6;
@@ -31,9 +32,9 @@ export async function explainFinding(wanted: string, given: readonly string[], {
       `there is no finding '${wanted}' in ${String(findings.length)} findings; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12`,
     );
   const options = { colours: wantsColours(io), width: terminalWidth(io), source: sourceReader(selection.root) };
-  await io.stdout.write(meant.map((finding) => toChain(finding, options)).join('\n'));
+  const chains = meant.map((finding) => toChain(finding, options)).join('\n');
   const paths = meant.flatMap((finding) => [finding, ...finding.related]).map(({ location }) => location.path);
-  await io.stdout.write(explainImportedVersions(analysis, paths));
+  await io.stdout.write(chains + wrapOutline(explainImportedVersions(analysis, paths), options.width));
 }
 
 function matcher(wanted: string): (finding: Finding) => boolean {
