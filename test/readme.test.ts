@@ -1,13 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
+import { analyse } from '../src/engine/analyse.ts';
 import { DEMO, DEMO_DATE } from './report/reviews.ts';
 import { fallacies } from './support/real-cli.ts';
+import { runCli } from './support/run-cli.ts';
 import { scratch } from './support/scratch.ts';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 const blocks = marked.lexer(readme).flatMap((token) => (token.type === 'code' ? [String(token.text)] : []));
-const [hazards = '', command = ''] = blocks;
+const [finding = '', , command = '', hazards = ''] = blocks;
+
+it('opens with the finding that its command prints', async () => {
+  const [, code = ''] = /> 1 │ (.+)/.exec(finding) ?? [];
+  const { stdout } = await runCli(['.'], { cwd: scratch({ 'stock.js': code }), analyse, env: { COLUMNS: '100' } });
+  expect(stdout.slice(0, finding.length)).toBe(finding);
+});
 
 it.each([
   [2, 'require-timeout'],
