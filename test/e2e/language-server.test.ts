@@ -73,7 +73,7 @@ describe.each(sampleOf(['eslint9', 'eslint']))('the ESLint language server with 
     const editor = await openInEditor(root, 'ledger.ts', text);
     expect(await editor.problems()).toEqual(['2 fallacies/hotspots']);
 
-    const [fingerprint = ''] = /[\da-f]{32}/.exec(runDist(['check'], { cwd: root }).stdout) ?? [];
+    const [fingerprint = ''] = /[\da-f]{32}/.exec(runDist(['check', '--json', '--show', 'hotspots'], { cwd: root }).stdout) ?? [];
     const unfinished = `version: 1\nhotspots:\n  "${fingerprint}": { answer: yes, why: Checked., by: ops, expires: 2999-01-01`;
     writeFileSync(path.join(root, 'design-review.yml'), unfinished);
     await editor.change(`\n${text}`);
