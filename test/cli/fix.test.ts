@@ -42,6 +42,7 @@ describe('fallacies fix', () => {
     const root = service({ 'a.js': [timedCall(800), timedCall(2500), `export const b = (id) => fetch(${untimed});`].join('\n') });
     const { findings } = await analyse({ root, contexts: ['server'], rules: ['require-timeout'] });
     expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining(`AbortSignal.timeout(${ms})`)]);
+    expect(findings[0]?.edits).toHaveLength(1);
     await fix(root);
     expect(read(root).split('\n')[2]).toContain(`AbortSignal.timeout(${ms})`);
   });

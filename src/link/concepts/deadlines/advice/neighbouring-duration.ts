@@ -27,7 +27,10 @@ export function withNeighbouringDurations(
   const advised = new Map(sites);
   for (const [call, site] of longest.size === 0 ? [] : missing) {
     const ms = longest.get(peerOf(program, unit, call));
-    if (ms !== undefined) advised.set(call, { ...site, remedy: withWrittenDuration(site.remedy, { option: 'timeout', ms }) });
+    if (ms === undefined) continue;
+    // `edit` names no duration, so it still holds.
+    const { edit } = site.remedy;
+    advised.set(call, { ...site, remedy: { ...withWrittenDuration(site.remedy, { option: 'timeout', ms }), ...(edit && { edit }) } });
   }
   return advised;
 }
