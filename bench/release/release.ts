@@ -102,6 +102,7 @@ async function compareSaves(sides: Sides): Promise<void> {
     throw new Error('no added call was reported, so the times mean nothing');
   for (const step of ['open', 'keystroke', 'save'] as const)
     print(`editor ${step}, CPU seconds`, sides, ({ saves }) => saves.map((one) => one[step]));
+  print('all saves, CPU seconds', sides, ({ saves }) => [saves.reduce((sum, { save }) => sum + save, 0)]);
 }
 
 function alternate<T>(items: readonly T[], round: number): readonly T[] {

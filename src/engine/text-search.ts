@@ -1,7 +1,7 @@
 import type { Sources } from './sources.ts';
 
 /** After this many searches, parsing the remaining files costs less than searching them again. */
-const MAX_SEARCHES = 48;
+const MAX_SEARCHES = 256;
 
 /** `\u0061` and `\x61` can spell a letter of any word. */
 const ESCAPED_LETTER = /\\(?:u00|x|u\{0*)[2-7][\da-fA-F]/;

@@ -22,6 +22,32 @@ function judge(files: Record<string, string>, paths: readonly string[]) {
   return { parsed: facts.taken(), judgements: judgements.filter(({ location }) => location.path === 'main.ts') };
 }
 
+const LOOK_ALIKES = {
+  'other.ts': `export const total = (a: number, b: number) => a + b;`,
+  'labels.ts': `interface Props { id: string }\nexport const labels: Lookup<Props> = {}; export const made = new LabelPrinter();`,
+  'generic.ts': `export const first = <T extends object>(items: T[]) => items[0];`,
+};
+const CLIENT = `class Client { constructor(private send) {} load() { return this.send('https://billing.example/'); } }`;
+
+describe('a file without a candidate site', () => {
+  it.each([
+    ['an enum member named like a group of retry options', `export enum Action { install = 'install', request = 'request' }`],
+    ['a field that a constructor sets', `export class Label { constructor(private text: string) {} size() { return this.text.trim(); } }`],
+    ['a generic global type', `const size = (all: Lookup<string>) => all.name.trim(); size(current);`],
+    [
+      'an interface that is not exported',
+      `interface Props { print(): string }\nconst show = (props: Props) => props.print(); show(current);`,
+    ],
+    ['an abstract method', `export abstract class Shape { abstract area(): number; twice() { return this.area() * 2; } }`],
+    [
+      'an injected token',
+      `import { Inject } from '@nestjs/common'; export class Clock { constructor(@Inject('ZONE') private zone: string) {} name() { return this.zone.trim(); } }`,
+    ],
+  ])('parses no other file for %s', (_, text) => {
+    expect(judge({ 'main.ts': text, ...LOOK_ALIKES }, ['main.ts']).parsed).toEqual(['main.ts']);
+  });
+});
+
 describe('a check of one file', () => {
   it.each([
     ['a dropped call', `export function greet() { console.log('hello'); }`],
@@ -65,6 +91,19 @@ describe('a check of one file', () => {
       },
     ],
     ['a typed literal', CHARGES, { 'b.ts': `import type { Gateway } from './main'; export const cards: Gateway = { ${CHARGE} };` }],
+    ['a construction under another name', `export ${CLIENT}`, { 'b.ts': `import { Client as Api } from './main'; new Api(fetch).load();` }],
+    ['a construction of a whole module', `module.exports = ${CLIENT}`, { 'b.ts': `const Api = require('./main'); new Api(fetch).load();` }],
+    [
+      'a call with a group of retry options',
+      `export const options = { request: { retries: 3 } };`,
+      { 'b.ts': `import { Octokit } from 'octokit'; import { options } from './main'; export const github = new Octokit(options);` },
+    ],
+    [
+      'a provider',
+      `import { Inject } from '@nestjs/common';
+      export class Orders { constructor(@Inject('HTTP') private http) {} load() { return this.http.get('https://billing.example/'); } }`,
+      { 'b.ts': `import axios from 'axios'; export const provider = { provide: 'HTTP', useValue: axios };` },
+    ],
     ['a global client', USES_GLOBAL, { 'b.ts': SETS_GLOBAL }],
     ['an escaped name', USES_GLOBAL, { 'b.ts': SETS_GLOBAL.replace('.billing', String.raw`['\x62illing']`) }],
   ])('sees %s in a file that it does not import', (_, main, others) => {

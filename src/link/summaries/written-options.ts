@@ -28,6 +28,12 @@ export interface Found {
   readonly open: boolean;
 }
 
+/** For the path `request.retries`, `retries` is a key and `request` is a group. */
+export interface OptionKeys {
+  readonly keys: ReadonlySet<string>;
+  readonly groups: ReadonlySet<string>;
+}
+
 const nothing: Found = { written: [], open: false };
 const unseen: Found = { written: [], open: true };
 
@@ -39,18 +45,21 @@ export function lookUpOption(program: Program, options: Abstract, path: string):
   return { written: found.written.filter(({ value }) => value.is !== 'undefined'), open: found.open };
 }
 
-/** Whether {@link lookUpOption} can give a span in this file for a path that ends in one of the keys. */
-export function mayWriteOption(program: Program, unit: FileUnit, keys: ReadonlySet<string>): boolean {
+/** Whether {@link lookUpOption} can give a span in this file for one of the `keys`, or for an object under one of the `groups`. */
+export function mayWriteOption(program: Program, unit: FileUnit, { keys, groups }: OptionKeys): boolean {
+  const isKey = (key: string): boolean => keys.has(key) || groups.has(key);
   const { objects, memberWrites } = unit.index;
   const mayBeKey = (id: ValueId): boolean => {
     const key = program.evaluate({ unit, id });
-    return (key.is === 'constant' && keys.has(String(key.value))) || dependsOnCaller(unit, id);
+    return (key.is === 'constant' && isKey(String(key.value))) || dependsOnCaller(unit, id);
   };
   const matches = (member: ObjectMember): boolean =>
-    member.kind === 'property' ? keys.has(member.key) : member.kind === 'computed' && mayBeKey(member.key);
+    member.kind === 'property'
+      ? keys.has(member.key) || (groups.has(member.key) && unit.facts.values[member.value]?.kind !== 'constant')
+      : member.kind === 'computed' && mayBeKey(member.key);
   return (
     objects.some(({ members }) => members.some(matches)) ||
-    [...memberWrites.values()].some((writes) => writes.some(({ property }) => typeof property === 'string' && keys.has(property)))
+    [...memberWrites.values()].some((writes) => writes.some(({ property }) => typeof property === 'string' && isKey(property)))
   );
 }
 

@@ -6,7 +6,7 @@ import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from './abstract.ts';
 import { argument } from './arguments.ts';
 import { constructionsOf } from './constructions.ts';
-import { filesMentioning, unitsOf } from './mentions.ts';
+import { filesMentioning, keyOfFiles, unitsOf } from './mentions.ts';
 import type { Program } from './program.ts';
 
 export type ValuesByCaller = readonly (readonly Abstract[])[];
@@ -78,10 +78,6 @@ function callsOfOwner(program: Program, { unit, function: id }: ParameterValue, 
   });
   if (candidates.length > limits.callgraph.callsPerName) return [];
   return candidates.filter((ref) => resolve(program, ref).some((fn) => fn.unit === unit && fn.function === id));
-}
-
-function keyOfFiles(program: Program, files: readonly string[]): string | object {
-  return program.files === undefined ? files.join() : files;
 }
 
 const unitsIn = defineQuery(unitsOf, { key: keyOfFiles });

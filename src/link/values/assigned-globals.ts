@@ -5,7 +5,7 @@ import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
 import { choose, possibleValuesOf, recursive, type Abstract, type Ref } from './abstract.ts';
-import { filesMentioning, unitsOf } from './mentions.ts';
+import { filesMentioning, filesNaming, unitsOf } from './mentions.ts';
 import { importedValue } from './modules.ts';
 import type { Program } from './program.ts';
 import { isStandardGlobal } from './standard-globals.ts';
@@ -15,7 +15,8 @@ import { textOf } from './words.ts';
 /** Replaces a global by the clients that the same package assigns to it. Any other value is returned as it is. */
 export function withAssignedGlobal(program: Program, unit: FileUnit, value: Abstract): Abstract {
   if (value.is !== 'global' || value.path.length > 0 || isStandardGlobal(value.name)) return value;
-  const writes = globalWrites(program, filesMentioning(program, value.name)).get(value.name);
+  // Most globals are types such as `Record<K, V>`, and no assignment has type arguments.
+  const writes = globalWrites(program, filesNaming(program, value.name, '(?!<)')).get(value.name);
   // The assigning file also tests whether the global is set yet, and that must stay undecided.
   if (writes === undefined || writes.some((write) => write.unit === unit)) return value;
   const { binder } = program;

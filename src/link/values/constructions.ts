@@ -4,14 +4,18 @@ import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import type { CallRef } from './abstract.ts';
+import { filesNaming, keyOfFiles } from './mentions.ts';
 import { classAt } from './parent.ts';
 import type { Program } from './program.ts';
+
+/** A construction names the class, unless the class is a whole module: `new (require('./client'))()`. */
+const OR_LOADS_MODULE = String.raw`|\b(?:require\b|import\s*[(/])`;
 
 /** The `new` calls of a class. Empty if there are more than the limit, or if the world is open and the class may be exported. */
 export function constructionsOf(program: Program, unit: FileUnit, id: ClassId): readonly CallRef[] {
   const name = unit.facts.classes[id]?.name;
-  const files = program.files ?? (mayBeExported(unit, id) ? [] : [unit.path]);
-  if (name === undefined || files.length === 0) return [];
+  if (name === undefined || (program.files === undefined && mayBeExported(unit, id))) return [];
+  const files = program.files === undefined ? [unit.path] : filesNaming(program, name, OR_LOADS_MODULE);
   const named = (constructionsByName(program, files).get(name) ?? []).filter((ref) => {
     const made = classAt(program, ref.unit, ref.call.callee);
     return made.is === 'class' && made.unit === unit && made.class === id;
@@ -44,7 +48,7 @@ const constructionsByName = defineQuery(
     }
     return index;
   },
-  { key: (program, files) => program.files ?? files.join() },
+  { key: keyOfFiles },
 );
 
 const newCallsIn = defineLocalQuery(({ facts }: FileUnit): readonly CallEvent[] => facts.calls.filter(({ construct }) => construct));

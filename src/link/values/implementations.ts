@@ -2,14 +2,16 @@
 import type { ClassFacts, ClassId, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
-import { defineQuery } from '../query/query.ts';
+import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import type { InstanceValue } from './abstract.ts';
 import { instanceOf } from './instances.ts';
-import { filesMentioning } from './mentions.ts';
+import { filesMentioning, filesNaming } from './mentions.ts';
 import type { Program } from './program.ts';
 import { localName, typeAt } from './typed.ts';
 
-const HERITAGE = /\b(?:extends|implements)\b/;
+const HERITAGE = /^(?=[^]*\bclass\b)(?=[^]*\b(?:extends|implements)\b)/;
+/** Excludes `import type`, and `type` as a key or a variable. */
+const TYPE_DECLARATION = /\binterface\b|(?<!\bimport )\btype\b(?![:.,;)?(])/;
 
 /** An instance of each concrete class that extends or implements this class. Empty in an open world, or if a limit ends the search. */
 export function implementations(program: Program, unit: FileUnit, classValue: ValueId): readonly InstanceValue[] {
@@ -42,11 +44,24 @@ export function implementationsByName(program: Program, unit: FileUnit, name: st
 /** Most interfaces describe data. To see that no class has one as its parent, the files that name it or implement anything suffice. */
 function mayHaveHeirs(program: Program, type: Declared): boolean {
   if (isClass(type)) return true;
-  return ['implements', type.name].some((word) => {
-    const files = filesMentioning(program, word);
-    return files === program.files || heirsOf(program, heirsByName(program, files), type.unit, type.name).length > 0;
-  });
+  const searched = [filesNamingType(program, type), ...(isLocalType(type) ? [] : [filesMentioning(program, 'implements')])];
+  return searched.some(
+    (files) => files === program.files || heirsOf(program, heirsByName(program, files), type.unit, type.name).length > 0,
+  );
 }
+
+/** The files of a closed world that can refer to the type by its own name. */
+export function filesNamingType(program: Program, type: Declared): readonly string[] {
+  return program.files !== undefined && isLocalType(type) ? ownFile(type.unit) : filesNaming(program, type.name);
+}
+
+/** No other file can name an interface that is not exported. A declaration file exports all of its own. */
+function isLocalType(type: Declared): boolean {
+  const { path, facts } = type.unit;
+  return !isClass(type) && !/\.d\.[cm]?ts$/.test(path) && !facts.exports.some((one) => 'name' in one && one.name === type.name);
+}
+
+const ownFile = defineLocalQuery(({ path }: FileUnit): readonly string[] => [path]);
 
 function isClass({ unit, name }: Declared): boolean {
   return unit.facts.classes.some((one) => one.name === name);
@@ -66,7 +81,7 @@ function withSubinterfaces(program: Program, base: Declared): readonly Declared[
   const all = new Set([base]);
   for (const type of all) {
     // A class that is a default export is imported under any name.
-    const files = defaultClassOf(type.unit) === type.name ? (program.files ?? []) : filesMentioning(program, type.name);
+    const files = defaultClassOf(type.unit) === type.name ? filesMentioning(program, TYPE_DECLARATION) : filesNamingType(program, type);
     for (const one of subinterfacesByName(program, files).get(type.name) ?? []) if (names(program, one, type.unit, type.name)) all.add(one);
   }
   return [...all];

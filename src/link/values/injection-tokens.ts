@@ -6,10 +6,11 @@ import { defineQuery } from '../query/query.ts';
 import { choose, possibleValuesOf, settled, type Abstract } from './abstract.ts';
 import { exportNamed } from './imported-name.ts';
 import { instanceOf } from './instances.ts';
+import { filesMentioning, unitsOf } from './mentions.ts';
 import { classAt } from './parent.ts';
 import type { Program } from './program.ts';
 import { tells } from './telling.ts';
-import { bindingsIn, selfBindingsIn, type TokenBinding } from './token-bindings.ts';
+import { BINDING_WORDS, bindingsIn, selfBindingsIn, type TokenBinding } from './token-bindings.ts';
 import { callOf } from './words.ts';
 
 /** A string, a class, or the call that creates a unique symbol. */
@@ -76,8 +77,7 @@ function bindingFor(program: Program, unit: FileUnit, owner: ClassFacts, token: 
 const byToken = defineQuery(
   (program: Program, read: typeof bindingsIn): ReadonlyMap<Token, readonly TokenBinding[]> => {
     const index = new Map<Token, readonly TokenBinding[]>();
-    const units = (program.files ?? []).flatMap((path) => program.unit(path) ?? []);
-    for (const binding of units.flatMap(read)) {
+    for (const binding of unitsOf(program, filesMentioning(program, BINDING_WORDS)).flatMap(read)) {
       const token = tokenAt(program, binding.unit, binding.token);
       if (token !== undefined) index.set(token, [...(index.get(token) ?? []), binding]);
     }

@@ -6,8 +6,8 @@ import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import { choose, possibleValuesOf, unknown, type Abstract } from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
 import { instanceKind } from './catalog-index.ts';
-import { implementationsByName } from './implementations.ts';
-import { filesMentioning, unitsOf } from './mentions.ts';
+import { filesNamingType, implementationsByName } from './implementations.ts';
+import { unitsOf } from './mentions.ts';
 import type { Program } from './program.ts';
 import { sortOf } from './telling.ts';
 import { declarationOf, typedValue } from './typed.ts';
@@ -83,7 +83,7 @@ interface Literal {
 
 /** The object literals that are declared to be of this interface; none where there are many. */
 function literalsOf(program: Program, wanted: Extract<Abstract, { is: 'interface' }>): readonly Abstract[] {
-  const found = (byTypeName(program, filesMentioning(program, wanted.name)).get(wanted.name) ?? []).filter(({ unit, type }) => {
+  const found = (byTypeName(program, filesNamingType(program, wanted)).get(wanted.name) ?? []).filter(({ unit, type }) => {
     const named = typedValue(program, unit, type);
     return named?.is === 'interface' && named.unit === wanted.unit;
   });

@@ -1,5 +1,6 @@
 /** Narrows a search of the whole program to the files whose text can match, so that the others need not be parsed. */
 import type { FileUnit } from '../ir/unit.ts';
+import { defineQuery } from '../query/query.ts';
 import type { Program } from './program.ts';
 
 const NO_FILES: readonly string[] = [];
@@ -14,7 +15,21 @@ export function filesMentioning(program: Program, wanted: string | RegExp): read
   return found ?? program.files ?? NO_FILES;
 }
 
+/** Like `filesMentioning`, but a longer name that contains this one does not count. `suffix` continues the regular expression. */
+export function filesNaming(program: Program, name: string, suffix = ''): readonly string[] {
+  if (name === 'default') return filesMentioning(program, name);
+  const word = /^\w+$/.test(name) ? String.raw`\b${name}\b` : name.replace(/\W/g, '[^]');
+  return filesMentioning(program, patternOf(program, word + suffix));
+}
+
+const patternOf = defineQuery((_program: Program, source: string): RegExp => new RegExp(source));
+
 /** The readable ones of these files. */
 export function unitsOf(program: Program, files: readonly string[]): readonly FileUnit[] {
   return files.flatMap((path) => program.unit(path) ?? []);
+}
+
+/** The key of an index over these files. An open world makes a new list for each question. */
+export function keyOfFiles(program: Program, files: readonly string[]): string | object {
+  return program.files === undefined ? files.join() : files;
 }

@@ -16,6 +16,11 @@ export interface TokenBinding {
 
 const { tokenKey, listKey, providerKeys, bindMethods, targetMethods, registerMethod, shorthandMethods } = tokenContainers;
 
+/** A file with any registration has one of these words. */
+export const BINDING_WORDS = new RegExp(
+  String.raw`\b(?:${[listKey, ...providerKeys.keys(), ...bindMethods, ...shorthandMethods.keys()].join('|')})\b`,
+);
+
 /** The registrations that name a token and a target. */
 export const bindingsIn = defineLocalQuery((unit: FileUnit): readonly TokenBinding[] => {
   const providers = unit.index.objects.flatMap(({ members }) => fromProvider(unit, propertyOf(members, tokenKey), members));

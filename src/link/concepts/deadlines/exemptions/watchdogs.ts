@@ -1,6 +1,6 @@
 /** Recognises watchdogs: timers that end a hanging call by exiting the process or by closing its connection. */
 import type { CallEvent, FunctionId } from '../../../../extract/file-facts.ts';
-import { callersOf, functionOf, unitsInScope, type CallEdge, type FunctionRef } from '../../../callgraph/callers.ts';
+import { callersOf, functionOf, unitsMentioning, type CallEdge, type FunctionRef } from '../../../callgraph/callers.ts';
 import { everyCaller } from '../../../callgraph/traverse.ts';
 import { DISCONNECT_METHOD } from '../../../heuristics/deadline-exemptions.ts';
 import { callsInPlace } from '../../../ir/called-in-place.ts';
@@ -47,7 +47,7 @@ export function hasPingWatchdog(program: Program, { unit, call }: CallRef): bool
 
 const hasWatchdog = defineQuery(
   (program: Program, from: FileUnit): boolean => {
-    return unitsInScope(program, from).some((unit) => watchdogsIn(program, unit).length > 0);
+    return unitsMentioning(program, from, 'exit').some((unit) => watchdogsIn(program, unit).length > 0);
   },
   { key: programOrFile },
 );

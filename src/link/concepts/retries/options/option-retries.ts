@@ -6,7 +6,7 @@ import { append, type FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import { defineLocalQuery, defineQuery } from '../../../query/query.ts';
 import { sitesAt } from '../../../query/truncation.ts';
-import { mayWriteOption } from '../../../summaries/written-options.ts';
+import { mayWriteOption, type OptionKeys } from '../../../summaries/written-options.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import type { CatalogIndex } from '../../../values/catalog-index.ts';
 import type { Program } from '../../../values/program.ts';
@@ -71,9 +71,9 @@ function exportedOptions(program: Program, unit: FileUnit): readonly RetryConstr
 }
 
 /** The keys at which any library's retry can be reported. Retry helpers, including user-defined ones, are reported at their calls. */
-const retryKeys = defineLocalQuery(({ libraries }: CatalogIndex): ReadonlySet<string> => {
+const retryKeys = defineLocalQuery(({ libraries }: CatalogIndex): OptionKeys => {
   const allFacts = libraries.flatMap(({ retries = {} }) => Object.values(retries));
-  return new Set(allFacts.filter((facts) => facts.asked === 'option').flatMap(reportedRetryOptionKeys));
+  return reportedRetryOptionKeys(allFacts.filter((facts) => facts.asked === 'option'));
 });
 
 const callsByOptionFile = defineQuery((program: Program): ReadonlyMap<FileUnit, readonly CallRef[]> => {

@@ -3,7 +3,7 @@ import type { RetryFacts } from '../../../../catalog/schema.ts';
 import type { Span } from '../../../../extract/file-facts.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
-import { lookUpOption, type Written } from '../../../summaries/written-options.ts';
+import { lookUpOption, type OptionKeys, type Written } from '../../../summaries/written-options.ts';
 import type { CallRef } from '../../../values/abstract.ts';
 import { lastSegment } from '../../../values/name.ts';
 import type { Program } from '../../../values/program.ts';
@@ -23,17 +23,21 @@ export function reportedRetryOption(
     const { written } = lookUpOption(program, options, path);
     if (written.every(isForwardedParameter)) continue;
     const reported = reportedPath(facts, path);
-    const option = lookUpOption(program, options, reported).written.find(({ span }) => span !== undefined) ?? written[0];
+    const holdsOption = ({ span, value }: Written): boolean => span !== undefined && (reported === path || value.is !== 'constant');
+    const option = lookUpOption(program, options, reported).written.find(holdsOption) ?? written[0];
     if (option !== undefined) return { ...option, path: reported };
   }
   return undefined;
 }
 
 /** The keys that {@link reportedRetryOption} can return. It never reaches `backoff.type` if it tries `backoff` first. */
-export function reportedRetryOptionKeys(facts: RetryFacts): readonly string[] {
-  return retryPaths(facts)
-    .filter((path, index, paths) => !paths.slice(0, index).some((earlier) => path.startsWith(`${earlier}.`)))
-    .flatMap((path) => [lastSegment(path), lastSegment(reportedPath(facts, path))]);
+export function reportedRetryOptionKeys(allFacts: readonly RetryFacts[]): OptionKeys {
+  const tried = allFacts.flatMap((facts) =>
+    retryPaths(facts)
+      .filter((path, index, paths) => !paths.slice(0, index).some((earlier) => path.startsWith(`${earlier}.`)))
+      .map((path) => ({ key: lastSegment(path), group: lastSegment(reportedPath(facts, path)) })),
+  );
+  return { keys: new Set(tried.map(({ key }) => key)), groups: new Set(tried.map(({ group }) => group)) };
 }
 
 /** The options that configure retries, in order of preference. A time budget is left out, because it only bounds default retries. */
