@@ -1,5 +1,5 @@
 // What `npm test` runs: the build and the tests. `--lint` adds types, borders, the package lint and the linters.
-// `--all` runs the exhaustive repeats instead of a sample. Every step runs, whatever failed before it.
+// `--all` runs the exhaustive repeats instead of a sample, and `--no-build` uses dist as it is. Every step runs, whatever failed before it.
 // The last line counts steps and tests together: `N passed, N failed`. Skipped tests are named above it; `--no-skip` fails them.
 import { spawn } from 'node:child_process';
 import path from 'node:path';
@@ -14,7 +14,7 @@ const skipped = [];
 
 const withLint = process.argv.includes('--lint');
 const maySkip = !process.argv.includes('--no-skip');
-const filters = process.argv.slice(2).filter((word) => !['--lint', '--all', '--no-skip'].includes(word));
+const filters = process.argv.slice(2).filter((word) => !['--lint', '--all', '--no-skip', '--no-build'].includes(word));
 process.env.FALLACIES_TEST_SAMPLE = process.argv.includes('--all') ? '0' : '1';
 
 /** The command for a script in node_modules. NODE_OPTIONS does not accept these flags. */
@@ -82,9 +82,10 @@ async function checkSources() {
 }
 
 async function checkBuild() {
-  if (!(await run('build', [process.execPath, 'scripts/build.mjs']))) return;
+  if (!process.argv.includes('--no-build') && !(await run('build', [process.execPath, 'scripts/build.mjs']))) return;
   // Linting with types takes one core for as long as the tests take two.
-  const linted = withLint ? run('lint', tool('eslint/bin/eslint.js', '.')) : undefined;
+  // With the default heap, it spends a quarter of its time collecting garbage.
+  const linted = withLint ? run('lint', tool('eslint/bin/eslint.js', '.').toSpliced(1, 0, '--max-old-space-size=8192')) : undefined;
   // Without --ignore-scripts, packing would run `prepare` and build again.
   if (withLint) await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
   await runTests();

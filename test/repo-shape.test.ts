@@ -23,7 +23,10 @@ function filesUnder(...parents: string[]): string[] {
 
 const isCode = (file: string): boolean => /\.(ts|js|mjs)$/.test(file);
 const source = filesUnder('src', 'rules', 'checklist').filter(isCode);
-const code = [...source, ...filesUnder('test', 'scripts', 'bench', 'lab').filter((file) => !file.startsWith('lab/.packages/')).filter(isCode)];
+// A lab may be installing into lab/.packages.
+const labFolders = folders('lab').filter((name) => name !== '.packages').map((name) => `lab/${name}`);
+const labFiles = readdirSync(path.join(root, 'lab')).map((name) => `lab/${name}`);
+const code = [...source, ...[...filesUnder('test', 'scripts', 'bench', ...labFolders), ...labFiles].filter(isCode)];
 
 const HEADINGS = ['Wrong', 'Right', 'Why', 'What is reported', 'What is not seen', 'Options', 'When not to use it', 'Sources'];
 
