@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import type { Review } from '../../checklist/index.ts';
 import { shop, write } from '../answers/shop.ts';
 import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
+import { fallacies } from '../support/real-cli.ts';
 
 const FILE = 'design-review.yml';
 const FAN_OUTS = ['a', 'b', 'c']
@@ -40,14 +41,14 @@ it('starts a short file, which concurrent runs fill in place as Windows saved it
   expect(untouched.join('')).toBe(saved);
 });
 
-it('asks about a group of hotspots first, settles it with one answer, and reopens only an edited member', () => {
+it('asks about a group of hotspots first, settles it with one answer, and reopens only an edited member', async () => {
   const root = shop({ 'cart/fan-out.js': FAN_OUTS });
-  const firstQuestion = () => (JSON.parse(runInstalled(root, ['review', '--format', 'json']).stdout) as Review).questions?.[0];
-  const group = firstQuestion()?.hotspots ?? [];
+  const firstQuestion = async () => (JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review).questions?.[0];
+  const group = (await firstQuestion())?.hotspots ?? [];
   expect(group).toHaveLength(3);
-  expect(runInstalled(root, ['answer', ...group, '--answer', 'yes', '--why', 'At most five.', '--by', 'team']).code).toBe(0);
-  expect(firstQuestion()).not.toHaveProperty('hotspots');
+  expect((await fallacies(root, 'answer', ...group, '--answer', 'yes', '--why', 'At most five.', '--by', 'team')).code).toBe(0);
+  expect(await firstQuestion()).not.toHaveProperty('hotspots');
 
   write(root, 'cart/fan-out.js', FAN_OUTS.replace('(urls)', '(urls = [])'));
-  expect(firstQuestion()?.hotspots).toEqual(group.slice(0, 1));
+  expect((await firstQuestion())?.hotspots).toEqual(group.slice(0, 1));
 });

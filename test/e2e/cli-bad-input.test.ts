@@ -1,15 +1,15 @@
 import { chmodSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runDist, type ProcessResult } from '../support/dist-cli.ts';
+import { runDist } from '../support/dist-cli.ts';
+import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const good = { '.git/': '', 'src/good.ts': "export const load = () => fetch('https://api.example/x');\n" };
-const check = (cwd: string, ...more: readonly string[]): ProcessResult => runDist(['check', '--quiet', ...more], { cwd });
 
 /** What the check says beside the finding in the good file. */
-function warningsOf(cwd: string): string {
-  const { code, stdout, stderr } = runDist(['check'], { cwd });
+async function warningsOf(cwd: string): Promise<string> {
+  const { code, stdout, stderr } = await fallacies(cwd, 'check');
   expect(stdout).toMatch(/src\/good\.ts[^]*require-timeout/);
   expect(code).toBe(1);
   return stderr;
@@ -31,10 +31,10 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
       { 'src/a.ts': "export * from './b.js';\n", 'src/b.ts': "export * from './a.js';\nimport { x } from './a.js';\nx();\n" },
       /^$/,
     ],
-  ])('%s', (_, files, message) => {
+  ])('%s', async (_, files, message) => {
     const root = scratch({ ...good, ...files });
-    expect(warningsOf(root)).toMatch(message);
-    expect(runDist(['review', '--format', 'json'], { cwd: root }).code).toBe(0);
+    expect(await warningsOf(root)).toMatch(message);
+    expect((await fallacies(root, 'review', '--format', 'json')).code).toBe(0);
   });
 
   it('a line of 10 MB, and deep nesting', () => {
@@ -43,36 +43,41 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
       'src/line.ts': `export const x = "${'y'.repeat(10_000_000)}";`,
       'src/deep.ts': `export const x = ${'['.repeat(20_000)}${']'.repeat(20_000)};`,
     });
-    expect(warningsOf(root)).not.toContain('internal error');
+    const { code, stdout, stderr } = runDist(['check'], { cwd: root });
+    expect([code, stdout]).toEqual([1, expect.stringMatching(/src\/good\.ts[^]*require-timeout/)]);
+    expect(stderr).not.toContain('internal error');
   });
 
-  it('invalid UTF-8', () => {
+  it('invalid UTF-8', async () => {
     const root = scratch(good);
     writeFileSync(path.join(root, 'src/bad.ts'), Buffer.from([0x2f, 0x2f, 0xff, 0xfe, 0xfd, 0x0a]));
-    expect(warningsOf(root)).toContain('invalid UTF-8');
+    expect(await warningsOf(root)).toContain('invalid UTF-8');
   });
 
-  it('a file that may not be read', () => {
+  it('a file that may not be read', async () => {
     const root = scratch({ ...good, 'src/secret.ts': 'x' });
     chmodSync(path.join(root, 'src/secret.ts'), 0o000);
     // Root may read it all the same.
     const refused = process.getuid?.() !== 0;
-    expect(warningsOf(root).includes('src/secret.ts')).toBe(refused);
-    expect(runDist(['check', '--strict-input'], { cwd: root }).code).toBe(refused ? 2 : 1);
+    expect((await warningsOf(root)).includes('src/secret.ts')).toBe(refused);
+    expect((await fallacies(root, 'check', '--strict-input')).code).toBe(refused ? 2 : 1);
   });
 
-  it('links in a circle, and out of the repository', () => {
+  it('links in a circle, and out of the repository', async () => {
     const root = scratch(good);
     symlinkSync('.', path.join(root, 'src/again'));
     symlinkSync(scratch({ 'secret.ts': "fetch('https://a.example');\n" }), path.join(root, 'src/out'));
-    expect(check(root)).toMatchObject({ code: 1, stdout: expect.stringMatching(/^[^\n]*src\/good\.ts[^\n]*\n$/) as string });
+    expect(await fallacies(root, 'check', '--quiet')).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/^[^\n]*src\/good\.ts[^\n]*\n$/) as string,
+    });
   });
 
   it('--strict-input makes it 2', () => {
     expect(runDist(['check', '--strict-input'], { cwd: scratch({ ...good, 'src/bad.ts': 'a\0b' }) }).code).toBe(2);
   });
 
-  it('names that would act on a terminal or a page', () => {
+  it('names that would act on a terminal or a page', async () => {
     const root = scratch({ '.git/': '', 'src/a\u001b[31m|`<b>\u202e.ts': good['src/good.ts'] });
     for (const argv of [
       ['check'],
@@ -81,7 +86,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
       ['review'],
       ['review', '--format', 'json'],
     ]) {
-      const { stdout } = runDist(argv, { cwd: root });
+      const { stdout } = await fallacies(root, ...argv);
       expect(stdout).toContain('require-timeout');
       expect(stdout).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
     }

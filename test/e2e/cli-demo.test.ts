@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
-import type { CheckReport } from '../../src/report/index.ts';
 import { demo, runDist } from '../support/dist-cli.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 
 const reviewed = runDist(['review', '.', '--date', '2026-03-01', '--format', 'json']);
@@ -121,12 +121,10 @@ describe('the review of the bundled repository', () => {
     ]);
   });
 
-  it('is valid by its schema, as are the findings and the SARIF', () => {
+  it('is valid by its schema, as are the findings and the SARIF', async () => {
     expect(violations('review', review)).toEqual([]);
-    expect(violations('findings', JSON.parse(runDist(['check', '--format', 'json', '--show', 'unknown']).stdout) as CheckReport)).toEqual(
-      [],
-    );
-    expect(violations('sarif', JSON.parse(runDist(['check', '--format', 'sarif']).stdout) as Log)).toEqual([]);
+    expect(violations('findings', await checkJson(demo, '--show', 'unknown'))).toEqual([]);
+    expect(violations('sarif', JSON.parse((await fallacies(demo, 'check', '--format', 'sarif')).stdout) as Log)).toEqual([]);
   });
 
   it('is the same twice, and from another directory', () => {

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, openSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { cliFile, demo, runDist } from '../support/dist-cli.ts';
+import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 describe('the built command', () => {
@@ -32,8 +33,8 @@ describe('the built command', () => {
     expect(runDist(['check', '--quiet'], { env: { CI: 'true', FORCE_COLOR: undefined } }).stdout).not.toContain('\u001b');
   });
 
-  it('narrows what is reported, and never what is read', () => {
-    const { stdout } = runDist(['check', '--quiet', 'src/clients', 'src/orders/*-lock.ts']);
+  it('narrows what is reported, and never what is read', async () => {
+    const { stdout } = await fallacies(demo, 'check', '--quiet', 'src/clients', 'src/orders/*-lock.ts');
     expect(stdout.split('\n').map((line) => line.split(':')[0])).toEqual([
       'src/clients/payments.ts',
       'src/clients/stores.ts',
@@ -41,7 +42,10 @@ describe('the built command', () => {
       'src/orders/order-lock.ts',
       '',
     ]);
-    expect(runDist(['check', 'src/orders/place-order.ts', '--rule', 'require-timeout', '--quiet'])).toMatchObject({ code: 0, stdout: '' });
+    expect(await fallacies(demo, 'check', 'src/orders/place-order.ts', '--rule', 'require-timeout', '--quiet')).toMatchObject({
+      code: 0,
+      stdout: '',
+    });
   });
 
   it('checks the text on standard input in place of the file', () => {
@@ -51,9 +55,11 @@ describe('the built command', () => {
     expect([code, stdout.split('  ').slice(0, 3)]).toEqual([1, ['src/new.ts:2:24', 'high', 'require-timeout']]);
   });
 
-  it('reports other contexts only when asked', () => {
-    expect(runDist(['check', '--quiet', '--context', 'browser']).stdout).toMatch(/^web\/order-status\.tsx:8:10 {2}\w+ {2}require-timeout/);
-    expect(runDist(['check', '--quiet', '--context', 'test', '--rule', 'require-timeout']).stdout).toMatch(
+  it('reports other contexts only when asked', async () => {
+    expect((await fallacies(demo, 'check', '--quiet', '--context', 'browser')).stdout).toMatch(
+      /^web\/order-status\.tsx:8:10 {2}\w+ {2}require-timeout/,
+    );
+    expect((await fallacies(demo, 'check', '--quiet', '--context', 'test', '--rule', 'require-timeout')).stdout).toMatch(
       /^test\/place-order\.test\.ts:6:\d+ {2}\w+ {2}require-timeout/,
     );
   });

@@ -11,15 +11,16 @@ import { answeredDemo, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo
 import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
+import { fallacies } from '../support/real-cli.ts';
 import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const MERMAID = createRequire(import.meta.url).resolve('@mermaid-js/tiny');
-const report = (format: string, root = DEMO): string => runDist(['review', root, '--date', DEMO_DATE, '--format', format]).stdout;
-const html = report('html');
-let answered: string | undefined;
-const answeredHtml = (): string => (answered ??= report('html', answeredDemo()));
-const review = JSON.parse(report('json')) as Review;
+const report = async (format: string, root = DEMO) => (await fallacies(root, 'review', '--date', DEMO_DATE, '--format', format)).stdout;
+const html = runDist(['review', DEMO, '--date', DEMO_DATE, '--format', 'html']).stdout;
+let answered: Promise<string> | undefined;
+const answeredHtml = (): Promise<string> => (answered ??= report('html', answeredDemo()));
+const review = JSON.parse(await report('json')) as Review;
 
 let browser: Browser;
 /** Console errors, exceptions, dialogs and requests. No test may cause one. */
@@ -113,7 +114,7 @@ describe('the HTML report', () => {
   });
 
   it.each(sampleOf(['light', 'dark'] as const))('has no serious accessibility violation in the %s theme', async (colorScheme) => {
-    const page = await open(answeredHtml(), { colorScheme });
+    const page = await open(await answeredHtml(), { colorScheme });
     await page.getByRole('button', { name: 'Stripe' }).click();
     await page.evaluate('for (const details of document.querySelectorAll("details")) details.open = true');
     expect(await seriousViolations(page)).toEqual([]);
@@ -156,7 +157,7 @@ describe('the HTML report', () => {
   });
 
   it.each(sampleOf(['A4', 'Letter']))('prints at most five %s sheets, and the details only on request', async (format) => {
-    const page = await open(answeredHtml());
+    const page = await open(await answeredHtml());
     const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
     expect(await sheets()).toBeLessThanOrEqual(5);
     await page.getByLabel('Print details').check();
@@ -180,7 +181,7 @@ describe('the HTML report', () => {
   });
 
   it.each(sampleOf(['html', 'md', 'checklist']))("keeps reviewers' text as text in %s", async (format) => {
-    const text = report(format, answeredDemo(HOSTILE_TEXT));
+    const text = await report(format, answeredDemo(HOSTILE_TEXT));
     const content = format === 'html' ? text : `<!doctype html><meta charset="utf-8">${marked.parse(text, { async: false })}`;
     const page = await open(content, { bypassCSP: true });
     expect(await page.locator('td:visible', { hasText: 'payments team' }).innerText()).toContain(HOSTILE_NAMES.join(' '));
@@ -188,7 +189,7 @@ describe('the HTML report', () => {
   });
 
   it('is readable on a phone, without JavaScript', async () => {
-    const page = await open(answeredHtml(), { javaScriptEnabled: false, viewport: { width: 375, height: 700 } });
+    const page = await open(await answeredHtml(), { javaScriptEnabled: false, viewport: { width: 375, height: 700 } });
     expect(await page.locator('.risks h3:visible').count()).toBe(5);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
   });
@@ -197,7 +198,7 @@ describe('the HTML report', () => {
     [375, ['risks', 'proposed', 'services', 'verdicts']],
     [1280, ['services', 'verdicts', 'proposed']],
   ])('orders the opening page for a width of %i', async (width, ids) => {
-    const page = await open(answeredHtml(), { viewport: { width, height: 700 } });
+    const page = await open(await answeredHtml(), { viewport: { width, height: 700 } });
     const tops = await Promise.all(ids.map(async (id) => (await page.locator(`#${id}`).boundingBox())?.y ?? expect.unreachable(id)));
     expect(tops).toEqual(tops.toSorted((a, b) => a - b));
     expect(tops[0]).toBeLessThan(350);

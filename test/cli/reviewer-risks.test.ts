@@ -1,9 +1,7 @@
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { shop } from '../answers/shop.ts';
-import { installCli, runInstalled } from '../support/installed-cli.ts';
-
-beforeAll(installCli);
+import { fallacies } from '../support/real-cli.ts';
 
 const ANSWERS = `version: 1
 by: depot team
@@ -16,9 +14,9 @@ triage:
   deadbeef: { owner: bo }
 `;
 
-it("leads with a reviewer's risks, and dismisses a risk without changing the check", () => {
+it("leads with a reviewer's risks, and dismisses a risk without changing the check", async () => {
   const root = shop({ 'design-review.yml': ANSWERS });
-  const { stdout, stderr } = runInstalled(root, ['review', '--format', 'json']);
+  const { stdout, stderr } = await fallacies(root, 'review', '--format', 'json');
   const review = JSON.parse(stdout) as Review;
   expect(review.reviewerRisks).toMatchObject([
     { id: 'cursor', rank: 1, firstPage: true },
@@ -28,5 +26,5 @@ it("leads with a reviewer's risks, and dismisses a risk without changing the che
   expect(review.systemRisks?.map(({ id }) => id)).not.toContain('no-timeout');
   expect(review.actions?.[0]).toMatchObject({ id: 'cursor', owner: 'bo', overdue: true });
   expect(stderr).toContain('The entry for deadbeef matches no risk or finding');
-  expect(runInstalled(root, ['check', '--fail-on', 'low']).code).toBe(1);
+  expect((await fallacies(root, 'check', '--fail-on', 'low')).code).toBe(1);
 });

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { answeredDemo, RISK_TITLES } from '../report/answered-demo.ts';
+import { DEMO_DATE } from '../report/reviews.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { sampleOf } from '../support/sample.ts';
+
+const report = async (format: string) => (await fallacies(answeredDemo(), 'review', '--date', DEMO_DATE, '--format', format)).stdout;
+
+it("prints ten guidelines, one line for each item, then the actions and the reviewers' risks", async () => {
+  const [checklist = '', actions] = (await report('checklist')).split('\n## Actions\n');
+  expect(checklist.match(/^## G\d+ /gm)).toHaveLength(10);
+  expect(checklist.match(/^- /gm)).toHaveLength(61);
+  expect(actions).toContain('id `early-ack` | shipping team | 2027-02-01 |');
+  for (const title of RISK_TITLES) expect(actions).toContain(title);
+});
+
+it.each(sampleOf(['summary', 'md', 'html', 'json']))("shows every reviewer's risk and its code in %s", async (format) => {
+  const text = await report(format);
+  for (const part of [...RISK_TITLES, 'author-5', 'await bookParcel(']) expect(text).toContain(part);
+});
