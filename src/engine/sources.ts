@@ -1,5 +1,5 @@
 import { extract } from '../extract/index.ts';
-import type { FileWarning } from '../discover/index.ts';
+import { checkHeap, HeapError, type FileWarning } from '../discover/index.ts';
 import type { FactsCache, FactsStore, SourceFile } from './facts-cache.ts';
 import type { Faults } from './faults.ts';
 import { languageOf } from './language.ts';
@@ -14,7 +14,7 @@ export class Sources {
   readonly #buffers: ReadonlyMap<string, Buffer>;
   readonly #files = new Map<string, SourceFile | undefined>();
   readonly #searched = new Set<string>();
-  readonly #warnings = new Map<string, FileWarning>();
+  readonly #tooLarge: FileWarning[] = [];
   #size = 0;
 
   constructor(host: SourceHost, faults: Faults, buffers: ReadonlyMap<string, Buffer> = new Map(), cache?: FactsCache, stored?: FactsStore) {
@@ -52,9 +52,9 @@ export class Sources {
     return this.#size;
   }
 
-  /** The problems found while reading files, by path. */
-  get warnings(): ReadonlyMap<string, FileWarning> {
-    return this.#warnings;
+  /** One warning for each file that the heap could not hold. */
+  get tooLarge(): readonly FileWarning[] {
+    return this.#tooLarge;
   }
 
   /** Every requested path, whether or not the file exists. Results also depend on a text that was only searched. */
@@ -65,8 +65,7 @@ export class Sources {
   #open(path: string): SourceFile | undefined {
     const buffer = this.#buffers.get(path);
     if (buffer !== undefined) return this.#parse(path, buffer);
-    const { text, warning } = this.#host.readSource(path);
-    if (warning !== undefined) this.#warnings.set(path, warning);
+    const { text } = this.#host.readSource(path);
     if (text === undefined) return undefined;
     let file = this.#cache?.get(path, text);
     if (file !== undefined) return file;
@@ -85,10 +84,16 @@ export class Sources {
   }
 
   #parse(path: string, buffer: Buffer): SourceFile | undefined {
-    return this.#faults.contain(path, 'parsing', () => read(path, buffer));
+    try {
+      return read(path, buffer);
+    } catch (error) {
+      if (error instanceof HeapError) this.#tooLarge.push({ path, message: `left out: ${error.message}` });
+      else this.#faults.record(path, 'parsing', error);
+      return undefined;
+    }
   }
 }
 
 function read(path: string, { text, language = languageOf(path), code }: Buffer): SourceFile {
-  return { text, facts: extract({ text, language, ...(code && { code }) }) };
+  return { text, facts: extract({ text, language, ...(code && { code }) }, checkHeap) };
 }

@@ -227,13 +227,13 @@ export class World {
     return this.#program.effort.spent;
   }
 
-  /** One warning for each list whose search was abandoned so far, at the first affected file, and one for each fault and broken manifest. */
+  /** One warning for each list whose search was abandoned so far, at the first affected file, and one for each fault and unusable file. */
   get warnings(): readonly InputWarning[] {
     const abandoned = [...this.#abandonedSearches].map(([list, [path = '', ...more]]) => {
       const others = more.length === 0 ? '' : `, nor in ${String(more.length)} more`;
       return faultWarning(path, `the search for ${list} did not end in this file${others}`);
     });
-    return [...abandoned, ...this.faults.warnings, ...(this.#manifests?.warnings ?? [])];
+    return [...abandoned, ...this.faults.warnings, ...this.sources.tooLarge, ...(this.#manifests?.warnings ?? [])];
   }
 }
 

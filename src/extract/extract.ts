@@ -16,12 +16,23 @@ export interface SourceText {
   readonly code?: readonly Span[];
 }
 
-/** What the file says. A file that cannot be read in full gives what was understood, and `syntaxErrors`. */
-export function extract(source: SourceText): FileFacts {
+/** `checkMemory` is called once for so many syntax nodes, in texts of at least this length. */
+const CHECK_INTERVAL = 2048;
+const MIN_CHECKED_LENGTH = 100_000;
+
+/**
+ * What the file says. A file that cannot be read in full gives what was understood, and `syntaxErrors`.
+ * What `checkMemory` throws is passed on.
+ */
+export function extract(source: SourceText, checkMemory?: () => void): FileFacts {
   const text = source.code === undefined ? source.text : blankOutside(source.text, source.code);
   const lineStarts = lineStartsOf(source.text);
+  let nodes = 0;
+  const onNode = (): void => {
+    if (++nodes % CHECK_INTERVAL === 0) checkMemory?.();
+  };
   try {
-    return read(withoutLongData(text), source.language, lineStarts);
+    return read(withoutLongData(text), source.language, lineStarts, text.length < MIN_CHECKED_LENGTH ? undefined : onNode);
   } catch (error) {
     // Parser and walk call themselves for nested code; a stack that overflows is a RangeError.
     if (error instanceof RangeError) return unreadable(text, source.language, lineStarts);
@@ -29,9 +40,9 @@ export function extract(source: SourceText): FileFacts {
   }
 }
 
-function read(text: string, language: Language, lineStarts: readonly number[]): FileFacts {
-  const file = parse(text, language);
-  const walk = walkFile(file, text, lineStarts);
+function read(text: string, language: Language, lineStarts: readonly number[], onNode?: () => void): FileFacts {
+  const file = parse(text, language, onNode);
+  const walk = walkFile(file, text, lineStarts, onNode);
   return {
     language,
     lineStarts,

@@ -22,19 +22,21 @@ const options: ts.CreateSourceFileOptions = {
 /** JavaScript with types: most of them are written as in TypeScript. */
 const flow = /^[^]{0,1000}?(?:\/\/|\*)\s*@flow\b/;
 
-/** The nodes have no `parent`: what a visitor needs from above is handed down. */
-export function parse(text: string, language: Language): ts.SourceFile {
+/** The nodes have no `parent`: what a visitor needs from above is handed down. `onNode` is called for each, and may throw. */
+export function parse(text: string, language: Language, onNode?: () => void): ts.SourceFile {
   const script = language.startsWith('j') && flow.test(text) ? ts.ScriptKind.TSX : scriptKinds[language];
-  return withNodeBudget(text, () => ts.createSourceFile(`module.${language}`, text, options, false, script));
+  const run = (): ts.SourceFile => ts.createSourceFile(`module.${language}`, text, options, false, script);
+  return withNodeBudget(text, onNode === undefined ? run : () => observing(onNode, run));
 }
 
 type NodeConstructor = new (kind: ts.SyntaxKind, start: number, end: number) => ts.Node;
 
+const ALLOCATORS = ['getNodeConstructor', 'getTokenConstructor', 'getIdentifierConstructor'] as const;
 const BASE_NODES = 200_000;
 const NODES_PER_CHARACTER = 4;
 
 // Not in the public types, and the only place where a parse can be interrupted.
-const { objectAllocator } = ts as unknown as { objectAllocator: { getNodeConstructor: () => unknown } };
+const { objectAllocator } = ts as unknown as { objectAllocator: Record<(typeof ALLOCATORS)[number], () => unknown> };
 const { getNodeConstructor } = objectAllocator;
 const PlainNode = getNodeConstructor() as NodeConstructor;
 let nodesLeft = 0;
@@ -57,6 +59,23 @@ function withNodeBudget(text: string, run: () => ts.SourceFile): ts.SourceFile {
     throw error;
   } finally {
     objectAllocator.getNodeConstructor = getNodeConstructor;
+  }
+}
+
+function observing(onNode: () => void, run: () => ts.SourceFile): ts.SourceFile {
+  const before = { ...objectAllocator };
+  for (const name of ALLOCATORS) {
+    const Constructor = before[name]() as NodeConstructor;
+    objectAllocator[name] = () =>
+      function (kind: ts.SyntaxKind, start: number, end: number): ts.Node {
+        onNode();
+        return new Constructor(kind, start, end);
+      };
+  }
+  try {
+    return run();
+  } finally {
+    Object.assign(objectAllocator, before);
   }
 }
 

@@ -1,5 +1,5 @@
 import { cacheDirectory, ResultCache } from '../../cache/index.ts';
-import { createFileHost, portablePath, type DiskHost, type FileSystem } from '../../discover/index.ts';
+import { createFileHost, isHeapWarning, portablePath, type DiskHost, type FileSystem } from '../../discover/index.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { StageCache } from '../../engine/stages.ts';
@@ -48,7 +48,7 @@ async function analyseCached(
 
   const stages = settings ? { ...withoutStages(host, settings), storedFacts: cache.storedFacts } : cache;
   const analysis = await (await engine()).analyse(options, stages);
-  if (settings) cache.flush();
+  if (settings || analysis.warnings.some(isHeapWarning)) cache.flush();
   else cache.save({ ...analysis, root: '', sites: [] });
   // A read-only home directory is normal in containers; a directory that the user named should work.
   if (cache.problem !== undefined && directory !== io.cacheDirectory) {

@@ -116,8 +116,9 @@ table[K.JsxFragment] = scanJsxFragment;
 table[K.JsxAttribute] = scanJsxAttribute;
 
 /** The first pass: all names, and which of them are written again, in which loops and closures. */
-export function scanFile(file: ts.SourceFile): Scan {
+export function scanFile(file: ts.SourceFile, onNode?: () => void): Scan {
   const scan = new Scan(file, table);
+  scan.onNode = onNode;
   scan.visitAll(file.statements);
   for (const write of scan.pending) settleWrite(write);
   return scan;

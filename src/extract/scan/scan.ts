@@ -56,6 +56,8 @@ export class Scan {
   private readonly table: ScannerTable;
   private readonly text: string;
   private assignedToThis: ReadonlySet<string | undefined> | undefined = undefined;
+  /** Both passes call it as they visit nodes. It may throw. */
+  onNode: (() => void) | undefined = undefined;
 
   constructor(file: ts.SourceFile, table: ScannerTable) {
     this.table = table;
@@ -73,6 +75,7 @@ export class Scan {
   visitAs(kind: ts.SyntaxKind, node: ts.Node): void {
     const scanner = this.table[kind] as ((scan: Scan, node: ts.Node) => void) | undefined;
     if (scanner === undefined) return;
+    this.onNode?.();
     // The blocks of an `if` count instead of it.
     const levels = node.kind === ts.SyntaxKind.IfStatement ? 0 : 1;
     this.depth += levels;

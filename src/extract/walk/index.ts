@@ -9,8 +9,8 @@ import { statements } from './statements.ts';
 import { Walk } from './walk.ts';
 
 /** The second pass: the module's body, then every function in the order in which they were met. */
-export function walkFile(file: ts.SourceFile, text: string, lineStarts: readonly number[]): Walk {
-  const walk = new Walk(file, text, lineStarts, scanFile(file), { expressions, statements });
+export function walkFile(file: ts.SourceFile, text: string, lineStarts: readonly number[], onNode?: () => void): Walk {
+  const walk = new Walk(file, text, lineStarts, scanFile(file, onNode), { expressions, statements });
   const span = [0, text.length] as const;
   const value = walk.add({ kind: 'function', span, function: 0 });
   const module: FunctionBuilder = {

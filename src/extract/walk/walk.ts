@@ -96,6 +96,7 @@ export class Walk {
 
   /** Where the kind is known already: to ask a node of any shape for it costs as much as a small visitor. */
   evaluateAs(kind: ts.SyntaxKind, node: ts.Node, used: Used): ValueId {
+    this.scan.onNode?.();
     const visit = this.visitors.expressions[kind] as ((walk: Walk, node: ts.Node, used: Used) => ValueId) | undefined;
     return visit === undefined ? this.add({ kind: 'unknown', span: this.span(node), what: 'syntax' }) : visit(this, node, used);
   }

@@ -1,0 +1,48 @@
+/** Notices that the heap is about to run out, which would end the process without an exception. */
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+
+/** Above this share, V8 gives up within a few collections. */
+const FULL = 0.97;
+const CAUSE = 'its syntax does not fit in the heap';
+
+/** The message is a clause about the file that was being read. */
+export class HeapError extends Error {}
+
+/** Throws if the heap is full even after a garbage collection. */
+export function checkHeap(): void {
+  if (!isFull(oldGeneration())) return;
+  setFlagsFromString('--expose-gc');
+  (runInNewContext('gc') as () => void)();
+  const heap = oldGeneration();
+  if (!isFull(heap)) return;
+  const megabytes = Math.round(heap.limit / 2 ** 20);
+  throw new HeapError(`${CAUSE} of ${megabytes} MiB; raise --max-old-space-size in NODE_OPTIONS, or ignore the file`);
+}
+
+/** Such a warning depends on the process, so a result that has one must not be cached. */
+export function isHeapWarning({ message }: { readonly message: string }): boolean {
+  return message.includes(CAUSE);
+}
+
+interface Usage {
+  readonly used: number;
+  readonly limit: number;
+}
+
+function isFull({ used, limit }: Usage): boolean {
+  return used > limit * FULL;
+}
+
+/** The new space shrinks when memory is short. */
+let largestNewSpace = 0;
+
+/** The heap's limit includes three semispaces, and the largest new space is two of them. */
+function oldGeneration(): Usage {
+  // Bun has no V8, and no fixed limit.
+  if ('bun' in process.versions) return { used: 0, limit: Infinity };
+  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+  const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === 'new_space');
+  largestNewSpace = Math.max(largestNewSpace, young?.space_size ?? 0);
+  return { used: used - (young?.space_used_size ?? 0), limit: limit - 1.5 * largestNewSpace };
+}
