@@ -1,4 +1,4 @@
-/** Gives a risk its stakes and score. The weights are a judgement, and docs/review.md lists them. */
+/** Gives a risk its stakes and score. The weights are a judgement, and README.md lists them. */
 import type { Stakes } from '../../rules/finding.ts';
 import { harmOf } from '../../rules/harms.ts';
 import { compareHarm, SEVERITY_WEIGHT, type Priority } from '../../rules/ranking.ts';
