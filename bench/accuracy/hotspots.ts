@@ -62,11 +62,13 @@ function placesOf(reported: readonly Pick<Hotspot, 'rule' | 'location' | 'suppre
     .map(({ rule, location }) => ({ rule, path: location.path, line: location.start.line, message: '' }));
 }
 
-/** A Markdown table with a row for each family, pooled over the repositories. */
+const HEADLINE_RULES = ['require-timeout', 'require-jitter', 'require-idempotency-key', 'no-wall-clock-ordering', 'require-fencing'];
+
+/** A Markdown table with a row for each family and each headline rule, pooled over the repositories. */
 export function reportCoverage(measured: readonly Coverage[]): string[] {
   const lines = measured.reduce((sum, one) => sum + one.lines, 0);
-  const rows = [...Object.keys(FAMILIES), 'other', 'all'].map((family) => {
-    const belongs = ({ rule }: { readonly rule: string }): boolean => family === 'all' || familyOf(rule) === family;
+  const rows = [...Object.keys(FAMILIES), 'other', 'all', ...HEADLINE_RULES].map((group) => {
+    const belongs = ({ rule }: { readonly rule: string }): boolean => ['all', familyOf(rule), rule].includes(group);
     const share = (key: 'byFindings' | 'byRule' | 'byFamily', wanted: Outcome): string => {
       const labels = measured
         .flatMap((one) => one[key])
@@ -77,7 +79,7 @@ export function reportCoverage(measured: readonly Coverage[]): string[] {
     const hotspots = measured.flatMap((one) => one.hotspots).filter(belongs).length;
     const density = lines === 0 ? '-' : ((100_000 * hotspots) / lines).toFixed(1);
     return [
-      family,
+      group,
       share('byFindings', 'found'),
       share('byRule', 'found'),
       share('byFamily', 'found'),
@@ -86,7 +88,7 @@ export function reportCoverage(measured: readonly Coverage[]): string[] {
     ];
   });
   const head = [
-    'Family',
+    'Family or rule',
     'Bugs with a finding',
     'or a hotspot of the rule',
     'or of the family',

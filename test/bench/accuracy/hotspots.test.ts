@@ -17,5 +17,8 @@ it('counts a bug that only a hotspot points at apart from the findings', async (
   });
   const labels = labelSet([label({ line: 1 }), label({ path: 'src/ledger.ts', line: 2 })]);
   const coverage = coverageOf(labels, await analyse({ root, hotspots: true }), readOptions(['--corpus', root]));
-  expect(reportCoverage([coverage])).toContain('| timeouts | 1/2 (50.0%) | 2/2 (100.0%) | 2/2 (100.0%) | 25000.0 | - |');
+  const rows = reportCoverage([coverage]);
+  expect(rows).toContain('| timeouts | 1/2 (50.0%) | 2/2 (100.0%) | 2/2 (100.0%) | 25000.0 | - |');
+  expect(rows).toContain('| require-timeout | 1/2 (50.0%) | 2/2 (100.0%) | 2/2 (100.0%) | 25000.0 | - |');
+  expect(rows).toContain('| require-fencing | - | - | - | 0.0 | - |');
 });
