@@ -9,6 +9,7 @@ import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
+import { decisions } from './decisions.ts';
 
 const frozen = path.resolve(import.meta.dirname, '../../fixtures/compatibility/0.2.0');
 const readJson = (file: string): unknown => JSON.parse(readFileSync(path.join(frozen, file), 'utf8'));
@@ -33,18 +34,6 @@ async function review(root: string, ...flags: readonly string[]): Promise<Review
   const { code, stdout, stderr } = await fallacies(root, 'review', '--format', 'json', '--strict-input', ...DATE, ...flags);
   expect(code, stderr).toBe(0);
   return JSON.parse(stdout) as Review;
-}
-
-/** What reviewers recorded and its effect, without the wording and ranks of the analysis. */
-function decisions({ answers = [], hotspotAnswers = [], reviewerRisks = [], triage = [], actions = [] }: Review): object {
-  return {
-    answers: [...answers, ...hotspotAnswers].map(({ answer, why, by, status, stale, citations = [] }) => {
-      return { answer, why, by, status, stale, citations: citations.map((cited) => ({ ...cited, hotspot: undefined })) };
-    }),
-    risks: new Set(reviewerRisks.map((risk) => ({ ...risk, reason: undefined, rank: undefined, firstPage: undefined }))),
-    triage: triage.map(({ id, status, dismissed, citations, target }) => ({ id, status, dismissed, citations, count: target?.count })),
-    actions: new Set(actions.map(({ id, kind, owner, due, stale }) => ({ id, kind, owner, due, stale }))),
-  };
 }
 
 describe('the files of 0.2.0', () => {
