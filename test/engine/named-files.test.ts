@@ -104,6 +104,11 @@ describe('a check of one file', () => {
       export class Orders { constructor(@Inject('HTTP') private http) {} load() { return this.http.get('https://billing.example/'); } }`,
       { 'b.ts': `import axios from 'axios'; export const provider = { provide: 'HTTP', useValue: axios };` },
     ],
+    [
+      'a watchdog',
+      `export const load = () => fetch('https://billing.example/');`,
+      { 'b.ts': `import { load } from './main'; setTimeout(() => process.exit(1), 5000); await load();` },
+    ],
     ['a global client', USES_GLOBAL, { 'b.ts': SETS_GLOBAL }],
     ['an escaped name', USES_GLOBAL, { 'b.ts': SETS_GLOBAL.replace('.billing', String.raw`['\x62illing']`) }],
   ])('sees %s in a file that it does not import', (_, main, others) => {
@@ -111,6 +116,15 @@ describe('a check of one file', () => {
     const { judgements } = judge(files, ['main.ts']);
     expect(judgements).toEqual(judge(files, []).judgements);
     expect(judgements).not.toEqual(judge({ 'main.ts': main }, []).judgements);
+  });
+
+  it('reports a group of retry options at the object, and not at a constant under the same key', () => {
+    const main = `import { Octokit } from 'octokit';
+      const plain = { request: false };
+      const retrying = { request: { retries: 3 } };
+      export const github = new Octokit(process.env.PLAIN ? plain : retrying);`;
+    const retries = judge({ 'main.ts': main }, ['main.ts']).judgements.filter(({ rule }) => rule === 'require-retry-limit');
+    expect(retries.map(({ location }) => location.start.line)).toEqual([3]);
   });
 
   it('is not served from the cache after an edit of a file that it only searched', async () => {
