@@ -84,7 +84,7 @@ async function checkSources() {
 async function checkBuild() {
   if (!process.argv.includes('--no-build') && !(await run('build', [process.execPath, 'scripts/build.mjs']))) return;
   // Linting with types takes one core for as long as the tests take two.
-  // With the default heap, it spends a quarter of its time collecting garbage.
+  // A heap above the default saves it about a quarter of its CPU time.
   const linted = withLint ? run('lint', tool('eslint/bin/eslint.js', '.').toSpliced(1, 0, '--max-old-space-size=8192')) : undefined;
   // Without --ignore-scripts, packing would run `prepare` and build again.
   if (withLint) await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);

@@ -1,6 +1,6 @@
 import type { Sources } from './sources.ts';
 
-/** After this many searches, parsing the remaining files costs less than searching them again. */
+/** Bounds the time spent on searches. Each one after this many gives all files. */
 const MAX_SEARCHES = 256;
 
 /** `\u0061` and `\x61` can spell a letter of any word. */
