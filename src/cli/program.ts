@@ -9,6 +9,7 @@ import { addInit } from './commands/init.ts';
 import { addMerge } from './commands/merge.ts';
 import { addReview } from './commands/review.ts';
 import { addRules } from './commands/rules.ts';
+import { addSkill } from './commands/skill.ts';
 import { useCompileCache } from './compile-cache.ts';
 import { addConfigOption } from './config-option.ts';
 import { checkFormat } from './formats.ts';
@@ -37,7 +38,7 @@ export function createProgram(session: Session): Command {
     })
     .hook('preAction', (_program, command) => useCompileCache(command, io))
     .showSuggestionAfterError();
-  for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules]) add(program, session);
+  for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules, addSkill]) add(program, session);
   addConfigOption(program, session);
   program.hook('preAction', (_, command) => guardOutputs(command, session.io));
   program.hook('preAction', (_, command) => checkFormat(command, session.io));

@@ -2,6 +2,7 @@
 import type { Hotspot } from '../../rules/finding.ts';
 import type { Applications } from '../contexts/index.ts';
 import type { DiskHost } from '../discover/index.ts';
+import type { UnusedCode } from '../reachability/index.ts';
 import type { JudgedFile } from './judge-files.ts';
 import type { Analysis, AnalysisOptions } from './result.ts';
 import type { SettingsTree } from '../settings/index.ts';
@@ -18,6 +19,8 @@ export interface Provenance {
   readonly sources: readonly string[];
   /** Searches for the hotspots, which the analysis has only if they were asked for. */
   readonly hotspots: () => readonly Hotspot[];
+  /** Searches one file for unused code. Undefined if no search is made. */
+  readonly unusedIn: (path: string) => readonly UnusedCode[] | undefined;
 }
 
 /** Keyed by the list of sites, so that a shallow copy of the analysis still finds it. */

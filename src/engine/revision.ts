@@ -4,7 +4,7 @@ import { rulesSharingCauses } from '../../rules/one-cause.ts';
 import { renumbered } from '../../rules/ranking.ts';
 import type { DiskHost } from '../discover/index.ts';
 import type { CatalogIndex, createBinder } from '../link/index.ts';
-import { Modules, pruneUnused } from '../reachability/index.ts';
+import { Modules, pruneUnused, unusedCodeIn, type UnusedCode } from '../reachability/index.ts';
 import type { Settings } from '../settings/index.ts';
 import { chooseRules, type ChosenRule, type RuleChoice } from './choose-rules.ts';
 import type { Conclusion } from './conclude.ts';
@@ -281,6 +281,8 @@ export class Revision {
     } = this.#parts;
     const { root, config } = options;
     const world = this.#world;
+    const unusedIn = (path: string): readonly UnusedCode[] | undefined =>
+      world.faults.contain(path, 'the search for unused code', () => unusedCodeIn(path, world, this.#modules));
     const isJudged = new Set(judged.map(({ path }) => path));
     const rules = [...this.#ownRules(settings.for('')).map(({ rule }) => rule.id), ...judged.flatMap(({ ran }) => [...ran])];
     return {
@@ -301,7 +303,7 @@ export class Revision {
       ...(options.hotspots === true && { hotspots: hotspots() }),
       sites: withProvenance(
         judged.map(({ sites }) => sites),
-        { options, disk, settings, applications, world, hotspots, judged, sources: found.files },
+        { options, disk, settings, applications, world, hotspots, unusedIn, judged, sources: found.files },
       ),
       // Sites are found when they are read, which a review does later.
       get warnings() {

@@ -1,2 +1,2 @@
 export { Modules } from './modules.ts';
-export { pruneUnused } from './unused.ts';
+export { pruneUnused, unusedCodeIn, type UnusedCode } from './unused.ts';

@@ -1,5 +1,6 @@
 /** Removes findings in unused application code, whose faults cannot occur. */
 import type { Judgement } from '../../rules/finding.ts';
+import { lineOf } from '../extract/index.ts';
 import { declarationsAround } from './declarations.ts';
 import type { FileJudgements, LinkedProgram } from './input.ts';
 import type { Modules } from './modules.ts';
@@ -21,7 +22,7 @@ export function pruneUnused<File extends FileJudgements>(
       file.judgements.flatMap((judgement) => {
         if (judgement.verdict !== 'breaks') return [];
         const reason = program.faults.contain(file.path, 'the search for unused code', () =>
-          whyUnused(judgement, program, modules, reachability),
+          whyUnused(judgement.location.path, judgement.location.start.offset, program, modules, reachability),
         );
         return reason === undefined ? [] : [[judgement, reason] as const];
       }),
@@ -37,6 +38,25 @@ export function pruneUnused<File extends FileJudgements>(
   });
 }
 
+export interface UnusedCode {
+  /** The first line that the reason applies to. */
+  readonly line: number;
+  readonly reason: string;
+}
+
+/** The unused parts of one file, with or without findings. Undefined where no search is made: in a small repository. */
+export function unusedCodeIn(path: string, program: LinkedProgram, modules: Modules): readonly UnusedCode[] | undefined {
+  const facts = program.sources.file(path)?.facts;
+  if (modules.count < MIN_FILES || facts === undefined) return undefined;
+  const reachability = new Reachability(program, modules);
+  const lines = new Map<string, number>();
+  for (const offset of facts.functions.map(({ span }) => span[0]).sort((a, b) => a - b)) {
+    const reason = whyUnused(path, offset, program, modules, reachability);
+    if (reason !== undefined && !lines.has(reason)) lines.set(reason, lineOf(facts.lineStarts, offset) + 1);
+  }
+  return [...lines].map(([reason, line]) => ({ line, reason }));
+}
+
 function asUnknown(judgement: Judgement, reason: string | undefined): Judgement {
   if (reason === undefined) return judgement;
   const { rule, location } = judgement;
@@ -44,7 +64,8 @@ function asUnknown(judgement: Judgement, reason: string | undefined): Judgement 
 }
 
 function whyUnused(
-  { location: { path, start } }: Judgement,
+  path: string,
+  offset: number,
   program: LinkedProgram,
   modules: Modules,
   reachability: Reachability,
@@ -52,7 +73,7 @@ function whyUnused(
   const file = program.sources.file(path);
   if (file === undefined) return undefined;
   if (reachability.isFileUnused(path)) return 'nothing here imports this file';
-  if (reachability.isInDemo(path, start.offset)) return 'it runs only when this file is started manually';
-  const declaration = declarationsAround(program, modules, path, start.offset).find((candidate) => !reachability.isReached(candidate));
+  if (reachability.isInDemo(path, offset)) return 'it runs only when this file is started manually';
+  const declaration = declarationsAround(program, modules, path, offset).find((candidate) => !reachability.isReached(candidate));
   return declaration === undefined ? undefined : `no reachable code uses ${declaration.name}`;
 }

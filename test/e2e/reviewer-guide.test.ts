@@ -10,19 +10,21 @@ import { scratch } from '../support/scratch.ts';
 
 const installed = path.resolve(installedCli, '../..');
 const guide = path.join(installed, 'docs/design-review/SKILL.md');
+const recording = path.join(installed, 'docs/design-review/recording.md');
 
 beforeAll(installCli);
 
 // https://github.com/agentskills/agentskills/blob/main/docs/specification.mdx
-it('ships the guide as a valid agent skill that needs no other file', () => {
+it('ships the guide as a valid agent skill that needs no file outside its folder', () => {
   const [before, frontMatter = '', body = ''] = readFileSync(guide, 'utf8').split(/^---\n/m);
   const { name, description, compatibility, ...rest } = parse(frontMatter) as Record<string, string>;
   expect([before, name, rest]).toEqual(['', path.basename(path.dirname(guide)), { license: 'MIT' }]);
   expect(description).toMatch(/^.{1,1024}$/);
   expect(compatibility).toMatch(/^.{1,500}$/);
-  expect(relativeLinks(guide)).toEqual([]);
+  expect([guide, recording].flatMap(relativeLinks)).toEqual([]);
+  expect(readFileSync(guide, 'utf8').split(/\s+/).length).toBeLessThan(1200);
   const ids = guidelines.flatMap(({ items }) => items.map(({ id }) => id));
-  expect(ids).toEqual(expect.arrayContaining([...(body.match(/\b\d{1,2}\.\d{1,2}\b/g) ?? [])]));
+  expect(ids).toEqual(expect.arrayContaining([...((body + readFileSync(recording, 'utf8')).match(/\b\d{1,2}\.\d{1,2}\b/g) ?? [])]));
 });
 
 it('completes a review with the commands of the guide, then compares and merges it', () => {
@@ -37,7 +39,7 @@ it('completes a review with the commands of the guide, then compares and merges 
     return stdout;
   };
 
-  const [first = '', ...others] = tokensOf(guide).flatMap((token) => (token.type === 'code' ? token.text : []));
+  const [first = '', ...others] = [guide, recording].flatMap(tokensOf).flatMap((token) => (token.type === 'code' ? token.text : []));
   const listed = run(first);
   const [hotspot = 'no hotspot'] = openHotspotsOf(JSON.parse(read('before.json')) as Review).map(({ fingerprint }) => shortId(fingerprint));
   expect(listed).toContain(hotspot);

@@ -1,5 +1,7 @@
 import { InputError } from '../../base/input-error.ts';
-import { toFileVerdicts, toWarnings } from '../../report/index.ts';
+import { provenanceOf } from '../../engine/provenance.ts';
+import type { UnusedCode } from '../../reachability/index.ts';
+import { toFileVerdicts, toWarnings, visible } from '../../report/index.ts';
 import { wantsColours } from '../colours.ts';
 import { progressTo } from '../progress.ts';
 import { selectPaths } from '../select-paths.ts';
@@ -33,5 +35,11 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
     throw new InputError(`${given} was not analysed: pass a single source file that is not excluded by .gitignore or the settings`);
   const width = terminalWidth(io);
   const verdicts = toFileVerdicts({ file, judgements, findings }, { colours: wantsColours(io), width });
-  await io.stdout.write(verdicts + wrapOutline(explainImportedVersions(analysis, file.judged ? [file.path] : []), width));
+  const unused = file.judged ? describeUnused(provenanceOf(analysis)?.unusedIn(file.path)) : '';
+  await io.stdout.write(verdicts + wrapOutline(unused + explainImportedVersions(analysis, file.judged ? [file.path] : []), width));
+}
+
+function describeUnused(unused: readonly UnusedCode[] = []): string {
+  if (unused.length === 0) return '';
+  return `\nCode that seems to be unused\n${unused.map(({ line, reason }) => `  line ${String(line)}: ${visible(reason)}\n`).join('')}`;
 }
