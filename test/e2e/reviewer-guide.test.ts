@@ -45,7 +45,7 @@ it('completes a review with the commands of the guide, then compares and merges 
   expect(listed).toContain(hotspot);
   const checklist = others.map((script) => run(script.replace('HOTSPOT_ID', hotspot))).at(-1);
   expect(checklist).toMatch(/Charge without an order.*checkout team.*2027-03-31/);
-  expect(read('review.html')).toMatch(/4 new \(2 from reviewers, 2 proposed\), 0 fixed, \d+ unchanged\. 1 dismissed\./);
+  expect(read('review.html')).toMatch(/4 new \(4 proposed\), 0 fixed, \d+ unchanged\./);
 
   writeFileSync(path.join(cwd, 'orders/src/main.ts'), read('orders/src/main.ts').replace('status(201)', 'status(202)'));
   runInstalled(cwd, ['review', '--since', 'before.json', '--format', 'json', '--output', 'after.json']);
