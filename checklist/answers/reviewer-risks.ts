@@ -1,5 +1,5 @@
 /** The risks that people recorded: entries of `risks`, and answers of no. */
-import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Hotspot, Severity, Stakes } from '../../rules/finding.ts';
 import { guidelines } from '../guidelines/index.ts';
 import type { Item } from '../guidelines/item.ts';
 import { placeOf } from '../model/place.ts';
@@ -14,6 +14,9 @@ import { fingerprintsOf } from './hotspots.ts';
 
 export type UnrankedRisk = Omit<ReviewerRisk, 'rank' | 'firstPage'>;
 
+/** What the risks need of a review. */
+type RiskScope = Pick<Reviewed, 'date' | 'isPartial' | 'includesPath' | 'servicesOf'> & { readonly hotspots: readonly Hotspot[] };
+
 type Description = Pick<ReviewerRisk, 'id' | 'origin' | 'what' | 'reason' | 'fix' | 'severity' | 'stakes' | 'items' | 'problem'>;
 
 /** An answer states neither. */
@@ -21,7 +24,7 @@ const DEFAULT_HARM = { severity: 'medium', stakes: 'work' } as const;
 const SEVERITY_OF_HOTSPOT: Readonly<Record<Stakes, Severity>> = { money: 'high', work: 'high', request: 'medium', telemetry: 'low' };
 
 /** Those that concern the reviewed code, drafts and stale ones included. */
-export function reviewerRisks({ risks = [], items, hotspots = [] }: AnswersFile, reviewed: Reviewed): readonly UnrankedRisk[] {
+export function reviewerRisks({ risks = [], items, hotspots = [] }: AnswersFile, reviewed: RiskScope): readonly UnrankedRisk[] {
   const isRisk = (given: Answer): boolean => given.answer === 'no' && !isExpired(given, reviewed.date);
   return [
     ...risks.filter((entry) => isInScope(entry, reviewed)).map((entry) => fromEntry(entry, reviewed)),
@@ -47,12 +50,12 @@ export function riskEvidence(
   });
 }
 
-function isInScope(entry: RiskEntry | Answer, { includesPath }: Reviewed): boolean {
+function isInScope(entry: RiskEntry | Answer, { includesPath }: RiskScope): boolean {
   const cited = citationsOf(entry);
   return cited.length === 0 || cited.some(({ path }) => includesPath(path));
 }
 
-function fromEntry(entry: RiskEntry, reviewed: Reviewed): UnrankedRisk {
+function fromEntry(entry: RiskEntry, reviewed: RiskScope): UnrankedRisk {
   const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix } = entry;
   return riskOf(entry, reviewed, {
     id,
@@ -74,13 +77,13 @@ function problemOf(entry: RiskEntry): Pick<ReviewerRisk, 'problem'> | undefined 
   return change === undefined ? missingPlace(entry, subject) : { problem: `${subject} needs a recheck: ${change}.` };
 }
 
-function fromItemAnswer(given: ItemAnswer, reviewed: Reviewed): UnrankedRisk | undefined {
+function fromItemAnswer(given: ItemAnswer, reviewed: RiskScope): UnrankedRisk | undefined {
   const item = itemWithId(given.item);
   if (item === undefined) return undefined;
   return riskOf(given, reviewed, { id: item.id, origin: 'item', ...wordingOf(given, item.question), ...DEFAULT_HARM, items: [item.id] });
 }
 
-function fromHotspotAnswer(given: HotspotAnswer, reviewed: Reviewed): UnrankedRisk | undefined {
+function fromHotspotAnswer(given: HotspotAnswer, reviewed: RiskScope): UnrankedRisk | undefined {
   const identity = { id: shortId(given.fingerprint), origin: 'hotspot' } as const;
   const listed = fingerprintsOf(given);
   const hotspots = reviewed.hotspots.filter(({ fingerprint }) => listed.includes(fingerprint)).sort(compareHotspots);
@@ -104,7 +107,7 @@ function fromHotspotAnswer(given: HotspotAnswer, reviewed: Reviewed): UnrankedRi
 }
 
 /** With a digest. In a file that services share, the cited line may belong to another service. */
-function citesReviewedCode(given: HotspotAnswer, { isPartial, servicesOf }: Reviewed): boolean {
+function citesReviewedCode(given: HotspotAnswer, { isPartial, servicesOf }: RiskScope): boolean {
   const hasDigest = (given.places ?? []).some(({ digest }) => digest !== undefined);
   return hasDigest && (!isPartial || citationsOf(given).some((cited) => servicesOf(placeOf(cited)).length > 0));
 }
@@ -115,7 +118,7 @@ function wordingOf({ why }: Answer, question: string): Pick<ReviewerRisk, 'what'
   return why === undefined ? { what: answered } : { what: why, reason: answered };
 }
 
-function riskOf(entry: RiskEntry | Answer, reviewed: Reviewed, description: Description, hotspots: readonly Place[] = []): UnrankedRisk {
+function riskOf(entry: RiskEntry | Answer, reviewed: RiskScope, description: Description, hotspots: readonly Place[] = []): UnrankedRisk {
   const { by, on, proposed } = entry;
   const citations = citationsOf(entry);
   const places = distinctLines([...hotspots, ...citations.map(placeOf)]);

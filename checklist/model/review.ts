@@ -11,6 +11,7 @@ import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDepen
 import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
 import type { Worker } from './review-workers.ts';
 
+export type { ListedRisk } from './listed-risk.ts';
 export type { Place } from './place.ts';
 export type * from './review-answers.ts';
 export type * from './review-changes.ts';

@@ -43,6 +43,11 @@ export function isSourcePath(path: string): boolean {
   return SOURCE.test(path);
 }
 
+/** Whether these files, directories or globs select a path, which need not exist or be a source file. */
+export function isSelected(host: DiskHost, path: string, wanted: readonly string[]): boolean {
+  return choose(host, [path], wanted).chosen.has(path);
+}
+
 /** Finds the source files of a repository. Paths are narrowed for reporting only: all are found. */
 export function discoverFiles(host: DiskHost, request: DiscoveryRequest = {}): Discovery {
   const { select: wanted = [], ignored = () => false, unsaved = [] } = request;

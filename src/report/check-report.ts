@@ -3,7 +3,7 @@
  * (schema/findings.schema.json) and all that a report of it needs.
  */
 import type { Fallacy, FileContext, Finding, Severity } from '../../rules/finding.ts';
-import type { Place, ReviewedHotspot, Tool } from '../../checklist/index.ts';
+import type { ListedRisk, Place, ReviewedHotspot, Tool } from '../../checklist/index.ts';
 
 export interface CheckReport {
   readonly $schema: string;
@@ -20,6 +20,8 @@ export interface CheckReport {
   readonly unknown?: readonly UnknownSite[];
   /** Those that are open or confirmed, ranked; only when asked for. */
   readonly hotspots?: readonly ReviewedHotspot[];
+  /** The risks of `design-review.yml`, most severe first and drafts last; only when asked for. */
+  readonly reviewerRisks?: readonly ListedRisk[];
   readonly summary: Summary;
   readonly warnings: readonly Warning[];
   readonly notes: readonly string[];
@@ -68,6 +70,8 @@ export interface Summary {
   readonly unknown: number;
   /** Hotspots that are open or confirmed, whether or not they are listed. */
   readonly hotspots?: number;
+  /** The risks of `design-review.yml`, whether or not they are listed; absent without any. */
+  readonly reviewerRisks?: number;
   /** The warnings that are `internal`; absent without any. */
   readonly internalFaults?: number;
 }

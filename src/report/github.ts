@@ -1,5 +1,7 @@
+import type { ListedRisk } from '../../checklist/index.ts';
 import type { Finding, Severity } from '../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
+import { riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { summaryLine } from './summary-line.ts';
 import { visible } from './visible.ts';
@@ -8,14 +10,15 @@ const COMMANDS: Readonly<Record<Severity, string>> = { critical: 'error', high: 
 const MAX_RELATED = 5;
 
 /**
- * GitHub Actions workflow commands: one annotation for each finding that is not suppressed, then the summary.
+ * GitHub Actions workflow commands: one annotation for each finding that is not suppressed and each listed risk, then the summary.
  * `pathPrefix` leads from the git root to the analysed root.
  */
 export function toGithub(report: CheckReport, pathPrefix: string): string {
-  const open = prefixPaths(report, pathPrefix).findings.filter(({ suppression }) => !suppression);
+  const { findings, reviewerRisks = [] } = prefixPaths(report, pathPrefix);
+  const open = findings.filter(({ suppression }) => !suppression);
   // GitHub shows only the first few annotations of each level.
   const worstFirst = Object.keys(COMMANDS).flatMap((severity) => open.filter((finding) => finding.severity === severity));
-  return `${[...worstFirst.map(annotation), summaryLine(report)].join('\n')}\n`;
+  return `${[...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), summaryLine(report)].join('\n')}\n`;
 }
 
 function annotation(finding: Finding): string {
@@ -33,13 +36,24 @@ function annotation(finding: Finding): string {
     ...(start.line === end.line && { col: start.column, endColumn: end.column }),
     title: `fallacies/${rule} (${severity})`,
   };
-  const written = Object.entries(properties).map(([name, value]) => `${name}=${escapeProperty(String(value))}`);
   // The job log shows the message without the properties, so it repeats the location.
   const evidence = [finding, ...related.slice(0, MAX_RELATED)].map(
     ({ location, message }) => `${location.path}:${location.start.line}: ${message}`,
   );
   const lines = [...evidence, `More: fallacies explain ${rule}`];
-  return `::${COMMANDS[severity]} ${written.join(',')}::${lines.map(escapeLine).join('%0A')}`;
+  return command(COMMANDS[severity], properties, lines);
+}
+
+function riskAnnotation(risk: ListedRisk): string {
+  const { path, line, endLine = line } = shownAt(risk);
+  const properties = { file: path, line, endLine, title: `fallacies/${RISKS_RULE} (${risk.severity})` };
+  const lines = [`${path}:${line}: ${riskMessage(risk)}`, `Recorded as ${risk.id} at ${risk.entry.path}:${risk.entry.line}`];
+  return command(riskLevel(risk) === 'note' ? 'notice' : 'warning', properties, lines);
+}
+
+function command(level: string, properties: Readonly<Record<string, string | number>>, lines: readonly string[]): string {
+  const written = Object.entries(properties).map(([name, value]) => `${name}=${escapeProperty(String(value))}`);
+  return `::${level} ${written.join(',')}::${lines.map(escapeLine).join('%0A')}`;
 }
 
 function escapeLine(text: string): string {

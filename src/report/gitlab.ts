@@ -1,18 +1,29 @@
 import type { Severity } from '../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { toJson } from './json.ts';
+import { riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { visible } from './visible.ts';
 
 const SEVERITIES: Readonly<Record<Severity, string>> = { critical: 'critical', high: 'major', medium: 'minor', low: 'info' };
 
 /**
- * A GitLab Code Quality report of the findings that are not suppressed.
+ * A GitLab Code Quality report of the findings that are not suppressed, and of the listed risks.
  * `pathPrefix` leads from the git root to the analysed root.
  */
-export function toGitlab({ findings }: CheckReport, pathPrefix: string): string {
+export function toGitlab({ findings, reviewerRisks = [] }: CheckReport, pathPrefix: string): string {
   const open = findings.filter(({ suppression }) => !suppression);
-  return toJson(
-    open.map(({ rule, message, severity, fingerprint, location: { path, start, end } }) => ({
+  const risks = reviewerRisks.map((risk) => {
+    const { path, line, endLine = line } = shownAt(risk);
+    return {
+      check_name: `fallacies/${RISKS_RULE}`,
+      description: visible(riskMessage(risk)),
+      severity: risk.proposed ? 'info' : SEVERITIES[risk.severity],
+      fingerprint: pathPrefix + risk.fingerprint,
+      location: { path: pathPrefix + path, lines: { begin: line, end: endLine } },
+    };
+  });
+  return toJson([
+    ...open.map(({ rule, message, severity, fingerprint, location: { path, start, end } }) => ({
       check_name: `fallacies/${rule}`,
       description: visible(message),
       severity: SEVERITIES[severity],
@@ -20,5 +31,6 @@ export function toGitlab({ findings }: CheckReport, pathPrefix: string): string 
       fingerprint: pathPrefix + fingerprint,
       location: { path: pathPrefix + path, lines: { begin: start.line, end: end.line } },
     })),
-  );
+    ...risks,
+  ]);
 }

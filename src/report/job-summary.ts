@@ -1,6 +1,7 @@
 import type { Finding } from '../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf, fixFirst } from './fix-first.ts';
+import { riskMessage, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from './markdown-text.ts';
 import { summaryLine } from './summary-line.ts';
 
@@ -8,7 +9,7 @@ import { summaryLine } from './summary-line.ts';
 const MAX_ROWS = 100;
 const MAX_CALLERS = 10;
 
-/** What to fix first, the totals, the causes and the warnings of a check, as Markdown. Cut to fit a CI job's page unless `complete`. */
+/** What to fix first, the totals, the causes, the risks and the warnings of a check, as Markdown. Cut to fit a CI job's page unless `complete`. */
 export function toJobSummary(report: CheckReport, { complete = false }: { readonly complete?: boolean } = {}): string {
   const [maxRows, maxCallers] = complete ? [Infinity, Infinity] : [MAX_ROWS, MAX_CALLERS];
   const warnings = report.warnings.map(({ path, line, message }) => [code(line === undefined ? path : `${path}:${line}`), text(message)]);
@@ -16,6 +17,7 @@ export function toJobSummary(report: CheckReport, { complete = false }: { readon
     ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
+    ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
     ...firstRows(['Where', 'Warning'], warnings, maxRows),
   ];
   return `${section('## fallacies', ...blocks)}\n`;
@@ -40,6 +42,13 @@ function causeRows(report: CheckReport, maxCallers: number): readonly (readonly 
       text(worst.rule),
       text(worst.message) + sameCause(others, worst, maxCallers),
     ]);
+}
+
+function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly string[])[] {
+  return reviewerRisks.map((risk) => {
+    const { path, line } = shownAt(risk);
+    return [risk.severity, code(`${path}:${line}`), text(risk.id), text(riskMessage(risk))];
+  });
 }
 
 function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {

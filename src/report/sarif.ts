@@ -5,6 +5,7 @@ import { prefixPaths } from './prefix-paths.ts';
 import { helpAsMarkdown, helpAsText } from './rule-help.ts';
 import { levelOf } from './sarif-level.ts';
 import { resultOf } from './sarif-result.ts';
+import { riskResult, RISKS_DESCRIPTOR } from './sarif-risk.ts';
 import { placeInFile } from './sarif-location.ts';
 import { visible } from './visible.ts';
 
@@ -37,7 +38,7 @@ export function toSarif(
   return toJson(log);
 }
 
-function runOf({ tool, rules, findings, warnings, notes }: CheckReport, rulePage: RulePage, category: string): Run {
+function runOf({ tool, rules, findings, reviewerRisks, warnings, notes }: CheckReport, rulePage: RulePage, category: string): Run {
   const positions = new Map(rules.map(({ id }, index) => [id, index]));
   return {
     tool: {
@@ -45,7 +46,7 @@ function runOf({ tool, rules, findings, warnings, notes }: CheckReport, rulePage
         name: tool.name,
         semanticVersion: tool.version,
         informationUri: tool.homepage,
-        rules: rules.map((rule) => describe(rule, rulePage(rule.id))),
+        rules: [...rules.map((rule) => describe(rule, rulePage(rule.id))), ...(reviewerRisks ? [RISKS_DESCRIPTOR] : [])],
       },
     },
     // What decides which results belong together from run to run; the trailing slash says that it names a kind of run.
@@ -53,7 +54,10 @@ function runOf({ tool, rules, findings, warnings, notes }: CheckReport, rulePage
     columnKind: 'utf16CodeUnits',
     originalUriBaseIds: { SRCROOT: { description: { text: 'The root of the repository.' } } },
     invocations: [{ executionSuccessful: true, toolExecutionNotifications: [...warnings.map(warn), ...notes.map(note)] }],
-    results: findings.map((finding) => resultOf(finding, positions.get(finding.rule))),
+    results: [
+      ...findings.map((finding) => resultOf(finding, positions.get(finding.rule))),
+      ...(reviewerRisks ?? []).map((risk) => riskResult(risk, rules.length)),
+    ],
   };
 }
 

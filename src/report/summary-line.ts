@@ -10,10 +10,11 @@ const REASONS: Readonly<Record<string, string>> = {
 /** The totals of a check, below a line that counts the files not judged, if there are any. */
 export function summaryLine(report: CheckReport): string {
   const reasons = Object.entries(report.summary.filesNotJudged ?? {}).sort(([, a], [, b]) => b - a);
-  if (reasons.length === 0) return totals(report);
+  const line = totals(report) + risksText(report);
+  if (reasons.length === 0) return line;
   const total = reasons.reduce((sum, [, files]) => sum + files, 0);
   const listed = reasons.map(([reason, files]) => `${files} ${REASONS[reason] ?? reason}`).join(', ');
-  return `${count(total, 'file')} not judged: ${listed}\n${totals(report)}`;
+  return `${count(total, 'file')} not judged: ${listed}\n${line}`;
 }
 
 /** `12 high, 3 medium in 9 files; 41 sites unknown: --show unknown`. */
@@ -48,6 +49,11 @@ function foundText({ findings, filesWithFindings, filesJudged, baselined = 0, pr
 function hotspotsText(hotspots: number, shown: boolean): string {
   if (hotspots === 0) return '';
   return `${count(hotspots, 'open hotspot')}${shown ? '' : ': --show hotspots'}`;
+}
+
+/** Risks are counted even where no file is judged. */
+function risksText({ summary: { reviewerRisks: risks = 0 }, reviewerRisks: listed }: CheckReport): string {
+  return risks === 0 ? '' : `; ${count(risks, 'recorded risk')}${listed ? '' : ': --show risks'}`;
 }
 
 function unknownText(unknown: number, shown: boolean): string {

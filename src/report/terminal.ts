@@ -8,6 +8,7 @@ import { groupBy } from './review/group-by.ts';
 import { printedId } from './review/phrases.ts';
 import { summaryLine } from './summary-line.ts';
 import { terminalEntries, type EntryOptions } from './terminal-entries.ts';
+import { riskBlocks, riskLine } from './terminal-risks.ts';
 import { listItem, placeOf, placeText } from './terminal-text.ts';
 import { visible } from './visible.ts';
 import { wrap } from './wrap.ts';
@@ -31,8 +32,9 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   const unknown = unknownLines(report.unknown);
   if (quiet) {
     const hotspots = (report.hotspots ?? []).map((hotspot) => hotspotLines(hotspot, palette).join('  '));
+    const risks = (report.reviewerRisks ?? []).map((risk) => riskLine(risk, palette));
     const findings = report.causes.flatMap((cause) => findingsOf(cause, report));
-    return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...unknown].map((text) => `${text}\n`).join('');
+    return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...risks, ...unknown].map((text) => `${text}\n`).join('');
   }
   const blocks = [...terminalEntries(report, palette, options)];
   const isClean = blocks.length + openHotspots.length + unknown.length === 0;
@@ -44,6 +46,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
         .slice(0, FIRST_HOTSPOTS)
         .map((one) => hotspotBlock(one, palette, width)),
     );
+  if (report.reviewerRisks) blocks.push(...riskBlocks(report.reviewerRisks, palette, width));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report)
     .split('\n')

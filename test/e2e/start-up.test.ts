@@ -92,6 +92,20 @@ it('check loads the bare compiler and the engine, and neither on a cache hit', (
   expect(definedIn(warm, STAGES)).toEqual(['runCheck']);
 });
 
+it('counts recorded risks on a cache hit without the compiler', () => {
+  const cwd = scratch(FILES);
+  const argv = ['check', 'src', '--cache-location', scratch()];
+  const record = (title: string): unknown =>
+    runDist(['answer', '--risk', title, ...'--item 4.6 --severity high --reason Seen. --by bo --place src/load.ts:1'.split(' ')], { cwd });
+  record('Dues are read twice');
+  expect(runDist(argv, { cwd }).stdout).toContain('1 recorded risk: --show risks');
+
+  record('Dues are lost');
+  const warm = loadedBy(argv, cwd);
+  expect(warm.stdout).toContain('2 recorded risks: --show risks');
+  expect(warm.packages).not.toContain('@ts-morph');
+});
+
 it('starts on a runtime that cannot set V8 flags, such as Bun 1.3', () => {
   const preload = `
     import { syncBuiltinESMExports } from 'node:module';

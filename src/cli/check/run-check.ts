@@ -34,6 +34,7 @@ import { withChangedSettings } from './changed-settings.ts';
 import { filterFindings, type Filters } from './filter-findings.ts';
 import { gitPrefix } from './git.ts';
 import { hotspotLister, hotspotsToCount } from './list-hotspots.ts';
+import { recordedRisks } from './list-risks.ts';
 import { findPreexisting, openBases } from './new-since.ts';
 import { pairWithBase } from './pair-with-base.ts';
 import { withSharedFacts, withSnapshot } from './snapshot-engine.ts';
@@ -51,7 +52,7 @@ export interface CheckOptions extends RuleSelection, CacheFlags {
   readonly sarifCategory?: string;
   readonly sarifOmitSuppressed?: boolean;
   readonly sarifGitRoot?: boolean;
-  readonly show?: readonly ('unknown' | 'hotspots')[];
+  readonly show?: readonly ('unknown' | 'hotspots' | 'risks')[];
   readonly failOn: Threshold;
   readonly failOnEmpty?: boolean;
   readonly quiet?: boolean;
@@ -96,14 +97,29 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   const { hotspots, notes } = listHotspots
     ? { hotspots: listHotspots(analysis, filters), notes: [] }
     : await hotspotsToCount(analysis, filters, io);
+  const showsRisks = show.includes('risks');
+  const recorded = await recordedRisks(
+    analysis,
+    { ...input, isShown: showsRisks, isChanged: chosen.isChanged, stagedFiles: subset?.files, bases },
+    io,
+  );
+  // The notes of the hotspots name the same mistakes.
+  const riskWarnings = showsRisks || notes.length === 0 ? recorded.warnings : [];
   const report = {
     ...buildCheckReport(
-      { ...analysis, notes: [...analysis.notes, ...notes] },
+      { ...analysis, warnings: [...analysis.warnings, ...riskWarnings], notes: [...analysis.notes, ...notes] },
       { contexts: options.context, unknown: show.includes('unknown') },
     ),
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
+    ...(showsRisks && { reviewerRisks: recorded.risks }),
   };
-  const summary = { ...report.summary, ...leftOut, hotspots: hotspots.length, ...(subset && { stagedOnly: true }) };
+  const summary = {
+    ...report.summary,
+    ...leftOut,
+    hotspots: hotspots.length,
+    ...(recorded.risks.length > 0 && { reviewerRisks: recorded.risks.length }),
+    ...(subset && { stagedOnly: true }),
+  };
   // `explain` reads the work tree, so it cannot speak for staged text.
   const onlyFile = given.length === 1 && !index && analysis.files.some(({ path }) => path === input.paths[0]) ? given[0] : undefined;
   await deliver(
@@ -113,7 +129,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   );
   if (options.summaryFile !== undefined) await deliver(toJobSummary({ ...report, summary }), options.summaryFile, io);
   if (!options.quiet) await io.stderr.write(toWarnings(report.warnings, [...report.notes, ...eslintNote(input.root)]));
-  else await io.stderr.write(toWarnings(essentialWarnings(analysis, options), []));
+  else await io.stderr.write(toWarnings([...essentialWarnings(analysis, options), ...(showsRisks ? riskWarnings : [])], []));
   // A commit without server code is no sign of a wrong setup, as long as the repository has some.
   const mayJudgeNothing = subset !== undefined && analysis.files.some(({ context }) => options.context.includes(context));
   const isEmpty = !mayJudgeNothing && (await warnIfEmpty(analysis, options.context, input.paths, io));

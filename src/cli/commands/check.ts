@@ -21,7 +21,7 @@ Examples:
 
 const FORMATS = ['terminal', 'json', 'sarif', 'github', 'gitlab', 'compact', 'md'] as const;
 const STDIN = ['stdin', 'stdinFilename'];
-const SHOWN = ['unknown', 'hotspots'] as const;
+const SHOWN = ['unknown', 'hotspots', 'risks'] as const;
 
 function parseShow(list: string, earlier: CheckOptions['show'] = []): CheckOptions['show'] {
   const added = list.split(',').map((name) => {
@@ -53,9 +53,10 @@ export function addCheck(program: Command, session: Session): void {
     .addOption(ruleOption())
     .addOption(contextOption())
     .addOption(
-      new Option('--show <what>', 'also list, comma-separated: unknown (undecided sites), hotspots (questions for a person)').argParser(
-        parseShow,
-      ),
+      new Option(
+        '--show <what>',
+        'also list, comma-separated: unknown (undecided sites), hotspots (questions for a person), risks (recorded in design-review.yml)',
+      ).argParser(parseShow),
     )
     .addOption(failOnOption().default('medium'))
     .addOption(new Option('--quiet', 'print only one line per finding'))

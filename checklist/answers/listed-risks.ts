@@ -1,0 +1,75 @@
+/** The reviewers' risks for hosts that build no review. */
+import { hash } from 'node:crypto';
+import type { Hotspot } from '../../rules/finding.ts';
+import type { AnswersFile, CitedLines, ListedRisk } from '../model/review.ts';
+import { severities } from '../model/severity.ts';
+import { assignmentOf } from './assignment.ts';
+import { reviewerRisks, type UnrankedRisk } from './reviewer-risks.ts';
+
+export interface RiskListing {
+  readonly date: string;
+  readonly hotspots: readonly Hotspot[];
+  /** The lines of a place that can be shown. Undefined if its file is gone. */
+  readonly existing: (place: CitedLines) => CitedLines | undefined;
+  /** Whether the code in this file is asked for. One such place lists a risk, and comes first. */
+  readonly includesPath: (path: string) => boolean;
+  /** Whether the risks without places in this answers file are asked for. */
+  readonly includesEntry: (path: string) => boolean;
+}
+
+const FINGERPRINT_LENGTH = 32;
+
+/** The most severe first, and drafts last. */
+export function listRisks(file: AnswersFile, listing: RiskListing): readonly ListedRisk[] {
+  const { date, hotspots, existing, includesPath, includesEntry } = listing;
+  const recorded = reviewerRisks(file, { date, hotspots, isPartial: false, includesPath: () => true, servicesOf: () => [] });
+  return recorded
+    .flatMap((risk): readonly ListedRisk[] => {
+      const cited = citedLines(risk);
+      const included = cited.filter(({ path }) => includesPath(path));
+      if (cited.length === 0 ? !includesEntry(risk.entry.path) : included.length === 0) return [];
+      const places = [...new Set([...included, ...cited])].flatMap((place) => existing(place) ?? []);
+      return [{ ...withoutReviewFields(risk), places, fingerprint: fingerprintOf(risk, file) }];
+    })
+    .sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function rankOf({ severity, proposed }: ListedRisk): number {
+  return severities.indexOf(severity) + (proposed ? severities.length : 0);
+}
+
+function citedLines({ at, also, entry, citations }: UnrankedRisk): readonly CitedLines[] {
+  if (at === entry) return [];
+  return [at, ...also].map(({ path, line }) => {
+    const endLine = citations.find((cited) => cited.path === path && cited.line === line)?.endLine;
+    return { path, line, ...(endLine !== undefined && { endLine }) };
+  });
+}
+
+function withoutReviewFields(risk: UnrankedRisk): Omit<ListedRisk, 'places' | 'fingerprint'> {
+  const { id, origin, what, reason, fix, severity, stakes, items, entry, by, on, proposed, stale, problem } = risk;
+  return {
+    id,
+    origin,
+    what,
+    ...(reason !== undefined && { reason }),
+    ...(fix !== undefined && { fix }),
+    severity,
+    stakes,
+    items,
+    entry,
+    ...(by !== undefined && { by }),
+    ...(on !== undefined && { on }),
+    ...assignmentOf(risk),
+    ...(proposed && { proposed }),
+    ...(stale && { stale }),
+    ...(problem !== undefined && { problem }),
+  };
+}
+
+/** The id of a hotspot changes with its path, so the one in the file is used. */
+function fingerprintOf({ origin, id, entry }: UnrankedRisk, { hotspots = [] }: AnswersFile): string {
+  const answer = origin === 'hotspot' ? hotspots.find(({ at }) => at === entry) : undefined;
+  const recordedId = answer ? (answer.recordedIds?.[answer.fingerprint] ?? answer.fingerprint) : id;
+  return hash('sha256', `${origin}\n${recordedId}`).slice(0, FINGERPRINT_LENGTH);
+}

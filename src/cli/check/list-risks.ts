@@ -1,0 +1,93 @@
+/** The risks of `design-review.yml` for `check`. They are read after the analysis, so the result cache never holds them. */
+import { listRisks, type AnswersFile, type ListedRisk, type RiskListing } from '../../../checklist/index.ts';
+import { ANSWERS_FILE, readAnswers } from '../../api/answers-file.ts';
+import { citedHost, existingLines } from '../../api/cited-host.ts';
+import { InputError } from '../../base/input-error.ts';
+import { isSelected, type DiskHost, type FileSystem } from '../../discover/index.ts';
+import type { Warning } from '../../report/index.ts';
+import type { Io } from '../io.ts';
+import { reviewDate } from '../review/review-date.ts';
+import type { SourcedAnalysis } from './snapshot-engine.ts';
+
+export interface RiskRequest {
+  /** Otherwise they are only counted, and their lines and marks may be out of date. */
+  readonly isShown: boolean;
+  readonly paths: readonly string[];
+  readonly buffers?: ReadonlyMap<string, string> | undefined;
+  /** `--changed`. */
+  readonly isChanged: ((path: string) => boolean) | undefined;
+  /** `--staged-only`. */
+  readonly stagedFiles: readonly string[] | undefined;
+  /** `--new-since`. */
+  readonly bases: readonly FileSystem[] | undefined;
+}
+
+export interface RecordedRisks {
+  readonly risks: readonly ListedRisk[];
+  readonly warnings: readonly Warning[];
+}
+
+/** Risks never change the exit code, so a mistake in the answers is only a warning. */
+export async function recordedRisks(analysis: SourcedAnalysis, request: RiskRequest, io: Io): Promise<RecordedRisks> {
+  try {
+    const answers = readAnswers(analysis.root, analysis.fileSystem);
+    return { risks: answers ? await select(answers, analysis, request, reviewDate(undefined, io)) : [], warnings: [] };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { risks: [], warnings: error.message.split('\n').map(toWarning) };
+  }
+}
+
+async function select(answers: AnswersFile, analysis: SourcedAnalysis, request: RiskRequest, date: string): Promise<readonly ListedRisk[]> {
+  const { root, fileSystem, hotspots = [] } = analysis;
+  const { isShown, paths, buffers, isChanged, stagedFiles, bases = [] } = request;
+  const host = citedHost(root, fileSystem, buffers);
+  const all: RiskListing = { date, hotspots, existing: (place) => place, includesPath: () => true, includesEntry: () => true };
+  const isStaged = (path: string): boolean => stagedFiles?.includes(path) ?? true;
+  const isInChange = (path: string): boolean => isStaged(path) && (isChanged?.(path) ?? true);
+  // `isChanged` reads the file, so it is not asked about a link that leads outside. A missing file counts as changed.
+  const isCodeInChange = (path: string): boolean => (host.isFile(path) ? isInChange(host.realPath(path)) : isStaged(path));
+  const isNarrowed = paths.length > 0 || isChanged !== undefined || stagedFiles !== undefined;
+  const candidates = onlyRisks(answers);
+  // Only a renamed file can change a count, and only one that is narrowed to some files.
+  const mustResolve = isShown || (isNarrowed && citesMissingFile(candidates, host));
+  const earlier = new Set(bases.flatMap((base) => risksAt(root, base, all)).map(({ fingerprint }) => fingerprint));
+  return listRisks(mustResolve ? await resolve(candidates, host, analysis) : candidates, {
+    ...all,
+    ...(isShown && { existing: (place) => existingLines(host, place) }),
+    includesPath: (path) => isSelected(host, host.realPath(path), paths) && isCodeInChange(path),
+    includesEntry: isInChange,
+  }).filter(({ fingerprint }) => !earlier.has(fingerprint));
+}
+
+/** Other entries may cite many files, which need not be parsed. */
+function onlyRisks({ risks = [], items, hotspots = [] }: AnswersFile): AnswersFile {
+  return { risks, items: items.filter(({ answer }) => answer === 'no'), hotspots: hotspots.filter(({ answer }) => answer === 'no') };
+}
+
+function citesMissingFile({ risks = [], items, hotspots = [] }: AnswersFile, host: DiskHost): boolean {
+  const places = [...risks, ...items, ...hotspots].flatMap((entry) => entry.places ?? []);
+  return places.some(({ path, digest }) => digest !== undefined && !host.isFile(path));
+}
+
+/** Loads the compiler, which a cached run otherwise never does. */
+async function resolve(answers: AnswersFile, host: DiskHost, analysis: SourcedAnalysis): Promise<AnswersFile> {
+  const { citationsIn } = await import('../../api/citations.ts');
+  const { resolveAnswers } = await import('../../citations/index.ts');
+  return resolveAnswers(answers, citationsIn(host), analysis);
+}
+
+/** If the merge base has a broken file, every risk counts as new. */
+function risksAt(root: string, base: FileSystem, listing: RiskListing): readonly ListedRisk[] {
+  try {
+    return listRisks(readAnswers(root, base) ?? { items: [] }, listing);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return [];
+  }
+}
+
+function toWarning(problem: string): Warning {
+  const [prefix = '', path = ANSWERS_FILE, line] = /^(design-review\.ya?ml)(?::(\d+):)? /.exec(problem) ?? [];
+  return { path, ...(line !== undefined && { line: Number(line) }), message: `${problem.slice(prefix.length)} (its risks are left out)` };
+}

@@ -1,0 +1,194 @@
+import { renameSync, rmSync, symlinkSync } from 'node:fs';
+import path from 'node:path';
+import type { Log } from 'sarif';
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
+import { reviewOf, shop } from '../answers/shop.ts';
+import { commitAll, git, write } from '../support/git-repository.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { recordCursorRisk, risksFile, STORE, SYNC, syncService } from '../support/recorded-risks.ts';
+import { runCli } from '../support/run-cli.ts';
+import { violations } from '../support/schemas.ts';
+import { scratch } from '../support/scratch.ts';
+
+const SHOW = ['--show', 'risks'];
+const ANSWERS = 'design-review.yml';
+
+/** `id place…` of each listed risk. The count of a run without the flag must agree. */
+async function listed(root: string, ...flags: readonly string[]): Promise<readonly string[]> {
+  const report = await checkJson(root, ...SHOW, ...flags);
+  expect(violations('findings', report)).toEqual([]);
+  const { reviewerRisks = [] } = report;
+  expect((await checkJson(root, ...flags)).summary.reviewerRisks ?? 0).toBe(reviewerRisks.length);
+  return reviewerRisks.map(({ id, places }) => [id, ...places.map((place) => `${place.path}:${place.line}`)].join(' '));
+}
+
+async function printed(root: string, format: string, ...flags: readonly string[]): Promise<string> {
+  const { code, stdout, stderr } = await fallacies(root, 'check', ...SHOW, '--fail-on', 'low', '--format', format, ...flags);
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+describe('formats', () => {
+  it('only counts risks without the flag', async () => {
+    const root = await recordCursorRisk(syncService());
+    expect((await fallacies(root, 'check')).stdout).toMatch(/^no findings .*; 1 recorded risk: --show risks\n$/);
+    expect(await checkJson(root)).not.toHaveProperty('reviewerRisks');
+    expect((await fallacies(root, 'check', '--format', 'sarif')).stdout).not.toContain('Cursor');
+  });
+
+  it.each([
+    [
+      'terminal',
+      'src/sync.js:3:1  risk  critical\n  Cursor skips rows.\n  Ties are lost.\n  also lib/store.js:2:1\n  id cursor-skips-rows',
+    ],
+    ['compact', 'src/sync.js:3:1: warning: Cursor skips rows. Ties are lost. Also at lib/store.js:2. [risks, critical]\n'],
+    ['github', '::warning file=src/sync.js,line=3,endLine=3,title=fallacies/risks (critical)::src/sync.js:3: Cursor skips rows.'],
+    ['md', '| critical | `src/sync.js:3` | cursor-skips-rows | Cursor skips rows. Ties are lost. Also at lib/store.js:2. |'],
+  ])('lists a risk in %s, and passes', async (format, expected) => {
+    expect(await printed(await recordCursorRisk(syncService()), format)).toContain(expected);
+  });
+
+  it('prints one line under --quiet, and says when there is no risk', async () => {
+    expect(await printed(syncService({ [ANSWERS]: risksFile({ title: 'Skips' }) }), 'terminal', '--quiet')).toBe(
+      'src/sync.js:3:1  risk  high  Skips.  id skips\n',
+    );
+    expect(await printed(syncService(), 'terminal')).toContain('No recorded risks.');
+  });
+
+  it('writes SARIF, GitHub and GitLab with paths from the git root', async () => {
+    const answers = risksFile(
+      { title: 'Draft', proposed: true, places: [] },
+      { title: 'Skips', places: ['src/sync.js:2-3', 'lib/store.js:2'] },
+    );
+    const files = { 'fallacies.config.json': '{ "root": true }', 'src/sync.js': SYNC, 'lib/store.js': STORE, [ANSWERS]: answers };
+    const top = commitAll(scratch(Object.fromEntries(Object.entries(files).map(([name, text]) => [`api/${name}`, text]))));
+    const root = path.join(top, 'api');
+    const at = (uri: string, startLine: number, endLine = startLine): object => ({
+      physicalLocation: { artifactLocation: { uri }, region: { startLine, endLine } },
+    });
+    const log = JSON.parse(await printed(root, 'sarif', '--sarif-git-root')) as Log;
+    expect(violations('sarif', log)).toEqual([]);
+    const [run] = log.runs;
+    expect(run?.results).toMatchObject([
+      {
+        level: 'warning',
+        locations: [at('api/src/sync.js', 2, 3)],
+        relatedLocations: [at('api/lib/store.js', 2), at(`api/${ANSWERS}`, 4)],
+      },
+      { level: 'note', message: { text: '[proposed] Draft.' }, locations: [at(`api/${ANSWERS}`, 3)] },
+    ]);
+    expect(run?.tool.driver.rules?.[run.results?.[0]?.ruleIndex ?? 0]?.id).toBe('risks');
+    expect(await printed(root, 'github')).toContain(`::notice file=api/${ANSWERS},line=3`);
+    expect(JSON.parse(await printed(root, 'gitlab'))).toMatchObject([
+      { check_name: 'fallacies/risks', severity: 'major', location: { path: 'api/src/sync.js', lines: { begin: 2, end: 3 } } },
+      { description: '[proposed] Draft.', severity: 'info' },
+    ]);
+  });
+
+  it("keeps a reviewer's text as text", async () => {
+    const risk = {
+      title: 'a \u001b[2J [b [c] d](https://x.example) {0} <img> | 100%0A',
+      reason: 'one\n::error::two ##[error]',
+      by: '\u001b[1m',
+    };
+    const root = syncService({ [ANSWERS]: risksFile(risk) });
+    for (const format of ['terminal', 'compact', 'json', 'sarif', 'github', 'gitlab', 'md']) {
+      const output = await printed(root, format);
+      expect(output).not.toContain('\u001b');
+      expect(output).not.toMatch(/^\s*::error|##\[/m);
+    }
+    expect(await printed(root, 'github')).toContain('100%250A');
+    expect(await printed(root, 'md')).toContain(String.raw`d\](https&#58;//x.example) {0} &#60;img&#62; &#124;`);
+    const { runs } = JSON.parse(await printed(root, 'sarif')) as Log;
+    expect(runs[0]?.results?.[0]?.message.text).toContain(String.raw`\[b \[c\] d\](https://x.example) {{0}}`);
+  });
+});
+
+describe('cited code', () => {
+  it('follows moved code and a renamed file, marks changed code, and keeps the fingerprint', async () => {
+    const root = await recordCursorRisk(syncService());
+    const [before] = (await checkJson(root, ...SHOW)).reviewerRisks ?? [];
+    rmSync(path.join(root, 'src/sync.js'));
+    write(root, 'jobs/paging.js', `// Moved.\n\n${SYNC}`);
+    expect(await listed(root, 'jobs')).toEqual(['cursor-skips-rows jobs/paging.js:5 lib/store.js:2']);
+    expect(await printed(root, 'compact')).not.toContain('[recheck]');
+
+    write(root, 'lib/store.js', STORE.replace('-1', '0'));
+    expect((await checkJson(root, ...SHOW)).reviewerRisks).toMatchObject([{ stale: true, fingerprint: before?.fingerprint }]);
+    expect(await printed(root, 'compact')).toContain('[recheck] Cursor skips rows.');
+  });
+
+  it('follows the text on standard input', async () => {
+    const cwd = await recordCursorRisk(syncService());
+    const argv = ['check', ...SHOW, '--format', 'compact', '--stdin-filename', 'src/sync.js'];
+    expect((await runCli(argv, { cwd, analyse, stdin: `\n\n${SYNC}` })).stdout).toMatch(/^src\/sync\.js:5:1: warning: Cursor/);
+  });
+
+  it('shows no place that does not exist or lies outside the repository', async () => {
+    const cite = (title: string, place: string): object => ({ title, places: [place] });
+    const root = syncService({ [ANSWERS]: risksFile(cite('gone', 'a.js:1'), cite('link', 'link.js:1'), cite('short', 'src/sync.js:90')) });
+    symlinkSync(path.join(scratch({ 'outside.js': SYNC }), 'outside.js'), path.join(root, 'link.js'));
+    expect(await listed(root)).toEqual(['gone', 'link', 'short src/sync.js:4']);
+    expect(await listed(commitAll(root), '--changed', 'HEAD')).toEqual(['gone', 'link']);
+    expect(await printed(root, 'compact')).toContain(`${ANSWERS}:3:1: warning: gone. The risk gone cites a.js:1, which does not exist.`);
+  });
+
+  it('lists the same answers of no as the review, and keeps their fingerprints through a rename', async () => {
+    const retry = `export async function pay(gateway) {
+  for (let attempt = 0; attempt < 3; attempt++) {
+    try { return await gateway.charge(); } catch { await new Promise((resolve) => setTimeout(resolve, 1000)); }
+  }
+}\n`;
+    const answers =
+      'version: 1\nanswers:\n  "2.5": { answer: no }\n  "2.1": { answer: no, expires: 2001-01-01 }\n  "4.6": { answer: yes }\n';
+    const root = shop({ 'cart/pay.js': retry, [ANSWERS]: answers });
+    const [hotspot] = (await checkJson(root, '--show', 'hotspots')).hotspots ?? [];
+    const id = hotspot?.fingerprint ?? '';
+    expect((await fallacies(root, 'answer', id, '--answer', 'no', '--why', 'Charges twice', '--by', 'bo')).code).toBe(0);
+    const { reviewerRisks: risks = [] } = await checkJson(root, ...SHOW);
+    const summarise = ({ id, what, severity }: { id: string; what: string; severity: string }): string => `${id} ${severity} ${what}`;
+    expect(risks.map(({ origin }) => origin).sort()).toEqual(['hotspot', 'item']);
+    expect(risks.map(summarise).sort()).toEqual((await reviewOf(root)).reviewerRisks?.map(summarise).sort());
+
+    renameSync(path.join(root, 'cart/pay.js'), path.join(root, 'cart/charge.js'));
+    const after = (await checkJson(root, ...SHOW)).reviewerRisks ?? [];
+    expect(after.map(({ fingerprint }) => fingerprint)).toEqual(risks.map(({ fingerprint }) => fingerprint));
+    expect(after.flatMap(({ places }) => places.map((place) => place.path))).toContain('cart/charge.js');
+  });
+});
+
+describe('selection', () => {
+  const RISKS = [{ title: 'sync' }, { title: 'both', places: ['src/sync.js:3', 'lib/store.js:2'] }, { title: 'general', places: [] }];
+  const committed = (): string => commitAll(syncService({ [ANSWERS]: risksFile(...RISKS) }));
+
+  it.each(['lib', 'lib/*.js', '!src'])('follows the path %s', async (given) => {
+    expect(await listed(committed(), given)).toEqual(['both lib/store.js:2 src/sync.js:3', 'general']);
+  });
+
+  it('follows --changed', async () => {
+    const root = committed();
+    expect(await listed(root, '--changed', 'HEAD')).toEqual([]);
+    write(root, 'lib/store.js', `${STORE}// Edited.\n`);
+    expect(await listed(root, '--changed', 'HEAD')).toEqual(['both lib/store.js:2 src/sync.js:3']);
+    write(root, ANSWERS, `${risksFile(...RISKS)}# Edited.\n`);
+    expect(await listed(root, '--changed', 'HEAD')).toContain('general');
+  });
+
+  it('follows --new-since, --staged and --staged-only', async () => {
+    const root = committed();
+    write(root, ANSWERS, risksFile({ title: 'added' }, ...RISKS));
+    write(root, 'lib/store.js', `${STORE}// Edited.\n`);
+    git(root, 'add', 'lib');
+    expect(await listed(root, '--new-since', 'HEAD')).toEqual(['added src/sync.js:3']);
+    expect(await listed(root, '--staged')).toHaveLength(RISKS.length);
+    expect(await listed(root, '--staged-only')).toEqual(['both lib/store.js:2 src/sync.js:3']);
+  });
+});
+
+it.each([[[]], [SHOW], [[...SHOW, '--quiet']]])('warns about a broken file with %j, and passes', async (flags) => {
+  const root = syncService({ [ANSWERS]: risksFile({ title: 'Skips', severity: 'dire' }) });
+  const { code, stderr } = await fallacies(root, 'check', '--strict-input', ...flags);
+  expect(code).toBe(0);
+  expect(stderr).toMatch(/^warning: design-review\.yml:3: .*\(its risks are left out\)$/m);
+});
