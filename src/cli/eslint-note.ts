@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 const CONFIG = /^(eslint\.config\.[cm]?[jt]s|\.eslintrc(\.\w+)?)$/;
-const OVERRIDES = /['"]fallacies\/(?!eslint['"])|\bfallacies['"]?\s*:|fallacies\.configs\.(?:strict|all)/;
+const OVERRIDES = /['"]fallacies\/(?!(?:eslint|risks)['"])|\bfallacies['"]?\s*:|fallacies\.configs\.(?:strict|all)/;
 
 /** The command line reads no ESLint config; who configured the rules there is told so. */
 export function eslintNote(root: string): readonly string[] {

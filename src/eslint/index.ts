@@ -1,10 +1,12 @@
 import { rules as registry } from '../../rules/registry.ts';
 import { name, version } from '../base/tool.ts';
+import { RISKS_RULE } from '../report/index.ts';
 import { createConfigs } from './configs.ts';
 import { belowThresholdRule, createRule } from './create-rule.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { hotspotsRule } from './hotspots-rule.ts';
 import { HOTSPOTS } from './lint-settings.ts';
+import { risksRule } from './risks-rule.ts';
 
 /** A rule as ESLint and oxlint take it. */
 export interface PluginRule {
@@ -19,6 +21,7 @@ const plugin = {
 
 // Not enumerable: a config that is generated from all the rules must not turn these into errors.
 Object.defineProperty(plugin.rules, HOTSPOTS, { value: hotspotsRule });
+Object.defineProperty(plugin.rules, RISKS_RULE, { value: risksRule });
 Object.defineProperty(plugin.rules, BELOW_THRESHOLD, { value: belowThresholdRule });
 
 /** The plugin's members, so that `require('fallacies/eslint')` is a plugin too. */

@@ -29,7 +29,7 @@ export function workspaceFor(question: Question): Workspace {
 }
 
 /** Refreshes after a pause, for a new text, or when `asker` comes to a file a second time, but not for each file of one pass. */
-export function refreshIfDue(question: Question, asker: 'findings' | 'hotspots'): void {
+export function refreshIfDue(question: Question, asker: 'findings' | 'hotspots' | 'risks'): void {
   const { file } = question;
   const entry = keptFor(question);
   const { workspace, lintedInPass } = entry;

@@ -1,6 +1,6 @@
 /** Applies `design-review.yml` to hotspots. The file and the code that it cites are parsed again only after a change. */
 import path from 'node:path';
-import { settleHotspots, type HotspotAnswer, type ReviewedHotspot } from '../../../checklist/index.ts';
+import { settleHotspots, type AnswersFile, type HotspotAnswer, type ReviewedHotspot } from '../../../checklist/index.ts';
 import type { Hotspot } from '../../../rules/finding.ts';
 import { ANSWERS_FILES, readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
@@ -14,7 +14,7 @@ import { workspaceFor } from '../workspaces.ts';
 
 interface Answers {
   readonly stamp: string;
-  readonly entries: readonly HotspotAnswer[];
+  readonly file: AnswersFile;
   /** The first mistake in the file, which then has no entries. */
   readonly problem?: string;
 }
@@ -25,15 +25,20 @@ const citationsByRevision = new WeakMap<Revision, { readonly stamp: string; read
 /** Those of a file's hotspots that `check` would list. Citations are compared with the disk, and so with the `saved` hotspots. */
 export function unsettled(question: Question, hotspots: readonly Hotspot[], saved: readonly Hotspot[]): readonly ReviewedHotspot[] {
   if (hotspots.length === 0) return [];
-  const { entries, problem } = answersAt(question.file.root);
-  const relevant = entries.filter((entry) => mayAnswer(entry, hotspots, question));
-  const date = sourceDate(process.env) ?? new Date().toISOString().slice(0, 10);
-  return settleHotspots(hotspots, withCitations(relevant, saved, question), date)
+  const { file, problem } = answersAt(question.file.root);
+  const relevant = (file.hotspots ?? []).filter((entry) => mayAnswer(entry, hotspots, question));
+  return settleHotspots(hotspots, withCitations(relevant, saved, question), today())
     .filter(({ status }) => status === 'open' || status === 'confirmed')
     .map((hotspot) => (problem === undefined ? hotspot : { ...hotspot, note: `Answers are not applied: ${problem}` }));
 }
 
-function answersAt(root: string): Answers {
+/** The day against which answers expire. */
+export function today(): string {
+  return sourceDate(process.env) ?? new Date().toISOString().slice(0, 10);
+}
+
+/** The same object until the file changes. */
+export function answersAt(root: string): Answers {
   const stamp = ANSWERS_FILES.map((name) => DISK.stat(path.join(root, name))?.stamp).join();
   const known = answersByRoot.get(root);
   const answers = known?.stamp === stamp ? known : { stamp, ...load(root) };
@@ -43,11 +48,11 @@ function answersAt(root: string): Answers {
 
 function load(root: string): Omit<Answers, 'stamp'> {
   try {
-    return { entries: readAnswers(root)?.hotspots ?? [] };
+    return { file: readAnswers(root) ?? { items: [] } };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const [first = ''] = error.message.split('\n');
-    return { entries: [], problem: first };
+    return { file: { items: [] }, problem: first };
   }
 }
 

@@ -8,13 +8,15 @@ interface Token {
   readonly end: number;
 }
 
+type EditedText = Pick<SourceFile, 'text'> & { readonly facts: Pick<SourceFile['facts'], 'lineStarts'> };
+
 /** Words and punctuation, without the commas and semicolons that formatters add and remove. */
 const TOKEN = /[\p{ID_Continue}$]+|[^\s,;]/gu;
 /** The diff is quadratic in the number of changed tokens. Beyond this many, only unchanged code is found again. */
 const MAX_CHANGED_TOKENS = 2000;
 
 /** Maps locations of a saved text to its edited version. The function gives undefined for code that was removed. */
-export function createRelocator(saved: string, edited: SourceFile): (location: Location) => Location | undefined {
+export function createRelocator(saved: string, edited: EditedText): (location: Location) => Location | undefined {
   const before = tokenize(saved);
   const after = tokenize(edited.text);
   let surviving: ReadonlyMap<Token, Token> | undefined;
@@ -39,6 +41,18 @@ export function createRelocator(saved: string, edited: SourceFile): (location: L
     if (first === undefined || last === undefined) return undefined;
     return { path, start: positionAt(first.start, edited), end: positionAt(last.end, edited) };
   };
+}
+
+/** Where the code on a line of the saved text starts in the edited one. Undefined if it was removed, or the line has none. */
+export function relocateLine(saved: string, edited: string, line: number): number | undefined {
+  const starts = lineStartsOf(saved);
+  const at = (number: number): Location['start'] => ({ line: number, column: 1, offset: starts[number - 1] ?? saved.length });
+  const relocate = createRelocator(saved, { text: edited, facts: { lineStarts: lineStartsOf(edited) } });
+  return relocate({ path: '', start: at(line), end: at(line + 1) })?.start.line;
+}
+
+function lineStartsOf(text: string): readonly number[] {
+  return [0, ...[...text.matchAll(/\r\n|[\n\r\u2028\u2029]/g)].map(({ 0: lineBreak, index }) => index + lineBreak.length)];
 }
 
 type Placed = Readonly<{ rule: string; location: Location }>;
@@ -79,7 +93,7 @@ function pairTokens(before: readonly Token[], after: readonly Token[]): Readonly
   return pairs;
 }
 
-function positionAt(offset: number, { facts: { lineStarts } }: SourceFile): Location['start'] {
+function positionAt(offset: number, { facts: { lineStarts } }: EditedText): Location['start'] {
   const index = lineStarts.findLastIndex((start) => start <= offset);
   return { line: index + 1, column: offset - (lineStarts[index] ?? 0) + 1, offset };
 }

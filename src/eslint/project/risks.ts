@@ -1,0 +1,85 @@
+/** The risks of `design-review.yml` that cite a file, followed through unsaved edits. */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { listRisks, type Citation, type FileEntry, type ListedRisk, type ResolvedCitation } from '../../../checklist/index.ts';
+import { citationsIn, openCitations } from '../../api/citations.ts';
+import { citedHost, existingLines } from '../../api/cited-host.ts';
+import type { Citations } from '../../citations/index.ts';
+import { createFileHost } from '../../discover/index.ts';
+import type { Revision } from '../../engine/index.ts';
+import { visible } from '../../report/index.ts';
+import type { Question } from '../question.ts';
+import { refreshIfDue, workspaceFor } from '../workspaces.ts';
+import { answersAt, today } from './answers.ts';
+import { relocateLine } from './relocate.ts';
+
+interface RenameSearch {
+  readonly citations: Citations;
+  readonly results: WeakMap<Citation, ResolvedCitation>;
+}
+
+const searches = new WeakMap<Revision, RenameSearch>();
+/** Each state of a broken answers file is reported once in a process. */
+const warned = new WeakSet<object>();
+
+/** Each risk has only its places in this file, whose whole `text` is given. */
+export function risksInFile(question: Question, text: string): readonly ListedRisk[] {
+  const { root, path: linted } = question.file;
+  const answers = answersAt(root);
+  if (answers.problem !== undefined && !warned.has(answers)) {
+    warned.add(answers);
+    process.emitWarning(`${visible(answers.problem)} (its risks are left out)`, 'FallaciesWarning');
+  }
+  const { risks = [], items, hotspots = [] } = answers.file;
+  const renamed = renameFinder(question);
+  const citesFile = ({ places = [] }: FileEntry): boolean => places.some((place) => (renamed(place) ?? place).path === linted);
+  const own = {
+    risks: risks.filter(citesFile),
+    items: items.filter((given) => given.answer === 'no' && citesFile(given)),
+    hotspots: hotspots.filter((given) => given.answer === 'no' && citesFile(given)),
+  };
+  if (Object.values(own).every(({ length }) => length === 0)) return [];
+
+  const host = citedHost(root, undefined, new Map([[linted, text]]));
+  const citations = citationsIn(host);
+  const saved = createFileHost(root).readSource(linted).text ?? text;
+  function resolve(place: Citation): ResolvedCitation {
+    const found = renamed(place);
+    if (found) return found.path === linted ? citations.resolve({ ...place, path: linted }) : found;
+    if (place.digest !== undefined || place.path !== linted || saved === text) return citations.resolve(place);
+    // A place without a digest means a line of the saved text.
+    return citations.resolve({ path: linted, line: relocateLine(saved, text, place.line) ?? place.line });
+  }
+  const resolved = <Entry extends FileEntry>(entry: Entry): Entry => ({ ...entry, citations: entry.places?.map(resolve) });
+  return listRisks(
+    { risks: own.risks.map(resolved), items: own.items.map(resolved), hotspots: own.hotspots.map(resolved) },
+    {
+      date: today(),
+      hotspots: [],
+      existing: (place) => (place.path === linted ? existingLines(host, place) : undefined),
+      includesPath: (cited) => cited === linted,
+      includesEntry: () => false,
+    },
+  );
+}
+
+/** Resolves a place whose file is gone, and no other. That searches the repository, so results are kept until a file changes. */
+function renameFinder(question: Question): (place: Citation) => ResolvedCitation | undefined {
+  const { root } = question.file;
+  let search: RenameSearch | undefined;
+  return (place) => {
+    if (place.digest === undefined || existsSync(path.join(root, place.path))) return undefined;
+    search ??= searchFor(question);
+    const found = search.results.get(place) ?? search.citations.resolve(place);
+    search.results.set(place, found);
+    return found;
+  };
+}
+
+function searchFor(question: Question): RenameSearch {
+  refreshIfDue(question, 'risks');
+  const { revision } = workspaceFor(question);
+  const search = searches.get(revision) ?? { citations: openCitations(question.file.root), results: new WeakMap() };
+  searches.set(revision, search);
+  return search;
+}

@@ -1,0 +1,47 @@
+/** Shows the risks of `design-review.yml` at their cited code. */
+import type { ListedRisk } from '../../checklist/index.ts';
+import { escapeLogCommands } from '../base/log-commands.ts';
+import { riskSentences, visible } from '../report/index.ts';
+import type { RuleModule } from './create-rule.ts';
+import { setupOf } from './lint-settings.ts';
+import { lintedFile } from './linted-file.ts';
+import { pageUrl } from './page-url.ts';
+import { risksInFile } from './project/risks.ts';
+
+/** `fallacies/risks`. No config enables it. */
+export const risksRule: RuleModule = {
+  meta: {
+    type: 'suggestion',
+    docs: { description: 'Show the risks that reviewers recorded in design-review.yml.', url: pageUrl('docs/answers.md') },
+    messages: { risk: '{{text}} ({{label}})' },
+    schema: [],
+  },
+  create(context) {
+    return {
+      Program() {
+        // The lines of a processor's block are not those of its file.
+        if (context.filename !== context.physicalFilename) return;
+        const { text, lines } = context.sourceCode;
+        const file = lintedFile(context);
+        for (const risk of risksInFile({ file, setup: setupOf({}, context.settings) }, text)) {
+          const data = { text: escaped(riskSentences(risk).join(' ')), label: escaped(labelOf(risk)) };
+          // Only the first line of a range is marked, so that a long one does not hide other reports.
+          for (const line of new Set(risk.places.map((place) => place.line))) {
+            const code = lines[line - 1] ?? '';
+            const loc = { start: { line, column: Math.max(0, code.search(/\S/)) }, end: { line, column: code.trimEnd().length } };
+            context.report({ messageId: 'risk', data, loc });
+          }
+        }
+      },
+    };
+  },
+};
+
+/** The severity of an answered hotspot comes from the analysis, which this rule does not run. */
+function labelOf({ origin, severity, id }: ListedRisk): string {
+  return origin === 'hotspot' ? `risk ${id}` : `${severity} risk ${id}`;
+}
+
+function escaped(text: string): string {
+  return escapeLogCommands(visible(text));
+}
