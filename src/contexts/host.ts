@@ -24,6 +24,8 @@ export interface Classification {
   readonly byPlace?: true;
   /** Set for an entry point of a server: the whole file, or only its loaders, actions and server functions. */
   readonly entry?: 'file' | 'parts';
+  /** A framework or platform loads the file by its path, so it needs no importer. */
+  readonly isLoadedByPath?: true;
   /** The settings give the context, so imports do not change it. */
   readonly isConfigured?: true;
 }

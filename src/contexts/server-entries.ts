@@ -40,10 +40,10 @@ export function inServerFolder({ name }: Place, places: readonly ServerPlace[], 
 
 function byPlace(places: readonly ServerPlace[], { text }: TextSignals): Classification | undefined {
   const whole = places.find(({ isEntry, files }) => isEntry && files.scope !== 'exports');
-  if (whole !== undefined) return entry('file', `an entry point of ${whole.convention.title}`);
+  if (whole !== undefined) return { ...entry('file', `an entry point of ${whole.convention.title}`), isLoadedByPath: true };
   const serverExports = places.find(({ files }) => files.scope === 'exports')?.files.exports;
   const exported = serverExports && exportedNames(text).find((name) => serverExports.test(name));
-  return exported === undefined ? undefined : entry('parts', `a route that exports ${exported}`);
+  return exported === undefined ? undefined : { ...entry('parts', `a route that exports ${exported}`), isLoadedByPath: true };
 }
 
 function byCall(pkg: Package, signals: TextSignals): Classification | undefined {

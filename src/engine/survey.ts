@@ -26,6 +26,7 @@ export interface SurveyedFile {
   readonly context: FileContext;
   readonly contextCertain: boolean;
   readonly contextReason: string;
+  readonly isLoadedByPath: boolean;
   readonly lines: number;
   /** Set only for files that will be parsed. */
   readonly text?: string;
@@ -146,7 +147,8 @@ function surveyed(file: Classified, move: Move | undefined, wanted: ReadonlySet<
   const { context, because } = move ?? file;
   const contextCertain = file.certain || move !== undefined;
   const { text, lines } = source;
-  return { path, context, contextCertain, contextReason: because, lines, source, ...(wanted.has(context) && { text }) };
+  const isLoadedByPath = file.isLoadedByPath === true;
+  return { path, context, contextCertain, contextReason: because, isLoadedByPath, lines, source, ...(wanted.has(context) && { text }) };
 }
 
 function countLines(text: string): number {

@@ -21,6 +21,8 @@ export interface UserFile {
 export interface ListedFile {
   readonly path: string;
   readonly context: FileContext;
+  /** A framework or platform loads it by its path. */
+  readonly isLoadedByPath?: boolean;
   /** Set only for the files of the linked program. */
   readonly text?: string;
   readonly source: UserFile;

@@ -94,6 +94,10 @@ export class Modules {
     return this.#byPath().get(path)?.source;
   }
 
+  isLoadedByPath(path: string): boolean {
+    return this.#byPath().get(path)?.isLoadedByPath === true;
+  }
+
   /** Whether a linked file begins with `'use server'`. */
   hasServerActions(path: string): boolean {
     const file = this.#byPath().get(path);

@@ -111,4 +111,16 @@ describe('explain FILE', () => {
     const { stdout } = await fallacies(repository(application), 'explain', file);
     expect(stdout.split('Code that seems to be unused\n')[1]).toBe(unused);
   });
+
+  it('does not take a file that a framework loads by its path for unused, nor what it calls', async () => {
+    const root = repository({
+      ...application,
+      'package.json': '{ "private": true, "dependencies": { "astro": "5", "@astrojs/node": "9" } }',
+      'astro.config.mjs': "export default { output: 'server' };",
+      'src/middleware.js': "import { recover } from './recovery.js';\nexport const onRequest = (context, next) => recover().then(next);\n",
+      'src/recovery.js': "export async function recover() {\n  await fetch('https://jobs.example/resume');\n}\n",
+    });
+    expect((await fallacies(root, 'explain', 'src/middleware.js')).stdout).not.toContain('unused');
+    expect((await fallacies(root, 'explain', 'src/recovery.js')).stdout).toContain('breaks  require-timeout');
+  });
 });
