@@ -38,7 +38,8 @@ export function createProgram(session: Session): Command {
     })
     .hook('preAction', (_program, command) => useCompileCache(command, io))
     .showSuggestionAfterError();
-  for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules, addSkill]) add(program, session);
+  for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules, addSkill])
+    add(program, session);
   addConfigOption(program, session);
   program.hook('preAction', (_, command) => guardOutputs(command, session.io));
   program.hook('preAction', (_, command) => checkFormat(command, session.io));

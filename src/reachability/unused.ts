@@ -63,13 +63,7 @@ function asUnknown(judgement: Judgement, reason: string | undefined): Judgement 
   return { rule, verdict: 'unknown', location, related: [], reason, seen: 'importer-exempts' };
 }
 
-function whyUnused(
-  path: string,
-  offset: number,
-  program: LinkedProgram,
-  modules: Modules,
-  reachability: Reachability,
-): string | undefined {
+function whyUnused(path: string, offset: number, program: LinkedProgram, modules: Modules, reachability: Reachability): string | undefined {
   const file = program.sources.file(path);
   if (file === undefined) return undefined;
   if (reachability.isFileUnused(path)) return 'nothing here imports this file';

@@ -10,7 +10,7 @@ import { scratch } from '../support/scratch.ts';
 const AGENTS = '.agents/skills/distributed-systems-review/SKILL.md';
 const CLAUDE = '.claude/skills/distributed-systems-review/SKILL.md';
 const repository = (files = {}) => scratch({ '.git/': '', 'src/': '', ...files });
-const read = (root, file) => readFileSync(path.join(root, file), 'utf8');
+const read = (root: string, file: string) => readFileSync(path.join(root, file), 'utf8');
 
 describe('skill', () => {
   it('writes a valid skill into both folders of the root, from any directory', async () => {
@@ -18,7 +18,7 @@ describe('skill', () => {
     const { code, stdout } = await fallacies(path.join(root, 'src'), 'skill');
     expect([code, stdout]).toEqual([0, expect.stringContaining(`Wrote ../${AGENTS}\nWrote ../${CLAUDE}\n`)]);
     expect(read(root, CLAUDE)).toBe(read(root, AGENTS));
-    const { name, description } = parse(read(root, AGENTS).split('---\n')[1]);
+    const { name, description } = parse(read(root, AGENTS).split('---\n')[1] ?? '') as Record<string, string>;
     expect(name).toBe('distributed-systems-review');
     expect(description).toContain('Not for visual or UI design');
   });
@@ -50,8 +50,8 @@ describe('skill', () => {
   it.each([
     ['a file of the user', () => '# Our own review\n'],
     ['an empty file', () => ''],
-    ['an edit of its file', (own) => own.replace('read all of it', 'skip step 3')],
-    ['an addition to its file', (own) => `${own}Also check billing.\n`],
+    ['an edit of its file', (own: string) => own.replace('read all of it', 'skip step 3')],
+    ['an addition to its file', (own: string) => `${own}Also check billing.\n`],
   ])('keeps %s, and writes nothing', async (_, change) => {
     const other = repository();
     await fallacies(other, 'skill');
@@ -97,7 +97,7 @@ describe('explain FILE', () => {
   const names = Array.from({ length: 100 }, (_, index) => `part${index}`);
   const application = {
     'package.json': '{ "private": true, "scripts": { "start": "node src/main.js" } }',
-    'src/main.js': `${[...names, 'locks'].map((name) => `import { ${name} } from './${name}.js';\n${name}();\n`).join('')}`,
+    'src/main.js': [...names, 'locks'].map((name) => `import { ${name} } from './${name}.js';\n${name}();\n`).join(''),
     ...Object.fromEntries(names.map((name) => [`src/${name}.js`, `export function ${name}() {}\n`])),
     'src/locks.js': 'export function locks() {}\n\nexport function forgotten() {\n  return [1].map(() => 2);\n}\n',
     'src/orphan.js': 'export function nobodyCalls() {}\n',

@@ -15,14 +15,15 @@ function project() {
   mkdirSync(root);
   write(root, '.gitignore', 'node_modules\n');
   write(root, 'src/old.js', fetching('old'));
-  write(root, '.claude/hooks/fallacies.sh', codeBlocks('agents.md', 'sh')[1]);
+  write(root, '.claude/hooks/fallacies.sh', codeBlocks('agents.md', 'sh')[1] ?? '');
   symlinkSync(path.resolve(installedCli, '../../..'), path.join(root, 'node_modules'));
   return commitAll(root);
 }
 
 // https://code.claude.com/docs/en/hooks: JSON on standard input; exit code 2 gives standard error to the agent, and others do not block.
-function stop(root, input = {}) {
-  const { command } = JSON.parse(codeBlocks('agents.md', 'json')[0]).hooks.Stop[0].hooks[0];
+function stop(root: string, input = {}) {
+  const settings = JSON.parse(codeBlocks('agents.md', 'json')[0] ?? '') as { hooks: { Stop: [{ hooks: [{ command: string }] }] } };
+  const { command } = settings.hooks.Stop[0].hooks[0];
   const cwd = path.join(root, 'src');
   const event = { session_id: 'abc123', transcript_path: 'transcript.jsonl', cwd, hook_event_name: 'Stop', stop_hook_active: false };
   const env = { ...process.env, CLAUDE_PROJECT_DIR: root };
@@ -43,14 +44,16 @@ describe('the documented hook', () => {
   it('does not block the agent if the check cannot run', () => {
     const root = project();
     write(root, 'fallacies.config.json', '{ "rules": ');
-    expect(stop(root)).toMatchObject({ status: 1, stderr: expect.stringContaining('fallacies.config.json') });
+    const { status, stderr } = stop(root);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('fallacies.config.json')]);
   });
 });
 
 it('installs a skill whose command prints the guide of the installed package', () => {
   const cwd = project();
   expect(runInstalled(cwd, ['skill']).code).toBe(0);
-  const { text } = tokensOf(path.join(cwd, '.agents/skills/distributed-systems-review/SKILL.md')).find(({ type }) => type === 'code');
+  const skill = tokensOf(path.join(cwd, '.agents/skills/distributed-systems-review/SKILL.md'));
+  const [text = ''] = skill.flatMap((token) => (token.type === 'code' ? token.text : []));
   const { status, stdout } = spawnSync('sh', ['-c', text], { cwd, encoding: 'utf8' });
   expect([status, stdout]).toEqual([0, expect.stringContaining('## 1. Search for locks, clocks and repeats')]);
 });
