@@ -1,4 +1,5 @@
 /** Health endpoints, and the probes that call them. */
+import { resultOf } from '../../src/base/recording.ts';
 import type { ProbeModel, ServiceModel, Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
@@ -84,7 +85,7 @@ function liveness(
   const subject = `The liveness probe of ${service.name}`;
   if (probe.mechanism === 'tcp') return [holds(probe.at, `${subject} only opens the port.`, service)];
   if (handler === undefined) return [unknown(probe.at, `${subject} has no handler that was found.`, service)];
-  if (handler.checksDependency()) {
+  if (resultOf(handler.checksDependency)) {
     // The rule's finding can be suppressed, so it speaks alone where there is one.
     const isReported = judgements.some(
       ({ rule, verdict, location }) =>

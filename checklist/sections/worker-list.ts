@@ -1,4 +1,5 @@
 /** Finds each worker of the reviewed services once, with the consumers and polls that belong to it. */
+import { resultOf } from '../../src/base/recording.ts';
 import type { EntryReach, EntryWork } from '../../src/link/index.ts';
 import type { BackgroundSite, Location, RepeatedWrite } from '../../src/link/program-facts.ts';
 import { isRunOnlyByOthers, type ConsumerModel, type ServiceModel } from '../../src/system/index.ts';
@@ -60,7 +61,7 @@ export function isOwnWrite({ entry }: FoundWorker, { location }: RepeatedWrite):
 
 /** Without the writes and job options of the workers that share its registration. */
 export function ownWork(worker: FoundWorker, all: readonly FoundWorker[]): EntryWork | undefined {
-  const [work, shared] = [worker.entry?.work(), worker.entry?.registeredAt];
+  const [work, shared] = [worker.entry && resultOf(worker.entry.work), worker.entry?.registeredAt];
   if (work === undefined || shared === undefined) return work;
   const otherFiles = all
     .filter(({ entry }) => entry?.registeredAt && siteKey(entry.registeredAt) === siteKey(shared))

@@ -2,8 +2,7 @@ import type { ArtefactKind, Artefacts } from '../../checklist/index.ts';
 import { createFileHost, type DiskHost } from '../discover/index.ts';
 
 /** What lies beside the code and can lean an answer: decision records, manifests, packages that are asked for. */
-export function findArtefacts(root: string): Artefacts {
-  const host = createFileHost(root);
+export function findArtefacts(root: string, host: DiskHost = createFileHost(root)): Artefacts {
   const files = listFiles(host).flatMap((path) => {
     const kind = kindOf(path, host);
     return kind === undefined ? [] : [{ kind, path }];

@@ -3,7 +3,7 @@ import { parseRendered, type DeploymentOptions, type Rendered, type RenderedMani
 import type { DiskHost } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';
 import type { SettingsTree } from '../settings/index.ts';
-import type { SystemModel } from '../system/index.ts';
+import type { ServiceModel } from '../system/index.ts';
 
 /** Throws an `InputError` for a configured file that is missing. */
 export function deploymentOptions(disk: DiskHost, settings: SettingsTree, manifests: readonly RenderedManifests[]): DeploymentOptions {
@@ -35,8 +35,8 @@ function isManifests(value: unknown): value is RenderedManifests {
 }
 
 /** A note that names the services which the rendered manifests leave out. */
-export function undeployedServices(system: SystemModel | undefined, manifests: readonly RenderedManifests[]): readonly string[] {
-  const names = (system?.services ?? [])
+export function undeployedServices(services: readonly ServiceModel[], manifests: readonly RenderedManifests[]): readonly string[] {
+  const names = services
     .filter(({ analysed, kind, platform }) => analysed && kind !== 'unassigned' && platform === undefined)
     .filter(({ workloads }) => workloads.length === 0)
     .map(({ name }) => name);

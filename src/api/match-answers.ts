@@ -1,10 +1,9 @@
 import { fingerprintsOf, type AnswersFile } from '../../checklist/index.ts';
 import type { Hotspot } from '../../rules/finding.ts';
+import { resultOf } from '../base/recording.ts';
 import { resolveAnswers } from '../citations/index.ts';
-import { findNegligibleHotspots } from '../engine/hotspots.ts';
-import { provenanceOf } from '../engine/provenance.ts';
-import type { Analysis } from '../engine/result.ts';
 import { openCitations } from './citations.ts';
+import type { ReviewEvidence } from './review-evidence.ts';
 
 interface MatchedAnswers {
   readonly answers: AnswersFile | undefined;
@@ -13,14 +12,13 @@ interface MatchedAnswers {
 }
 
 /** Resolves the answers against today's code. An answer keeps counting after a release stops asking its question. */
-export function matchAnswers(written: AnswersFile | undefined, analysis: Analysis): MatchedAnswers {
-  const provenance = provenanceOf(analysis);
-  const asked = analysis.hotspots ?? provenance?.hotspots() ?? [];
+export function matchAnswers(written: AnswersFile | undefined, root: string, evidence: ReviewEvidence): MatchedAnswers {
+  const { analysis, hotspots: asked, negligibleHotspots } = evidence;
   if (written === undefined) return { answers: undefined, hotspots: asked };
   const askedIds = new Set(asked.map(({ fingerprint }) => fingerprint));
   const hasUnmatched = answeredIds(written).some((id) => !askedIds.has(id));
-  const negligible = provenance && hasUnmatched ? findNegligibleHotspots(provenance.judged, provenance.world) : [];
-  const answers = resolveAnswers(written, openCitations(analysis.root), {
+  const negligible = hasUnmatched ? resultOf(negligibleHotspots) : [];
+  const answers = resolveAnswers(written, openCitations(root), {
     hotspots: [...asked, ...negligible],
     findings: analysis.findings,
   });

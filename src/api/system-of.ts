@@ -1,17 +1,17 @@
-import type { ReviewMeta } from '../../checklist/index.ts';
 import { readDeployment, type RenderedManifests } from '../deployment/index.ts';
 import type { Analysis } from '../engine/result.ts';
 import { provenanceOf } from '../engine/provenance.ts';
 import { noSites } from '../link/index.ts';
-import { buildSystem, configuredBindings, findDecisionRecords, indexCode, type SystemModel } from '../system/index.ts';
+import { buildSystem, configuredBindings, findDecisionRecords, indexCode, type SystemData } from '../system/index.ts';
 import { checkManifests, deploymentOptions } from './deployment-options.ts';
+import type { EvidenceRequest } from './review-evidence.ts';
 
 /** Reads the manifests and joins them to the analysed code. Undefined when the engine did not make this analysis. */
 export function systemOf(
   analysis: Analysis,
-  { repository, contexts }: ReviewMeta,
+  { repository, contexts }: EvidenceRequest,
   manifests: readonly RenderedManifests[] = [],
-): SystemModel | undefined {
+): SystemData | undefined {
   const rendered = checkManifests(analysis.root, manifests);
   const provenance = provenanceOf(analysis);
   if (provenance === undefined) return undefined;

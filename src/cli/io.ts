@@ -12,6 +12,8 @@ export interface Io {
   readonly stderr: Output;
   /** Standard output for GitHub annotations, which `stdout` would escape. */
   readonly annotations?: Output;
+  /** Whether standard output is redirected to this open file. */
+  readonly isStdout?: (descriptor: number) => boolean;
   /** All of standard input. */
   readonly readStdin: () => Promise<string>;
   /** The streams for prompts, if standard input and output are both a terminal. */

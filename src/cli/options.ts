@@ -45,3 +45,11 @@ function parseWorkers(text: string): number {
   if (!/^[1-9]\d{0,2}$/.test(text)) throw new InvalidArgumentError('Expected a whole number from 1 to 999.');
   return Number(text);
 }
+
+export function cacheLocationOption(): Option {
+  return new Option('--cache-location <directory>', 'where to cache results (default: your user cache directory)');
+}
+
+export function noCacheOption(): Option {
+  return new Option('--no-cache', 'read and write no cached results');
+}

@@ -13,6 +13,7 @@ export function processIo(): Io {
     enableCompileCache: (nodeModule as Pick<Io, 'enableCompileCache'>).enableCompileCache,
     stdout: output(process.stdout),
     stderr: output(process.stderr),
+    isStdout,
     readStdin,
     terminal: () => (process.stdin.isTTY && process.stdout.isTTY ? { input: process.stdin, output: process.stdout } : undefined),
     today: () => new Date().toISOString().slice(0, 10),
@@ -35,6 +36,11 @@ function output(stream: NodeJS.WriteStream): Output {
       if (error && error.code !== 'EPIPE') throw new InputError(`the output cannot be written: ${error.message}`);
     },
   };
+}
+
+function isStdout(descriptor: number): boolean {
+  const [file, stdout] = [fstatSync(descriptor, { bigint: true }), fstatSync(1, { bigint: true })];
+  return file.dev === stdout.dev && file.ino === stdout.ino;
 }
 
 async function readStdin(): Promise<string> {

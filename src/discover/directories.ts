@@ -38,17 +38,22 @@ interface LinkTarget {
   readonly kind: 'file' | 'directory';
 }
 
+/** Whether an entry of a directory, given by its absolute path, is treated as absent. */
+export type HiddenTest = (directory: string, entry: DirectoryEntry) => boolean;
+
 /** Listings of the directories below a root, each read once. */
 export class Directories {
   readonly root: string;
   readonly #realRoot: string;
   readonly #watch: boolean;
   readonly #fileSystem: FileSystem;
+  readonly #isHidden: HiddenTest | undefined;
   readonly #known = new Map<string, Directory | undefined>();
 
   /** `watch`: remember enough for `changed`. */
-  constructor(root: string, watch: boolean, fileSystem = DISK) {
+  constructor(root: string, watch: boolean, fileSystem = DISK, isHidden?: HiddenTest) {
     this.root = root;
+    this.#isHidden = isHidden;
     this.#watch = watch;
     this.#fileSystem = fileSystem;
     this.#realRoot = realpathOr(fileSystem, root);
@@ -127,7 +132,7 @@ export class Directories {
   #list(directory: string, above: IgnoreRules): Directory | undefined {
     const place = path.join(this.root, directory);
     const changedAt = this.#watch ? modifiedAt(place) : 0;
-    const entries = readEntries(this.#fileSystem, place);
+    const entries = readEntries(this.#fileSystem, place)?.filter((entry) => this.#isHidden?.(place, entry) !== true);
     if (entries === undefined) return undefined;
     const rules = this.#rules(place, directory, entries, above);
     const listed: Listed = { files: new Set(), directories: new Set(), links: new Map(), unfollowed: [] };

@@ -11,7 +11,7 @@ import { storedNamedFiles } from './stored-named-files.ts';
 import { whyUnread } from './limits.ts';
 import { locateFile, readNamedFile, stampOfNamedFile, type Located, type NamedFile } from './named-files.ts';
 import { Directories } from './directories.ts';
-import type { Directory } from './directories.ts';
+import type { Directory, HiddenTest } from './directories.ts';
 
 /** Something about a file that the user should know; the work goes on. */
 export interface FileWarning {
@@ -54,10 +54,11 @@ interface HostOptions {
   readonly watch?: boolean;
   /** Read in place of the disk. */
   readonly fileSystem?: FileSystem | undefined;
+  readonly isHidden?: HiddenTest;
 }
 
-export function createFileHost(root: string, { watch = false, fileSystem = DISK }: HostOptions = {}): DiskHost {
-  const directories = new Directories(path.resolve(root), watch, fileSystem);
+export function createFileHost(root: string, { watch = false, fileSystem = DISK, isHidden }: HostOptions = {}): DiskHost {
+  const directories = new Directories(path.resolve(root), watch, fileSystem, isHidden);
   const stamps = new Map<string, string>();
   const namedStamps = new Map<string, string>();
   let manifests: readonly string[] | undefined;

@@ -1,13 +1,14 @@
+import { record } from '../base/recording.ts';
 import type { Deployment } from '../deployment/index.ts';
 import type { FileSites, Topology } from '../link/index.ts';
 import { connectionsOf } from './dependencies.ts';
 import { chainsOf, failsWith, requestsOf } from './graph.ts';
 import { joinServices } from './joins/index.ts';
 import { topicsOf } from './messaging.ts';
-import type { Decisions, SystemModel } from './model.ts';
+import type { Decisions, SystemData } from './model.ts';
 import { DIRECT_CALLERS } from './peers.ts';
 import { servicesOf, untracedServices } from './services.ts';
-import { attributeCode, withoutOthersCalls } from './shared-code.ts';
+import { attributeCode, servicesIn, withoutOthersCalls } from './shared-code.ts';
 import { unreachedFiles } from './unreached.ts';
 import { productionStores } from './variants.ts';
 
@@ -26,10 +27,11 @@ export interface SystemInput {
 }
 
 /** Joins the code of a repository to its deployment. */
-export function buildSystem(input: SystemInput): SystemModel {
+export function buildSystem(input: SystemInput): SystemData {
   const { deployment } = input;
   const importers = servicesOf(input);
-  const servicesAt = attributeCode(importers, input);
+  const attribution = attributeCode(importers, input);
+  const servicesAt = servicesIn(attribution);
   const services = importers.map((service) => withoutOthersCalls(service, servicesAt));
   const stores = productionStores(deployment);
   const connections = services.flatMap((service) =>
@@ -42,15 +44,15 @@ export function buildSystem(input: SystemInput): SystemModel {
   const { edges, unjoined } = joinServices(services, dependencies, input, servicesAt);
   return {
     services,
-    servicesAt,
+    attribution,
     dependencies,
     edges,
     topics: topicsOf(connections),
     chains: chainsOf(connections),
     requests: requests.filter(({ routes }) => routes.length > 0),
     stores,
-    otherWorkersIn: (path) => input.topology.otherWorkersIn(path),
-    contextOf: (location) => input.topology.contextOf(location),
+    otherWorkers: record((path: string) => input.topology.otherWorkersIn(path)),
+    contexts: record((path: string, start: number, end: number) => input.topology.contextOf(path, [start, end])),
     decisions: input.decisions,
     blindSpots: [...deployment.blindSpots, ...untracedServices(deployment.services), ...unjoined],
     unknownImports: input.files.flatMap((path) => input.topology.unknownImportsIn(path)),

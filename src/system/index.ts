@@ -6,4 +6,5 @@ export { productionWorkloads } from './variants.ts';
 export { shellOf, stopSignalOf } from './stopping.ts';
 export type * from './model.ts';
 export { configuredBindings } from './platforms/on-platform.ts';
-export { isRunOnlyByOthers } from './shared-code.ts';
+export { openSystem } from './open-system.ts';
+export { attributeAllCode, isRunOnlyByOthers } from './shared-code.ts';

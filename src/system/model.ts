@@ -1,4 +1,5 @@
 /** The system that a repository describes: its services, what they talk to, and how both are deployed. */
+import type { Recording } from '../base/recording.ts';
 import type {
   BlindSpot,
   Hosting,
@@ -53,6 +54,26 @@ export interface SystemModel {
   /** By file. */
   readonly signs?: ReadonlyMap<string, readonly Sign[]>;
   readonly unreached: readonly UnreachedFile[];
+}
+
+/** The model as plain data, which a cache can store. `openSystem` adds the queries. */
+export interface SystemData extends Omit<SystemModel, 'otherWorkersIn' | 'contextOf' | 'servicesAt'> {
+  readonly otherWorkers: Recording<[path: string], readonly EntryReach[]>;
+  readonly contexts: Recording<[path: string, start: number, end: number], CodeContext>;
+  readonly attribution: Attribution;
+}
+
+/** Which services may run the code of each file that a service imports. */
+export interface Attribution {
+  readonly importers: readonly Pick<ServiceModel, 'name' | 'kind' | 'files'>[];
+  /** For a file that several deployed services import. */
+  readonly sharedFiles: Recording<[path: string], readonly SharedFunction[]>;
+}
+
+export interface SharedFunction {
+  /** The line and column of its start, then those of its end. */
+  readonly range: readonly [number, number, number, number];
+  readonly runners: Recording<[], readonly string[]>;
 }
 
 /** Server code that no service imports. */

@@ -1,22 +1,48 @@
 /** Attributes the code of a file that several services import to those that may run it. */
+import { record, resultOf } from '../base/recording.ts';
 import type { Location, PeerCall } from '../link/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { isSameSpan } from './line.ts';
-import type { ServiceModel, SystemModel } from './model.ts';
+import type { Attribution, ServiceModel, SharedFunction, SystemModel } from './model.ts';
 
 type ServicesAt = SystemModel['servicesAt'];
 
-export function attributeCode(services: readonly ServiceModel[], { topology, packageOf }: SystemInput): ServicesAt {
+export function attributeCode(services: readonly ServiceModel[], { topology, packageOf }: SystemInput): Attribution {
   const tests = services.map(({ name, kind, directory, files, entries }) => {
     const owns = (path: string): boolean => path.startsWith(`${directory}/`) || (packageOf(path) ?? '') === directory;
     return { name, kind, files, mayRun: topology.mayRunIn({ files, entries, owns }) };
   });
-  return (place) => {
-    const importers = tests.filter(({ files }) => files.has(place.path));
-    const deployed = importers.filter(({ kind }) => kind !== 'unassigned');
-    const runners = deployed.length < 2 ? importers : deployed.filter(({ mayRun }) => mayRun(place.path, place));
-    return runners.map(({ name }) => name);
+  const sharedFiles = record((path: string) => {
+    const sharers = deployedImporters(tests, path);
+    return topology.functionsIn(path).map(({ start, end }, id): SharedFunction => {
+      const runners = record(() => sharers.filter(({ mayRun }) => mayRun(path, id)).map(({ name }) => name));
+      return { range: [start.line, start.column, end.line, end.column], runners };
+    });
+  });
+  return { importers: services.map(({ name, kind, files }) => ({ name, kind, files })), sharedFiles };
+}
+
+export function servicesIn({ importers, sharedFiles }: Attribution): ServicesAt {
+  return ({ path, line, column }) => {
+    const deployed = deployedImporters(importers, path);
+    if (deployed.length < 2) return importers.filter(({ files }) => files.has(path)).map(({ name }) => name);
+    const functions = resultOf(sharedFiles, path);
+    const isAround = ({ range: [startLine, startColumn, endLine, endColumn] }: SharedFunction): boolean =>
+      (startLine - line || startColumn - column) <= 0 && (endLine - line || endColumn - column) > 0;
+    const innermost = functions.findLast(isAround) ?? functions[0];
+    return innermost === undefined ? deployed.map(({ name }) => name) : resultOf(innermost.runners);
   };
+}
+
+/** Records the runners of every shared function, since a reviewer may cite any line. */
+export function attributeAllCode({ importers, sharedFiles }: Attribution): void {
+  for (const path of new Set(importers.flatMap(({ files }) => [...files]))) {
+    if (deployedImporters(importers, path).length > 1) for (const { runners } of resultOf(sharedFiles, path)) resultOf(runners);
+  }
+}
+
+function deployedImporters<Service extends Attribution['importers'][number]>(services: readonly Service[], path: string): Service[] {
+  return services.filter(({ kind, files }) => kind !== 'unassigned' && files.has(path));
 }
 
 /** Code that no importer is seen to call stays with all of them, so that none passes a review for that reason. */

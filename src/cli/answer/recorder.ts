@@ -7,12 +7,12 @@ import { readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { writeAnswers } from '../../api/write-answers.ts';
 import { InputError } from '../../base/input-error.ts';
-import type { Analysis } from '../../engine/result.ts';
 import { toWarnings } from '../../report/index.ts';
-import { analyseSelection } from '../check/analyse-selection.ts';
+import type { CacheFlags } from '../check/cached-engine.ts';
 import { git } from '../check/git.ts';
 import type { Io } from '../io.ts';
 import { reviewDate } from '../review/review-date.ts';
+import type { Reviewer } from '../review/reviewer.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { applyRequest, type Change, type Context } from './apply-request.ts';
@@ -32,23 +32,27 @@ export interface Outcome {
   readonly problem?: string;
 }
 
+interface RecorderOptions extends CacheFlags {
+  readonly context: readonly FileContext[];
+}
+
 export class Recorder {
   readonly code: CodeBase;
   readonly date: string;
   readonly #session: Session;
   readonly #selection: Selection;
-  readonly #contexts: readonly FileContext[];
-  #analysis: Analysis | undefined;
+  readonly #options: RecorderOptions;
+  #reviewer: Reviewer | undefined;
   #review: Review | undefined;
   #reviewedEntries: readonly Entry[] = [];
   #author: string | undefined;
 
-  constructor(selection: Selection, contexts: readonly FileContext[], session: Session) {
+  constructor(selection: Selection, options: RecorderOptions, session: Session) {
     this.code = { root: selection.root, cwd: session.io.cwd, citations: openCitations(selection.root) };
     this.date = reviewDate(undefined, session.io);
     this.#session = session;
     this.#selection = selection;
-    this.#contexts = contexts;
+    this.#options = options;
   }
 
   file(): AnswersFile {
@@ -67,15 +71,10 @@ export class Recorder {
   /** The review of the whole repository, with everything recorded so far. */
   async review(): Promise<Review> {
     if (this.#review && isDeepStrictEqual(storedEntries(this.file()), this.#reviewedEntries)) return this.#review;
-    const { root, examples } = this.#selection;
-    this.#analysis ??= await analyseSelection(
-      { root, ...(examples && { examples }) },
-      { context: this.#contexts, preset: 'all' },
-      this.#session,
-    );
-    const { buildReview } = await import('../../api/build-review.ts');
+    const { Reviewer } = await import('../review/reviewer.ts');
+    this.#reviewer ??= new Reviewer({ ...this.#selection, paths: [], contexts: this.#options.context }, this.#options, this.#session);
     this.#reviewedEntries = storedEntries(this.file());
-    const review = buildReview(this.#analysis, { date: this.date, contexts: this.#contexts });
+    const { review } = await this.#reviewer.review({ date: this.date });
     if (this.#review === undefined) await this.#session.io.stderr.write(toWarnings(review.looked.warnings, []));
     this.#review = review;
     return review;

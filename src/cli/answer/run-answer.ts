@@ -1,6 +1,7 @@
 import type { FileContext } from '../../../rules/finding.ts';
 import { InputError } from '../../base/input-error.ts';
 import { visible } from '../../report/index.ts';
+import type { CacheFlags } from '../check/cached-engine.ts';
 import type { Io } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
@@ -29,7 +30,7 @@ const ENTRY_FLAGS = [
   'remove',
 ] as const;
 
-export interface AnswerOptions extends Readonly<Partial<Record<(typeof ENTRY_FLAGS)[number], unknown>>> {
+export interface AnswerOptions extends CacheFlags, Readonly<Partial<Record<(typeof ENTRY_FLAGS)[number], unknown>>> {
   readonly root: string;
   readonly context: readonly FileContext[];
   readonly format: 'text' | 'json';
@@ -54,7 +55,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   const hasEntry = ids.length > 0 || Object.values(fields).some((value) => value !== undefined);
   if ([list, drafts, confirmDrafts !== undefined, stdin, hasEntry].filter(Boolean).length > 1)
     throw new InputError('use only one of --list, --drafts, --confirm-drafts, --stdin, and the ids and flags of an entry');
-  const recorder = new Recorder(selectPaths([options.root], io.cwd, { ownRoot: true }), options.context, session);
+  const recorder = new Recorder(selectPaths([options.root], io.cwd, { ownRoot: true }), options, session);
   // A mistake in the file fails before the analysis.
   recorder.file();
   if (list) {

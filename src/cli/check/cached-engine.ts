@@ -5,6 +5,7 @@ import type { Analysis } from '../../engine/result.ts';
 import type { StageCache } from '../../engine/stages.ts';
 import { visible } from '../../report/index.ts';
 import type { SettingsTree } from '../../settings/index.ts';
+import type { Io } from '../io.ts';
 import type { Session } from '../session.ts';
 
 export interface CacheFlags {
@@ -50,11 +51,14 @@ async function analyseCached(
   const analysis = await (await engine()).analyse(options, stages);
   if (settings || analysis.warnings.some(isHeapWarning)) cache.flush();
   else cache.save({ ...analysis, root: '', sites: [] });
-  // A read-only home directory is normal in containers; a directory that the user named should work.
-  if (cache.problem !== undefined && directory !== io.cacheDirectory) {
-    await io.stderr.write(`fallacies: results are not cached: cannot write to ${visible(directory)} (${cache.problem})\n`);
-  }
+  await warnIfUnwritable(cache, directory, io);
   return analysis;
+}
+
+/** A read-only home directory is normal in containers; a directory that the user named should work. */
+export async function warnIfUnwritable({ problem }: { readonly problem: string | undefined }, directory: string, io: Io): Promise<void> {
+  if (problem === undefined || directory === io.cacheDirectory) return;
+  await io.stderr.write(`fallacies: results are not cached: cannot write to ${visible(directory)} (${problem})\n`);
 }
 
 /** Gives the engine its files and settings, and stores nothing. */

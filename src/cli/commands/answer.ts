@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { AnswerOptions } from '../answer/run-answer.ts';
 import { formatOption, jsonOption } from '../formats.ts';
-import { contextOption } from '../options.ts';
+import { cacheLocationOption, noCacheOption, contextOption } from '../options.ts';
 import { parseDate } from '../review/review-date.ts';
 import type { Session } from '../session.ts';
 
@@ -52,6 +52,8 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--stdin', 'read one entry or an array of entries as JSON from standard input')
     .option('--root <path>', 'the repository', '.')
     .addOption(contextOption())
+    .addOption(cacheLocationOption())
+    .addOption(noCacheOption())
     .addHelpText('after', HELP)
     .action(async (ids: readonly string[], options: AnswerOptions) => {
       const { runAnswer } = await import('../answer/run-answer.ts');

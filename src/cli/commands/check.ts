@@ -3,7 +3,7 @@ import { InputError } from '../../base/input-error.ts';
 import { presetOption, ruleOption } from '../check/rule-options.ts';
 import type { CheckOptions } from '../check/run-check.ts';
 import { formatOption, jsonOption } from '../formats.ts';
-import { contextOption, failOnEmptyOption, failOnOption, outputOption, strictInputOption, workersOption } from '../options.ts';
+import { cacheLocationOption, noCacheOption, contextOption, failOnEmptyOption, failOnOption, outputOption, strictInputOption, workersOption } from '../options.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `
@@ -72,8 +72,8 @@ export function addCheck(program: Command, session: Session): void {
     .addOption(new Option('--sarif-omit-suppressed', 'leave suppressed findings out, as GitHub would show them as open'))
     .addOption(new Option('--sarif-git-root', 'write paths relative to the git root'))
     .addOption(workersOption())
-    .addOption(new Option('--cache-location <directory>', 'where to cache results (default: your user cache directory)'))
-    .addOption(new Option('--no-cache', 'read and write no cached results'))
+    .addOption(cacheLocationOption())
+    .addOption(noCacheOption())
     .addOption(new Option('--fix').hideHelp())
     .on('option:fix', () => {
       throw new InputError(

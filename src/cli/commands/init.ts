@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { InitOptions } from '../init/run-init.ts';
-import { contextOption, workersOption } from '../options.ts';
+import { cacheLocationOption, noCacheOption, contextOption, workersOption } from '../options.ts';
 import type { Session } from '../session.ts';
 
 /** Adds `fallacies init`. */
@@ -11,6 +11,8 @@ export function addInit(program: Command, session: Session): void {
     .argument('[path]', 'the repository', '.')
     .option('--print', 'print the items that have no answer yet, and write nothing')
     .addOption(contextOption())
+    .addOption(cacheLocationOption())
+    .addOption(noCacheOption())
     .addOption(workersOption())
     .addHelpText('after', '\nThe file goes in the root of the repository. An existing file is never changed.')
     .action(async (path: string, options: InitOptions) => {

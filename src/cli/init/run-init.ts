@@ -3,33 +3,32 @@ import path from 'node:path';
 import type { FileContext } from '../../../rules/finding.ts';
 import { answersTemplate, unansweredItems } from '../../answers/index.ts';
 import { ANSWERS_FILE, findAnswersFile } from '../../api/answers-file.ts';
-import { buildReview } from '../../api/build-review.ts';
 import { InputError } from '../../base/input-error.ts';
 import { toWarnings, visible } from '../../report/index.ts';
-import { analyseSelection } from '../check/analyse-selection.ts';
+import type { CacheFlags } from '../check/cached-engine.ts';
 import { reviewDate } from '../review/review-date.ts';
+import { Reviewer } from '../review/reviewer.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 
-export interface InitOptions {
+export interface InitOptions extends CacheFlags {
   readonly context: readonly FileContext[];
   readonly print?: boolean;
-  readonly workers?: number;
 }
 
 /** `fallacies init`: reviews the whole repository and writes a blank answer for each open item. */
 export async function runInit(given: string, options: InitOptions, session: Session): Promise<void> {
   const { io } = session;
-  const { root, examples } = selectPaths([given], io.cwd, { ownRoot: true });
+  const selection = selectPaths([given], io.cwd, { ownRoot: true });
+  const { root } = selection;
   const existing = findAnswersFile(root);
   const file = path.join(root, existing ?? ANSWERS_FILE);
   const shown = path.relative(io.cwd, file);
   if (existing !== undefined && !options.print) {
     throw new InputError(`${shown} exists and was not changed; \`fallacies init --print\` shows the items that have no answer`);
   }
-  const input = { root, ...(examples && { examples }), ...(options.workers !== undefined && { workers: options.workers }) };
-  const analysis = await analyseSelection(input, { context: options.context, preset: 'all' }, session);
-  const review = buildReview(analysis, { date: reviewDate(undefined, io), contexts: options.context });
+  const reviewer = new Reviewer({ ...selection, paths: [], contexts: options.context }, options, session);
+  const { review } = await reviewer.review({ date: reviewDate(undefined, io) });
   await io.stderr.write(toWarnings(review.looked.warnings, review.looked.notes));
   const text = answersTemplate(review);
   if (options.print) return io.stdout.write(text);

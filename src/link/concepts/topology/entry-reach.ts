@@ -1,4 +1,5 @@
 /** What an entry point reaches, and whether its response can vary. */
+import { record } from '../../../base/recording.ts';
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { BUILDS_RESPONSE, REQUEST_HOOK, STATUS_PROPERTY, TAKES_STATUS_FIRST, TAKES_STATUS_SECOND } from '../../heuristics/entry-points.ts';
 import { API_PATH_PREFIX, HEALTH_HANDLER, HEALTH_PATH } from '../../heuristics/health-checks.ts';
@@ -72,7 +73,7 @@ export function reachOfEntry(
     isHealthRoute: by === 'request' && isHealthRoute(unit, entry, served),
     isMiddleware: routes.length + paths.length === 0 && (REQUEST_HOOK.test(entry.what) || isHook(program, unit, entry)),
     status: waitsFor.size > 0 ? 'conditional' : statusOf(program, handlers.at(-1)),
-    checksDependency: () => handlers.some((handler) => checkedBy(program, handler).dependencies.length > 0),
+    checksDependency: record(() => handlers.some((handler) => checkedBy(program, handler).dependencies.length > 0)),
     returnsFailedItems: by === 'message' && handlers.some((handler) => returnsFailedItems(program, handler)),
     lostUpdates: handlers.flatMap((handler) => lostUpdatesIn(program, handler)),
   };

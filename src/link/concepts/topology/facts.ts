@@ -1,4 +1,5 @@
 /** What the code says about its peers, entry points and shutdown. */
+import type { Recording } from '../../../base/recording.ts';
 import type { ServerlessPlatform } from '../../../catalog/index.ts';
 import type { Product } from '../../../catalog/index.ts';
 import type { Category, DeliverySemantics, Operation } from '../../../catalog/schema.ts';
@@ -18,7 +19,7 @@ export interface Topology {
   listenersIn(path: string): readonly EntryReach[];
   /** These files and those that they import. Of a barrel file, only the exports that are imported count. */
   filesUsedBy(paths: readonly string[]): ReadonlySet<string>;
-  contextOf(location: Location): CodeContext;
+  contextOf(path: string, span: Span): CodeContext;
   callsIn(path: string): readonly PeerCall[];
   /** The file starts a NestJS microservice that needs no broker. */
   servesDirectly(path: string): boolean;
@@ -41,8 +42,10 @@ export interface Topology {
   /** Whether a chain of callers within these files leads to the code. Undefined if it has no known caller at all. */
   isCalledWithin(location: Location, files: ReadonlySet<string>): boolean | undefined;
   subscriptionsIn(path: string): readonly CodeSubscription[];
-  /** Returns a test of whether a service may run the code at a position in a file that it imports. */
-  mayRunIn(code: ServiceCode): (path: string, position: LineAndColumn) => boolean;
+  /** The range of each function of a file, by its id. An outer one comes before those inside it. */
+  functionsIn(path: string): readonly Pick<Location, 'start' | 'end'>[];
+  /** Returns a test of whether a service may run a function of a file that it imports. */
+  mayRunIn(code: ServiceCode): (path: string, functionId: number) => boolean;
   /** What the nearest dotenv file above a source file gives a variable. It may hold credentials: never print it. */
   dotenvValue(path: string, name: string): string | undefined;
   /** Files for which one of these questions was abandoned. */
@@ -129,7 +132,7 @@ export interface EntryReach {
   /** It verifies a sender's signature, or only its path suggests a webhook. */
   readonly webhook?: 'verified' | 'named' | undefined;
   /** Computed when asked. Undefined if that was abandoned. */
-  readonly work: () => EntryWork | undefined;
+  readonly work: Recording<[], EntryWork | undefined>;
   readonly location: Location;
   /** The method's name, for a route in a chain of calls. All of those share the start of `location`. */
   readonly namedAt?: Location;
@@ -153,7 +156,7 @@ export interface EntryReach {
   /** Whether its status can depend on anything. */
   readonly status: 'constant' | 'conditional' | 'unknown';
   /** It checks a dependency on every request. Computed when asked. */
-  readonly checksDependency: () => boolean;
+  readonly checksDependency: Recording<[], boolean>;
   /** It returns the failed messages of a batch as `batchItemFailures`. */
   readonly returnsFailedItems: boolean;
   readonly lostUpdates: readonly LostUpdate[];
@@ -219,8 +222,6 @@ export interface Sign {
     | 'webhook';
   readonly location: Location;
 }
-
-export type LineAndColumn = Pick<Location['start'], 'line' | 'column'>;
 
 export interface ServiceCode {
   readonly files: ReadonlySet<string>;

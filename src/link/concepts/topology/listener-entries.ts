@@ -1,4 +1,5 @@
 /** An entry point for each subclass of a class that subscribes to messages or jobs, and for each call of a worker factory. */
+import { record, resultOf } from '../../../base/recording.ts';
 import type { ClassFacts } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { classAround } from '../../ir/class-around.ts';
@@ -89,7 +90,7 @@ function listenerEntry(
   return {
     ...whole,
     latency: subclassLatency(whole, own, latencyOfEntry(program, unit, entry)),
-    work: () => reachOf(unit, entry).work(),
+    work: record(() => resultOf(reachOf(unit, entry).work)),
     lostUpdates: (only === handler ? own : [whole, ...own]).flatMap(({ lostUpdates }) => lostUpdates),
     delivery: inherited && deliveryOf(program, registration.unit, inherited),
     handlerName: subclass.name,

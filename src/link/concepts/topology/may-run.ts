@@ -3,14 +3,14 @@ import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
 import { callersOf, factsOf, functionOf, type FunctionRef } from '../../callgraph/callers.ts';
 import { search } from '../../dataflow/index.ts';
 import { contains } from '../../ir/span.ts';
-import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { FileUnit } from '../../ir/unit.ts';
 import { defineLocalQuery } from '../../query/query.ts';
 import { holderOf } from '../../values/annotations.ts';
 import type { Program } from '../../values/program.ts';
-import type { LineAndColumn, ServiceCode } from './facts.ts';
+import type { ServiceCode } from './facts.ts';
 
 /** Returns the test for one service. */
-export function mayRunTest(program: Program, { files, entries, owns }: ServiceCode): (unit: FileUnit, position: LineAndColumn) => boolean {
+export function mayRunTest(program: Program, { files, entries, owns }: ServiceCode): (fn: FunctionRef) => boolean {
   const units = [...files].flatMap((path) => program.unit(path) ?? []);
   const answers = new Map<FunctionFacts | undefined, boolean>();
 
@@ -30,8 +30,7 @@ export function mayRunTest(program: Program, { files, entries, owns }: ServiceCo
     return [...callers.filter(({ unit }) => files.has(unit.path)).map(functionOf), ...mentions];
   }
 
-  return (unit, position) => {
-    const start = functionAt(unit, position);
+  return (start) => {
     const { found, visited } = search([start], { key: factsOf, matches: isRoot, next: usersOf, order: 'breadth-first' });
     for (const fn of found ? [start] : visited) answers.set(factsOf(fn), found);
     return found;
@@ -84,12 +83,3 @@ const mentionsIn = defineLocalQuery(({ facts }: FileUnit): ReadonlyMap<string, r
   }
   return index;
 });
-
-function functionAt(unit: FileUnit, position: LineAndColumn): FunctionRef {
-  const distanceTo = ({ line, column }: LineAndColumn): number => line - position.line || column - position.column;
-  const innermost = unit.facts.functions.findLast(({ span }) => {
-    const { start, end } = locate(unit, span);
-    return distanceTo(start) <= 0 && distanceTo(end) > 0;
-  });
-  return { unit, function: innermost?.id ?? 0 };
-}

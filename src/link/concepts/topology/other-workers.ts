@@ -1,4 +1,5 @@
 /** Background work that is no entry point: timers, pollers whose start was not seen, workflows, and webhook handlers apart from their route. */
+import { record, resultOf } from '../../../base/recording.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -47,11 +48,11 @@ function workflowsIn(program: Program, unit: FileUnit, reachOf: ReachOf): readon
       const handlers = tasks.flatMap(({ handler }) => (handler && called.has(factsOf(handler)?.name ?? '') ? [handler] : []));
       if (handlers.length === 0) return [];
       const entry = reachOf(unit, { ...workflow, handlers });
-      const work: EntryReach['work'] = () => {
-        const found = entry.work();
+      const work = record(() => {
+        const found = resultOf(entry.work);
         // Other workflows may call the same activities with other options.
         return found && { ...found, engine, policies: found.policies.filter(({ location }) => location?.path === unit.path) };
-      };
+      });
       return [{ ...entry, name: workflow.what, handlerName: undefined, work }];
     });
 }

@@ -1,7 +1,8 @@
 import { workerBindings } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { record } from '../../../base/recording.ts';
 import { remembering } from '../../../base/remembering.ts';
-import type { FileUnit } from '../../ir/unit.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
 import { entriesIn, type Entry } from '../../summaries/entries/entries.ts';
 import { exportedEntries } from '../../summaries/entries/file-routes.ts';
 import { possibleValuesOf, type FunctionValue } from '../../values/abstract.ts';
@@ -73,7 +74,7 @@ export function topologyOf(
   const onBindings = new Set(bindingCalls.flatMap(({ anchor }) => anchor ?? []));
   const reachOf = (unit: FileUnit, entry: Entry): EntryReach => ({
     ...reachOfEntry(program, unit, entry, byAnchor, onBindings),
-    work: () => inFile(unit.path, () => [workOfEntry(program, unit, entry)])[0],
+    work: record(() => inFile(unit.path, () => [workOfEntry(program, unit, entry)])[0]),
   });
   // A call on a store whose binding is unresolved would add a second, unnamed peer.
   const namedStores = new Set(declared.map(({ kind }) => workerBindings[kind].title));
@@ -109,17 +110,17 @@ export function topologyOf(
     })),
     isCalledWithin: ({ path, start }, files) => inFile(path, (unit) => [isCalledWithin(program, unit, start.offset, files, indexed)])[0],
     subscriptionsIn: (path) => inFile(path, (unit) => subscriptionsIn(program, unit)),
+    functionsIn: (path) => inFile(path, (unit) => unit.facts.functions.map(({ span }) => locate(unit, span))),
     mayRunIn: (code) => {
       const mayRun = mayRunTest(program, code);
-      return (path, position) => inFile(path, (unit) => [mayRun(unit, position)])[0] ?? true;
+      return (path, id) => inFile(path, (unit) => [mayRun({ unit, function: id })])[0] ?? true;
     },
     dotenvValue: (path, name) => dotenvValue(program, path, name),
     filesUsedBy: withAutoloaded,
     unknownImportsIn: (path) => inFile(path, (unit) => unknownImportsIn(program, unit)),
     versionGapsIn: (path) => inFile(path, () => versionGapsIn(program, path)),
     packageUsesIn: (path) => inFile(path, (unit) => packageUsesIn(program, unit)),
-    contextOf: ({ path, start, end }) =>
-      inFile(path, (unit) => [contextAt(program, unit, [start.offset, end.offset], byAnchor)])[0] ?? NO_CONTEXT,
+    contextOf: (path, span) => inFile(path, (unit) => [contextAt(program, unit, span, byAnchor)])[0] ?? NO_CONTEXT,
     callsIn: (path) => byPath.get(path) ?? [],
     servesDirectly: (path) => inFile(path, (unit) => [servesDirectly(program, unit)]).includes(true),
     entriesIn: remembering((path) =>

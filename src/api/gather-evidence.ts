@@ -1,0 +1,56 @@
+import type { Artefacts } from '../../checklist/index.ts';
+import { record } from '../base/recording.ts';
+import type { RenderedManifests } from '../deployment/index.ts';
+import { chooseRules } from '../engine/choose-rules.ts';
+import { findNegligibleHotspots } from '../engine/hotspots.ts';
+import { provenanceOf, type Provenance } from '../engine/provenance.ts';
+import type { Analysis } from '../engine/result.ts';
+import type { ListName } from '../link/index.ts';
+import type { Settings } from '../settings/index.ts';
+import type { SystemData } from '../system/index.ts';
+import { findArtefacts } from './artefacts.ts';
+import { undeployedServices } from './deployment-options.ts';
+import type { EvidenceRequest, ReviewEvidence } from './review-evidence.ts';
+import { systemOf } from './system-of.ts';
+
+interface GatherOptions extends EvidenceRequest {
+  readonly manifests: readonly RenderedManifests[];
+  readonly artefacts?: Artefacts | undefined;
+  /** One service cannot be selected without the system model, so a fault in it is then thrown. */
+  readonly service?: string | undefined;
+}
+
+/** Reads the deployment, joins it to the analysed code, and finds the hotspots. */
+export function gatherEvidence(analysis: Analysis, options: GatherOptions): ReviewEvidence {
+  const { contexts, manifests, service } = options;
+  const provenance = provenanceOf(analysis);
+  const artefacts = options.artefacts ?? findArtefacts(analysis.root, provenance?.disk);
+  const model = (): SystemData | undefined => systemOf(analysis, options, manifests);
+  const system = provenance && service === undefined ? provenance.world.faults.contain('.', 'building the system model', model) : model();
+  const hotspots = analysis.hotspots ?? provenance?.hotspots() ?? [];
+  // eslint-disable-next-line @typescript-eslint/no-unused-vars -- evidence names no place on this machine
+  const { sites, root, ...rest } = analysis;
+  return {
+    analysis: rest,
+    sites: sites.map((file) => [file.path, record((list: ListName) => file[list])]),
+    system,
+    contexts,
+    artefacts,
+    hotspots,
+    negligibleHotspots: record(() => (provenance ? findNegligibleHotspots(provenance.judged, provenance.world) : [])),
+    ...(provenance && { run: { paths: provenance.options.paths ?? [], rules: rulesByFile(provenance) } }),
+    notes: undeployedServices(system?.services ?? [], manifests),
+  };
+}
+
+function rulesByFile({ options, settings, judged }: Provenance): ReadonlyMap<string, readonly string[]> {
+  const bySettings = new Map<Settings, readonly string[]>();
+  return new Map(
+    judged.map(({ path }) => {
+      const own = settings.for(path);
+      const ids = bySettings.get(own) ?? chooseRules(options, own).map(({ rule }) => rule.id);
+      bySettings.set(own, ids);
+      return [path, ids];
+    }),
+  );
+}

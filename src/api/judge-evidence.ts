@@ -1,0 +1,45 @@
+/** Turns evidence into a review. This loads no part of the engine. */
+import { buildReview, scopeOf, type AnswersFile, type Review, type ReviewMeta } from '../../checklist/index.ts';
+import { resultOf } from '../base/recording.ts';
+import { homepage, name, version } from '../base/tool.ts';
+import type { Analysis } from '../engine/result.ts';
+import type { World } from '../engine/world.ts';
+import { lazySites } from '../link/index.ts';
+import { openSystem } from '../system/index.ts';
+import { misplacedAnswers } from './answers-file.ts';
+import { changesSince } from './changes-since.ts';
+import { matchAnswers } from './match-answers.ts';
+import type { ReviewEvidence } from './review-evidence.ts';
+
+/** What is applied to the evidence. */
+export interface Judging extends Pick<ReviewMeta, 'repository' | 'date' | 'service'> {
+  readonly root: string;
+  readonly tool?: ReviewMeta['tool'] | undefined;
+  readonly answers: AnswersFile | undefined;
+  readonly since?: Review | undefined;
+}
+
+/** `world` is the linked program that the evidence was gathered from. Without it, a fault or a `NotRecordedError` is thrown. */
+export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?: World): Review {
+  const { root, tool = { name, version, homepage }, repository, date, service, since } = judging;
+  const { contexts, artefacts, run } = evidence;
+  const sites = evidence.sites.map(([path, lists]) => lazySites(path, (list) => resultOf(lists, list)));
+  const analysis: Analysis = { ...evidence.analysis, root, sites };
+  const system = evidence.system && openSystem(evidence.system);
+  const meta: ReviewMeta = { tool, repository, date, contexts, artefacts, service };
+  const paths = run?.paths ?? [];
+  const contain = <T>(task: string, work: () => T): T | undefined => (world ? world.faults.contain('.', task, work) : work());
+  const { answers, hotspots } = matchAnswers(judging.answers, root, evidence);
+  const judged = withLateFaults(analysis, world, (current) => buildReview(current, meta, system, answers, hotspots, { paths, contain }));
+  const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];
+  const review: Review = { ...judged, looked: { ...judged.looked, notes }, ...(run && { scope: scopeOf(paths) }) };
+  return since === undefined ? review : { ...review, changes: changesSince(since, review, root, evidence) };
+}
+
+/** Analyses run on demand, so a fault can occur after the blind spots were listed. The items are then answered again. */
+function withLateFaults(analysis: Analysis, world: World | undefined, answer: (analysis: Analysis) => Review): Review {
+  const review = answer(analysis);
+  const faults = world?.warnings.filter(({ internal }) => internal) ?? [];
+  if (faults.length === 0) return review;
+  return answer({ ...analysis, warnings: [...analysis.warnings.filter(({ internal }) => !internal), ...faults] });
+}

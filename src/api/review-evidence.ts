@@ -1,0 +1,34 @@
+/** What a review learns from the code and the manifests, before answers, the date and the choice of a service are applied. */
+import type { Artefacts, Repository } from '../../checklist/index.ts';
+import type { FileContext, Hotspot } from '../../rules/finding.ts';
+import type { Recording } from '../base/recording.ts';
+import type { Analysis } from '../engine/result.ts';
+import type { FileSites, ListName } from '../link/index.ts';
+import type { SystemData } from '../system/index.ts';
+
+/** Plain data, so it can be cached. Its recordings compute only in the process that gathered it. */
+export interface ReviewEvidence {
+  readonly analysis: Omit<Analysis, 'sites' | 'root'>;
+  readonly sites: readonly (readonly [path: string, lists: Recording<[ListName], FileSites[ListName]>])[];
+  readonly system: SystemData | undefined;
+  /** The kinds of file that the items are answered from. */
+  readonly contexts: readonly FileContext[];
+  readonly artefacts: Artefacts;
+  readonly hotspots: readonly Hotspot[];
+  /** Hotspots that are not asked about, but may have an answer from an earlier release. */
+  readonly negligibleHotspots: Recording<[], readonly Hotspot[]>;
+  /** Absent for an analysis that the engine did not make in this process. */
+  readonly run?: {
+    readonly paths: readonly string[];
+    /** The ids of the rules that are on, for each judged file. */
+    readonly rules: ReadonlyMap<string, readonly string[]>;
+  };
+  /** Those on the deployment. */
+  readonly notes: readonly string[];
+}
+
+/** What the evidence depends on besides the analysis. */
+export interface EvidenceRequest {
+  readonly repository: Pick<Repository, 'name'>;
+  readonly contexts: readonly FileContext[];
+}

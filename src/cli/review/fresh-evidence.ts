@@ -1,0 +1,59 @@
+/** The cache miss of a review, which loads the engine. */
+import { gatherEvidence } from '../../api/gather-evidence.ts';
+import { judgeEvidence, type Judging } from '../../api/judge-evidence.ts';
+import type { ReviewEvidence } from '../../api/review-evidence.ts';
+import { resultOf } from '../../base/recording.ts';
+import { isHeapWarning } from '../../discover/index.ts';
+import { provenanceOf } from '../../engine/provenance.ts';
+import { reviewContexts } from '../../engine/request.ts';
+import type { Analysis } from '../../engine/result.ts';
+import type { StageCache } from '../../engine/stages.ts';
+import type { World } from '../../engine/world.ts';
+import { attributeAllCode, openSystem } from '../../system/index.ts';
+import { withoutStages } from '../check/cached-engine.ts';
+import { progressTo } from '../progress.ts';
+import type { Session } from '../session.ts';
+import type { ReviewSubject } from './reviewer.ts';
+
+export interface FreshEvidence {
+  readonly evidence: ReviewEvidence;
+  readonly analysis: Analysis;
+  readonly world: World | undefined;
+}
+
+/** Runs every rule. Stored verdicts would save little, since the system model links the code again; stored facts do. */
+export async function gatherFresh(
+  { root, paths, examples, contexts, manifests = [] }: ReviewSubject,
+  { repository, service }: Judging,
+  { host, storedFacts }: Pick<StageCache, 'host' | 'storedFacts'>,
+  { io, engine }: Session,
+): Promise<FreshEvidence> {
+  const progress = progressTo(io.stderr);
+  const { analyse } = await engine();
+  const analysis = await analyse(
+    { root, paths, ...(examples && { examples }), ...reviewContexts(contexts), preset: 'all', onProgress: progress.tell },
+    { ...withoutStages(host, undefined), storedFacts },
+  );
+  await progress.clear();
+  const evidence = gatherEvidence(analysis, { repository, contexts, manifests, service });
+  return { evidence, analysis, world: provenanceOf(analysis)?.world };
+}
+
+/** Records what reviews with other answers or another service ask for. Returns false if the evidence must not be stored. */
+export function completeForCache({ evidence, analysis, world }: FreshEvidence, judging: Judging): boolean {
+  if (world === undefined || evidence.system === undefined) return false;
+  const { system } = evidence;
+  world.faults.contain('.', 'preparing the cache', () => {
+    if (judging.answers !== undefined || judging.service !== undefined) {
+      judgeEvidence(evidence, { ...judging, answers: undefined, service: undefined, since: undefined }, world);
+    }
+    const { contextOf } = openSystem(system);
+    for (const { location, repeats } of [...evidence.hotspots, ...resultOf(evidence.negligibleHotspots)]) {
+      for (const at of [location, repeats?.location ?? location]) contextOf?.(at);
+    }
+    attributeAllCode(system.attribution);
+  });
+  // A warning that came on demand depends on what was asked.
+  const { warnings } = analysis;
+  return warnings.length === evidence.analysis.warnings.length && !warnings.some((one) => one.internal === true || isHeapWarning(one));
+}

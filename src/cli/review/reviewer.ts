@@ -1,0 +1,94 @@
+/** Builds reviews for `review`, `answer` and `init`, which share one cached analysis. */
+import type { Review } from '../../../checklist/index.ts';
+import type { FileContext } from '../../../rules/finding.ts';
+import { readAnswers } from '../../api/answers-file.ts';
+import type { RenderedManifests } from '../../api/index.ts';
+import { judgeEvidence, type Judging } from '../../api/judge-evidence.ts';
+import { readRepository } from '../../api/repository.ts';
+import type { ReviewEvidence } from '../../api/review-evidence.ts';
+import { InputError } from '../../base/input-error.ts';
+import { cacheDirectory, ResultCache } from '../../cache/index.ts';
+import { createFileHost, portablePath, type DiskHost } from '../../discover/index.ts';
+import type { Analysis } from '../../engine/result.ts';
+import { warnIfUnwritable, type CacheFlags } from '../check/cached-engine.ts';
+import type { Selection } from '../select-paths.ts';
+import type { Session } from '../session.ts';
+import type { FreshEvidence } from './fresh-evidence.ts';
+import { ownFilesIn } from './own-files.ts';
+
+export interface ReviewSubject extends Selection {
+  readonly contexts: readonly FileContext[];
+  readonly manifests?: readonly RenderedManifests[];
+}
+
+interface Reviewed {
+  readonly review: Review;
+  /** Without sites. */
+  readonly analysis: Analysis;
+}
+
+/** Analyses the code at most once. Each review has the answers that are in the file at that time. */
+export class Reviewer {
+  readonly #subject: ReviewSubject;
+  readonly #flags: CacheFlags;
+  readonly #session: Session;
+  #stored: ReviewEvidence | undefined;
+  #fresh: FreshEvidence | undefined;
+
+  constructor(subject: ReviewSubject, flags: CacheFlags, session: Session) {
+    this.#flags = flags;
+    this.#subject = subject;
+    this.#session = session;
+  }
+
+  async review(choices: Pick<Judging, 'date' | 'service' | 'since'>): Promise<Reviewed> {
+    const { root } = this.#subject;
+    const judging: Judging = { ...choices, root, repository: readRepository(root), answers: readAnswers(root) };
+    if (this.#fresh !== undefined) return reviewOf(this.#fresh, judging);
+
+    const host = createFileHost(root, { watch: true, isHidden: ownFilesIn(root, this.#session.io) });
+    const directory = this.#cacheDirectory();
+    const cache = directory === undefined ? undefined : this.#openCache(directory, host, judging);
+    this.#stored ??= cache?.load();
+    const cached = this.#stored && reviewOfStored(this.#stored, judging);
+    if (cached !== undefined) return cached;
+
+    this.#stored = undefined;
+    const { completeForCache, gatherFresh } = await import('./fresh-evidence.ts');
+    const fresh = (this.#fresh = await gatherFresh(this.#subject, judging, cache ?? { host }, this.#session));
+    const reviewed = reviewOf(fresh, judging);
+    if (cache !== undefined && completeForCache(fresh, judging)) cache.save(fresh.evidence);
+    else cache?.flush();
+    if (cache !== undefined && directory !== undefined) await warnIfUnwritable(cache, directory, this.#session.io);
+    return reviewed;
+  }
+
+  /** Rendered manifests may hold real secrets, which the evidence would bring to disk. */
+  #cacheDirectory(): string | undefined {
+    const { root, manifests = [] } = this.#subject;
+    const { cache = true, cacheLocation: given } = this.#flags;
+    const { cwd, env, cacheDirectory: fallback } = this.#session.io;
+    return cache && manifests.length === 0 ? cacheDirectory({ root, cwd, env, given, fallback }) : undefined;
+  }
+
+  #openCache(directory: string, host: DiskHost, { repository }: Judging): ResultCache<ReviewEvidence> {
+    const { root, paths, examples, contexts } = this.#subject;
+    const { config } = this.#session;
+    return new ResultCache(directory, host, ['review', paths, examples, contexts, config && portablePath(root, config), repository.name]);
+  }
+}
+
+function reviewOf({ evidence, world }: Pick<FreshEvidence, 'evidence' | 'world'>, judging: Judging): Reviewed {
+  const review = judgeEvidence(evidence, judging, world);
+  return { review, analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings: review.looked.warnings } };
+}
+
+/** Undefined if the evidence lacks a result, or the checklist fails. A fresh analysis computes the one and reports the other. */
+function reviewOfStored(evidence: ReviewEvidence, judging: Judging): Reviewed | undefined {
+  try {
+    return reviewOf({ evidence, world: undefined }, judging);
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    return undefined;
+  }
+}
