@@ -1,5 +1,5 @@
 import { extract } from '../extract/index.ts';
-import { checkHeap, HeapError, type FileWarning } from '../discover/index.ts';
+import { checkHeap, checkHeapOfAnalysis, HeapError, type FileWarning } from '../discover/index.ts';
 import type { FactsCache, FactsStore, SourceFile } from './facts-cache.ts';
 import type { Faults } from './faults.ts';
 import { languageOf } from './language.ts';
@@ -63,6 +63,7 @@ export class Sources {
   }
 
   #open(path: string): SourceFile | undefined {
+    checkHeapOfAnalysis();
     const buffer = this.#buffers.get(path);
     if (buffer !== undefined) return this.#parse(path, buffer);
     const { text } = this.#host.readSource(path);

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { layOut } from '../support/lay-out.ts';
 import { apply, changes, START, type Change } from '../support/repository-changes.ts';
 import { checkBoth, type Checked } from './cached-check.ts';
+import { cached, cachedAndFresh } from './cached-review.ts';
 
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 15);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
@@ -50,4 +51,38 @@ it('a cached run equals a fresh one after any edits, additions, renames and dele
   expect([...seen].sort()).toEqual(['everything', 'nothing', 'verdicts']);
   // Both kinds of run have linked stored facts with new ones.
   expect([...mixedFacts].sort()).toEqual(['full', 'named']);
+});
+
+/** Commands that write answers or reports into the repository. */
+const WRITING_COMMANDS = [
+  'answer --risk Lost --item 4.6 --severity high --reason Seen --by bo --place api/src/main.ts:1',
+  'answer no-timeout --dismiss Proxy --by bo',
+  'answer 1.1 --answer accepted --why Later --expires 2030-01-01 --by bo',
+  'review -o reports/review.html',
+  'review --json -o api/before.json',
+];
+
+it('a cached review equals a fresh one after any changes, answers and reports', { timeout: 20_000 + numRuns * 5_000 }, async () => {
+  const seen = new Set<string>();
+  const steps = fc.array(fc.oneof(changes, fc.constantFrom(...WRITING_COMMANDS)), { minLength: 2, maxLength: 6 });
+  const reader = fc.constantFrom('review --json', 'review', 'review --json --service api', 'answer --list', 'init --print');
+  const property = fc.asyncProperty(steps, reader, async (sequence, command) => {
+    const [root, cache] = [layOut(new Map([...START, ['.git/HEAD', '']])), layOut({})];
+    try {
+      let before = await cachedAndFresh(root, cache, ...command.split(' '));
+      for (const step of sequence) {
+        if (typeof step === 'string') await cached(root, cache, ...step.split(' '));
+        else apply(root, step);
+        const after = await cachedAndFresh(root, cache, ...command.split(' '));
+        expect(after.stderr).not.toContain('internal error');
+        if (typeof step === 'string' && before.code === 0) expect(after.isCached).toBe(true);
+        if (after.code === 0) seen.add(`${after.isCached ? 'cached' : 'fresh'} ${after.stdout === before.stdout ? 'same' : 'changed'}`);
+        before = after;
+      }
+    } finally {
+      for (const directory of [root, cache]) rmSync(directory, { recursive: true });
+    }
+  });
+  await fc.assert(property, { numRuns, seed });
+  expect([...seen]).toEqual(expect.arrayContaining(['cached changed', 'cached same', 'fresh changed']));
 });

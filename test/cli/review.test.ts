@@ -16,7 +16,7 @@ describe('review', () => {
     const { code, stdout, asked } = await runCli(['review', root]);
     expect(asked).toMatchObject({ root, paths: [], contexts: ['server', 'browser'], preset: 'all' });
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^# Design review: repository\n/);
+    expect(stdout.split('\n')[0]).toBe(`# Design review: ${path.basename(root)}`);
     expect(stdout).toContain('2026-03-01, by fallacies');
   });
 

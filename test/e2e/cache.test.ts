@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -40,4 +40,14 @@ it('configs.project reuses the analysis of an earlier process', async () => {
   expect(first.entries).not.toEqual([]);
   // A miss would add entries.
   expect(await lint()).toEqual(first);
+});
+
+it('a review that the shell redirects into the repository leaves a cache that answers without the engine', () => {
+  const cwd = scratch({ ...FILES, '.git/': '' });
+  const env = { FALLACIES_CACHE_LOCATION: scratch() };
+  execFileSync('sh', ['-c', '"$0" "$1" review > review.md', process.execPath, cliFile], { cwd, env: { ...process.env, ...env } });
+  const { stdout, stderr: loaded } = runDist(['answer', '--list'], { cwd, env: { ...env, NODE_DEBUG: 'esm' } });
+  expect(stdout).toContain('no-timeout');
+  expect(loaded).toContain('chunks/reviewer-');
+  expect(loaded).not.toContain('chunks/fresh-evidence-');
 });

@@ -25,10 +25,17 @@ it('leaves out a file that the heap cannot hold, and judges it in the next run w
 });
 
 it('makes such a file a blind spot of the review', () => {
-  const { stdout } = runDist(['review', '--json'], { cwd: repository(130_000), env: SMALL });
+  const { stdout } = runDist(['review', '--json', '--no-cache'], { cwd: repository(130_000), env: SMALL });
   expect(JSON.stringify((JSON.parse(stdout) as Review).blindSpots)).toContain('rows.ts');
 });
 
 it('judges a long file that fits', () => {
   expect(check(repository(30_000), SMALL)).toEqual({ code: 1, paths: ['main.ts', 'rows.ts'], warnings: [] });
+});
+
+it('names the cause and the cure when the whole repository does not fit', () => {
+  const job = Array.from({ length: 60 }, (_, index) => `export async function job${index}() { ${CALL} }\n`).join('');
+  const files = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`job${index}.ts`, job]));
+  const { code, stderr } = runDist(['review'], { cwd: scratch({ '.git/': '', ...files }), env: SMALL });
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/^fallacies: .*heap of 150 MiB.*--max-old-space-size=300.*`ignore`/)]);
 });

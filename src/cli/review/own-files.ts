@@ -13,6 +13,7 @@ const REPORT_HEADS = [
   /^\[\s*\{\s*"check_name":\s*"fallacies\//,
   /^(?:# )?Design review.*\s+\d{4}-\d\d-\d\d, by fallacies /,
   /^<!doctype html>[^]*"Content-Security-Policy" content="default-src 'none'; img-src data:;[^]*<title>[^<]*design review/i,
+  /^# Merged design review\s+\d{4}-\d\d-\d\d, from \d+ report/,
   /^## fallacies\r?\n/,
 ];
 

@@ -2,6 +2,8 @@ import { limits } from './limits.ts';
 
 class Exhausted extends Error {}
 
+const STEPS_PER_CHECKPOINT = 4096;
+
 /**
  * The work budget for one list of sites in one file. It stops a traversal that is neither memoised nor bounded for a
  * program of an unforeseen shape. It counts steps instead of time, so that two runs agree.
@@ -10,10 +12,13 @@ export class Effort {
   readonly #budget: number;
   readonly #exhausted = new Map<string, number>();
   readonly #spentByKind = new Map<string, number>();
+  readonly #checkpoint: (() => void) | undefined;
+  #nextCheckpoint = STEPS_PER_CHECKPOINT;
   #spent = 0;
   #left = Infinity;
 
-  constructor(budget: number = limits.query.steps) {
+  constructor(budget: number = limits.query.steps, checkpoint?: () => void) {
+    this.#checkpoint = checkpoint;
     this.#budget = budget;
   }
 
@@ -24,6 +29,10 @@ export class Effort {
 
   step(steps = 1): void {
     this.#spent += steps;
+    if (this.#spent >= this.#nextCheckpoint) {
+      this.#nextCheckpoint = this.#spent + STEPS_PER_CHECKPOINT;
+      this.#checkpoint?.();
+    }
     if ((this.#left -= steps) < 0) throw new Exhausted();
   }
 

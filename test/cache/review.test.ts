@@ -1,0 +1,121 @@
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
+import { DEMO } from '../report/reviews.ts';
+import { write } from '../support/git-repository.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+import { cached, cachedAndFresh } from './cached-review.ts';
+
+const RISK = ['--item', '3.4', '--severity', 'high', '--reason', 'Seen.', '--by', 'bo'];
+
+/** A copy of the demo, and a cache that the command has filled. */
+async function reviewedDemo(...first: readonly string[]): Promise<readonly [root: string, cache: string]> {
+  const [root, cache] = [scratch({ '.git/': '' }), scratch()];
+  cpSync(DEMO, root, { recursive: true });
+  expect(await cached(root, cache, ...(first.length > 0 ? first : ['review']))).toMatchObject({ isCached: false, code: 0 });
+  return [root, cache];
+}
+
+function entriesIn(cache: string): readonly string[] {
+  const folder = path.join(cache, 'fallacies-results');
+  return readdirSync(folder).flatMap((name) => (name.endsWith('.gz') ? path.join(folder, name) : []));
+}
+
+it.each(['review --service orders', 'answer --list', 'init --print'])('%s analyses for every other command', async (first) => {
+  const [root, cache] = await reviewedDemo(...first.split(' '));
+  for (const command of [
+    ...['md', 'html', 'summary', 'checklist', 'json'].map((format) => `review --format ${format}`),
+    'review --json --service payments',
+    'review --json --date 2040-01-01',
+    'review --fail-on high',
+    'answer --list',
+    'init --print',
+  ]) {
+    expect([command, (await cachedAndFresh(root, cache, ...command.split(' '))).isCached]).toEqual([command, true]);
+  }
+});
+
+it('applies new, edited and deleted answers to the stored evidence', async () => {
+  const [root, cache] = await reviewedDemo();
+  for (const argv of [
+    ['double-payment', '--dismiss', 'The mesh has a key.', '--by', 'bo'],
+    ['80182ddd', '--answer', 'no', '--why', 'It charges again.'],
+    ['3.10', '--answer', 'yes', '--why', 'No schedule.', '--place', 'orders/src/main.ts:8', '--by', 'bo'],
+  ]) {
+    expect(await cached(root, cache, 'answer', ...argv)).toMatchObject({ isCached: true, code: 0 });
+    expect(await cachedAndFresh(root, cache, 'review', '--json')).toMatchObject({ isCached: true });
+  }
+  expect((await cached(root, cache, 'review')).stdout).toContain('It charges again.');
+  rmSync(path.join(root, 'design-review.yml'));
+  expect(await cachedAndFresh(root, cache, 'review', '--json')).toMatchObject({ isCached: true });
+  expect(await cached(root, cache, 'init')).toMatchObject({ isCached: true, code: 0 });
+});
+
+it('knows the services that run any line of a shared file', async () => {
+  const service = (name: string): Record<string, string> => ({
+    [`${name}/package.json`]: JSON.stringify({ name, scripts: { start: 'node main.js' }, dependencies: { express: '5' } }),
+    [`${name}/main.js`]: `import express from 'express';\nimport { ${name} } from '../shared/work.js';\nexpress().get('/', () => ${name}()).listen(80);\n`,
+  });
+  const shared = 'export function billing() {\n  return 1;\n}\nexport function stock() {\n  return 2;\n}\n';
+  const [root, cache] = [scratch({ '.git/': '', ...service('billing'), ...service('stock'), 'shared/work.js': shared }), scratch()];
+  await cached(root, cache, 'review');
+  await fallacies(root, 'answer', '--risk', 'Stock is wrong', '--place', 'shared/work.js:5', ...RISK);
+  const { isCached, stdout } = await cachedAndFresh(root, cache, 'review', '--json');
+  expect([isCached, (JSON.parse(stdout) as Review).reviewerRisks?.[0]?.services]).toEqual([true, ['stock']]);
+});
+
+it('is not invalidated by a report in the repository', async () => {
+  const [root, cache] = await reviewedDemo();
+  for (const command of [
+    'review -o review.md',
+    'review -o out/today/review.html',
+    'review --format json -o before.json',
+    'review --format checklist -o docs/adr/checklist.md',
+    'review --format summary -o summary.txt',
+    ...['sarif', 'json', 'md'].map((format) => `check --format ${format} -o orders/findings.${format}`),
+    'check --format gitlab -o gl-code-quality.json',
+    'merge before.json -o merged.md',
+    'merge before.json -o merged.html',
+  ]) {
+    expect((await fallacies(root, ...command.split(' '))).code, command).toBeLessThan(2);
+    expect([command, (await cached(root, cache, 'answer', '--list')).isCached]).toEqual([command, true]);
+  }
+  expect(await cachedAndFresh(root, cache, 'review', '--json', '--since', 'before.json')).toMatchObject({ isCached: true });
+});
+
+it.each([
+  ['a manifest', 'k8s/orders.yaml', (text: string) => text.replace(/replicas: \d+/, 'replicas: 17')],
+  ['a Dockerfile', 'orders/Dockerfile', (text: string) => `${text}STOPSIGNAL SIGQUIT\n`],
+  ['a decision record', 'docs/adr/0001-ship-from-events.md', () => '# Design review of shipping\n\nDate: 2001-01-01\n'],
+  ['source code', 'shipping/src/main.ts', (text: string) => `\n${text}`],
+])('is invalidated by an edit to %s', async (_, file, edit) => {
+  const [root, cache] = await reviewedDemo();
+  write(root, file, edit(readFileSync(path.join(root, file), 'utf8')));
+  expect(await cachedAndFresh(root, cache, 'review', '--json')).toMatchObject({ isCached: false });
+});
+
+it.each(['review orders', 'review --context server,test', 'review --config other.json'])('keeps %s apart', async (command) => {
+  const [root, cache] = await reviewedDemo();
+  write(root, 'other.json', '{ "ignore": ["shipping"] }');
+  await cached(root, cache, 'review');
+  expect(await cachedAndFresh(root, cache, ...command.split(' '))).toMatchObject({ isCached: false, code: 0 });
+  expect(await cachedAndFresh(root, cache, ...command.split(' '))).toMatchObject({ isCached: true });
+});
+
+it('stores a private entry, and recomputes a damaged one', async () => {
+  const [root, cache] = await reviewedDemo();
+  const entries = entriesIn(cache);
+  expect(entries.map((entry) => statSync(entry).mode & 0o777)).toEqual([0o600]);
+  for (const entry of entries) writeFileSync(entry, readFileSync(entry).subarray(0, 500));
+  expect(await cachedAndFresh(root, cache, 'review')).toMatchObject({ isCached: false, code: 0 });
+  expect(await cached(root, cache, 'review')).toMatchObject({ isCached: true });
+});
+
+it('stores nothing of rendered manifests, which may hold secrets', async () => {
+  const [root, cache] = await reviewedDemo();
+  const before = entriesIn(cache);
+  expect(await cachedAndFresh(root, cache, 'review', '--manifests', 'k8s/orders.yaml')).toMatchObject({ isCached: false, code: 0 });
+  expect(entriesIn(cache)).toEqual(before);
+});
