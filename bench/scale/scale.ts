@@ -2,10 +2,17 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { check } from '../speed/contestants.ts';
+import { check, review } from '../speed/contestants.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { SHAPES as BASIC_SHAPES, type Shape } from './shapes.ts';
 import { UNUSED_SHAPES } from './unused-shapes.ts';
+
+/** The JSON of `check` has its warnings at the top level, and that of `review` under `looked`. */
+interface Report {
+  readonly findings: readonly { readonly rank?: number }[];
+  readonly warnings?: readonly unknown[];
+  readonly looked?: { readonly warnings: readonly unknown[] };
+}
 
 const SHAPES = [...BASIC_SHAPES, ...UNUSED_SHAPES];
 const FACTOR = 10;
@@ -19,7 +26,7 @@ const FIGURES = [
   ['cpuSeconds', 's CPU'],
   ['megabytes', 'MB'],
 ] as const;
-const USAGE = `npm run bench:scale -- [SHAPE…]    measures a cold check of generated code at two sizes
+const USAGE = `npm run bench:scale -- [SHAPE…]    measures a cold check or review of generated code at two sizes
   SHAPE         of ${SHAPES.map(({ id }) => id).join(', ')} (default: all)
   --format F    ${FORMATS.join(' or ')} (default: both)`;
 
@@ -39,7 +46,7 @@ async function main(): Promise<void> {
   const formats = FORMATS.filter((format) => values.format === undefined || format === values.format);
   if (values.help || shapes.length < positionals.length || formats.length === 0) throw new Error(USAGE);
   for (const shape of shapes) {
-    for (const format of formats) await compareSizes(shape, format);
+    for (const format of shape.command === 'review' ? ['json'] : formats) await compareSizes(shape, format);
   }
 }
 
@@ -62,12 +69,13 @@ async function measureShape(shape: Shape, size: number, format: string): Promise
     const service = path.join(scratch, 'service');
     const output = path.join(scratch, 'report');
     writeService(service, shape.files(size));
-    const run = check('check', `${shape.id} at ${size}`, service, scratch);
+    const title = `${shape.id} at ${size}`;
+    const run = shape.command === 'review' ? review(title, service, scratch) : check('check', title, service, scratch);
     const rules = shape.singleFinding === undefined ? [] : ['--rule', shape.singleFinding];
     const args = [...run.args, ...rules, '--strict-input', '--format', format, '--output', output];
     const measurement = await measure({ ...run, args }, service, scratch);
     const report = readFileSync(output, 'utf8');
-    if (!isComplete(report, format, shape.singleFinding === undefined ? size : 1))
+    if (!isComplete(report, format, shape.findings ?? (shape.singleFinding === undefined ? size : 1)))
       throw new Error(`${run.title} was not fully analysed:\n${report.slice(-1000)}`);
     return measurement;
   } finally {
@@ -77,13 +85,13 @@ async function measureShape(shape: Shape, size: number, format: string): Promise
 
 function writeService(directory: string, files: Record<string, string>): void {
   for (const folder of ['.git', 'src']) mkdirSync(path.join(directory, folder), { recursive: true });
-  const manifest = { name: 'service', private: true, dependencies: { axios: '1.7.0', express: '4.19.0', pg: '8.13.0' } };
+  const manifest = { name: 'service', private: true, dependencies: { axios: '1.7.0', express: '4.19.0', knex: '3.1.0', pg: '8.13.0' } };
   writeFileSync(path.join(directory, 'package.json'), JSON.stringify(manifest));
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(directory, 'src', name), text);
 }
 
 function isComplete(report: string, format: string, size: number): boolean {
-  if (format === 'terminal') return new RegExp(`^${size} \\w+ in \\d+ files?$`, 'm').test(report);
-  const { findings, warnings } = JSON.parse(report) as { findings: { rank?: number }[]; warnings: unknown[] };
-  return findings.length === size && findings.every(({ rank }) => rank !== undefined) && warnings.length === 0;
+  if (format === 'terminal') return new RegExp(size === 0 ? '^no findings in' : `^${size} \\w+ in \\d+ files?$`, 'm').test(report);
+  const { findings, looked, warnings = looked?.warnings } = JSON.parse(report) as Report;
+  return findings.length === size && findings.every(({ rank }) => rank !== undefined) && warnings?.length === 0;
 }

@@ -1,5 +1,6 @@
 import { BRANCH_SHAPES } from './branches.ts';
 import { callerPaths } from './caller-paths.ts';
+import { SHARED_FUNCTION_SHAPES } from './shared-functions.ts';
 
 /** A generated service that by default has `size` axios calls, none of which has a timeout. */
 export interface Shape {
@@ -10,6 +11,10 @@ export interface Shape {
   files: (size: number) => Record<string, string>;
   /** The size adds no findings: this rule has one at every size, and the time may at most double. */
   singleFinding?: string;
+  /** The number of findings, if it is the same at every size. */
+  findings?: number;
+  /** Default: `check`. A review is measured with JSON output only. */
+  command?: 'review';
 }
 
 const IMPORT = "import axios from 'axios';\n";
@@ -48,4 +53,5 @@ export const SHAPES: readonly Shape[] = [
   },
   { id: 'caller-paths', size: 1, singleFinding: 'no-lost-update', files: (size) => ({ 'index.ts': callerPaths(size) }) },
   ...BRANCH_SHAPES,
+  ...SHARED_FUNCTION_SHAPES,
 ];

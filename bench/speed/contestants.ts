@@ -8,7 +8,7 @@ import { eslintConfig } from './eslint-config.ts';
 export const GROUPS = ['parse', 'check', 'eslint', 'eslint-rules', 'eslint-project'] as const;
 export type Group = (typeof GROUPS)[number];
 type EditKind = 'check-edit' | 'check-file' | 'fast-hook' | 'complete-hook';
-export type ContestantId = Group | 'check-warm' | 'check-base' | `${EditKind}-${number}` | 'eslint-project-warm' | 'eslint-sonarjs';
+export type ContestantId = Group | 'check-warm' | 'check-base' | 'review' | `${EditKind}-${number}` | 'eslint-project-warm' | 'eslint-sonarjs';
 
 /** Contestants that run only on request. */
 export interface Extras {
@@ -66,6 +66,11 @@ export function contestants(directory: string, groups: readonly Group[], scratch
 export function check(id: ContestantId, title: string, directory: string, scratch: string): Contestant {
   if (!existsSync(cli)) throw new Error('the command line is not built: npm run build');
   return { id, title, args: [cli, 'check', '--fail-on', 'never', directory], accepted: [0], counts: false, cache: path.join(scratch, id) };
+}
+
+/** The same for `fallacies review`. */
+export function review(title: string, directory: string, scratch: string): Contestant {
+  return { ...check('review', title, directory, scratch), args: [cli, 'review', directory] };
 }
 
 /** A run that fills an empty cache, then one that uses it. */
