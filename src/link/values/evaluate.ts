@@ -7,6 +7,7 @@ import { absent, choose, possibleValuesOf, recursive, settled, unknown, type Abs
 import { annotationsIn } from './annotations.ts';
 import { moduleOfGlobal, withAssignedGlobal } from './assigned-globals.ts';
 import { ofOwnModule } from './assigned-members.ts';
+import { sharedBuilderLoop } from './builder-loops.ts';
 import { keptByName, keptIn, oneOfWritten } from './collections.ts';
 import { ask, recall } from './evaluation-cache.ts';
 import { frameOf } from './frames.ts';
@@ -64,7 +65,7 @@ function compute(program: Program, ref: Ref, value: Value): Abstract {
     case 'choice':
       return choiceOf(value, evaluateAt);
     case 'merge':
-      return choose(possibleValues(program, ref, value).map(evaluateAt));
+      return sharedBuilderLoop(program, ref, value) ?? choose(possibleValues(program, ref, value).map(evaluateAt));
     case 'variable':
       return variable(program, ref, value.binding);
     case 'default':
