@@ -1,23 +1,45 @@
 /** Evaluates a loop that reassigns a query builder once for all callers, if its value is partly unresolved or has too many states. */
 import type { BindingFacts, FileFacts, Value, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { getOrCreate } from '../query/get-or-create.ts';
 import { defineLocalQuery } from '../query/query.ts';
-import { manyValues, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
+import { manyValues, possibleValuesOf, sameAbstract, type Abstract, type Frame, type LibraryValue, type Ref } from './abstract.ts';
 import type { Program } from './program.ts';
 
 type Merge = Extract<Value, { kind: 'merge' }>;
 
 /**
- * The value at the head of such a loop, without the frame; undefined for any other merge. Arguments rule out no write in a loop, so
- * each caller would compute as many states again. The price is that these states do not know the caller's arguments.
+ * The value at the head of such a loop; undefined for any other merge. Arguments rule out no write in a loop, so each caller would
+ * compute as many states again. They are computed without the frame, and then moved into it.
  */
 export function sharedBuilderLoop(program: Program, { unit, id, frame }: Ref, merge: Merge): Abstract | undefined {
   const binding = unit.facts.bindings[merge.binding];
   const isLoopHead = merge.values.some((value) => value > id);
   if (frame === undefined || binding === undefined || !isLoopHead || !isChainedRepeatedly(binding, unit, merge.binding)) return undefined;
+  const [initial] = binding.writes;
+  if (initial === undefined || dependsOnCaller(program, { unit, id: initial.value, frame })) return undefined;
   const shared = program.evaluate({ unit, id });
-  const states = possibleValuesOf(shared);
-  return shared === manyValues || (states.some(isBuilder) && states.some(({ is }) => is === 'unknown')) ? shared : undefined;
+  if (shared.is !== 'choice') return shared === manyValues ? shared : undefined;
+  if (!shared.options.some(isBuilder) || !shared.options.some(({ is }) => is === 'unknown')) return undefined;
+  return { ...shared, options: inFrame(shared.options, unit, frame) };
+}
+
+/** Whether the frame gives a library value that is not found without it, as when the caller passes the client. */
+function dependsOnCaller(program: Program, ref: Ref): boolean {
+  const shared = possibleValuesOf(program.evaluate({ unit: ref.unit, id: ref.id }));
+  return possibleValuesOf(program.evaluate(ref)).some((one) => one.is === 'library' && !shared.some((other) => sameAbstract(one, other)));
+}
+
+/** Gives the frame to the calls that made the states, so that `db(table)` still knows the caller's table. */
+function inFrame(states: readonly Abstract[], unit: FileUnit, frame: Frame): readonly Abstract[] {
+  const moved = new Map<LibraryValue, LibraryValue>();
+  const move = (value: LibraryValue): LibraryValue =>
+    getOrCreate(moved, value, () => {
+      const { creation, from } = value;
+      const isOwn = creation?.unit === unit && creation.frame === undefined;
+      return { ...value, creation: isOwn ? { ...creation, frame } : creation, from: from && move(from) };
+    });
+  return states.map((state) => (state.is === 'library' ? move(state) : state));
 }
 
 function isBuilder(value: Abstract): boolean {
