@@ -7,20 +7,23 @@ import { parseArgs } from 'node:util';
 import { saveWithCall, type SaveCost } from '../editor/edit-files.ts';
 import type { LanguageServer } from '../editor/language-server.ts';
 import { chooseFiles, startWithPlugin } from '../editor/setup.ts';
-import { check } from '../speed/contestants.ts';
+import { check, review, type Contestant } from '../speed/contestants.ts';
 import { EditedCopy } from '../speed/edited-copy.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { ratioSpread, spread } from '../speed/spread.ts';
 
+const PARTS = ['cli', 'editor', 'large'];
 const USAGE = `npm run bench:release -- DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
   --runs N             rounds of the command line (default: 5)
-  --only cli|editor    (default: both)`;
+  --large DIR          also a cold check and review of a large repository, in one round
+  --only PART          ${PARTS.join(', ')} (default: all)`;
 
 /** A checkout, its own copy of the repository, and its measurements. */
 interface Side {
   readonly dist: string;
   readonly copy: EditedCopy;
   readonly cold: Measurement[];
+  readonly reviews: Measurement[];
   readonly edited: Measurement[];
   readonly saves: SaveCost[];
 }
@@ -38,48 +41,68 @@ try {
 
 async function main(): Promise<void> {
   const {
-    values: { base, edit, runs, only },
+    values: { base, edit, runs, only, large },
     positionals: [directory],
   } = parseArgs({
     allowPositionals: true,
-    options: { base: { type: 'string' }, edit: { type: 'string' }, runs: { type: 'string', default: '5' }, only: { type: 'string' } },
+    options: {
+      base: { type: 'string' },
+      edit: { type: 'string' },
+      runs: { type: 'string', default: '5' },
+      only: { type: 'string' },
+      large: { type: 'string' },
+    },
   });
   if (directory === undefined || base === undefined || edit === undefined) throw new Error(USAGE);
-  if (!/^[1-9]\d*$/.test(runs) || ![undefined, 'cli', 'editor'].includes(only)) throw new Error(USAGE);
+  if (!/^[1-9]\d*$/.test(runs) || ![undefined, ...PARTS].includes(only)) throw new Error(USAGE);
+  if (only === 'large' && large === undefined) throw new Error(USAGE);
   const side = (name: string, checkout: string): Side => {
     const dist = path.resolve(checkout, 'dist');
     if (!existsSync(dist)) throw new Error(`there is no ${dist}; build that checkout first`);
-    return { dist, copy: new EditedCopy(directory, edit, path.join(scratch, name)), cold: [], edited: [], saves: [] };
+    return { dist, copy: new EditedCopy(directory, edit, path.join(scratch, name)), cold: [], reviews: [], edited: [], saves: [] };
   };
   const sides: Sides = [side('own', path.resolve(import.meta.dirname, '../..')), side('base', base)];
   console.log(
     `Medians, this checkout / base (least to greatest ratio of a pair); node ${process.version}, ${os.availableParallelism()} cores`,
   );
-  if (only !== 'editor') await compareChecks(sides, Number(runs));
-  if (only !== 'cli') await compareSaves(sides);
+  const includes = (part: string): boolean => only === undefined || only === part;
+  if (includes('cli')) await compareCommands(sides, Number(runs));
+  if (includes('editor')) await compareSaves(sides);
+  if (includes('large') && large !== undefined) await compareLarge(sides, realpathSync(large));
 }
 
-async function compareChecks(sides: Sides, runs: number): Promise<void> {
+async function compareCommands(sides: Sides, runs: number): Promise<void> {
   for (let round = 0; round < runs; round += 1) {
-    const run = ({ dist, copy }: Side, target: string): Promise<Measurement> => {
-      const own = check('check', `fallacies check of ${dist}`, target, scratch);
-      return measure(
-        { ...own, args: own.args.with(0, path.join(dist, 'cli.js')), cache: `${copy.root}-cache-${round}` },
-        copy.root,
-        scratch,
-      );
-    };
-    for (const side of alternate(sides, round)) side.cold.push(await run(side, side.copy.root));
+    const cacheOf = ({ copy }: Side): string => `${copy.root}-cache-${round}`;
+    const runCheck = (side: Side, target: string): Promise<Measurement> =>
+      run(side, check('check', 'check', target, scratch), side.copy.root, cacheOf(side));
+    for (const side of alternate(sides, round)) side.cold.push(await runCheck(side, side.copy.root));
     for (const side of alternate(sides, round)) {
       side.copy.edit();
-      side.edited.push(await run(side, side.copy.file));
+      side.edited.push(await runCheck(side, side.copy.file));
     }
+    for (const side of alternate(sides, round))
+      side.reviews.push(await run(side, review('review', side.copy.root, scratch), side.copy.root));
   }
-  print('cold check, CPU seconds', sides, ({ cold }) => cold.map((one) => one.cpuSeconds));
-  print('cold check, wall seconds', sides, ({ cold }) => cold.map((one) => one.seconds));
-  print('cold check, peak MB', sides, ({ cold }) => cold.map((one) => one.megabytes));
+  printCosts('cold check', sides, ({ cold }) => cold);
   print('check FILE, CPU seconds', sides, ({ edited }) => edited.map((one) => one.cpuSeconds));
   print('check FILE, wall seconds', sides, ({ edited }) => edited.map((one) => one.seconds));
+  printCosts('cold review', sides, ({ reviews }) => reviews);
+}
+
+/** Nothing is edited, so both checkouts read the repository in place. */
+async function compareLarge(sides: Sides, root: string): Promise<void> {
+  for (const command of [check('check', 'large check', root, scratch), review('large review', root, scratch)]) {
+    const costs = new Map<Side, readonly Measurement[]>();
+    for (const side of sides) costs.set(side, [await run(side, command, root)]);
+    printCosts(command.title, sides, (side) => costs.get(side) ?? []);
+  }
+}
+
+/** Runs the command with the build of one checkout, by default with an empty cache. */
+function run({ dist }: Side, command: Contestant, root: string, cache = mkdtempSync(path.join(scratch, 'cache-'))): Promise<Measurement> {
+  const args = command.args.with(0, path.join(dist, 'cli.js'));
+  return measure({ ...command, title: `${command.title} of ${dist}`, args, cache }, root, scratch);
 }
 
 async function compareSaves(sides: Sides): Promise<void> {
@@ -107,6 +130,12 @@ async function compareSaves(sides: Sides): Promise<void> {
 
 function alternate<T>(items: readonly T[], round: number): readonly T[] {
   return round % 2 === 0 ? items : items.toReversed();
+}
+
+function printCosts(title: string, sides: Sides, costs: (side: Side) => readonly Measurement[]): void {
+  print(`${title}, CPU seconds`, sides, (side) => costs(side).map((one) => one.cpuSeconds));
+  print(`${title}, wall seconds`, sides, (side) => costs(side).map((one) => one.seconds));
+  print(`${title}, peak MB`, sides, (side) => costs(side).map((one) => one.megabytes));
 }
 
 function print(title: string, [own, base]: Sides, figures: (side: Side) => readonly number[]): void {
