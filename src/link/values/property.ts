@@ -63,8 +63,9 @@ export function property(program: Program, value: Abstract, name: string): Abstr
 }
 
 function lookedUp(program: Program, value: Abstract, name: string): Abstract {
-  let answers = program.members.get(value);
-  if (answers === undefined) program.members.set(value, (answers = new Map<string, Answer>()));
+  const members = value.is === 'choice' ? program.choiceMembers : program.members;
+  let answers = members.get(value);
+  if (answers === undefined) members.set(value, (answers = new Map<string, Answer>()));
   return (
     recall(program.evaluation, answers, name, 1) ??
     ask(program.evaluation, answers, { key: name, jumps: 1, at: undefined }, () => composedMember(program, value, name))
