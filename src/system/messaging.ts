@@ -3,8 +3,9 @@ import type { LambdaFunction, Queue } from '../deployment/index.ts';
 import type { BrokerSite, ConsumerSite, EntryReach, Location, Topic } from '../link/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { lambdaConsumers } from './lambda-consumers.ts';
-import { isSameSpan, lineOf } from './line.ts';
+import { isSameSpan } from './line.ts';
 import type { Connection, ConsumerModel, Environment, PublishModel, TopicModel } from './model.ts';
+import { policiesIn, policyOfQueue } from './redelivery-policy.ts';
 
 /** The publishers in these files. */
 export function publishesIn(
@@ -39,9 +40,7 @@ export function consumersIn(
       ({ exported, location }) =>
         !triggered.some(({ lambda }) => lambda?.entry?.path === location.path && lambda.entry.exportName === exported),
     );
-  const hasOwnDeadLetters = files
-    .flatMap((path) => input.sitesOf(path).publishes)
-    .some(({ callee, topics }) => [callee, ...topics.map(({ name }) => name)].some((name) => /dl[qt]|dead.?letter/i.test(name)));
+  const policyOfSite = policiesIn(files, input);
   return [
     ...triggered,
     ...sites.map((site): ConsumerModel => {
@@ -49,9 +48,7 @@ export function consumersIn(
       const topics = site.topics.map((topic) => topicName(topic, environment, queues));
       const queue = broker === 'SQS' ? queues.find(({ name }) => topics.includes(name)) : undefined;
       const entry = registeredEntry(site, input) ?? input.topology.handlerEntry(site, site.exported ?? `on ${topics.join(', ') || broker}`);
-      const policy = queue
-        ? policyOfQueue(queue)
-        : policyOfCode(hasOwnDeadLetters || losesFailures(site, input) ? withUnknownDeadLetter(site) : site);
+      const policy = queue ? policyOfQueue(queue) : policyOfSite(site);
       return {
         broker,
         library,
@@ -72,24 +69,6 @@ function registeredEntry({ location, registeredAt, path, topics }: ConsumerSite,
   const at = path.length === 0 ? (registeredAt ?? location) : location;
   const entries = topology.entriesIn(at.path).filter((entry) => isSameSpan(entry.location, at));
   return entries.find(({ paths }) => topics.some(({ name }) => paths.includes(name))) ?? entries[0];
-}
-
-/** The handler acknowledges messages whose work failed, so it may never cause a redelivery. */
-function losesFailures({ handler }: ConsumerSite, { sitesOf }: SystemInput): boolean {
-  return (
-    handler !== undefined &&
-    sitesOf(handler.path).acknowledgements.some(
-      ({ timing, location: { start } }) =>
-        (timing.kind === 'swallowed' || timing.kind === 'before-work') &&
-        handler.start.offset <= start.offset &&
-        start.offset < handler.end.offset,
-    )
-  );
-}
-
-/** For a broker without dead-letter queues, where the service's own code decides what happens to a failed message. */
-function withUnknownDeadLetter(site: ConsumerSite): ConsumerSite {
-  return site.deadLetter.kind === 'unsupported' ? { ...site, deadLetter: { kind: 'not-in-code' } } : site;
 }
 
 function keyOf({ path, start }: Location): string {
@@ -117,31 +96,6 @@ function topicName(topic: Topic, { variables }: Environment, queues: readonly Qu
 /** The same for a name that is written `$VARIABLE` if it is a setting. */
 export function resolveName(name: string, environment: Environment, queues: readonly Queue[] = []): string {
   return topicName(name.startsWith('$') ? { kind: 'environment', name: name.slice(1) } : { kind: 'literal', name }, environment, queues);
-}
-
-type Policy = Pick<ConsumerModel, 'at' | 'redelivery' | 'redeliveryMs' | 'deadLetter'>;
-
-const UNKNOWN_POLICY = { redelivery: 'unknown', redeliveryMs: undefined, deadLetter: 'unknown' } as const;
-
-function policyOfQueue({ at, deadLetter, visibilityTimeoutMs, isDeadLetterQueue }: Queue): Policy {
-  const common = { at, redeliveryMs: visibilityTimeoutMs.value };
-  if (deadLetter.value === true || isDeadLetterQueue) return { ...common, redelivery: 'limited', deadLetter: 'yes' };
-  return deadLetter.value === false ? { ...common, redelivery: 'unlimited', deadLetter: 'no' } : { ...UNKNOWN_POLICY, ...common };
-}
-
-function policyOfCode({ location, redelivery, deadLetter }: ConsumerSite): Policy {
-  const common = { at: lineOf(location), redeliveryMs: 'afterMs' in redelivery ? redelivery.afterMs : undefined };
-  const isOnce = redelivery.kind === 'none';
-  switch (deadLetter.kind) {
-    case 'built-in':
-      return { ...common, deadLetter: 'yes', redelivery: isOnce ? 'none' : 'job-options' };
-    case 'configured':
-      return { ...common, deadLetter: 'yes', redelivery: isOnce ? 'none' : 'limited' };
-    case 'not-in-code':
-      return { ...common, deadLetter: 'unknown', redelivery: isOnce ? 'none' : 'unknown' };
-    case 'unsupported':
-      return { ...common, deadLetter: 'no', redelivery: redelivery.kind === 'configured' ? 'unknown' : redelivery.kind };
-  }
 }
 
 /** Every topic with the services at both ends. Equal names on two different hosts are two topics. */
