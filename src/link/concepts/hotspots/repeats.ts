@@ -3,13 +3,14 @@ import { operationsIn } from '../../callgraph/search.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import type { HotspotSite } from '../../program-facts.ts';
 import { mostHarmful } from '../../summaries/side-effects/harm.ts';
+import { harmOfRepeating } from '../../summaries/side-effects/repeat-harm.ts';
 import { enclosingFunctionAsAttempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
 import { isPayment } from '../../summaries/side-effects/value-movement.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { consumersIn, indirectConsumersIn, secondRunOf, workflowTasksIn } from '../messaging/index.ts';
-import { classifyIdempotencyKey, defaultRedeliveries } from '../retries/index.ts';
+import { defaultRedeliveries } from '../retries/index.ts';
 import { paymentOf } from '../topology/index.ts';
 import { siteAt } from './site.ts';
 
@@ -31,11 +32,10 @@ export function consumerWrites(program: Program, unit: FileUnit): readonly Hotsp
 export function keylessPayments(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return operationsIn(program, unit, 'remote-call').flatMap(({ call, callee }): HotspotSite[] => {
     const ref = { unit, call };
-    const isOverHttp = callee.library.category === 'http' && isPayment(program, sideEffectOf(program, ref, callee));
-    const key = isOverHttp
-      ? classifyIdempotencyKey(program, ref, callee, enclosingFunctionAsAttempt(ref))
-      : paymentOf(program, ref, callee)?.key;
-    if (key === undefined || key === 'stable') return [];
+    const isOverHttp = callee.library.category === 'http';
+    const effect = isOverHttp || paymentOf(program, ref, callee) !== undefined ? sideEffectOf(program, ref, callee) : undefined;
+    if (effect === undefined || !isPayment(program, effect)) return [];
+    if (harmOfRepeating(program, effect, enclosingFunctionAsAttempt(ref), []).outcome !== 'write') return [];
     return [{ ...siteAt(unit, 'keyless-payment', calleeName(unit, call), call.span), ...(isOverHttp && { variant: 'http-payment' }) }];
   });
 }

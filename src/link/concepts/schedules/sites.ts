@@ -8,11 +8,11 @@ import { callsRunNow } from '../../notions/calls/index.ts';
 import type { ScheduledWork, ScheduleSite } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { schedulesIn, type Schedule } from '../../summaries/entries/schedules.ts';
-import { isNonIdempotent } from '../../summaries/side-effects/requests/non-idempotent.ts';
 import { mostHarmful, repeatedWriteOf } from '../../summaries/side-effects/harm.ts';
-import { sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import { functionNames, sideEffectsOfCalls, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
+import { harmOfRepeating } from '../../summaries/side-effects/repeat-harm.ts';
+import { enclosingFunctionAsAttempt } from '../../summaries/side-effects/requests/fresh-values.ts';
 import { addressText } from '../../summaries/side-effects/requests/safe-posts.ts';
-import { effectOfRepeating } from '../../summaries/side-effects/side-effect.ts';
 import type { Abstract, CallRef } from '../../values/abstract.ts';
 import { optionsArgument } from '../../values/arguments.ts';
 import { calleeName } from '../../values/name.ts';
@@ -99,24 +99,23 @@ function isAlsoReachedThroughWrapper({ effect, hops }: ReachedEffect, all: reado
 /** Undefined where a second replica does no harm. */
 function duplicateOf(program: Program, { effect, hops }: ReachedEffect, { call }: Schedule): ScheduledWork | undefined {
   const { ref, operation } = effect;
-  const repeated = effectOfRepeating(effect);
-  if (repeated === 'read' || repeated === 'idempotent' || isClaim(program, effect)) return undefined;
+  // Replicas start together, so a value that the handler passes down, such as the date, may be the same for all.
+  const { outcome, adds } = harmOfRepeating(program, effect, enclosingFunctionAsAttempt(ref), functionNames({ effect, hops }));
+  if (outcome === 'read' || outcome === 'idempotent' || outcome === 'versioned' || isClaim(program, effect)) return undefined;
   const path = [...hops, ref].flatMap((hop) => withEnclosingCalls(hop, call));
   const callee = calleeName(ref.unit, ref.call);
   const address = effect.callee.library.category === 'http' ? addressText(program, ref) : (effect.resource.table ?? '');
   if (PER_PROCESS_WORK.test(spacedWords(address)) || path.some((hop) => isNamedPerProcess(hop) || usesOwnState(hop))) {
     return { kind: 'unknown', reason: `${callee} appears to concern only this process` };
   }
-  if (repeated === 'unknown') return { kind: 'unknown', reason: `the effect of repeating ${callee} is unknown` };
-  if (effect.guard === 'idempotency-key' || hasDeduplicationOption(ref)) {
+  if (outcome === 'unknown' || outcome === 'recomputed') return { kind: 'unknown', reason: `the effect of repeating ${callee} is unknown` };
+  if (outcome === 'keyed' || outcome === 'retargeted' || hasDeduplicationOption(ref)) {
     return { kind: 'unknown', reason: `${callee} is deduplicated if all replicas compute the same key` };
   }
-  const names = [...hops, ref].map((hop) => hop.unit.facts.functions[hop.call.function]?.name).toReversed();
-  const adds = operation === 'insert' || operation === 'increment' || isNonIdempotent(program, ref, effect.callee, names);
   // `SET cents = cents + 500 WHERE due_at < now()` matches again on the second replica.
   const onlyAdds = effect.guard === 'condition' && operation === 'increment' && effect.assignments.every(({ relative }) => relative);
   const doubt =
-    adds && (effect.guard === 'none' || operation === 'send' || onlyAdds)
+    adds === true && (effect.guard === 'none' || operation === 'send' || onlyAdds)
       ? path.map((hop) => possibleExclusion(program, hop)).find((one) => one !== undefined)
       : `${callee} may be safe to repeat`;
   const repeats = repeatedWriteOf(program, { effect, hops });

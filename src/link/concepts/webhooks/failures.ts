@@ -13,6 +13,7 @@ import type { WebhookSite } from '../../program-facts.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../summaries/entries/webhooks.ts';
 import { responseBefore } from '../../summaries/responses.ts';
+import { isNoise } from '../../summaries/side-effects/harm.ts';
 import { isWrite } from '../../summaries/side-effects/side-effect.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../values/fields.ts';
@@ -22,7 +23,7 @@ import { calledName, wordOf } from '../../values/words.ts';
 import { followFailure, isLog, type FailureHandler, type FailureStep } from '../errors/index.ts';
 import { verifyingFunctions } from './repeats.ts';
 import { unawaitedWorkOf } from './unawaited-work.ts';
-import { isClaim, isEventRecord, isIncidental, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
+import { isClaim, isEventRecord, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 
 export function webhookFailuresOf(program: Program, unit: FileUnit): readonly WebhookSite[] {
   const routed = webhooksIn(program, unit);
@@ -38,7 +39,7 @@ function failuresOf(program: Program, unit: FileUnit, entry: WebhookEntry): read
     ({ effect, path }) => isWrite(effect) && !path.some((ref) => isInCatch(ref.unit, ref.call)),
   );
   if (writes.length === 0) return unresolvedFailures(program, unit, entry);
-  const work = writes.filter((step) => !isIncidental(program, step));
+  const work = writes.filter((step) => !isNoise(program, step));
   const swallowers = new Map(work.map((step) => [step, swallowerOf(program, step)]));
   const { title: sender, redelivery } = entry.delivery;
 

@@ -1,8 +1,6 @@
 /** The side effects that a redelivered webhook repeats. */
-import { flowsFrom } from '../../dataflow/index.ts';
 import { ADDING_PROCEDURE, WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../heuristics/webhooks.ts';
 import { isInCatch } from '../../ir/enclosing.ts';
-import { ALIAS } from '../../ir/operands.ts';
 import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import type { WebhookSite } from '../../program-facts.ts';
@@ -10,21 +8,17 @@ import { limits } from '../../query/limits.ts';
 import { defineQuery } from '../../query/query.ts';
 import { sitesAt } from '../../query/truncation.ts';
 import { hasWebhookHint, possibleWebhooks, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../summaries/entries/webhooks.ts';
-import { mostHarmful, repeatedWriteOf } from '../../summaries/side-effects/harm.ts';
-import { hasFreshTarget } from '../../summaries/side-effects/idempotency/fresh-target.ts';
+import { isNoise, mostHarmful, repeatedWriteOf } from '../../summaries/side-effects/harm.ts';
+import { functionNames } from '../../summaries/side-effects/reached.ts';
+import { harmOfRepeating, type RepeatHarm } from '../../summaries/side-effects/repeat-harm.ts';
 import { countsByOne } from '../../summaries/side-effects/requests/harmless-duplicates.ts';
-import { assessIdempotencyKey } from '../../summaries/side-effects/idempotency/idempotency.ts';
-import type { KeyAssessment } from '../../summaries/side-effects/idempotency/key-value.ts';
-import { isNonIdempotent, isPaymentOrMessage } from '../../summaries/side-effects/requests/non-idempotent.ts';
 import { mayReplaceDeletedRows } from '../../summaries/side-effects/idempotency/replaced-rows.ts';
-import { effectOfRepeating, isReadModifyWrite } from '../../summaries/side-effects/side-effect.ts';
-import { isRowStore } from '../../summaries/side-effects/statements/store.ts';
 import type { Program } from '../../values/program.ts';
-import { textOf, wordsWithin } from '../../values/words.ts';
+import { textOf } from '../../values/words.ts';
 import { isRouteDeliveredOnce } from '../messaging/index.ts';
 import { deduplicationOf, mayBeUnique } from './deduplication.ts';
 import { unroutedHandlersIn } from './unrouted-handlers.ts';
-import { functionNames, isEventRecord, isIncidental, isQueued, listsAllWrites, spanIn, workOf, type Step } from './work.ts';
+import { isEventRecord, isQueued, listsAllWrites, spanIn, workOf, type Step } from './work.ts';
 
 type Outcome = WebhookSite['outcome'];
 
@@ -105,10 +99,11 @@ function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): reado
 
 function outcomeOf(program: Program, entry: WebhookEntry, step: Step, steps: readonly Step[]): Outcome {
   const { effect, name } = step;
-  const repeated = hasFreshTarget(program, effect, step.attempt) ? 'write' : effectOfRepeating(effect);
-  if (repeated === 'idempotent' || keyOf(program, step) === 'stable') return { kind: 'safe', reason: `${name} is safe to repeat` };
+  const names = functionNames(step).filter((one) => !WEBHOOK_ROUTE.test(one ?? ''));
+  const harm = harmOfRepeating(program, effect, step.attempt, names);
+  if (['read', 'idempotent', 'keyed'].includes(harm.outcome)) return { kind: 'safe', reason: `${name} is safe to repeat` };
   const isPassedOn = isQueued(step) || (effect.operation === 'insert' && isEventRecord(step));
-  if ((repeated !== 'write' && !isReadModifyWrite(effect) && !callsAddingProcedure(step)) || isPassedOn || isIncidental(program, step)) {
+  if ((harm.outcome === 'unknown' && !callsAddingProcedure(step)) || isPassedOn || isNoise(program, step)) {
     return { kind: 'unknown', reason: `cannot tell whether a duplicate of ${name} matters` };
   }
   if (mayReplaceDeletedRows(program, step, steps)) {
@@ -122,46 +117,24 @@ function outcomeOf(program: Program, entry: WebhookEntry, step: Step, steps: rea
       isChecked: true,
     };
   }
-  const reason = deduplication === 'possible' ? 'an earlier check may stop a duplicate' : doubtAbout(program, entry, step);
+  const reason = deduplication === 'possible' ? 'an earlier check may stop a duplicate' : doubtAbout(program, entry, step, harm);
   return reason === undefined ? { kind: 'unsafe' } : { kind: 'suspect', reason };
 }
 
-function doubtAbout(program: Program, { delivery }: WebhookEntry, step: Step): string | undefined {
+function doubtAbout(program: Program, { delivery }: WebhookEntry, step: Step, { adds, key }: RepeatHarm): string | undefined {
   const { effect, path, name } = step;
   if (delivery === UNVERIFIED) return 'the route is named like a webhook, but no signature verification was found';
   if (delivery.redelivery === 'manual' || delivery.redelivery === 'never') return `${delivery.title} does not redeliver this by itself`;
   if (delivery.isBroker === true) return `each message that is published to ${delivery.title} sets its own retries`;
   if (path.length > limits.summaries.webhookEffectDepth) return `${name} is many calls away, so a check may have been missed`;
   if (path.some(({ unit, call }) => isInCatch(unit, call))) return `${name} runs only after a failure`;
-  const names = functionNames(step).filter((one) => !WEBHOOK_ROUTE.test(one ?? ''));
-  const key = keyOf(program, step);
-  const isGuarded =
-    key === 'business-id'
-      ? !isPaymentOrMessage(program, effect.ref, effect.callee, names)
-      : key === 'unproved' || !['none', 'row-lock', 'idempotency-key'].includes(effect.guard);
-  if (isGuarded || mayBeUnique(step)) return 'a key or condition may reject the duplicate';
-  const adds =
-    effect.operation === 'send'
-      ? isNonIdempotent(program, effect.ref, effect.callee, names)
-      : (effect.operation === 'insert' || effect.operation === 'increment' || addsToReadValue(step)) && !countsByOne(program, effect.ref);
-  return adds ? undefined : `${name} is not known to create, send or add anything`;
-}
-
-/** `update({ credits: user.credits + 5 })`. */
-function addsToReadValue({ effect }: Step): boolean {
-  return (
-    isReadModifyWrite(effect) &&
-    effect.assignments.some(({ column, values }) =>
-      values.some(
-        ({ unit, id }) =>
-          flowsFrom(unit, id, {
-            edges: ALIAS,
-            matches: (value, at) =>
-              value.kind === 'binary' && ['+', '-'].includes(value.operator) && wordsWithin(unit, at).includes(column),
-          }).found,
-      ),
-    )
-  );
+  // Any id in a request makes its guard unknown, but `key` says whether that id can identify it.
+  const hasUselessId = effect.operation === 'send' && effect.guard === 'unknown' && key === 'none';
+  const isGuarded = !hasUselessId && !['none', 'row-lock', 'idempotency-key'].includes(effect.guard);
+  const mayBeKeyed = effect.operation === 'send' && (key === 'business-id' || key === 'unproved');
+  if (isGuarded || mayBeKeyed || mayBeUnique(step)) return 'a key or condition may reject the duplicate';
+  const isUnclear = effect.operation === 'unknown' || effect.operation === 'delete' || countsByOne(program, effect.ref);
+  return adds === true && !isUnclear ? undefined : `${name} is not known to create, send or add anything`;
 }
 
 /** `rpc('add_credits', …)`. Its body is in the database, so it gives a hotspot at most. */
@@ -172,9 +145,4 @@ function callsAddingProcedure({
   },
 }: Step): boolean {
   return callee.name === 'rpc' && ADDING_PROCEDURE.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '');
-}
-
-/** The key of a request or message. A row is protected by the unique keys of its table instead. */
-function keyOf(program: Program, { effect: { ref, callee, repeated }, attempt }: Step): KeyAssessment {
-  return repeated === 'write' && !isRowStore(program, ref, callee) ? assessIdempotencyKey(program, ref, callee, attempt) : 'none';
 }

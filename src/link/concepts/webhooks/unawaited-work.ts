@@ -6,13 +6,14 @@ import { isLeftRunning, isWaitedFor } from '../../notions/calls/index.ts';
 import type { WebhookSite } from '../../program-facts.ts';
 import type { WebhookEntry } from '../../summaries/entries/webhooks.ts';
 import { answersAfter } from '../../summaries/responses.ts';
+import { isNoise } from '../../summaries/side-effects/harm.ts';
 import { runsOnFailure } from '../../summaries/side-effects/idempotency/effect-order.ts';
 import { isWrite } from '../../summaries/side-effects/side-effect.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeName, valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { verifyingFunctions } from './repeats.ts';
-import { deferredWorkOf, isClaim, isIncidental, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
+import { deferredWorkOf, isClaim, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 
 /** The first write that nothing waits for. Beside an awaited write to a store or queue it is taken as optional, or as recoverable. */
 export function unawaitedWorkOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {
@@ -21,7 +22,7 @@ export function unawaitedWorkOf(program: Program, unit: FileUnit, entry: Webhook
   if (handler === undefined || redelivery === 'manual' || redelivery === 'never') return [];
   const deferred = deferredWorkOf(program, entry);
   const writes = [...workOf(program, entry).steps, ...deferred]
-    .filter((step) => isWrite(step.effect) && !runsOnFailure(step) && !isIncidental(program, step) && !isClaim(step))
+    .filter((step) => isWrite(step.effect) && !runsOnFailure(step) && !isNoise(program, step) && !isClaim(step))
     .sort((a, b) => (a.path[0]?.call.span[0] ?? 0) - (b.path[0]?.call.span[0] ?? 0));
   const unawaitedCall = (step: Step): CallRef | undefined => {
     const found = deferred.includes(step)

@@ -1,10 +1,9 @@
 /** The side effects of a webhook's handlers, and their order. */
 import type { Span, ValueId } from '../../../extract/file-facts.ts';
-import { EVENT_RECORD, LOG_TABLE, RESPONSE_CALL } from '../../heuristics/webhooks.ts';
+import { EVENT_RECORD, RESPONSE_CALL } from '../../heuristics/webhooks.ts';
 import { callsIncludingCallbacks } from '../../ir/calls.ts';
 import { cannotFollow } from '../../ir/dominance.ts';
 import { enclosing } from '../../ir/enclosing.ts';
-import { nearestFunctionName } from '../../ir/functions.ts';
 import { conditionsKnownAt } from '../../ir/guards.ts';
 import { isSameSyntax } from '../../ir/same.ts';
 import type { FileUnit } from '../../ir/unit.ts';
@@ -12,7 +11,6 @@ import { callsRunNow } from '../../notions/calls/index.ts';
 import { defineQuery } from '../../query/query.ts';
 import type { WebhookEntry } from '../../summaries/entries/webhooks.ts';
 import { handlerAsAttempt, type Attempt } from '../../summaries/side-effects/requests/fresh-values.ts';
-import { isHarmlessDuplicate } from '../../summaries/side-effects/requests/harmless-duplicates.ts';
 import { functionsEntered, sideEffectsOfCalls, sideEffectsOfFunction, type ReachedEffect } from '../../summaries/side-effects/reached.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeName } from '../../values/name.ts';
@@ -94,11 +92,6 @@ function handleOtherEvents(a: CallRef, b: CallRef): boolean {
   );
 }
 
-/** The functions that lead to it, innermost first. */
-export function functionNames({ path }: Step): readonly (string | undefined)[] {
-  return path.map(({ unit, call }) => nearestFunctionName(unit, call.function)).reverse();
-}
-
 export const isQueued = ({ effect }: Step): boolean => ['queue', 'broker'].includes(effect.callee.library.category);
 
 /** `redis.set(eventId, 1, 'NX')` keeps nothing from which the event could be replayed. */
@@ -111,12 +104,6 @@ export function isInStore({ effect: { callee, ref, statement } }: Step): boolean
 }
 
 export const isEventRecord = (step: Step): boolean => isInStore(step) && EVENT_RECORD.test(step.effect.resource.table ?? step.name);
-
-/** Logs, telemetry and alerts. */
-export function isIncidental(program: Program, step: Step): boolean {
-  const { table } = step.effect.resource;
-  return table === undefined ? isHarmlessDuplicate(program, step.effect.ref, functionNames(step)) : LOG_TABLE.test(table);
-}
 
 /** The innermost call in the file, or else the route. */
 export function spanIn(unit: FileUnit, entry: WebhookEntry, { path }: Step): Span {

@@ -3,7 +3,6 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../dataflow/index.ts';
 import { LOG_TABLE } from '../../heuristics/webhooks.ts';
 import { enclosing, isInCatch } from '../../ir/enclosing.ts';
-import { nearestFunctionName } from '../../ir/functions.ts';
 import { rootOf } from '../../ir/operands.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
 import { arrayCallbackOf } from '../../notions/calls/index.ts';
@@ -13,7 +12,7 @@ import { libraryCalleeOf } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { receiverOf, wordOf } from '../../values/words.ts';
 import { shortName } from './exposure.ts';
-import type { ReachedEffect } from './reached.ts';
+import { functionNames, type ReachedEffect } from './reached.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
 import { isNonIdempotent, isPaymentOrMessage } from './requests/non-idempotent.ts';
 import { purposeOf } from './requests/purpose.ts';
@@ -37,11 +36,9 @@ function kindOf(program: Program, { effect, hops }: ReachedEffect, repeated: rea
   const { ref, callee, operation, resource } = effect;
   const value = valueMovedBy(program, effect);
   if (value !== undefined) return value === 'money' ? 'payment' : 'credit';
-  const names = [...hops, ref].map(({ unit, call }) => nearestFunctionName(unit, call.function)).reverse();
+  const names = functionNames({ effect, hops });
   const purpose = purposeOf(program, ref, callee, resource);
-  const table = tableNameOf(effect);
-  const isNoise = table === undefined ? isHarmlessDuplicate(program, ref, names) : LOG_TABLE.test(table);
-  if (isNoise || purpose === 'telemetry' || purpose === 'cache') return 'incidental';
+  if (isNoise(program, { effect, hops }) || purpose === 'telemetry' || purpose === 'cache') return 'incidental';
   // A dead letter or an alert is sent only after a failure.
   if (repeated.some(({ unit, call }) => isInCatch(unit, call))) return 'incidental';
   if (purpose === 'mail' || isPaymentOrMessage(program, ref, callee, names)) {
@@ -50,6 +47,12 @@ function kindOf(program: Program, { effect, hops }: ReachedEffect, repeated: rea
   }
   const creates = operation === 'insert' ? purpose !== 'key-value' : operation === 'send' && isNonIdempotent(program, ref, callee, names);
   return creates ? 'creation' : 'other';
+}
+
+/** Logs, telemetry and alerts. */
+export function isNoise(program: Program, reached: ReachedEffect): boolean {
+  const table = tableNameOf(reached.effect);
+  return table === undefined ? isHarmlessDuplicate(program, reached.effect.ref, functionNames(reached)) : LOG_TABLE.test(table);
 }
 
 /** In a loop or an array callback, also behind a concurrency limiter. */

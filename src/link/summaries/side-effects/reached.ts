@@ -1,4 +1,5 @@
 /** The side effects behind a call or function, with the arguments that its wrappers pass on. */
+import { nearestFunctionName } from '../../ir/functions.ts';
 import { functionsRunBy, callsRunNow, passesUnreadFunction, awaitsUnresolved } from '../../notions/calls/index.ts';
 import { limits } from '../../query/limits.ts';
 import { SESSION_CONTROL } from '../../sql/verbs.ts';
@@ -76,6 +77,11 @@ export function sideEffectsOfCalls(
 /** The functions that are called to reach the side effect. */
 export function functionsEntered({ effect, hops }: ReachedEffect): readonly Pick<FunctionValue, 'unit' | 'function'>[] {
   return [...hops, effect.ref].slice(1).map(({ unit, call, frame }) => frame ?? { unit, function: call.function });
+}
+
+/** The names of the functions that lead to the side effect, innermost first. */
+export function functionNames({ effect, hops }: ReachedEffect): readonly (string | undefined)[] {
+  return [...hops, effect.ref].map(({ unit, call }) => nearestFunctionName(unit, call.function)).reverse();
 }
 
 /** Where the frame does not resolve a call, its other callers may. */

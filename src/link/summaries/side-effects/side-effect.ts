@@ -1,6 +1,6 @@
 /** The summary of one remote call: its resource, operation and guard, and the read that its value comes from. */
 import { moneyInNames } from '../../notions/money/index.ts';
-import type { PlainEffect, WriteGuard } from '../../program-facts.ts';
+import type { WriteGuard } from '../../program-facts.ts';
 import type { CallRef } from '../../values/abstract.ts';
 import type { OperationCallee } from '../../values/callee.ts';
 import { calleeName } from '../../values/name.ts';
@@ -86,17 +86,6 @@ export function isWrite({ operation, repeated, statement }: Access): boolean {
 /** An overwrite with a value that was computed from a read of the same resource. */
 export function isReadModifyWrite({ earlierRead }: SideEffect): boolean {
   return typeof earlierRead === 'object';
-}
-
-/**
- * What running the code around the call again would do, given the guards of the store. Idempotency keys are left to the
- * caller, who knows which code is repeated. A read-modify-write may read its own result, so it is not proved idempotent.
- */
-export function effectOfRepeating(effect: SideEffect): PlainEffect {
-  const { repeated, operation } = effect;
-  if (repeated === 'idempotent') return isReadModifyWrite(effect) && effect.guard !== 'version' ? 'unknown' : repeated;
-  if (repeated !== 'write' || operation === 'send') return repeated;
-  return effect.guard === 'version' || effect.guard === 'unique-key' ? 'idempotent' : repeated;
 }
 
 /** Whether the method, URL, table or an incremented column is named for money. */

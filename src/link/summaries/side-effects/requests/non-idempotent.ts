@@ -32,7 +32,7 @@ import { sendsPaymentOrMessage } from './payload-effect.ts';
 import { memberSent } from './payload.ts';
 import { proceduresOf } from './procedure.ts';
 import { addressText, hasSafeToRepeatUrl, isGeneral, isHarmlessByName } from './safe-posts.ts';
-type Names = readonly (string | undefined)[];
+export type Names = readonly (string | undefined)[];
 
 /**
  * Whether there is evidence that repeating the write repeats its effect. `names` are those of the functions that lead to the write,

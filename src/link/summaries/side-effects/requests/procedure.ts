@@ -2,7 +2,6 @@
 import { search } from '../../../dataflow/index.ts';
 import { IDEMPOTENT_PROCEDURE, READING_PROCEDURE } from '../../../heuristics/retry-safe-operations.ts';
 import { BODY_OPTION, PROTOCOL_VERB } from '../../../heuristics/retry-writes.ts';
-import type { PlainEffect } from '../../../program-facts.ts';
 import type { CallRef, Ref } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
 import { argumentsBehind, propertiesAt } from './payload.ts';
@@ -13,7 +12,7 @@ const naming = new Set(['method', 'procedure', 'operation', 'operationName', 'ac
  * `read` or `idempotent` if the procedure names in the payload show that the request is safe to repeat: `{ method: 'getUser' }`.
  * Undefined if it names no procedure, or one that is not known to be safe.
  */
-export function safeEffectByProcedureName(program: Program, ref: CallRef): PlainEffect | undefined {
+export function safeEffectByProcedureName(program: Program, ref: CallRef): 'read' | 'idempotent' | undefined {
   const effects = new Set(proceduresOf(program, ref).map(effectOfName));
   if (effects.size === 0 || effects.has(undefined)) return undefined;
   return effects.has('idempotent') ? 'idempotent' : 'read';
@@ -26,7 +25,7 @@ export function proceduresOf(program: Program, ref: CallRef): readonly string[] 
     .map((name) => name.split(/[./:_]/).at(-1) ?? name);
 }
 
-function effectOfName(name: string): PlainEffect | undefined {
+function effectOfName(name: string): 'read' | 'idempotent' | undefined {
   if (READING_PROCEDURE.test(name)) return 'read';
   return IDEMPOTENT_PROCEDURE.test(name) ? 'idempotent' : undefined;
 }
