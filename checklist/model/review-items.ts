@@ -44,6 +44,8 @@ export interface ItemReview {
   readonly lookedFor?: string;
   /** With `lookedFor`: a feature of the code that the item concerns, and that they did not decide. */
   readonly appliesBecause?: { readonly feature: string; readonly at: Place };
+  /** For a 'partial' under a blind spot: `because` also names code that no rule decided. */
+  readonly namesUndecidedCode?: true;
   /** Ranked by source; absent if there are none. An open one prevents pass and n/a. */
   readonly hotspots?: readonly ReviewedHotspot[];
 }

@@ -163,10 +163,8 @@ function schedules(reviewed: Reviewed): readonly Question[] {
 
 function oneSidedTopics(reviewed: Reviewed): readonly Question[] {
   const { topics: all, services } = reviewed.system;
-  // A subclass whose base class subscribes for it is an entry point named after its topics.
-  const inherited = services
-    .flatMap(({ entries }) => entries)
-    .flatMap(({ registeredAt, name }) => (registeredAt && name.startsWith('on ') ? name.slice('on '.length).split(', ') : []));
+  // A subclass whose base class subscribes for it is an entry point, and no consumer.
+  const inherited = services.flatMap(({ entries }) => entries).flatMap(({ topics = [] }) => topics);
   const unread = new Set(all.filter(({ name, consumers }) => consumers.length === 0 && !inherited.includes(name)).map(({ name }) => name));
   return judgedServices(reviewed).flatMap((service) =>
     service.publishes.flatMap(({ site, topics }) =>

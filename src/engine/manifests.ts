@@ -70,7 +70,7 @@ export class Manifests {
     const problem = YAML_OR_JSON.test(path) ? manifestProblem(path, text) : 'other format';
     if (typeof problem !== 'string') return problem && unread(path, problem.line, problem.reason);
     // Of all templates, only those of Helm are rendered.
-    const spot = this.#broken().find(({ at, reason }) => at.path === path && (problem !== 'template' || reason.includes('Helm template')));
+    const spot = this.#broken().find(({ at, isHelmTemplate }) => at.path === path && (problem !== 'template' || isHelmTemplate === true));
     return spot && unread(path, spot.at.line, spot.reason.charAt(0).toLowerCase() + spot.reason.slice(1).replace(/[.;](?: .*)?$/, ''));
   }
 }

@@ -28,7 +28,8 @@ export interface DuplicatedWork {
   readonly doubt: string | undefined;
 }
 
-export type ScheduledWork = DuplicatedWork | Unknown | { readonly kind: 'safe'; readonly reason: string };
+/** `runsOnOneReplica`: the whole schedule does. Otherwise each call is safe to repeat or has its own guard. */
+export type ScheduledWork = DuplicatedWork | Unknown | { readonly kind: 'safe'; readonly reason: string; readonly runsOnOneReplica?: true };
 
 export interface ScheduleSite {
   readonly location: Location;

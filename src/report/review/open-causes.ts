@@ -55,12 +55,10 @@ export function causeOf({ id }: ItemReview, { openCauses = [] }: Review): OpenCa
 
 /** Whether its cause says all that there is to say about an item. */
 export function isStatedByCause(item: ItemReview, review: Review): boolean {
-  const { evidence, hotspots, lean, open, question, because } = item;
+  const { evidence, hotspots, lean, open, question, namesUndecidedCode } = item;
   const cause = causeOf(item, review);
   if (cause === undefined || evidence.length > 0 || hotspots !== undefined || lean !== undefined) return false;
-  // An item under a blind spot may also name code that no rule decided.
-  const namesMore = cause.kind === 'blind-spot' && because.includes('Not decided:');
-  return !namesMore && (open === undefined || open.question === question);
+  return namesUndecidedCode !== true && (open === undefined || open.question === question);
 }
 
 function itemsOf({ guidelines }: Review): readonly ItemReview[] {

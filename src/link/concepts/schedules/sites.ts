@@ -50,7 +50,8 @@ function headOf({ facts }: FileUnit, { span: [start, end] }: CallEvent): Span {
 function workOf(program: Program, unit: FileUnit, schedule: Schedule): ScheduledWork | undefined {
   const { call, handlers, form, delivery } = schedule;
   const coordinated = optionOf(program, { unit, call }, delivery.coordinatedBy);
-  if (coordinated?.is === 'constant' && coordinated.value === true) return { kind: 'safe', reason: 'the scheduler picks one replica' };
+  if (coordinated?.is === 'constant' && coordinated.value === true)
+    return { kind: 'safe', reason: 'the scheduler picks one replica', runsOnOneReplica: true };
   const confined = new Set<CallEvent>();
   const skipIfConfined = (ref: CallRef): boolean => {
     if (isConfined(program, ref, call)) confined.add(ref.call);
@@ -64,7 +65,7 @@ function workOf(program: Program, unit: FileUnit, schedule: Schedule): Scheduled
   const complete = reached.length > 0 && reached.every((one) => one.complete);
   const hasWork = effects.length > 0 || confined.size > 0;
   if (form === 'timer' && !hasWork && complete) return undefined;
-  if (isExclusive(program, { unit, call })) return { kind: 'safe', reason: 'only one replica starts it' };
+  if (isExclusive(program, { unit, call })) return { kind: 'safe', reason: 'only one replica starts it', runsOnOneReplica: true };
   const all = effects
     .filter((one) => !isAlsoReachedThroughWrapper(one, effects, schedule))
     .flatMap((one) => duplicateOf(program, one, schedule) ?? []);

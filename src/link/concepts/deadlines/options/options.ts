@@ -199,8 +199,9 @@ function preferCallerValue(outcome: Outcome, value: Abstract, { frame }: CallRef
 function absoluteOutcome(value: Abstract, row: DeadlineOption): Outcome {
   return outcomeOfEach(value, (instant) => {
     if (instant.is === 'undefined' || instant.is === 'parameter' || instant.is === 'constant') return durationOutcome(instant, row);
-    // The evaluator's reason for the result of a call, such as `addSeconds(now, 5)`, starts with "what".
-    const isUnresolved = instant.is === 'environment' || (instant.is === 'unknown' && !instant.reason.startsWith('what'));
+    // The result of a call, such as `addSeconds(now, 5)`, is computed. A member of one may be a setting.
+    const isUnresolved =
+      instant.is === 'environment' || (instant.is === 'unknown' && (instant.result === undefined || instant.result.isMember === true));
     return isUnresolved
       ? { kind: 'unknown', reason: `${row.path} is not known here` }
       : { kind: 'set', coverage: row.coverage, how: row.path };

@@ -21,12 +21,10 @@ export function absentIfNeverMentioned(program: Program, unit: FileUnit, path: s
   return isNeverMentioned(program, unit, path) ? absentOutcome : outcome;
 }
 
-/**
- * Settings from a scoped package (`@acme/settings`) or from `JSON.parse(process.env.OPTIONS)` are not in the repository. For the result
- * of a call, the evaluator's reason names the callee.
- */
+/** Settings from a scoped package (`@acme/settings`) or from `JSON.parse(process.env.OPTIONS)` are not in the repository. */
 function comesFromOutsideRepository(value: Abstract): boolean {
-  return value.is === 'external' ? value.package.startsWith('@') : value.is === 'unknown' && /what (?:@|JSON\.parse )/.test(value.reason);
+  const source = value.is === 'external' ? value.package : value.is === 'unknown' ? value.result?.callee : undefined;
+  return source === 'JSON.parse' || source?.startsWith('@') === true;
 }
 
 function isNeverMentioned(program: Program, unit: FileUnit, path: string): boolean {

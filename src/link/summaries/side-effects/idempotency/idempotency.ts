@@ -310,7 +310,8 @@ function isOpaque(program: Program, ref: Ref): boolean {
 /** Also `{ events: list.map(…) }`. */
 function isMapped(program: Program, ref: Ref, depth = 0): boolean {
   const given = program.evaluate(ref);
-  if (given.is === 'unknown') return !isFieldOfAnswer(ref) && /\.(map|flatMap)\b|what a callback gives/.test(given.reason);
+  if (given.is === 'unknown')
+    return !isFieldOfAnswer(ref) && (given.result?.isOfCallback ?? /\.(?:map|flatMap)$/.test(given.result?.callee ?? ''));
   const [only, ...others] = partsOf(given);
   return depth === 0 && only !== undefined && others.length === 0 && isMapped(program, only, 1);
 }
