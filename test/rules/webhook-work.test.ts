@@ -54,8 +54,43 @@ describe('a lookup of the sender', () => {
     expect(await reported('require-idempotency-key', webhook(body))).not.toBe('nothing');
   });
 
+  it('is no deduplication if only the other branch writes the row', async () => {
+    const body = `const guest = await db('guests').where({ phone }).first();
+      if (guest.plan === 'flat') { await db('guests').where({ phone }).update({ paid: true }); res.end(); } else { ${write} }`;
+    expect(await reported('require-idempotency-key', webhook(body))).toBe('hotspot');
+  });
+
   it('protects the work that only a new sender causes', async () => {
     const body = `${lookUp} if (rows.length > 0) return res.end(); ${register} ${write}`;
     expect(await reported('require-idempotency-key', webhook(body))).toBe('nothing');
+  });
+});
+
+describe('a listener that a method stores in a field', () => {
+  const channel = (
+    ...listeners: string[]
+  ): string => `import express from 'express'; import Stripe from 'stripe'; import { Pool } from 'pg';
+    const pool = new Pool(), stripe = new Stripe('key');
+    type Listener = (event: { id: string; cents: number }) => Promise<void>;
+    class Purchases {
+      private listener?: Listener;
+      subscribe(listener: Listener) { this.listener = listener; }
+      start() {
+        express().post('/paid', async (req, res) => {
+          await this.listener(stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], 'secret'));
+          res.end();
+        });
+      }
+    }
+    ${listeners.map((sql) => `new Purchases().subscribe(async ({ id, cents }) => { await pool.query('${sql}', [id, cents]); });`).join('\n')}`;
+  const add = 'UPDATE members SET balance = balance + $2 WHERE id = $1';
+  const set = 'UPDATE members SET price = $2 WHERE id = $1';
+
+  it.each([
+    ['finding', 'adds', [add]],
+    ['nothing', 'overwrites', [set]],
+    ['nothing', 'differs between instances', [add, set]],
+  ])('gives %s if it %s', async (result, _name, listeners) => {
+    expect(await reported('require-idempotency-key', channel(...listeners))).toBe(result);
   });
 });

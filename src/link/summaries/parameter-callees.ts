@@ -6,14 +6,17 @@ import { calleeFrom, callees, type Callee } from '../values/callee.ts';
 import { callersAgree, isCallable, parameterPathKey } from '../values/argument-search.ts';
 import { passedValues } from '../values/passed-values.ts';
 import type { Program } from '../values/program.ts';
+import { calledName, receiverOf } from '../values/words.ts';
 import { isOfLanguage } from '../values/builtin-methods.ts';
 
-/** Like `callees`, but resolves a method of a parameter where all known callers agree. Callbacks are followed from each caller. */
+/** Like `callees`, but resolves a method of a parameter where all known callers agree. Callbacks are followed from each caller, unless a field stores them. */
 export function calleesByCallers(program: Program, ref: CallRef): readonly Callee[] {
   const called = callees(program, ref);
   const [only] = called;
-  if (called.length !== 1 || only?.is !== 'parameter' || !mayAsk(ref, only.value)) return called;
-  const passed = passedFor(program, only.value);
+  if (called.length !== 1 || only === undefined || only.is === 'function' || only.is === 'operation') return called;
+  const parameter = only.is === 'parameter' && mayAsk(ref, only.value) ? only.value : storedCallback(program, ref);
+  if (parameter === undefined) return called;
+  const passed = passedFor(program, parameter);
   const [agreed = []] = callersAgree(passed) ? passed : [];
   const brought = agreed.map((value) => calleeFrom(program, ref, value));
   return brought.some(({ is }) => is === 'function' || is === 'operation') ? brought : called;
@@ -36,6 +39,19 @@ function mayAsk({ call }: CallRef, { path }: ParameterValue): boolean {
     !call.construct &&
     (call.used === 'awaited' || (call.used !== 'dropped' && call.used !== 'kept' && !isOfLanguage(name)))
   );
+}
+
+/** `this.listener(event)` after `subscribe(listener) { this.listener = listener; }`. No call path leads from `subscribe` to it. */
+function storedCallback(program: Program, ref: CallRef): ParameterValue | undefined {
+  const id = receiverOf(ref.unit, ref.call);
+  const owner = id === undefined ? undefined : program.evaluate({ unit: ref.unit, id, frame: ref.frame });
+  if (owner?.is !== 'instance') return undefined;
+  const { unit } = owner;
+  const name = calledName(ref.unit, ref.call);
+  const [write, other] = unit.facts.classes[owner.class]?.fields.find((field) => field.name === name)?.writes ?? [];
+  if (write === undefined || other !== undefined || unit.facts.functions[write.function]?.kind !== 'method') return undefined;
+  const stored = program.evaluate({ unit, id: write.value });
+  return stored.is === 'parameter' ? stored : undefined;
 }
 
 /** What each caller passes, where that resolves. */

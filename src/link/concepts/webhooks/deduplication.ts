@@ -126,11 +126,17 @@ function judgeTest(program: Program, at: CallRef, call: CallEvent, write: Step, 
   if (required === 'row' && stored.every((read) => staysFound(read, steps))) return 'none';
   if (stored.length === 0) return behind.some((read) => writesTo(read, steps).length > 0) ? 'possible' : 'none';
   // A row that has to exist, such as the sender's, is still found after an insert.
-  const changesOutcome = ({ effect }: Step): boolean => required === undefined || effect.operation !== 'insert';
+  const changesOutcome = (step: Step): boolean =>
+    (required === undefined || step.effect.operation !== 'insert') && canRunTogether(step, write);
   // A helper without arguments, such as `listContacts()`, does not look up this event.
   const isKeyed =
     call.arguments.length > 0 || stored.some(({ effect }) => effect.ref.call === call || effect.statement.chain.includes(call));
   return isKeyed && stored.some((read) => writesTo(read, steps).some(changesOutcome)) ? 'likely' : 'possible';
+}
+
+/** A write in the other branch of the test leaves no record of this one. */
+function canRunTogether(a: Step, b: Step): boolean {
+  return a.effect.ref.call === b.effect.ref.call || runsBefore(a, b) || runsBefore(b, a);
 }
 
 /** 'row' for `if (!user) return`. 'matching-row' if the row must exist, and its fields are tested too. */
