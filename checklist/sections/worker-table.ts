@@ -103,7 +103,7 @@ function rowOf(
     claims.some((claim) => claim.at && place && comparePlaces(claim.at, place) === 0);
   const guards = guardsOf(write, runs, webhooks).filter((guard) => !isClaim(guard));
   const confined = sites.schedules.flatMap(({ location, work: scheduled }) =>
-    entry && siteKey(location) === siteKey(entry.location) && scheduled.kind === 'safe' && !scheduled.reason.includes('safe to repeat')
+    entry && siteKey(location) === siteKey(entry.location) && scheduled.kind === 'safe' && scheduled.runsOnOneReplica
       ? seen(scheduled.reason, location)
       : [],
   );

@@ -35,7 +35,7 @@ function dismissalNote(evidence: readonly Evidence[]): string {
   return dismissed === 0 ? '' : ` A reviewer dismissed ${dismissed}.`;
 }
 
-type Answer = Pick<ItemReview, 'verdict' | 'because' | 'open' | 'undecided' | 'lookedFor' | 'appliesBecause'>;
+type Answer = Pick<ItemReview, 'verdict' | 'because' | 'open' | 'undecided' | 'lookedFor' | 'appliesBecause' | 'namesUndecidedCode'>;
 
 function answer(item: Item, sites: SiteCount, hotspots: readonly ReviewedHotspot[], reviewed: Reviewed): Answer {
   if (sites.breaks > 0) return withOpen(item, 'fail', `${sites.breaks} of ${sites.total} ${sites.breaks === 1 ? 'fails' : 'fail'}.`);
@@ -49,7 +49,8 @@ function answer(item: Item, sites: SiteCount, hotspots: readonly ReviewedHotspot
   const [gap, ...more] = isLeftOpen(found) || found.verdict === 'partial' ? [] : gaps;
   if (gap === undefined) return { ...found, because: found.because + named };
   const where = `${gap.path === '.' ? gap.kind : gap.path}${more.length > 0 ? ` and ${more.length} more` : ''}`;
-  return withOpen(item, 'partial', `${found.because} A blind spot could change that: ${where}.${named}`);
+  const partial = withOpen(item, 'partial', `${found.because} A blind spot could change that: ${where}.${named}`);
+  return found.appliesBecause ? { ...partial, namesUndecidedCode: true } : partial;
 }
 
 function withHotspots(item: Item, found: Answer, hotspots: readonly ReviewedHotspot[]): Answer {

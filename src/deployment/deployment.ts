@@ -357,6 +357,8 @@ export interface BlindSpot {
   /** One sentence, without the path. */
   readonly reason: string;
   readonly affects: readonly Topic[];
+  /** For 'broken': the file was read as a Helm template. */
+  readonly isHelmTemplate?: true;
 }
 
 /** An entry of the `services` setting, with paths relative to the root. */

@@ -47,9 +47,15 @@ export class Repository {
   }
 
   /** Records a blind spot, once for each file and reason. */
-  report(kind: BlindSpot['kind'], at: Location, reason: string, affects: readonly Topic[]): void {
+  report(
+    kind: BlindSpot['kind'],
+    at: Location,
+    reason: string,
+    affects: readonly Topic[],
+    details?: Pick<BlindSpot, 'isHelmTemplate'>,
+  ): void {
     const key = `${at.path}\n${reason}`;
-    if (affects.length > 0 && !this.#blindSpots.has(key)) this.#blindSpots.set(key, { kind, at, reason, affects });
+    if (affects.length > 0 && !this.#blindSpots.has(key)) this.#blindSpots.set(key, { kind, at, reason, affects, ...details });
   }
 
   /** Drops blind spots in files that turn out not to be judged. */

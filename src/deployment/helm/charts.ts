@@ -184,6 +184,7 @@ function renderRelease(repository: Repository, charts: readonly Chart[]): Tree[]
             { path, line: nodes.errorLine },
             `The Helm template has a syntax error; if Helm accepts it, ${renderWith('helm template')}`,
             CLUSTER_TOPICS,
+            { isHelmTemplate: true },
           );
           return [];
         }

@@ -35,7 +35,8 @@ export function parseOutput(repository: Repository, path: string, output: readon
     const [error] = parsed.errors;
     const uncertain = lines.find(isUncertain);
     if (error === undefined) hidden.push(...hiddenIn(lines, topics));
-    else if (uncertain === undefined) repository.report('broken', error.at, 'The Helm template does not give valid YAML.', topics);
+    else if (uncertain === undefined)
+      repository.report('broken', error.at, 'The Helm template does not give valid YAML.', topics, { isHelmTemplate: true });
     else {
       hidden.push({ line: uncertain.line, topics });
       return parse(path, withoutUncertain(lines)).documents.map(markIncomplete);

@@ -1,5 +1,5 @@
 /** What the language's own functions give, as far as options and numbers pass through them. */
-import { choose, possibleValuesOf, unknown, type Abstract, type CallRef } from './abstract.ts';
+import { choose, possibleValuesOf, unknownResult, type Abstract, type CallRef } from './abstract.ts';
 import { argument, argumentsFrom } from './arguments.ts';
 import { keptInMap } from './collections.ts';
 import type { Program } from './program.ts';
@@ -20,13 +20,14 @@ const plain: Builtin = (_program, ref) => ({ is: 'computed', ref: { unit: ref.un
 
 const kept: Builtin = (program, { unit, call }) => {
   const callee = unit.facts.values[call.callee];
-  return (callee?.kind === 'member' ? keptInMap(program, unit, callee.object) : undefined) ?? unknown('what .get gives');
+  return (callee?.kind === 'member' ? keptInMap(program, unit, callee.object) : undefined) ?? unknownResult('.get');
 };
 
 /** `const [db, cache] = await Promise.all([connect(), open()])`. */
 const gathered: Builtin = (program, ref) => ({
   is: 'unknown',
   reason: 'what Promise.all gives',
+  result: { callee: 'Promise.all' },
   type: possibleValuesOf(first(program, ref)).find(({ is }) => is === 'array'),
 });
 
@@ -65,7 +66,7 @@ const builtins: ReadonlyMap<string, Builtin> = new Map([
 ]);
 
 export function builtinResult(program: Program, ref: CallRef, name: string): Abstract {
-  return builtins.get(name)?.(program, ref) ?? unknown(`what ${name} gives`);
+  return builtins.get(name)?.(program, ref) ?? unknownResult(name);
 }
 
 /** A constant is converted; anything else stays what it is, so that an environment variable is still seen as one. */

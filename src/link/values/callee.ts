@@ -9,6 +9,7 @@ import {
   type LibraryOperation,
   type LibraryValue,
   type ParameterValue,
+  type UnknownResult,
 } from './abstract.ts';
 import { packagesInArguments, startsWithOneOf } from './argument-origins.ts';
 import { argument, argumentsFrom, optionsArgument } from './arguments.ts';
@@ -36,7 +37,7 @@ export type Callee =
   | { readonly is: 'parameter'; readonly value: ParameterValue }
   /** A function of a package that the catalog does not know. */
   | { readonly is: 'external'; readonly package: string; readonly name: string }
-  | { readonly is: 'unknown'; readonly reason: string };
+  | { readonly is: 'unknown'; readonly reason: string; readonly result?: UnknownResult | undefined };
 
 /** The possible targets of a call. There are several if the callee has several possible values. */
 export function callees(program: Program, ref: CallRef): readonly Callee[] {
@@ -168,7 +169,12 @@ export function calleeFrom(program: Program, ref: CallRef, value: Abstract): Cal
     case 'parameter':
       return { is: 'parameter', value };
     default:
-      return memberBuiltin(ref) ?? { is: 'unknown', reason: value.is === 'unknown' ? value.reason : `a ${value.is}` };
+      return (
+        memberBuiltin(ref) ??
+        (value.is === 'unknown'
+          ? { is: 'unknown', reason: value.reason, result: value.result }
+          : { is: 'unknown', reason: `a ${value.is}` })
+      );
   }
 }
 

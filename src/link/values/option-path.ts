@@ -1,7 +1,7 @@
 /** Options by the paths that the catalog writes them in: `timeout.request`, `useFactory().timeout`. */
 import type { Operation } from '../../catalog/schema.ts';
 import { defineQuery } from '../query/query.ts';
-import { absent, choose, possibleValuesOf, unknown, type Abstract, type CallRef, type LibraryValue } from './abstract.ts';
+import { absent, choose, possibleValuesOf, unknownResult, type Abstract, type CallRef, type LibraryValue } from './abstract.ts';
 import { argument, optionsIncludingUnresolved } from './arguments.ts';
 import { callees, type Callee } from './callee.ts';
 import type { Program } from './program.ts';
@@ -25,7 +25,7 @@ function stepInto(program: Program, value: Abstract, step: string): Abstract {
 function stepIntoOne(program: Program, value: Abstract, step: string): Abstract {
   if (step.endsWith('()')) {
     const fn = program.property(value, step.slice(0, -2));
-    return fn.is === 'function' ? program.returns(fn, undefined) : fn.is === 'undefined' ? fn : unknown(`what ${step} gives`);
+    return fn.is === 'function' ? program.returns(fn, undefined) : fn.is === 'undefined' ? fn : unknownResult(step);
   }
   if (value.is === 'library' && value.creation !== undefined) return stepIntoClient(program, value, value.creation, step);
   if (value.is === 'constant' || value.is === 'computed' || value.is === 'function' || value.is === 'template') return { is: 'undefined' };

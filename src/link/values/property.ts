@@ -50,6 +50,7 @@ export function property(program: Program, value: Abstract, name: string): Abstr
       return byType(program, value.type, name, (type) => ({
         ...value,
         reason: value.reason.startsWith('a member of ') ? value.reason : `a member of ${value.reason}`,
+        result: value.result && { ...value.result, isMember: true },
         type,
       }));
     case 'undefined':

@@ -2,13 +2,13 @@
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { callsIncludingCallbacks, enclosingCallbackCalls, isUsedAsPromise } from '../ir/calls.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { absent, choose, possibleValuesOf, unknown, type Abstract, type CallRef, type FunctionValue } from './abstract.ts';
+import { absent, choose, possibleValuesOf, unknownResult, type Abstract, type CallRef, type FunctionValue } from './abstract.ts';
 import { argument } from './arguments.ts';
 import type { Program } from './program.ts';
 import { sortOf } from './telling.ts';
 import { calledName, receiverOf, wordOf } from './words.ts';
 
-const unresolved = unknown('what a Proxy gives');
+const unresolved = unknownResult('a Proxy');
 
 /** The trap of this name in the handler of `new Proxy(target, handler)`. */
 export function trapOf(program: Program, proxy: CallRef, name: 'get' | 'apply'): Abstract {

@@ -7,7 +7,7 @@ import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { wordIn } from '../ir/word.ts';
 import { defineQuery } from '../query/query.ts';
-import { absent, choose, possibleValuesOf, unknown, type Abstract, type CallRef, type FunctionValue } from './abstract.ts';
+import { absent, choose, possibleValuesOf, unknown, unknownResult, type Abstract, type CallRef, type FunctionValue } from './abstract.ts';
 import { argument } from './arguments.ts';
 import { builtinResult } from './builtins.ts';
 import { callees, type Callee } from './callee.ts';
@@ -91,9 +91,9 @@ function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {
         ? builtinResult(program, ref, callee.name.replace(/^default\./, ''))
         : externalResult(program, ref, callee.package);
     case 'parameter':
-      return unknown('what a callback gives');
+      return { is: 'unknown', reason: 'what a callback gives', result: { isOfCallback: true } };
     case 'unknown':
-      return unknown(callee.reason);
+      return { is: 'unknown', reason: callee.reason, result: callee.result };
   }
 }
 
@@ -101,20 +101,20 @@ function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {
 function externalResult(program: Program, ref: CallRef, name: string): Abstract {
   const text = isDurationParser(name) ? argument(program, ref, 0) : undefined;
   const ms = text?.is === 'constant' && typeof text.value === 'string' ? parseDuration(text.value) : undefined;
-  return ms === undefined ? unknown(`what ${name} gives`) : { is: 'constant', value: ms };
+  return ms === undefined ? unknownResult(name) : { is: 'constant', value: ms };
 }
 
 function operationResult(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): Abstract {
   const kind = callee.operation.returns;
   const own = kind === undefined ? undefined : ofOwnClass(program, ref, callee, kind);
   if (own !== undefined) return own;
-  if (kind === undefined || callee.library.kinds[kind]?.each !== undefined) return unknown(`what ${callee.library.title} gives`);
+  if (kind === undefined || callee.library.kinds[kind]?.each !== undefined) return unknownResult(callee.library.title);
   return { is: 'library', library: callee.library, kind, creation: ref, from: callee.on, injected: false };
 }
 
 export function returnedBy(program: Program, fn: FunctionValue, from: CallRef | undefined): Abstract {
   const facts = fn.unit.facts.functions[fn.function];
-  if (facts === undefined || facts.generator) return unknown('what a generator gives');
+  if (facts === undefined || facts.generator) return unknownResult('a generator');
   const frame = from === undefined ? fn.frame : frameOfCall(program, fn, from);
   if (from !== undefined && frame === undefined) return unknown('calls are nested too deeply');
   const values = returnsOf(program, facts).map((event) =>

@@ -127,6 +127,8 @@ export interface EntryReach {
   readonly handlerName?: string | undefined;
   /** For a listener subclass: the subscription in its base class. */
   readonly registeredAt?: Location;
+  /** For a listener subclass: the topics that it is named after. */
+  readonly topics?: readonly string[];
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;
   /** It verifies a sender's signature, or only its path suggests a webhook. */

@@ -73,7 +73,8 @@ function listenerEntry(
   const { handler, site } = consumerAt(program, registration) ?? {};
   if (handler === undefined || site === undefined) return undefined;
   const { methods, templates } = methodsCalled(program, handler, unit, subclass);
-  const topics = site.topics.map(({ kind, name }) => (kind === 'literal' ? name : `$${name}`)).join(', ');
+  const names = site.topics.map(({ kind, name }) => (kind === 'literal' ? name : `$${name}`));
+  const topics = names.join(', ');
   if (methods.length === 0 && topics === '') return undefined;
   const inherited = entriesIn(program, registration.unit).find(({ call }) => call === registration.call);
   const [only] = methods.length === 1 ? methods : [];
@@ -94,6 +95,7 @@ function listenerEntry(
     lostUpdates: (only === handler ? own : [whole, ...own]).flatMap(({ lostUpdates }) => lostUpdates),
     delivery: inherited && deliveryOf(program, registration.unit, inherited),
     handlerName: subclass.name,
+    topics: names.filter((name) => !name.includes('://') && !name.includes('arn:')),
     registeredAt: locate(registration.unit, registration.call.span),
   };
 }
