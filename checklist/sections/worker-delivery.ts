@@ -4,13 +4,25 @@ import type { EntryWork, JobPolicy } from '../../src/link/index.ts';
 import type { Acknowledgement, WebhookSite } from '../../src/link/program-facts.ts';
 import type { ConsumerModel } from '../../src/system/index.ts';
 import { placeOf } from '../model/place.ts';
-import type { BackgroundFact, Worker } from '../model/review.ts';
+import type { BackgroundFact } from '../model/review.ts';
 import { backgroundRow, NOT_SEEN, seen, UNKNOWN } from './background-work.ts';
 import type { FoundWorker } from './worker-list.ts';
 
 type Facts = readonly BackgroundFact[];
 
 const NO_LIMIT = 'no limit';
+
+interface Retries {
+  readonly attempts: BackgroundFact;
+  readonly delay: BackgroundFact;
+  readonly isEndless?: boolean;
+}
+
+interface Loss {
+  readonly fact: BackgroundFact;
+  /** The work is proved to be lost. */
+  readonly isCertain: boolean;
+}
 
 export function driverOf({ entry, at, consumers, polls }: FoundWorker, work: EntryWork | undefined): Facts {
   const rows = polls.map(backgroundRow);
@@ -38,9 +50,13 @@ export function driverOf({ entry, at, consumers, polls }: FoundWorker, work: Ent
   return [seen(parts.filter((part) => part !== undefined).join(', '), at), ...sources];
 }
 
-export function retriesOf(worker: FoundWorker, work: EntryWork | undefined): Pick<Worker, 'attempts' | 'delay'> {
+/** `endless` has those of `attempts` that set no limit. */
+export function retriesOf(worker: FoundWorker, work: EntryWork | undefined): Record<'attempts' | 'delay' | 'endless', Facts> {
   const { entry, at, consumers, polls } = worker;
-  const stored = polls.filter(({ retry }) => retry).map(backgroundRow);
+  const stored = polls.flatMap((poll): readonly Retries[] => {
+    const { retry } = poll;
+    return retry ? [{ ...backgroundRow(poll), isEndless: retry.attempts.kind === 'endless' && retry.stored?.neverRuns === undefined }] : [];
+  });
   const library = consumers[0]?.broker ?? work?.engine ?? entry?.delivery?.sources[0] ?? 'the library';
   const policies = decidingPolicies(work?.policies ?? []);
   const isOnce = entry?.delivery?.redelivery === 'never' || consumers.some(({ redelivery }) => redelivery === 'none');
@@ -49,7 +65,11 @@ export function retriesOf(worker: FoundWorker, work: EntryWork | undefined): Pic
     own.push({ attempts: seen(entry.delivery.redelivery === 'automatic' ? `${library} decides` : '1', at), delay: NOT_SEEN });
   }
   const all = [...own, ...stored];
-  return { attempts: all.map(({ attempts }) => attempts), delay: all.map(({ delay }) => delay) };
+  return {
+    attempts: all.map(({ attempts }) => attempts),
+    delay: all.map(({ delay }) => delay),
+    endless: all.flatMap(({ attempts, isEndless }) => (isEndless === true ? attempts : [])),
+  };
 }
 
 /** A job without options takes those of its queue, so a default counts only where nothing sets any. */
@@ -59,38 +79,28 @@ function decidingPolicies(policies: readonly JobPolicy[]): readonly JobPolicy[] 
   return set.length > 0 ? set : open.length > 0 ? open : policies;
 }
 
-interface Retries {
-  readonly attempts: BackgroundFact;
-  readonly delay: BackgroundFact;
-}
-
 function ofPolicy({ origin, location, attempts, delay, firstDelayMs }: JobPolicy, library: string): Retries {
   const unknown = { ...UNKNOWN, ...(location && { at: placeOf(location) }) };
   if (attempts.kind === 'unknown') return { attempts: unknown, delay: NOT_SEEN };
-  const limit =
-    attempts.kind === 'endless'
-      ? NO_LIMIT
-      : attempts.count === undefined
-        ? 'limited'
-        : attempts.count === 1
-          ? '1'
-          : `at most ${attempts.count}`;
+  const count = attempts.kind === 'endless' ? Infinity : attempts.count;
+  const limit = count === undefined ? 'limited' : count === Infinity ? NO_LIMIT : count === 1 ? '1' : `at most ${count}`;
   if (location === undefined)
     return { attempts: { state: 'not-seen', text: `not seen; the default of ${library} is ${limit}` }, delay: NOT_SEEN };
-  const fact = seen(origin === 'default' && limit !== 'limited' ? `${limit} (default of ${library})` : limit, location);
-  if (delay === undefined || limit === '1') return { attempts: fact, delay: NOT_SEEN };
-  if (delay.kind === 'unknown') return { attempts: fact, delay: unknown };
+  const fact = seen(origin === 'default' && count !== undefined ? `${limit} (default of ${library})` : limit, location);
+  const isEndless = attempts.kind === 'endless';
+  if (delay === undefined || count === 1) return { attempts: fact, delay: NOT_SEEN, isEndless };
+  if (delay.kind === 'unknown') return { attempts: fact, delay: unknown, isEndless };
   const from = firstDelayMs === undefined ? '' : ` from ${duration(firstDelayMs)}`;
   const text =
     delay.kind === 'growing' ? `growing${from}` : delay.kind === 'constant' && delay.ms !== undefined ? duration(delay.ms) : delay.kind;
-  return { attempts: fact, delay: seen(text, location) };
+  return { attempts: fact, delay: seen(text, location), isEndless };
 }
 
 function ofConsumer({ broker, redelivery, redeliveryMs, queue, deletesAfterRetries, at }: ConsumerModel): Retries {
   if (redelivery === 'none') return { attempts: seen('1', at), delay: NOT_SEEN };
   const delay = redeliveryMs === undefined ? NOT_SEEN : seen(duration(redeliveryMs), at);
   const count = queue?.maxReceiveCount?.value ?? (deletesAfterRetries === undefined ? undefined : deletesAfterRetries + 1);
-  if (redelivery === 'unlimited') return { attempts: seen(NO_LIMIT, at), delay };
+  if (redelivery === 'unlimited') return { attempts: seen(NO_LIMIT, at), delay, isEndless: true };
   if (redelivery === 'limited') return { attempts: seen(count === undefined ? 'limited' : `at most ${count}`, at), delay };
   return { attempts: redelivery === 'unknown' ? { state: 'not-seen', text: `not seen; ${broker} may redeliver` } : NOT_SEEN, delay };
 }
@@ -99,46 +109,43 @@ function ofConsumer({ broker, redelivery, redeliveryMs, queue, deletesAfterRetri
 export function failureOf(
   { entry, at, consumers, polls }: FoundWorker,
   work: EntryWork | undefined,
-  attempts: Facts,
+  endless: Facts,
   acks: readonly Acknowledgement[],
   webhooks: readonly WebhookSite[],
 ): { readonly facts: Facts; readonly losesWork: boolean } {
-  const losses = [
-    ...acks.flatMap(lossOf),
-    ...webhooks.flatMap(({ outcome, callee, location }) =>
-      outcome.kind === 'safe'
-        ? []
-        : seen(`${outcome.kind === 'unsafe' ? 'lost' : 'may be lost'}: answers with success even if ${callee} fails`, location),
-    ),
-  ];
+  const losses = [...acks.flatMap(lossOf), ...webhooks.flatMap(lossOfWebhook)];
   const recoveries = polls
     .filter(({ claim }) => claim)
     .map(backgroundRow)
     .map(({ recovery }) => ({ ...recovery, text: `recovery after a crash: ${recovery.text}` }));
   const { sources: [sender] = [], redelivery } = entry?.delivery ?? {};
-  const endless = attempts
-    .filter(({ text }) => text.startsWith(NO_LIMIT))
-    .map((fact) => ({ ...fact, text: 'never: it is retried without limit' }));
-  const ends = [...(endless.length > 0 ? endless : consumers.flatMap(endOf))];
+  const never = endless.map((fact) => ({ ...fact, text: 'never: it is retried without limit' }));
+  const ends = never.length > 0 ? never : consumers.flatMap(endOf);
   if (ends.length === 0 && work?.engine !== undefined) ends.push(seen(`as a failed run in ${work.engine}`, at));
   if (ends.length === 0 && entry?.webhook && sender !== undefined && redelivery !== undefined) {
     const ofWebhook =
       redelivery === 'automatic' ? `an error response goes back to ${sender}` : `${sender} does not send it again by itself`;
     ends.push(seen(ofWebhook, at));
   }
-  const lost = losses.find(({ text }) => text.startsWith('lost'));
+  const lost = losses.find(({ isCertain }) => isCertain);
   return {
-    facts: [...(lost ? [lost] : [...losses.slice(0, 1), ...ends]), ...recoveries],
+    facts: [...(lost ? [lost.fact] : [...losses.slice(0, 1).map(({ fact }) => fact), ...ends]), ...recoveries],
     losesWork: lost !== undefined || polls.some(({ claim }) => claim?.recovery === 'none'),
   };
 }
 
-function lossOf({ timing, location, discards }: Acknowledgement): Facts {
-  if (timing.kind === 'on-delivery') return [seen('lost: acknowledged on delivery', location)];
+function lossOf({ timing, location, discards }: Acknowledgement): readonly Loss[] {
+  if (timing.kind === 'on-delivery') return [{ fact: seen('lost: acknowledged on delivery', location), isCertain: true }];
   if (!('work' in timing)) return [];
-  if (discards) return [seen(`rejected if ${timing.work} fails`, location)];
+  if (discards) return [{ fact: seen(`rejected if ${timing.work} fails`, location), isCertain: false }];
   const how = timing.kind === 'swallowed' ? `even if ${timing.work} fails` : `before ${timing.work} ends`;
-  return [seen(`lost: marked as done ${how}`, location)];
+  return [{ fact: seen(`lost: marked as done ${how}`, location), isCertain: true }];
+}
+
+function lossOfWebhook({ outcome, callee, location }: WebhookSite): readonly Loss[] {
+  if (outcome.kind === 'safe') return [];
+  const isCertain = outcome.kind === 'unsafe';
+  return [{ fact: seen(`${isCertain ? 'lost' : 'may be lost'}: answers with success even if ${callee} fails`, location), isCertain }];
 }
 
 function endOf({ broker, deadLetter, redelivery, deletesAfterRetries, queue, at }: ConsumerModel): Facts {

@@ -107,8 +107,8 @@ function rowOf(
       ? seen(scheduled.reason, location)
       : [],
   );
-  const { attempts, delay } = retriesOf(worker, work);
-  const failure = failureOf(worker, work, attempts, sites.acks(worker), entry?.webhook ? sites.webhookFailures(worker) : []);
+  const { attempts, delay, endless } = retriesOf(worker, work);
+  const failure = failureOf(worker, work, endless, sites.acks(worker), entry?.webhook ? sites.webhookFailures(worker) : []);
   const name = nameOf(worker);
   const row: Worker = {
     kind: kindOf(worker, work),
