@@ -43,9 +43,19 @@ export function describeRedelivery({ broker, topics: [topic], redeliveryMs, trig
   return `${broker} redelivers a failing ${topic === undefined ? '' : `${topic} `}message${interval}, with no dead-letter queue.${remark}`;
 }
 
+/** Why a failed message may miss the dead-letter exchange. None is a failure, since a policy on the broker can limit deliveries. */
+const NOT_DEAD_LETTERED: Readonly<Partial<Record<NonNullable<ConsumerModel['failure']>['kind'], string>>> = {
+  throws: 'throws, which ends the process by default and returns the message to its queue',
+  requeues: 'requeues the message, without end unless the queue has a delivery limit',
+  unknown: 'was not seen to reject the message',
+};
+
 function deadLetter(service: ServiceModel, consumer: ConsumerModel): Evidence {
   const { at, broker, redelivery } = consumer;
   if (consumer.deadLetter === 'yes' && redelivery !== 'unlimited') return holds(at, `${broker} keeps the messages that fail.`, service);
+  const instead = consumer.failure && NOT_DEAD_LETTERED[consumer.failure.kind];
+  if (instead !== undefined)
+    return unknown(at, `This ${broker} queue has a dead-letter exchange, but after a failure the handler ${instead}.`, service);
   const retries = consumer.deletesAfterRetries;
   if (retries !== undefined) {
     const note = `${broker} deletes a failing ${consumer.topics.join(', ')} message after ${retries} ${retries === 1 ? 'retry' : 'retries'}`;

@@ -96,10 +96,13 @@ function ofPolicy({ origin, location, attempts, delay, firstDelayMs }: JobPolicy
   return { attempts: fact, delay: seen(text, location), isEndless };
 }
 
-function ofConsumer({ broker, redelivery, redeliveryMs, queue, deletesAfterRetries, at }: ConsumerModel): Retries {
+function ofConsumer({ broker, redelivery, redeliveryMs, queue, deletesAfterRetries, failure, at }: ConsumerModel): Retries {
   if (redelivery === 'none') return { attempts: seen('1', at), delay: NOT_SEEN };
   const delay = redeliveryMs === undefined ? NOT_SEEN : seen(duration(redeliveryMs), at);
   const count = queue?.maxReceiveCount?.value ?? (deletesAfterRetries === undefined ? undefined : deletesAfterRetries + 1);
+  if (failure?.kind === 'may-stop' && failure.restartOption !== undefined)
+    return { attempts: { state: 'unknown', text: `unknown: ${failure.restartOption} decides`, at: placeOf(at) }, delay };
+  if (failure?.kind === 'throws' || failure?.kind === 'requeues') return { attempts: seen('no limit seen', at), delay };
   if (redelivery === 'unlimited') return { attempts: seen(NO_LIMIT, at), delay, isEndless: true };
   if (redelivery === 'limited') return { attempts: seen(count === undefined ? 'limited' : `at most ${count}`, at), delay };
   return { attempts: redelivery === 'unknown' ? { state: 'not-seen', text: `not seen; ${broker} may redeliver` } : NOT_SEEN, delay };
@@ -120,7 +123,7 @@ export function failureOf(
     .map(({ recovery }) => ({ ...recovery, text: `recovery after a crash: ${recovery.text}` }));
   const { sources: [sender] = [], redelivery } = entry?.delivery ?? {};
   const never = endless.map((fact) => ({ ...fact, text: 'never: it is retried without limit' }));
-  const ends = never.length > 0 ? never : consumers.flatMap(endOf);
+  const ends = [...(never.length > 0 ? never : consumers.flatMap(endOf)), ...consumers.flatMap(stopOf)];
   if (ends.length === 0 && work?.engine !== undefined) ends.push(seen(`as a failed run in ${work.engine}`, at));
   if (ends.length === 0 && entry?.webhook && sender !== undefined && redelivery !== undefined) {
     const ofWebhook =
@@ -148,11 +151,22 @@ function lossOfWebhook({ outcome, callee, location }: WebhookSite): readonly Los
   return [{ fact: seen(`${isCertain ? 'lost' : 'may be lost'}: answers with success even if ${callee} fails`, location), isCertain }];
 }
 
-function endOf({ broker, deadLetter, redelivery, deletesAfterRetries, queue, at }: ConsumerModel): Facts {
+function endOf({ broker, deadLetter, redelivery, deletesAfterRetries, queue, failure, at }: ConsumerModel): Facts {
+  if (failure?.kind === 'throws') return [seen('back in its queue: the handler throws, which ends the process by default', at)];
+  if (failure?.kind === 'requeues') return [seen('back in its queue: the handler requeues it', at)];
+  if (failure?.kind === 'unknown')
+    return [{ state: 'unknown', text: 'unknown: the handler was not seen to reject it to the dead-letter exchange', at: placeOf(at) }];
   if (deadLetter === 'unknown') return [{ state: 'not-seen', text: 'dead-letter queue not seen' }];
   if (deadLetter === 'yes') {
     if (queue?.isDeadLetterQueue === true && queue.deadLetter.value !== true) return [seen('back in this dead-letter queue', at)];
     return [seen(redelivery === 'limited' ? 'in a dead-letter queue' : `as a failed job in ${broker}`, at)];
   }
   return redelivery === 'none' || deletesAfterRetries !== undefined ? [seen('lost: the message is dropped', at)] : [];
+}
+
+function stopOf({ failure, at }: ConsumerModel): Facts {
+  if (failure?.kind !== 'may-stop') return [];
+  const errors = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(failure.errors);
+  const others = failure.restartOption === undefined ? '' : `, and on other errors if ${failure.restartOption} returns false`;
+  return [seen(`the consumer stops on a thrown ${errors}${others}`, at)];
 }

@@ -5,7 +5,7 @@ import type { SystemInput } from './build-system.ts';
 import { lineOf } from './line.ts';
 import type { ConsumerModel } from './model.ts';
 
-type Policy = Pick<ConsumerModel, 'at' | 'redelivery' | 'redeliveryMs' | 'deadLetter'>;
+type Policy = Pick<ConsumerModel, 'at' | 'redelivery' | 'redeliveryMs' | 'deadLetter' | 'failure'>;
 
 const UNKNOWN_POLICY = { redelivery: 'unknown', redeliveryMs: undefined, deadLetter: 'unknown' } as const;
 
@@ -23,14 +23,16 @@ export function policiesIn(files: readonly string[], input: SystemInput): (site:
   return (site) => policyOfCode(hasOwnDeadLetters || losesFailures(site, input) ? withUnknownDeadLetter(site) : site);
 }
 
-function policyOfCode({ location, redelivery, deadLetter }: ConsumerSite): Policy {
-  const common = { at: lineOf(location), redeliveryMs: 'afterMs' in redelivery ? redelivery.afterMs : undefined };
+function policyOfCode({ location, redelivery, deadLetter, failure }: ConsumerSite): Policy {
+  const common = { at: lineOf(location), failure, redeliveryMs: 'afterMs' in redelivery ? redelivery.afterMs : undefined };
   const isOnce = redelivery.kind === 'none';
   switch (deadLetter.kind) {
     case 'built-in':
       return { ...common, deadLetter: 'yes', redelivery: isOnce ? 'none' : 'job-options' };
     case 'configured':
-      return { ...common, deadLetter: 'yes', redelivery: isOnce ? 'none' : 'limited' };
+      // An exchange gets only the messages that the handler rejects.
+      if (isOnce) return { ...common, failure: undefined, deadLetter: 'no', redelivery: 'none' };
+      return failure?.kind === 'rejects' ? { ...common, deadLetter: 'yes', redelivery: 'limited' } : { ...common, ...UNKNOWN_POLICY };
     case 'not-in-code':
       return { ...common, deadLetter: 'unknown', redelivery: isOnce ? 'none' : 'unknown' };
     case 'unsupported':

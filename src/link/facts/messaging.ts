@@ -63,7 +63,15 @@ export interface ConsumerSite extends BrokerSite {
   /** 'built-in': failed messages are kept by default. 'not-in-code': it may be set on the broker. */
   readonly deadLetter:
     { readonly kind: 'configured'; readonly location: Location } | { readonly kind: 'built-in' | 'unsupported' | 'not-in-code' };
+  readonly failure?: ConsumerFailure | undefined;
 }
+
+/** What follows when the work of a handler fails. */
+export type ConsumerFailure =
+  /** On a queue with a dead-letter exchange. Only 'rejects' sends the message there. */
+  | { readonly kind: 'rejects' | 'requeues' | 'throws' | 'unknown' }
+  /** A thrown error of these classes stops the consumer. For any other, the callback in `restartOption` decides, if one is set. */
+  | { readonly kind: 'may-stop'; readonly errors: readonly string[]; readonly restartOption?: string };
 
 /** When one consumer, or one explicit acknowledgement, marks a message as done. */
 export interface Acknowledgement {

@@ -75,9 +75,10 @@ export function isDiscardedBy(program: Program, flow: FailureFlow, call: CallEve
   return flow.steps.some(({ node }) => node === call) && !reactionsIn(program, flow, [call]).has('stores');
 }
 
-/** `if (message.fields.redelivered) ack(message)`, or the same with an early return. */
-function dependsOnDelivery({ unit, call }: CallRef): boolean {
-  const tests = nodesIn(functionBody(unit, call.function)).flatMap((node) => (node.kind === 'branch' ? [node.test] : []));
+/** `if (message.fields.redelivered) ack(message)`, the same with an early return, or such a test as a flag of the call. */
+export function dependsOnDelivery({ unit, call }: CallRef): boolean {
+  const branches = nodesIn(functionBody(unit, call.function)).flatMap((node) => (node.kind === 'branch' ? [node.test] : []));
+  const tests = [...branches, ...call.arguments.slice(1).map(({ value }) => value)];
   return flowsFrom(unit, tests, { edges: EXPRESSION, matches: (_, id) => COUNTS_DELIVERIES.test(wordOf(unit, id) ?? '') }).found;
 }
 

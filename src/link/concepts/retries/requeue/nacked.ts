@@ -6,7 +6,7 @@ import { enclosing, functionBody } from '../../../ir/enclosing.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import type { RetryConstruct } from '../../../program-facts.ts';
 import { argument } from '../../../values/arguments.ts';
-import { projectCallees } from '../../../values/callee.ts';
+import { libraryCalleeOf, projectCallees } from '../../../values/callee.ts';
 import type { Program } from '../../../values/program.ts';
 import { variableNamesOf, calledName, receiverOf, wordOf, wordsWithin } from '../../../values/words.ts';
 import { FAILED_ENTRY_PATH, ENTRY_PATH, testsOf, type Path } from '../conditions/path.ts';
@@ -22,8 +22,10 @@ export function nackRetries(program: Program, unit: FileUnit): readonly RetryCon
     .map((call) => describeRequeue(unit, call));
 }
 
-/** The receiver is named like a channel, the package depends on an AMQP client, and the method is not project code. */
+/** The call resolves to an AMQP client. Or the package depends on one, the receiver is named like a channel, and the method is not project code. */
 function isOnBrokerChannel(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const resolved = libraryCalleeOf(program, { unit, call })?.library.packages ?? [];
+  if (requeueShape.packages.some((name) => resolved.includes(name))) return true;
   const receiver = receiverOf(unit, call);
   // The receiver's own name counts, and so do the names of the variables that hold it.
   const names = receiver === undefined ? [] : [wordOf(unit, receiver) ?? '', ...variableNamesOf(unit, receiver)];
@@ -35,11 +37,11 @@ function isOnBrokerChannel(program: Program, unit: FileUnit, call: CallEvent): b
 }
 
 /** The calls of `nack(message, all, requeue)` and `reject(message, requeue)` whose flag has this value. It defaults to true. */
-export function nacksIn(program: Program, unit: FileUnit, { requeue }: { readonly requeue: boolean }): readonly CallEvent[] {
+export function nacksIn(program: Program, unit: FileUnit, { requeue }: { readonly requeue: boolean | 'variable' }): readonly CallEvent[] {
   return callsNamed(unit, Object.keys(requeueShape.calls)).filter((call) => {
     if (!isOnBrokerChannel(program, unit, call)) return false;
     const flag = argument(program, { unit, call }, requeueShape.calls[calledName(unit, call) ?? ''] ?? 0);
-    return flag === undefined ? requeue : flag.is === 'constant' && flag.value === requeue;
+    return requeue === (flag === undefined ? true : flag.is === 'constant' ? flag.value : 'variable');
   });
 }
 
