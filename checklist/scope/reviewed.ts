@@ -9,6 +9,7 @@ import type { Place, Repository, ReviewedHotspot, ServiceDependency, Tool, Triag
 import { asJudged } from './as-judged.ts';
 import { findGaps, nothingJudged } from './blind-spots.ts';
 import type { Gap } from './gap.ts';
+import { jobRunners, type JobRunners } from './job-runners.ts';
 import { whyNothingJudged } from './nothing-judged.ts';
 import { concernsServices, narrow, NO_SYSTEM, serviceNamed } from './scope.ts';
 
@@ -66,6 +67,7 @@ export interface Reviewed extends Pick<ReviewRun, 'contain'> {
   readonly allServices: readonly ServiceModel[];
   /** The names of the reviewed services that may run the code at a place. */
   readonly servicesOf: (place: Place) => readonly string[];
+  readonly jobRunners: JobRunners;
   /** The row of the report for each dependency. Checks read these, so that verdicts agree with the table. */
   readonly rows: ReadonlyMap<DependencyModel, ServiceDependency>;
   readonly gaps: readonly Gap[];
@@ -100,6 +102,7 @@ export function selectReviewed(
     [...analysis.sites, ...sites].flatMap(({ deadlines }) => deadlines).map((site) => [siteKey(site.location), site]),
   );
   const servicesOf = (place: Place): string[] => whole.servicesAt(place).filter((name) => system.services.some((one) => one.name === name));
+  const runners = jobRunners(sites, system.services);
   const whyEmpty = whyNothingJudged(analysis, meta.contexts, paths);
   const isPartial = !isWhole && (service !== undefined || (paths ?? []).length > 0);
   const unjudged = new Set(inContext.filter(({ judged }) => !judged).map(({ path }) => path));
@@ -110,7 +113,10 @@ export function selectReviewed(
     includesPath: (path) => !isPartial || (!unjudged.has(path) && concernsServices(path, system.services, whole.services)),
     judgements: analysis.judgements.filter(isReviewed),
     findings,
-    hotspots: hotspots.filter(isReviewed).map((hotspot) => ({ ...hotspot, services: servicesOf(placeOf(hotspot.location)) })),
+    hotspots: hotspots.filter(isReviewed).map((hotspot) => {
+      const { location, repeats } = hotspot;
+      return { ...hotspot, services: (repeats && runners(location, [repeats.location])) ?? servicesOf(placeOf(location)) };
+    }),
     findingAt: new Map(findings.map((finding) => [findingKey(finding.rule, finding.location), finding])),
     sites,
     deadlineAt,
@@ -118,6 +124,7 @@ export function selectReviewed(
     hasSystem: whole !== NO_SYSTEM,
     allServices: whole.services,
     servicesOf,
+    jobRunners: runners,
     rows: dependencyRows(system, sites, deadlineAt),
     gaps: [...(whyEmpty === undefined ? [] : [nothingJudged(whyEmpty)]), ...findGaps(analysis, whole, service)],
     artefacts: meta.artefacts,

@@ -92,7 +92,9 @@ function evidenceOf(judgement: Judgement, reviewed: Reviewed): readonly Evidence
   const place = placeOf(location);
   const risk = riskOfRule.get(rule);
   if (verdict !== 'breaks') return [{ ...place, verdict, rule, note: reason }];
-  const site = { ...place, rule, ...(risk !== undefined && { risk }), ...broken(judgement, reviewed) };
+  const writes = rule === 'require-idempotency-key' ? judgement.related.map((one) => one.location) : [];
+  const services = writes.length === 0 ? undefined : reviewed.jobRunners(location, writes);
+  const site = { ...place, rule, ...(risk !== undefined && { risk }), ...(services && { services }), ...broken(judgement, reviewed) };
   return [withDismissal(site, reviewed.dismissals, findingFor(judgement, reviewed))];
 }
 

@@ -13,6 +13,7 @@ import { periodOf } from './period.ts';
 import { pollersIn, pollsAmong, type Poll } from './pollers.ts';
 import { callsOfRun, repeatersIn } from './repeaters.ts';
 import { storedRetriesIn } from './stored-retries.ts';
+import { printableTable } from './table-index.ts';
 
 /** The pollers and schedules of the file, and then its claims and stored retries, which a poller of any file may list too. */
 export function backgroundOf(program: Program, unit: FileUnit): readonly BackgroundSite[] {
@@ -69,6 +70,6 @@ function siteAt(program: Program, location: Location, table: string | undefined)
     ({ span }) => contains(span, [location.start.offset, location.end.offset]) && span[0] === location.start.offset,
   );
   const ref = unit && call && { unit, call };
-  const name = (ref && pollsAmong(program, [ref])[0]?.name) ?? table ?? '';
+  const name = (ref && pollsAmong(program, [ref])[0]?.name) ?? printableTable(table ?? '');
   return { location, source: table === undefined ? 'queue' : 'table', name, driver: ref && driversOf(program, ref)[0], isPoller: false };
 }

@@ -22,7 +22,7 @@ import { callName, callOf } from '../../values/words.ts';
 import { readsBehind } from './claim-runs.ts';
 import { isCount, isPoll, selectsByIdentity } from './polls.ts';
 import { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';
-import { statementsAt, type TableStatement } from './table-index.ts';
+import { printableTable, statementsAt, type TableStatement } from './table-index.ts';
 
 export interface Poll {
   readonly ref: CallRef;
@@ -42,7 +42,7 @@ export function pollsAmong(program: Program, calls: readonly CallRef[]): readonl
     .sort((a, b) => Number(isPoll(program, b)) - Number(isPoll(program, a)))
     .map(({ ref, table, effect, sql = '', locksRows }): Poll => {
       const name = [effect.resource.table, firstTable(sql)].find((one) => one !== undefined && tableKey(one) === table) ?? table;
-      return { ref, source: 'table', name, key: table, locksRows };
+      return { ref, source: 'table', name: printableTable(name), key: table, locksRows };
     });
   return [...ofTables, ...calls.flatMap((ref) => receiveAt(program, ref, calls) ?? [])];
 }

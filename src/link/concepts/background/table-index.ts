@@ -43,6 +43,11 @@ export interface TableStatement extends Pick<SideEffect, 'ref' | 'operation' | '
   readonly locksRows: boolean;
 }
 
+/** Empty for a table without a resolved name, whose key is the file and offset of the call that selects it. */
+export function printableTable(name: string): string {
+  return /:\d+$/.test(name) ? '' : name;
+}
+
 /** The statements on a table in the whole program. An open world has none. */
 export function statementsOn(program: Program, table: string): readonly TableStatement[] {
   return allStatements(program).filter((statement) => statement.table === table);
