@@ -4,6 +4,7 @@ import { markdownMarkup } from './markdown-markup.ts';
 import { code, section, table, text } from './markdown-text.ts';
 import { toMermaid } from './mermaid.ts';
 import { actionBlocks } from './review/actions.ts';
+import { backgroundSection } from './review/background.ts';
 import { changeCounts } from './review/changes.ts';
 import { detailSections, questionList, riskItem } from './review/details.ts';
 import { evidenceTable } from './review/evidence.ts';
@@ -18,7 +19,7 @@ import { serviceMap } from './review/service-map.ts';
 
 const FURTHER_READING = '`fallacies explain RULE` describes a rule. `--format html` adds the code, and where to look for each open item.';
 
-/** The design review as GitHub-flavoured Markdown: the opening page, actions, reviewers' risks, questions, and collapsed details. */
+/** The design review as GitHub-flavoured Markdown: the opening page, background work, actions, reviewers' risks, questions, and collapsed details. */
 export function toMarkdown(review: Review): string {
   const markup = markdownMarkup(review);
   const page = openingPage(review);
@@ -26,6 +27,7 @@ export function toMarkdown(review: Review): string {
   const meeting = markup.list(meetingItems(review, markup));
   const questions = questionList(review, markup);
   const reviewerRisks = reviewerRiskList(review, markup);
+  const background = backgroundSection(review, markup);
   const blindSpots = page.blindSpots.map(({ kind, path, count }) => ({ content: `${text(kind)}: ${code(path)}${andMore(count)}` }));
   const report = section(
     `# Design review: ${text(page.subject)}`,
@@ -45,6 +47,7 @@ export function toMarkdown(review: Review): string {
     section('## Evidence', evidenceBlock(review, markup), text(page.verdictNotes.join(' '))),
     section('## Blind spots', markup.list(blindSpots), text(page.coverage)),
     '---',
+    background.blocks.some(Boolean) ? section(`## ${background.title}`, ...background.blocks) : '',
     review.actions === undefined ? '' : section('## Actions', ...actionBlocks(review, markup)),
     reviewerRisks === '' ? '' : section(`## ${REVIEWER_RISKS}`, reviewerRisks),
     questions === '' ? '' : section('## Questions', questions),

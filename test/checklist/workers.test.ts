@@ -100,7 +100,7 @@ describe('the table of workers', () => {
           "not seen",
           "a creation: db.query",
           "not seen",
-          "never: it is retried without limit",
+          "never: it is retried without limit; the consumer stops on a thrown TypeError, SyntaxError, RangeError or ReferenceError",
         ],
         [
           "Inngest",
@@ -212,6 +212,18 @@ describe('the table of workers', () => {
       expect([shown, folded].map((part) => part.match(/as a failed job in BullMQ/g)?.length)).toEqual([10, 2]);
       if (format === 'html') expect(stdout).not.toContain('<b>1');
     }
+  });
+
+  it.each([
+    ['md', '## Details'],
+    ['html', '<section id="checklist"'],
+  ])('stands above the checklist in %s, and says "not seen" once for a row', async (format, checklist) => {
+    const { stdout } = await fallacies(service("new Worker('idle', async () => {});"), 'review', '--format', format);
+    const [start, end] = [stdout.lastIndexOf('Background work (1)'), stdout.indexOf(checklist)];
+    expect(start).toBeLessThan(end);
+    const row = /A failure ends[^]*?as a failed job/.exec(stdout.slice(start, end))?.[0] ?? '';
+    expect(row.match(/not seen[^<|]*/g)?.map((text) => text.trim())).toEqual(['not seen: attempts, repeated write, guard']);
+    expect(row).toContain('the default of BullMQ is 1');
   });
 
   it('lists the workers of one service with --service, and a shared worker once', async () => {

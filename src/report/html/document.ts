@@ -1,6 +1,7 @@
 import type { Review } from '../../../checklist/index.ts';
 import type { HtmlSources } from '../html.ts';
 import { actionBlocks } from '../review/actions.ts';
+import { backgroundSection } from '../review/background.ts';
 import { detailSections, questionList } from '../review/details.ts';
 import type { Markup, Section } from '../review/markup.ts';
 import { openingPage } from '../review/opening-page.ts';
@@ -32,7 +33,10 @@ export function htmlDocument(review: Review, { source, rulePage }: HtmlSources):
     filterBar(review) +
     collapsed(detailSections(review, markup), markup);
   const rules = [...explanations].map(([rule, html]) => ({ id: `rule-${rule}`, title: rule, blocks: [html] }));
+  const background = backgroundSection(review, markup);
+  const workers = background.blocks.join('');
   const parts = [
+    { id: background.id, heading: background.title, content: workers && element('div', { class: 'card' }, workers) },
     { id: 'checklist', heading: 'Checklist', content: checklistCard(review, markup) },
     { id: 'actions', heading: 'Actions', content: actionBlocks(review, markup).join('') },
     { id: 'reviewer-risks', heading: REVIEWER_RISKS, content: reviewerRiskCards(review, markup) },

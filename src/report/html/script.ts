@@ -100,7 +100,7 @@ if (location.hash) reveal(location.hash);
 
 addEventListener('beforeprint', () => {
   if (!byId('print-details').checked) return;
-  const closed = all('#details :is(.section, .fold):not([open])');
+  const closed = all(':is(#background, #details) :is(.section, .fold):not([open])');
   for (const section of closed) section.open = true;
   addEventListener('afterprint', () => {
     for (const section of closed) section.open = false;

@@ -187,7 +187,7 @@ td:has(code) { min-width: 12rem; }
   body { padding: 0; }
   nav, .panel, #proposed > p, .where > a, .excerpt:not([open]), #filters:has(#filter-status:empty) { display: none; }
   #rules:not(:has([open])), #rules .section:not([open]) { display: none; }
-  body:not(:has(#print-details:checked)) :is(#details, #rules, .reviewer-risks pre > span) { display: none; }
+  body:not(:has(#print-details:checked)) :is(#background, #details, #rules, .reviewer-risks pre > span) { display: none; }
   /* Fills the first sheet. A forced break would waste the second when long risks run over. */
   #overview { min-height: calc(100vh - 7rem); }
   #questions ol { columns: 2; column-gap: 3rem; font-size: .9rem; }

@@ -25,7 +25,6 @@ export function backgroundSection({ workers, background = [], services = [] }: R
 function workerRow(worker: Worker, namesServices: boolean, markup: Markup): Row {
   const { kind, name, handler, at, services, driver, attempts, delay, repeats, guards, failure } = worker;
   const { text, code, place } = markup;
-  const cell = (facts: readonly BackgroundFact[]): string => facts.map((fact) => factText(fact, markup)).join('<br>');
   const owner = namesServices && services.length > 0 ? ` in ${services.join(', ')}` : '';
   const delays = delay.filter(({ state }) => state !== 'not-seen' || attempts.some((fact) => fact.state !== 'not-seen'));
   // One place is enough for options that are written together.
@@ -35,13 +34,29 @@ function workerRow(worker: Worker, namesServices: boolean, markup: Markup): Row 
     ...attempts.map((fact) => (isWithDelay(fact) ? { state: fact.state, text: fact.text } : fact)),
     ...delays.map((fact) => ({ ...fact, text: `delay: ${fact.text}` })),
   ];
+  const columns = Object.entries({
+    driver,
+    attempts: retries,
+    'repeated write': repeats,
+    guard: guards,
+    'where a failure ends': failure,
+  }).map(([column, facts]) => facts.map((fact) => withoutNotSeen(fact, column)));
+  const missing = [...new Set(columns.flat().flatMap(({ subject }) => subject ?? []))];
+  const notSeen = missing.length === 0 ? [] : [text(`not seen: ${missing.join(', ')}`)];
   return {
     services: services.length > 0 ? services : undefined,
     cells: [
-      [code(name), text(kind + owner), ...(handler === undefined ? [] : [code(handler)]), place(at)].join('<br>'),
-      ...[driver, retries, repeats, guards, failure].map(cell),
+      [code(name), text(kind + owner), ...(handler === undefined ? [] : [code(handler)]), place(at), ...notSeen].join('<br>'),
+      ...columns.map((parts) => parts.flatMap(({ rest }) => (rest ? factText(rest, markup) : [])).join('<br>') || '–'),
     ],
   };
+}
+
+/** Splits `subject: not seen; remark` into the subject, which the row lists once, and what stays in the cell. */
+function withoutNotSeen(fact: BackgroundFact, column: string): { readonly subject?: string; readonly rest?: BackgroundFact } {
+  const [before = '', after] = fact.state === 'seen' ? [] : fact.text.split(/not seen(?:; |$)/, 2);
+  if (after === undefined) return { rest: fact };
+  return { subject: before.replace(/:? $/, '') || column, ...(after !== '' && { rest: { ...fact, text: after } }) };
 }
 
 function factText(fact: Omit<BackgroundFact, 'state'>, { text, place }: Markup): string {

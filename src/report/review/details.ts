@@ -1,7 +1,6 @@
 /** What follows the opening page, in order. */
 import type { RankedRisk, Review } from '../../../checklist/index.ts';
 import { answerSection } from './answers.ts';
-import { backgroundSection } from './background.ts';
 import { changeSections } from './changes.ts';
 import { guidelineSections } from './checklist.ts';
 import { blindSpotSection, coverageSection } from './coverage.ts';
@@ -33,7 +32,6 @@ export function detailSections(review: Review, markup: Markup): readonly Section
     dependencySection,
     flowSection,
     entrySection,
-    backgroundSection,
     lockSection,
     answerSection,
     fallacySection,
