@@ -52,7 +52,7 @@ export function findGaps(
       system,
     ),
     ...unknownPackages(system, only),
-    ...uncoveredVersions(system, only),
+    ...uncoveredVersions(system, sites, only),
     ...unreachedCode(system, only),
     ...(only === undefined ? system.services : [only]).flatMap(missingRoutes),
   ];

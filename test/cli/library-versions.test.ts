@@ -138,6 +138,13 @@ describe('review, with a version that no entry covers', () => {
     expect(settled(review)).toContain('10.3');
   });
 
+  it('keeps locks and clocks out of the items that a vendor SDK blocks', async () => {
+    const code = "import jsforce from 'jsforce';\nawait new jsforce.Connection({}).query(process.argv[2]);";
+    const alone = await reviewOf(scratch({ 'package.json': manifest({ jsforce: '^1' }), 'src/index.ts': code }));
+    expect(spotsOf(alone)[0]?.blocks).toEqual(expect.arrayContaining(['1.1', '3.1', '6.5']));
+    expect(settled(alone)).toEqual(expect.arrayContaining(['4.4', '4.5', '6.4', '7.1', '7.2', '7.3', '7.4', '8.1']));
+  });
+
   it('has it only for the services that import such a version', async () => {
     const root = monorepo();
     const paths = async (...argv: string[]) => spotsOf(await reviewOf(root, ...argv)).map((spot) => spot.path);
