@@ -74,7 +74,7 @@ export function retriesOf(worker: FoundWorker, work: EntryWork | undefined): Rec
 
 /** A job without options takes those of its queue, so a default counts only where nothing sets any. */
 function decidingPolicies(policies: readonly JobPolicy[]): readonly JobPolicy[] {
-  const set = policies.filter(({ origin }) => origin === 'option');
+  const set = policies.filter(({ origin, hasNoQueue }) => origin === 'option' || hasNoQueue === true);
   const open = policies.filter(({ attempts }) => attempts.kind !== 'finite' || attempts.count !== 1);
   return set.length > 0 ? set : open.length > 0 ? open : policies;
 }

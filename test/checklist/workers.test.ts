@@ -204,6 +204,21 @@ describe('the table of workers', () => {
     expect(workers.map((one) => cells(one)[3])).toEqual(['a creation: db.query']);
   });
 
+  it('gives a task of Graphile Worker the attempts of each call that adds it', async () => {
+    const root = service(`import { makeWorkerUtils, quickAddJob, run } from 'graphile-worker';
+const utils = await makeWorkerUtils({});
+await utils.addJob('mail', {}, { maxAttempts: 3 });
+await quickAddJob({}, 'print', {}, { maxAttempts: 4 });
+await utils.addJob('print', {});
+await run({ taskList: { mail: async () => note('a'), print: async () => note('b'), sweep: async () => note('c') } });`);
+    const { workers = [] } = await reviewOf(root);
+    expect(Object.fromEntries(workers.map((one) => [one.name, cells(one)[1]]))).toEqual({
+      mail: 'at most 3',
+      print: 'at most 4; at most 25 (default of Graphile Worker)',
+      sweep: 'not seen; the default of Graphile Worker is at most 25',
+    });
+  });
+
   it('folds the rows after the tenth', async () => {
     const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('<b>${index}', async (job) => note(job.data));`));
     for (const format of ['md', 'html']) {

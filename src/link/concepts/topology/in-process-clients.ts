@@ -1,8 +1,8 @@
 /** RPC clients whose last link runs the procedures in the same process. */
-import type { OperationCallee } from '../../callgraph/search.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import { isApiCall } from '../../summaries/api-calls.ts';
 import type { CallRef } from '../../values/abstract.ts';
+import type { OperationCallee } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { callOf } from '../../values/words.ts';
 import { adoptedValue, clientOf } from '../deadlines/index.ts';
