@@ -11,7 +11,8 @@ import { adoptedValue, clientOf } from '../deadlines/index.ts';
 export function isInProcess(program: Program, ref: CallRef, { library: { inProcess }, operation, on }: OperationCallee): boolean {
   if (inProcess === undefined) return false;
   const client = operation.is === 'client' ? { creation: ref, operation } : clientOf(program, on);
-  const links = client?.operation.adopts && adoptedValue(program, client.creation, client.operation.adopts);
+  if (client?.operation.is !== 'client' || client.operation.adopts === undefined) return false;
+  const links = adoptedValue(program, client.creation, client.operation.adopts);
   if (links?.is !== 'array') return false;
   const written = links.ref.unit.facts.values[links.ref.id];
   const last = written?.kind === 'array' ? written.elements.at(-1) : undefined;
