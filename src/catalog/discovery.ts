@@ -88,6 +88,14 @@ export const shutdownHooks = {
   methods: ['onModuleDestroy', 'beforeApplicationShutdown', 'onApplicationShutdown'],
 };
 
+/** The factory methods of a NestJS application with and without an HTTP listener, and the packages whose decorators declare its routes. */
+export const nestApplications = {
+  packages: ['@nestjs/core'],
+  server: 'create',
+  context: 'createApplicationContext',
+  routePackages: ['@nestjs/common', '@nestjs/graphql'],
+};
+
 /** Framework hooks that run once, when the process starts. */
 export const startupHooks = ['onModuleInit', 'onApplicationBootstrap'];
 

@@ -108,6 +108,10 @@ export interface LibraryFacts {
   readonly versionedKeys?: VersionedKeyFacts;
   readonly leases?: readonly LeaseFacts[];
   readonly scheduler?: SchedulerFacts;
+  /** A handler's error of these classes stops the consumer. After any other, a callback in `restartOption` can stop it too. */
+  readonly consumerStops?: { readonly errors: readonly string[]; readonly restartOption: string };
+  /** Calls that make the last link of a client run its procedures in the same process. */
+  readonly inProcess?: { readonly packages: readonly string[]; readonly methods: readonly string[] };
   readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */
   readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency', Unstated>>>;

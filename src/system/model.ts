@@ -177,6 +177,7 @@ export interface ConsumerModel {
   readonly redelivery: 'none' | 'limited' | 'job-options' | 'unlimited' | 'unknown';
   readonly redeliveryMs: number | undefined;
   readonly deadLetter: 'yes' | 'no' | 'unknown';
+  readonly failure?: ConsumerSite['failure'];
   /** The broker deletes a message that still fails after this many retries. */
   readonly deletesAfterRetries?: number | undefined;
 }

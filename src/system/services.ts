@@ -10,6 +10,7 @@ import { consumersIn, publishesIn } from './messaging.ts';
 import type { Environment, ServiceModel } from './model.ts';
 import { onPlatform } from './platforms/on-platform.ts';
 import { routesServing } from './routes.ts';
+import { servedEntries } from './served-entries.ts';
 import { mayShip } from './shipped.ts';
 import { stopSignalOf, usesFlyDefaultSignal } from './stopping.ts';
 import { productionWorkloads, variantOf } from './variants.ts';
@@ -110,8 +111,7 @@ function modelOf(service: DeployedService, files: readonly string[], input: Syst
     .filter((entry, index, all) => all.findIndex((other) => isSameEntry(other, entry)) === index);
   // Where the manifests name every handler, only the routes of a web framework inside them add anything.
   const areAllNamed = handlers.size > 0 && workloads.length === 0 && ![...handlers.values()].includes(undefined);
-  const registered = files
-    .flatMap((path) => topology.entriesIn(path))
+  const registered = servedEntries(files, topology)
     .filter((entry) => !consumers.some(({ through }) => through.some((at) => isSameSpan(at, entry.location))))
     // A loop around a known consumer is that consumer's entry point.
     .filter(

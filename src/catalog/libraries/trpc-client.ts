@@ -31,6 +31,11 @@ export default {
       },
     },
   },
+  // The exports of @trpc/client 11.25.2 and @trpc/server 11.37.2.
+  inProcess: {
+    packages: ['@trpc/client', '@trpc/server'],
+    methods: ['localLink', 'unstable_localLink', 'experimental_localLink', 'callProcedure', 'callTRPCProcedure'],
+  },
   baseError: 'unknown',
   deadlines: {
     link: {

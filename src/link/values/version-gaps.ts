@@ -11,6 +11,8 @@ export interface VersionGap {
   /** The package and its version or range: `openai 3.3.0`. */
   readonly name: string;
   readonly category: Category;
+  /** Services may keep their own records in it, as in Salesforce. */
+  readonly mayBeStore?: boolean;
   /** What follows for the analysis, as a sentence without its full stop. */
   readonly message: string;
 }
@@ -36,11 +38,17 @@ export function versionGap(catalog: CatalogIndex, packageName: string, version: 
   const name = `${packageName} ${written}`;
   const subject = `${name} (${SOURCES[version.from]})`;
   const [applied] = catalog.library(packageName, version);
-  const { category } = applied ?? first;
+  const { category, store = false } = applied ?? first;
   if (entries.every(({ versions }) => versions !== undefined && versionLiesIn(version, versions) === 'no')) {
     const ranges = entries.map(({ versions }) => versions).join(', ');
     const effect = applied === undefined ? 'its calls may be missed' : `it is judged as ${applied.checked}, which may behave differently`;
-    return { kind: 'uncovered', name, category, message: `${subject} is outside the catalog's versions (${ranges}), so ${effect}` };
+    return {
+      kind: 'uncovered',
+      name,
+      category,
+      ...(store !== false && { mayBeStore: true }),
+      message: `${subject} is outside the catalog's versions (${ranges}), so ${effect}`,
+    };
   }
   // The other packages of an entry have version numbers of their own.
   const checked = entries.filter((entry) => isMainPackage(entry, packageName)).map((entry) => Number.parseInt(entry.checked, 10));

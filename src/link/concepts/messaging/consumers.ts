@@ -16,6 +16,7 @@ import { libraryRef } from '../../values/effect.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { consumesFrom, libraryCall } from './broker-calls.ts';
+import { consumerFailure } from './consumer-failure.ts';
 import { lambdaQueueHandlers, lambdaStreamHandlers, type QueueHandler } from './lambda-handlers.ts';
 import { isDeliveredOnce } from './single-delivery.ts';
 import { ackModeOf, deadLetterOf, redeliveryOf, subscribedTopics, withRetrySetting } from './subscription.ts';
@@ -111,7 +112,7 @@ export function consumerAt(program: Program, ref: CallRef): Consumer | undefined
     redelivery: redeliveryOf(program, ref, facts),
     deadLetter: deadLetterOf(program, ref, facts),
   };
-  return { site, facts, registration: ref, handler };
+  return { site: { ...site, failure: consumerFailure(program, ref, handler, site) }, facts, registration: ref, handler };
 }
 
 function handlerOf(program: Program, { ref, callee: { operation } }: ReachedCall): FunctionValue | undefined {

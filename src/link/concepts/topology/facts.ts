@@ -258,6 +258,8 @@ export interface CreatedServer {
 
 export interface Lifecycle {
   readonly servers?: readonly CreatedServer[];
+  /** The file creates a NestJS application with (`server`) or without a listener (`context`), or may declare its routes. */
+  readonly nestRoles?: readonly ('server' | 'context' | 'component')[];
   /** Registrations that have the shape of a route, and are no entry point. */
   readonly unrecognisedRoutes?: readonly Location[];
   /** Calls that open a port. */

@@ -17,6 +17,7 @@ import { calledName, callOf, receiverOf, wordOf } from '../../values/words.ts';
 import { unrecognisedRoutesIn } from '../routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';
+import { nestRolesOf } from './nest-roles.ts';
 import { isOnGrpcServer, mentionsHealthService, serversCreatedIn } from './servers.ts';
 import { functionsAmong, isExit, isFollowed, isTimer, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
 
@@ -27,6 +28,7 @@ export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
     listens: listens.map(({ span }) => locate(unit, span)),
     namesHealthPath: unit.index.texts.some((text) => HEALTH_PATH_TEXT.test(text)) || mentionsHealthService(unit),
     servers: serversCreatedIn(unit),
+    nestRoles: nestRolesOf(program, unit),
     unrecognisedRoutes: unrecognisedRoutesIn(program, unit).map((span) => locate(unit, span)),
     shutdowns: [
       ...callsNamed(unit, ['on', 'once', 'addListener']).flatMap((call) => signalHandler(program, { unit, call }) ?? []),

@@ -21,6 +21,7 @@ import { impliedDatabase } from '../../summaries/databases.ts';
 import { clientProduct } from './client-product.ts';
 import { declaredClientsIn } from './declared-clients.ts';
 import type { Address, PeerCall } from './facts.ts';
+import { isInProcess } from './in-process-clients.ts';
 import { proxyOf, transportClientsIn } from './nest-transports.ts';
 import { paymentOf } from './payments.ts';
 import { presumedStoreCalls } from './presumed-stores.ts';
@@ -51,7 +52,7 @@ export function guardedCalls(program: Program, unit: FileUnit): readonly CallEve
 export function peerCallsIn(program: Program, unit: FileUnit, guarded: ReadonlySet<CallEvent>): readonly AnchoredCall[] {
   const found = OPERATIONS.flatMap((is) => operationsIn(program, unit, is));
   const traced = [...found, ...presumedStoreCalls(program, unit)]
-    .filter(({ callee }) => hasPeer(callee.library))
+    .filter(({ call, callee }) => hasPeer(callee.library) && !isInProcess(program, { unit, call }, callee))
     .flatMap(({ call, callee }) => {
       const ref = { unit, call };
       const { library, operation } = callee;

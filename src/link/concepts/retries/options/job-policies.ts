@@ -13,11 +13,14 @@ import { allJobsRunOnce, sitesPerCaller } from './overridden-defaults.ts';
 import { reportedRetryOption } from './report-location.ts';
 import { optionSitesInScope, retryConfigOf, type OptionSite } from './site.ts';
 import { attemptsWithPredicate } from './stop-conditions.ts';
+import { taskListSites } from './task-lists.ts';
 
 export interface JobPolicy {
   /** 'default': no option was found where jobs are added. 'assumed': neither the queue nor such a place was found. */
   readonly origin: 'option' | 'default' | 'assumed';
   readonly location?: Location | undefined;
+  /** The job has no queue whose options could replace a default. */
+  readonly hasNoQueue?: boolean;
   readonly attempts: AttemptLimit;
   readonly delay?: Delay;
   readonly firstDelayMs?: number | undefined;
@@ -25,12 +28,13 @@ export interface JobPolicy {
 
 /** One policy for each queue and each call that adds a job for these handlers. */
 export function jobPolicies(program: Program, from: FileUnit, handlers: readonly FunctionValue[]): readonly JobPolicy[] {
-  return jobSites(program, from).flatMap(({ site, handled }): readonly JobPolicy[] => {
+  return [...jobSites(program, from), ...taskListSites(program, from)].flatMap(({ site, handled }): readonly JobPolicy[] => {
     const handler = handlers.find((fn) => handled.some((other) => factsOf(other) === factsOf(fn)));
     if (handler === undefined || allJobsRunOnce(program, site, handler)) return [];
     const option = reportedRetryOption(program, site);
     const location = option?.unit && option.span ? locate(option.unit, option.span) : locate(site.ref.unit, site.ref.call.span);
-    return [{ origin: option === undefined ? 'default' : 'option', location, ...scheduleOf(retryConfigOf(program, site)) }];
+    const hasNoQueue = site.facts.asked === 'implicit';
+    return [{ origin: option === undefined ? 'default' : 'option', location, hasNoQueue, ...scheduleOf(retryConfigOf(program, site)) }];
   });
 }
 
