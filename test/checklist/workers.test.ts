@@ -100,7 +100,7 @@ describe('the table of workers', () => {
           "not seen",
           "a creation: db.query",
           "not seen",
-          "never: it is retried without limit",
+          "never: it is retried without limit; the consumer stops on a thrown TypeError, SyntaxError, RangeError or ReferenceError",
         ],
         [
           "Inngest",
@@ -204,6 +204,21 @@ describe('the table of workers', () => {
     expect(workers.map((one) => cells(one)[3])).toEqual(['a creation: db.query']);
   });
 
+  it('gives a task of Graphile Worker the attempts of each call that adds it', async () => {
+    const root = service(`import { makeWorkerUtils, quickAddJob, run } from 'graphile-worker';
+const utils = await makeWorkerUtils({});
+await utils.addJob('mail', {}, { maxAttempts: 3 });
+await quickAddJob({}, 'print', {}, { maxAttempts: 4 });
+await utils.addJob('print', {});
+await run({ taskList: { mail: async () => note('a'), print: async () => note('b'), sweep: async () => note('c') } });`);
+    const { workers = [] } = await reviewOf(root);
+    expect(Object.fromEntries(workers.map((one) => [one.name, cells(one)[1]]))).toEqual({
+      mail: 'at most 3',
+      print: 'at most 4; at most 25 (default of Graphile Worker)',
+      sweep: 'not seen; the default of Graphile Worker is at most 25',
+    });
+  });
+
   it('folds the rows after the tenth', async () => {
     const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('<b>${index}', async (job) => note(job.data));`));
     for (const format of ['md', 'html']) {
@@ -212,6 +227,18 @@ describe('the table of workers', () => {
       expect([shown, folded].map((part) => part.match(/as a failed job in BullMQ/g)?.length)).toEqual([10, 2]);
       if (format === 'html') expect(stdout).not.toContain('<b>1');
     }
+  });
+
+  it.each([
+    ['md', '## Details'],
+    ['html', '<section id="checklist"'],
+  ])('stands above the checklist in %s, and says "not seen" once for a row', async (format, checklist) => {
+    const { stdout } = await fallacies(service("new Worker('idle', async () => {});"), 'review', '--format', format);
+    const [start, end] = [stdout.lastIndexOf('Background work (1)'), stdout.indexOf(checklist)];
+    expect(start).toBeLessThan(end);
+    const row = /A failure ends[^]*?as a failed job/.exec(stdout.slice(start, end))?.[0] ?? '';
+    expect(row.match(/not seen[^<|]*/g)?.map((text) => text.trim())).toEqual(['not seen: attempts, repeated write, guard']);
+    expect(row).toContain('the default of BullMQ is 1');
   });
 
   it('lists the workers of one service with --service, and a shared worker once', async () => {
