@@ -12,8 +12,7 @@ export function entryTable({ sites, system }: Reviewed): readonly EntryPoint[] {
   const models = new Map(modelled.map((entry) => [entry.latency, entry]));
   const reviewed = new Set(sites.map(({ path }) => path));
   // A subscription in a base class or wrapper is listed through its users.
-  const wrapped = system.services.flatMap(({ consumers }) => consumers.flatMap(({ through, entry }) => (entry?.latency ? through : [])));
-  const generic = new Set([...wrapped, ...modelled.flatMap(({ registeredAt }) => registeredAt ?? [])].map(siteKey));
+  const generic = new Set(modelled.flatMap(({ registeredAt }) => registeredAt ?? []).map(siteKey));
   const inFiles = sites.flatMap((file) => file.entryLatencies).filter(({ location }) => !generic.has(siteKey(location)));
   const all = [...inFiles, ...modelled.flatMap(({ latency }) => latency ?? [])];
   const found = new Map(

@@ -26,7 +26,7 @@ export function findWorkers(reviewed: Reviewed): readonly FoundWorker[] {
     for (const worker of workersOf(service, reviewed)) {
       const { entry, at, consumers } = worker;
       if (!includesPath(at.path) || (entry && isRunOnlyByOthers(service, entry.location, system.servicesAt))) continue;
-      const key = [at.path, at.line, at.column, entry?.handlerName, entry?.ownPaths, consumers[0]?.lambda?.name].join('\n');
+      const key = [entry?.id ?? [at.path, at.line, at.column], consumers[0]?.lambda?.name].join('\n');
       const same = found.get(key) ?? { ...worker, services: [], polls: [] };
       if (!same.services.includes(service.name)) same.services.push(service.name);
       found.set(key, same);
@@ -104,7 +104,7 @@ function workersOf(service: ServiceModel, reviewed: Reviewed): readonly Listed[]
   const listed = [...entries, ...unlisted].map((entry) => ({
     entry,
     at: placeOf(entry.namedAt ?? entry.location),
-    consumers: consumers.filter((consumer) => feeds(consumer, entry)),
+    consumers: consumers.filter((consumer) => consumer.entry?.id === entry.id),
   }));
   const unresolved = consumers.filter((consumer) => !listed.some((worker) => worker.consumers.includes(consumer)));
   return [
@@ -117,18 +117,4 @@ function workersOf(service: ServiceModel, reviewed: Reviewed): readonly Listed[]
 function isOtherEvent({ by, delivery, registeredAt, location }: EntryReach, { functions }: ServiceModel): boolean {
   if (by !== 'message' || delivery?.redelivery !== undefined || registeredAt !== undefined) return false;
   return !functions.some(({ entry, triggers }) => entry?.path === location.path && triggers.length > 0);
-}
-
-/** The model copies an entry point to rename it, and replaces that of a base class with those of its subclasses. */
-function feeds({ entry: own, location, through, topics }: ConsumerModel, entry: EntryReach): boolean {
-  if (own?.functions === entry.functions) return true;
-  if (
-    own &&
-    siteKey(own.location) === siteKey(entry.location) &&
-    own.handlerName === entry.handlerName &&
-    own.ownPaths.join() === entry.ownPaths.join()
-  )
-    return true;
-  const { registeredAt } = entry;
-  return registeredAt !== undefined && topics.length === 0 && [location ?? [], through].flat().some((at) => isWithin(at, registeredAt));
 }

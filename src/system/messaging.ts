@@ -1,9 +1,8 @@
 /** Joins publishers and consumers to their topics and queues. */
 import type { LambdaFunction, Queue } from '../deployment/index.ts';
-import type { BrokerSite, ConsumerSite, EntryReach, Location, Topic } from '../link/index.ts';
+import type { ConsumerSite, EntryReach, Location, PublishSite, Topic, WorkerReach } from '../link/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { lambdaConsumers } from './lambda-consumers.ts';
-import { isSameSpan } from './line.ts';
 import type { Connection, ConsumerModel, Environment, PublishModel, TopicModel } from './model.ts';
 import { policiesIn, policyOfQueue } from './redelivery-policy.ts';
 
@@ -23,6 +22,7 @@ export function publishesIn(
 /** The consumers that these files register, and the Lambda handlers that messages trigger. */
 export function consumersIn(
   files: readonly string[],
+  workers: readonly WorkerReach[],
   environment: Environment,
   handlers: ReadonlyMap<LambdaFunction, EntryReach | undefined>,
   input: SystemInput,
@@ -34,41 +34,20 @@ export function consumersIn(
     exported === undefined ||
     handlers.size === 0 ||
     [...handlers.keys()].some(({ entry, triggers }) => entry?.exportName === exported && !triggers.some(({ kind }) => kind === 'queue'));
-  const sites = withoutGeneric(files.flatMap((path) => input.sitesOf(path).consumers))
-    .filter(isUnclaimed)
-    .filter(
-      ({ exported, location }) =>
-        !triggered.some(({ lambda }) => lambda?.entry?.path === location.path && lambda.entry.exportName === exported),
-    );
+  const isTriggered = ({ exported, location }: ConsumerSite): boolean =>
+    triggered.some(({ lambda }) => lambda?.entry?.path === location.path && lambda.entry.exportName === exported);
   const policyOfSite = policiesIn(files, input);
   return [
     ...triggered,
-    ...sites.map((site): ConsumerModel => {
+    ...workers.flatMap(({ consumer: site, entry }): readonly ConsumerModel[] => {
+      if (site === undefined || !isUnclaimed(site) || isTriggered(site)) return [];
       const { broker, library, location } = site;
       const topics = site.topics.map((topic) => topicName(topic, environment, queues));
       const queue = broker === 'SQS' ? queues.find(({ name }) => topics.includes(name)) : undefined;
-      const entry = registeredEntry(site, input) ?? input.topology.handlerEntry(site, site.exported ?? `on ${topics.join(', ') || broker}`);
       const policy = queue ? policyOfQueue(queue) : policyOfSite(site);
-      return {
-        broker,
-        library,
-        topics,
-        location,
-        through: site.path.flatMap((step) => [step.location, site.registeredAt ?? []].flat()),
-        entry,
-        queue,
-        lambda: undefined,
-        ...policy,
-      };
+      return [{ broker, library, topics, location, entry, queue, lambda: undefined, ...policy }];
     }),
   ];
-}
-
-/** The entry point at the consumer's own registration. If that has several tasks, the one that its topic names. */
-function registeredEntry({ location, registeredAt, path, topics }: ConsumerSite, { topology }: SystemInput): EntryReach | undefined {
-  const at = path.length === 0 ? (registeredAt ?? location) : location;
-  const entries = topology.entriesIn(at.path).filter((entry) => isSameSpan(entry.location, at));
-  return entries.find(({ paths }) => topics.some(({ name }) => paths.includes(name))) ?? entries[0];
 }
 
 function keyOf({ path, start }: Location): string {
@@ -76,13 +55,13 @@ function keyOf({ path, start }: Location): string {
 }
 
 /** Drops the call in a wrapper or base class when its users are listed. */
-function withoutGeneric<Site extends BrokerSite>(sites: readonly Site[]): readonly Site[] {
+function withoutGeneric(sites: readonly PublishSite[]): readonly PublishSite[] {
   const wrapped = new Set(sites.flatMap(({ path }) => path.map(({ location }) => keyOf(location))));
   return sites.filter(({ topics, path, location }) => topics.length > 0 || path.length > 0 || !wrapped.has(keyOf(location)));
 }
 
 /** The name of a topic in this environment, or `$VARIABLE`. Safe to print. */
-function topicName(topic: Topic, { variables }: Environment, queues: readonly Queue[]): string {
+export function topicName(topic: Topic, { variables }: Environment, queues: readonly Queue[]): string {
   const set = topic.kind === 'environment' ? variables.find(({ name }) => name === topic.name) : undefined;
   const text =
     topic.kind === 'literal'

@@ -163,8 +163,6 @@ export interface ConsumerModel {
   readonly library: ConsumerSite['library'];
   readonly topics: readonly string[];
   readonly location: Location | undefined;
-  /** The calls in a wrapper or base class through which it registers. */
-  readonly through: readonly Location[];
   readonly entry: EntryReach | undefined;
   readonly queue: Queue | undefined;
   readonly lambda: LambdaFunction | undefined;

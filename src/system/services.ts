@@ -4,9 +4,7 @@ import type { Location } from '../link/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { withDistinctNames } from './entry-names.ts';
 import { isSameEntry, lambdaHandlers, withLimits } from './entry-points.ts';
-import { isSameSpan } from './line.ts';
-import { withListeners } from './listeners.ts';
-import { consumersIn, publishesIn } from './messaging.ts';
+import { consumersIn, publishesIn, topicName } from './messaging.ts';
 import type { Environment, ServiceModel } from './model.ts';
 import { onPlatform } from './platforms/on-platform.ts';
 import { routesServing } from './routes.ts';
@@ -104,23 +102,23 @@ function modelOf(service: DeployedService, files: readonly string[], input: Syst
   const workloads = productionWorkloads(service.workloads);
   const environment = environmentOf(service, workloads);
   const handlers = lambdaHandlers(isAnalysed(service) ? functions : [], topology);
-  const consumers = consumersIn(files, environment, handlers, input);
-  const named = [...handlers.values(), ...consumers.map(({ entry }) => entry)]
+  const { workers, replaced } = topology.workersOf(files, (topic) => topicName(topic, environment, deployment.queues));
+  const consumers = consumersIn(files, workers, environment, handlers, input);
+  const indirect = workers.map(({ entry }) => entry).filter((entry) => entry?.registeredAt !== undefined);
+  const named = [...handlers.values(), ...consumers.map(({ entry }) => entry), ...indirect]
     .filter((entry) => entry !== undefined)
     .filter((entry, index, all) => all.findIndex((other) => isSameEntry(other, entry)) === index);
   // Where the manifests name every handler, only the routes of a web framework inside them add anything.
   const areAllNamed = handlers.size > 0 && workloads.length === 0 && ![...handlers.values()].includes(undefined);
   const registered = files
     .flatMap((path) => topology.entriesIn(path))
-    .filter((entry) => !consumers.some(({ through }) => through.some((at) => isSameSpan(at, entry.location))))
+    .filter((entry) => !replaced.has(entry))
     // A loop around a known consumer is that consumer's entry point.
     .filter(
       ({ poller, reaches }) => !poller || !consumers.some(({ entry }) => entry && [...reaches].every((call) => entry.reaches.has(call))),
     )
     .filter((entry) => (!areAllNamed || entry.paths.length > 0) && !named.some((other) => isSameEntry(other, entry)));
-  const entries = withListeners([...registered, ...named], consumers, files, topology).map((entry) =>
-    withLimits(entry, name, handlers, deployment),
-  );
+  const entries = [...registered, ...named].map((entry) => withLimits(entry, name, handlers, deployment));
   const probes = [
     ...workloads.flatMap((workload) => workload.probes.map((probe) => ({ probe, workload }))),
     ...(image?.healthcheck ? [{ probe: image.healthcheck, workload: undefined }] : []),

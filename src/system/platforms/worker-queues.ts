@@ -47,7 +47,6 @@ export function missingConsumer(found: readonly ConsumerModel[], { consumers: [f
       library: undefined,
       topics: [],
       location: undefined,
-      through: [],
       entry: undefined,
       queue: undefined,
       lambda: undefined,

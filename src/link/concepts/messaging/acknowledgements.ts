@@ -9,7 +9,7 @@ import { withLimitsAttributedTo, sitesAt } from '../../query/truncation.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName, receiverOf } from '../../values/words.ts';
 import { brokersOf } from './broker-calls.ts';
-import { consumerAt, consumersIn, indirectConsumersIn, type Consumer } from './consumers.ts';
+import { consumersIn, genericOf, type Consumer } from './consumers.ts';
 import { discardedMessagesIn } from './discarded.ts';
 import { explicitTiming } from './explicit-acks.ts';
 import { workIn } from './handler-work.ts';
@@ -17,7 +17,7 @@ import { onReturnTiming } from './on-return.ts';
 import { poppedJobsIn } from './popped-jobs.ts';
 import { isTransient } from './subscription.ts';
 import { exempt, isLoss, noteOn, unresolved, type Timed } from './timing.ts';
-import { workflowTasksIn } from './workflow-tasks.ts';
+import { workersIn } from './workers.ts';
 
 /** One for each explicit acknowledgement, and one for each consumer that acknowledges automatically. */
 export function acknowledgementsOf(program: Program, unit: FileUnit): readonly Acknowledgement[] {
@@ -35,10 +35,9 @@ export function acknowledgementsOf(program: Program, unit: FileUnit): readonly A
       };
     }),
   );
-  const indirect = indirectConsumersIn(program, unit).filter((consumer) => !isJudgedInHelper(program, consumer));
-  const automatic = [...consumersIn(program, unit), ...indirect, ...workflowTasksIn(program, unit)].flatMap((consumer) => {
+  const automatic = workersIn(program, unit).flatMap((consumer) => {
     const { location, broker, ackMode } = consumer.site;
-    if (ackMode === 'manual' && acks.size > 0) return [];
+    if ((ackMode === 'manual' && acks.size > 0) || isJudgedInHelper(program, consumer)) return [];
     return sitesAt(unit, [consumer.site], () => [
       { location, broker, failure: consumer.facts.failure, related: [], ...automaticTiming(program, unit, consumer) },
     ]);
@@ -48,10 +47,11 @@ export function acknowledgementsOf(program: Program, unit: FileUnit): readonly A
 
 /** The helper acknowledges explicitly, or the same loss is already reported there. */
 function isJudgedInHelper(program: Program, consumer: Consumer): boolean {
-  const { site, registration } = consumer;
-  if (site.ackMode === 'manual' || registration === undefined) return true;
-  const generic = consumerAt(program, { ...registration, frame: undefined });
-  const timed = generic && automaticTiming(program, registration.unit, generic);
+  const { site, indirect } = consumer;
+  if (indirect === undefined) return false;
+  if (site.ackMode === 'manual') return true;
+  const generic = genericOf(program, consumer);
+  const timed = generic && automaticTiming(program, indirect.ref.unit, generic);
   if (timed === undefined || !isLoss(timed)) return false;
   // With several subclasses, the base class is judged by the first one only.
   return generic?.handler?.unit === consumer.handler?.unit && generic?.handler?.function === consumer.handler?.function;

@@ -1,5 +1,6 @@
 /** Registrations of message and job handlers, and Lambda handlers of queues and streams. */
 import { lambdaQueue, workerQueue, type BrokerFacts, type ConsumeFacts } from '../../../catalog/index.ts';
+import type { Span } from '../../../extract/file-facts.ts';
 import { callersOf, factsOf } from '../../callgraph/callers.ts';
 import { callsTo } from '../../callgraph/search.ts';
 import { callsWithin } from '../../ir/calls.ts';
@@ -9,7 +10,12 @@ import type { ReachedCall } from '../../notions/calls/index.ts';
 import type { ConsumerSite, Location } from '../../program-facts.ts';
 import { defineQuery } from '../../query/query.ts';
 import { decoratedFunctions, functionsByPath, handlerArguments } from '../../summaries/entries/handlers.ts';
-import { indirectRegistrationsIn, processMethodsOf, withReceiver } from '../../summaries/entries/indirect-registrations.ts';
+import {
+  indirectRegistrationsIn,
+  processMethodsOf,
+  withReceiver,
+  type IndirectRegistration,
+} from '../../summaries/entries/indirect-registrations.ts';
 import type { CallRef, FunctionValue } from '../../values/abstract.ts';
 import { calleeOf } from '../../values/callee.ts';
 import { libraryRef } from '../../values/effect.ts';
@@ -27,21 +33,31 @@ export interface Consumer {
   /** The library call; absent for a Lambda handler. */
   readonly registration?: CallRef;
   readonly handler: FunctionValue | undefined;
+  /** Set if a helper or a base class registers it. `registration` then has the frame of this user. */
+  readonly indirect?: IndirectRegistration;
+  /** Its key, where one registration has a list of tasks. */
+  readonly taskName?: string;
+  /** The declaration of a handler that a platform calls with the messages of a queue. */
+  readonly declaration?: Span;
   /** It runs on a schedule. */
   readonly scheduled?: boolean;
   /** For a step or activity, whose result goes to a workflow: the handlers of the other steps. */
   readonly otherSteps?: readonly (FunctionValue | undefined)[];
 }
 
-/** The consumers of a file. One that is registered by a generic wrapper is listed at the calls that name its topic. */
 export function consumersOf(program: Program, unit: FileUnit): readonly ConsumerSite[] {
+  return consumersByTopic(program, unit).map(({ site }) => site);
+}
+
+/** The consumers of a file. One that is registered by a generic wrapper is listed at the calls that name its topic. */
+export function consumersByTopic(program: Program, unit: FileUnit): readonly Consumer[] {
   const own = consumersIn(program, unit).filter(({ registration, site }) => {
     if (registration === undefined || site.topics.length > 0) return true;
     const callers = callersOf(program, { is: 'function', unit, function: registration.call.function });
     return callers.length === 0 || callers.some((caller) => throughWrapper(program, caller).length === 0);
   });
   const wrapped = callsTo(program, unit, 'function').flatMap((call) => throughWrapper(program, { unit, call }));
-  return [...own.map(({ site }) => site), ...wrapped];
+  return [...own, ...wrapped];
 }
 
 /** The consumers that this file registers with a library, or exports to Lambda. */
@@ -49,9 +65,9 @@ export const consumersIn = defineQuery(
   (program: Program, unit: FileUnit): readonly Consumer[] => {
     return [
       ...callsTo(program, unit, 'operation').flatMap((call) => consumersAt(program, { unit, call })),
-      ...lambdaQueueHandlers(program, unit).map((handler) => lambdaConsumer(handler, lambdaQueue.name)),
+      ...lambdaQueueHandlers(program, unit).map((handler) => ({ ...lambdaConsumer(handler, lambdaQueue.name), declaration: handler.span })),
       ...lambdaStreamHandlers(program, unit).map((handler) => lambdaConsumer(handler, handler.stream)),
-      ...workerQueueHandlers(program, unit).map((handler) => workerConsumer(program, unit, handler)),
+      ...workerQueueHandlers(program, unit).map((handler) => ({ ...workerConsumer(program, unit, handler), declaration: handler.span })),
     ];
   },
   { initial: [] },
@@ -59,10 +75,15 @@ export const consumersIn = defineQuery(
 
 /** The consumers whose work this file supplies to a registration helper or a base class. */
 export function indirectConsumersIn(program: Program, unit: FileUnit): readonly Consumer[] {
-  return indirectRegistrationsIn(program, unit).flatMap(({ span, ref }) => {
-    const consumers = consumersAt(program, ref).filter(({ handler }) => handler !== undefined);
-    return consumers.map((consumer) => ({ ...consumer, site: { ...consumer.site, location: locate(unit, span) } }));
+  return indirectRegistrationsIn(program, unit).flatMap((indirect) => {
+    const consumers = consumersAt(program, indirect.ref).filter(({ handler }) => handler !== undefined);
+    return consumers.map((consumer) => ({ ...consumer, indirect, site: { ...consumer.site, location: locate(unit, indirect.span) } }));
   });
+}
+
+/** The same registration as its helper or base class has it, without the arguments of a user. */
+export function genericOf(program: Program, { indirect }: Consumer): Consumer | undefined {
+  return indirect && consumerAt(program, { ...indirect.ref, frame: undefined });
 }
 
 /** One for each task of `run({ taskList: { mail, charge } })`. Other registrations have one consumer. */
@@ -80,7 +101,7 @@ function consumersAt(program: Program, ref: CallRef): readonly Consumer[] {
       topics: [{ kind: 'literal', name }],
       ...(isDeliveredOnce(program, whole.site.broker, name) && { redelivery: { kind: 'none' } }),
     };
-    return [{ ...whole, site, handler }];
+    return [{ ...whole, site, handler, taskName: name }];
   });
   return consumers.length === 0 ? [whole] : consumers;
 }
@@ -92,7 +113,7 @@ function taskLocation({ unit, call }: CallRef, name: string, handler: FunctionVa
 }
 
 /** The consumer that a library call registers. */
-export function consumerAt(program: Program, ref: CallRef): Consumer | undefined {
+function consumerAt(program: Program, ref: CallRef): Consumer | undefined {
   const found = libraryCall(program, ref);
   const broker = found && consumesFrom(program, found);
   if (found === undefined || broker?.consume === undefined) return undefined;
@@ -163,19 +184,24 @@ export function hostedConsumer(
 }
 
 /** `new OrderListener(client).listen()`, `subscribe('orders', handle)`. */
-function throughWrapper(program: Program, ref: CallRef): readonly ConsumerSite[] {
+function throughWrapper(program: Program, ref: CallRef): readonly Consumer[] {
   const callee = calleeOf(program, ref);
   if (callee.is !== 'function') return [];
   return consumersIn(program, callee.fn.unit).flatMap(({ registration, site: generic }) => {
     if (registration?.call.function !== callee.fn.function || generic.topics.length > 0) return [];
-    return consumersAt(program, { ...registration, frame: program.frame(callee.fn, ref) })
+    const indirect = { by: ref.call, span: ref.call.span, ref: { ...registration, frame: program.frame(callee.fn, ref) } };
+    return consumersAt(program, indirect.ref)
       .filter(({ site }) => site.topics.length > 0)
       .map((consumer) => ({
-        ...consumer.site,
-        ...handlerLocation(consumer.handler && delegateOf(program, consumer.handler, callee.fn)),
-        location: locate(ref.unit, ref.call.span),
-        callee: calleeName(ref.unit, ref.call),
-        path: [{ location: generic.location, message: `calls ${generic.callee}` }],
+        ...consumer,
+        indirect,
+        site: {
+          ...consumer.site,
+          ...handlerLocation(consumer.handler && delegateOf(program, consumer.handler, callee.fn)),
+          location: locate(ref.unit, ref.call.span),
+          callee: calleeName(ref.unit, ref.call),
+          path: [{ location: generic.location, message: `calls ${generic.callee}` }],
+        },
       }));
   });
 }

@@ -1,5 +1,6 @@
 /** What later concepts may use of this one. */
-export { consumerAt, consumersIn, indirectConsumersIn } from './consumers.ts';
+export { consumersByTopic, consumersIn, genericOf, indirectConsumersIn, type Consumer } from './consumers.ts';
+export { isTask, workersIn, type Worker } from './workers.ts';
 export { activityCalls, workflowTasksIn, type WorkflowTask } from './workflow-tasks.ts';
 export { returnsFailedItems } from './failed-items.ts';
 export { hasRepeatingJob } from './repeating-jobs.ts';

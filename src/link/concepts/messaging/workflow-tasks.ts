@@ -117,6 +117,7 @@ function taskOf(program: Program, ref: CallRef, engine: WorkflowFacts, { name, s
   const given = attempts.is === 'constant' ? attempts.value : attempts.is === 'undefined' ? engine.attempts.byDefault : undefined;
   return {
     ...hostedConsumer({ name: engine.title, consume }, name, locate(ref.unit, span), fn),
+    registration: ref,
     span,
     isRetried,
     hasRetrySite: false,

@@ -28,12 +28,13 @@ import { deliveryOf } from './entry-delivery.ts';
 import type { EntryReach, LostUpdate, PeerCall } from './facts.ts';
 import { returnsFailedItems } from '../messaging/index.ts';
 import { addsHealthService } from './servers.ts';
+import type { WorkerEntry } from './worker-entry.ts';
 
 /** Describes one entry point. `anchored` holds the remote calls of the whole program. */
 export function reachOfEntry(
   program: Program,
   unit: FileUnit,
-  entry: Entry,
+  entry: WorkerEntry,
   anchored: ReadonlyMap<CallEvent, readonly PeerCall[]>,
   onBindings: ReadonlySet<CallEvent>,
 ): Omit<EntryReach, 'work'> {
@@ -53,6 +54,7 @@ export function reachOfEntry(
   const [name = displayName(unit, entry), ...otherNames] = routes.map((route) => route.name);
   const served = [...new Set(routes.flatMap(({ path }) => path ?? []))];
   return {
+    id: [unit.path, entry.span, name, paths, handlerName(entry)].join('\n'),
     name,
     otherNames,
     handlerName: handlerName(entry),
@@ -80,7 +82,7 @@ export function reachOfEntry(
 }
 
 function webhookOf(program: Program, unit: FileUnit, entry: Entry, name: string, served: readonly string[]): EntryReach['webhook'] {
-  const isVerified = webhooksIn(program, unit).some(({ span }) => span[0] === entry.span[0] && span[1] === entry.span[1]);
+  const isVerified = webhooksIn(program, unit).some(({ span }) => span === entry.span);
   if (isVerified) return 'verified';
   const isNamed =
     [...served, ...entry.paths].some((path) => WEBHOOK_ROUTE.test(path)) && !served.some((path) => WEBHOOK_MANAGEMENT.test(path));

@@ -1,19 +1,18 @@
 /** When the handler of an entry point runs again, and what it then repeats. */
-import { contains } from '../../ir/span.ts';
 import { locate, type FileUnit } from '../../ir/unit.ts';
-import type { Entry } from '../../summaries/entries/entries.ts';
 import { libraryCalleeOf } from '../../values/callee.ts';
 import type { Program } from '../../values/program.ts';
 import { periodOf, repeatersIn, scheduleText } from '../background/index.ts';
-import { hasRepeatingJob, secondRunOf, workflowTasksIn, type WorkflowTask } from '../messaging/index.ts';
+import { hasRepeatingJob, isTask, secondRunOf, type WorkflowTask } from '../messaging/index.ts';
 import { defaultJobPolicy, jobPolicies, type JobPolicy } from '../retries/index.ts';
 import { ofActivity } from './entry-delivery.ts';
 import type { EntryWork } from './facts.ts';
+import { registrationOf, workersBehind, type WorkerEntry } from './worker-entry.ts';
 
-export function workOfEntry(program: Program, unit: FileUnit, entry: Entry): EntryWork {
+export function workOfEntry(program: Program, unit: FileUnit, entry: WorkerEntry): EntryWork {
   const { by, handlers, span } = entry;
-  const repeater = repeatersIn(program, unit).find((one) => one.span[0] === span[0]);
-  const tasks = workflowTasksIn(program, unit).filter((task) => contains(span, task.span));
+  const repeater = repeatersIn(program, unit).find((one) => one.span === span);
+  const tasks = registrationOf(unit, entry) ? workersBehind(program, unit, entry).filter(isTask) : [];
   const steps = tasks.flatMap(({ handler, resumed }) => (handler ? secondRunOf(program, handler, resumed?.fn) : []));
   return {
     periodMs: repeater && periodOf(program, repeater),
@@ -26,18 +25,16 @@ export function workOfEntry(program: Program, unit: FileUnit, entry: Entry): Ent
   };
 }
 
-function policiesOf(
-  program: Program,
-  unit: FileUnit,
-  { handlers, call, span }: Entry,
-  task: WorkflowTask | undefined,
-): readonly JobPolicy[] {
+function policiesOf(program: Program, unit: FileUnit, entry: WorkerEntry, task: WorkflowTask | undefined): readonly JobPolicy[] {
   if (task?.attempts !== undefined) {
     const { count, isDefault } = task.attempts;
-    return [{ origin: isDefault ? 'default' : 'option', location: locate(unit, span), attempts: { kind: 'finite', by: 'count', count } }];
+    return [
+      { origin: isDefault ? 'default' : 'option', location: locate(unit, entry.span), attempts: { kind: 'finite', by: 'count', count } },
+    ];
   }
-  const found = jobPolicies(program, unit, handlers);
-  const library = call && libraryCalleeOf(program, { unit, call })?.library;
+  const registration = registrationOf(unit, entry);
+  const found = jobPolicies(program, unit, entry.handlers, registration);
+  const library = registration && libraryCalleeOf(program, registration)?.library;
   const assumed = found.length === 0 && library ? defaultJobPolicy(program, library) : undefined;
   return assumed ? [assumed] : found;
 }

@@ -4,7 +4,16 @@ import type { ServerlessPlatform } from '../../../catalog/index.ts';
 import type { Product } from '../../../catalog/index.ts';
 import type { Category, DeliverySemantics, Operation } from '../../../catalog/schema.ts';
 import type { Span } from '../../../extract/file-facts.ts';
-import type { ConsumerSite, EntryLatency, LibraryRef, Location, PlainEffect, PollerKind, RepeatedEffect } from '../../program-facts.ts';
+import type {
+  ConsumerSite,
+  EntryLatency,
+  LibraryRef,
+  Location,
+  PlainEffect,
+  PollerKind,
+  RepeatedEffect,
+  Topic,
+} from '../../program-facts.ts';
 import type { CodeSubscription, ServiceLinks } from '../../facts/service-links.ts';
 import type { PackageKind, UseWords } from '../../heuristics/package-uses.ts';
 import type { RunGuard, SecondRun } from '../messaging/index.ts';
@@ -15,8 +24,8 @@ import type { ImportedVersionGap } from '../../values/version-gaps.ts';
 
 /** Questions about the whole program. */
 export interface Topology {
-  /** The subclasses in a file whose base class subscribes for them. */
-  listenersIn(path: string): readonly EntryReach[];
+  /** The workers that these files register. `nameOf` gives the name of a topic in their service. */
+  workersOf(files: readonly string[], nameOf: (topic: Topic) => string): ServiceWorkers;
   /** These files and those that they import. Of a barrel file, only the exports that are imported count. */
   filesUsedBy(paths: readonly string[]): ReadonlySet<string>;
   contextOf(path: string, span: Span): CodeContext;
@@ -30,8 +39,6 @@ export interface Topology {
   workerEntriesIn(path: string): readonly EntryReach[];
   /** An exported function as an entry point, for a handler that only a manifest names. */
   exportedEntry(path: string, name: string, by: EntryReach['by']): EntryReach | undefined;
-  /** The handler of a consumer as its entry point. */
-  handlerEntry(consumer: ConsumerSite, name: string): EntryReach | undefined;
   outlineOf(path: string): ModuleOutline;
   lifecycleOf(path: string): Lifecycle;
   unknownImportsIn(path: string): readonly UnknownImport[];
@@ -118,14 +125,29 @@ export interface EntryDelivery extends DeliverySemantics {
   readonly sources: readonly string[];
 }
 
+export interface ServiceWorkers {
+  readonly workers: readonly WorkerReach[];
+  /** The entry points in helpers and base classes, for which the workers of their users stand. */
+  readonly replaced: ReadonlySet<EntryReach>;
+}
+
+export interface WorkerReach {
+  /** Absent for a schedule, and for a library that is no broker. */
+  readonly consumer: ConsumerSite | undefined;
+  /** Absent if its handler is unresolved. */
+  readonly entry: EntryReach | undefined;
+}
+
 /** An entry point with the remote calls behind it. */
 export interface EntryReach {
+  /** A copy that renames it or adds to it keeps this. */
+  readonly id: string;
   readonly name: string;
   /** One registration may serve several methods and paths. */
   readonly otherNames: readonly string[];
   /** `createOrder`, `OrderListener.onMessage`. */
   readonly handlerName?: string | undefined;
-  /** For a listener subclass: the subscription in its base class. */
+  /** The library call in the helper or base class that registers it. */
   readonly registeredAt?: Location;
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;

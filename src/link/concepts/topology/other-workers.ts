@@ -3,7 +3,6 @@ import { record, resultOf } from '../../../base/recording.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
-import type { Entry } from '../../summaries/entries/entries.ts';
 import { exportedEntries } from '../../summaries/entries/file-routes.ts';
 import type { Program } from '../../values/program.ts';
 import { calledName } from '../../values/words.ts';
@@ -12,8 +11,7 @@ import { workflowTasksIn } from '../messaging/index.ts';
 import { unroutedHandlersIn, verifyingFunctions } from '../webhooks/index.ts';
 import { combined } from './entry-delivery.ts';
 import type { EntryReach } from './facts.ts';
-
-type ReachOf = (unit: FileUnit, entry: Entry) => EntryReach;
+import type { ReachOf } from './worker-entry.ts';
 
 export function otherWorkersIn(program: Program, unit: FileUnit, reachOf: ReachOf): readonly EntryReach[] {
   const timers = repeatersIn(program, unit).flatMap((repeater): readonly EntryReach[] => {

@@ -23,21 +23,21 @@ import {
   targetsIn,
 } from '../service-links/index.ts';
 import { contextAt, NO_CONTEXT } from './code-context.ts';
-import { deliveryOfConsumer } from './entry-delivery.ts';
 import { reachOfEntry } from './entry-reach.ts';
 import { workOfEntry } from './entry-work.ts';
 import type { DeclaredBinding, EntryReach, PeerCall, Topology } from './facts.ts';
 import { lifecycleIn } from './lifecycle.ts';
-import { listenerEntriesIn } from './listener-entries.ts';
 import { mayRunTest } from './may-run.ts';
 import { NO_OUTLINE, outlineOf } from './module-outline.ts';
 import { servesDirectly } from './nest-transports.ts';
 import { otherWorkersIn } from './other-workers.ts';
 import { guardedCalls, peerCallsIn } from './peer-calls.ts';
 import { workerEntriesIn } from './platform-entries.ts';
+import { listedWorkersIn, withoutGeneric } from './service-workers.ts';
 import { signsIn } from './signs.ts';
 import { packageUsesIn } from './package-uses.ts';
 import { unknownImportsIn } from './unknown-imports.ts';
+import type { WorkerEntry } from './worker-entry.ts';
 import { filesUsedBy } from '../../callgraph/used-files.ts';
 
 /** Indexes the remote calls of these files. Everything else is computed on demand. */
@@ -72,10 +72,15 @@ export function topologyOf(
   const reads = declared.length === 0 ? [] : paths.flatMap((path) => inFile(path, (unit) => bindingReadsIn(unit, declared)));
   const bindingCalls = byBinding(reads).flatMap((group) => inFile(group[0]?.unit.path ?? '', () => bindingCallsFrom(program, group)));
   const onBindings = new Set(bindingCalls.flatMap(({ anchor }) => anchor ?? []));
-  const reachOf = (unit: FileUnit, entry: Entry): EntryReach => ({
-    ...reachOfEntry(program, unit, entry, byAnchor, onBindings),
-    work: record(() => inFile(unit.path, () => [workOfEntry(program, unit, entry)])[0]),
-  });
+  const reached = new WeakMap<WorkerEntry, EntryReach>();
+  function reachOf(unit: FileUnit, entry: WorkerEntry): EntryReach {
+    const reach = reached.get(entry) ?? {
+      ...reachOfEntry(program, unit, entry, byAnchor, onBindings),
+      work: record(() => inFile(unit.path, () => [workOfEntry(program, unit, entry)])[0]),
+    };
+    reached.set(entry, reach);
+    return reach;
+  }
   // A call on a store whose binding is unresolved would add a second, unnamed peer.
   const namedStores = new Set(declared.map(({ kind }) => workerBindings[kind].title));
   const libraryCalls = paths
@@ -130,7 +135,11 @@ export function topologyOf(
         ),
       ),
     ),
-    listenersIn: remembering((path) => inFile(path, (unit) => listenerEntriesIn(program, unit, reachOf))),
+    workersOf: (files, nameOf) =>
+      withoutGeneric(
+        files.flatMap((path) => inFile(path, (unit) => listedWorkersIn(program, unit, nameOf, reachOf))),
+        new Set(files),
+      ),
     otherWorkersIn: remembering((path) => inFile(path, (unit) => otherWorkersIn(program, unit, reachOf))),
     workerEntriesIn: (path) =>
       inFile(path, (unit) => workerEntriesIn(program, unit).map((entry) => ({ ...reachOf(unit, entry), name: entry.what }))),
@@ -140,12 +149,6 @@ export function topologyOf(
         const reExported = possibleValuesOf(program.property({ is: 'namespace', path }, name)).filter((one) => one.is === 'function');
         const handler = own.at(-1) ?? reExported[0];
         return handler === undefined ? [] : [ofFunction(handler, name, by)];
-      })[0],
-    handlerEntry: (consumer, name) =>
-      inFile(consumer.handler?.path ?? consumer.location.path, (unit) => {
-        const found = unit.facts.functions.find(({ span, kind }) => kind !== 'module' && span[0] === consumer.handler?.start.offset);
-        const entry = found && ofFunction({ is: 'function', unit, function: found.id }, name, 'message');
-        return entry === undefined ? [] : [{ ...entry, delivery: entry.delivery ?? deliveryOfConsumer(consumer) }];
       })[0],
     outlineOf: remembering((path) => inFile(path, (unit) => [outlineOf(program, unit)])[0] ?? NO_OUTLINE),
     lifecycleOf: remembering(

@@ -1,5 +1,5 @@
 /** Job and message handlers that a file registers through the project's own helpers and base classes. */
-import type { CallEvent, Span } from '../../../extract/file-facts.ts';
+import type { CallEvent, ClassFacts, Span } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../callgraph/callers.ts';
 import { callsTo, operationsIn } from '../../callgraph/search.ts';
 import { PRIMITIVE_KINDS } from '../../ir/literals.ts';
@@ -15,7 +15,11 @@ import { instanceOf } from '../../values/instances.ts';
 import { lineage } from '../../values/parent.ts';
 import type { Program } from '../../values/program.ts';
 
+/** What supplies the queue or the handler of a registration: a call, or a subclass. */
+export type Registrant = CallEvent | ClassFacts;
+
 export interface IndirectRegistration {
+  readonly by: Registrant;
   /** The call of the helper, or the name of the subclass. */
   readonly span: Span;
   /** The library call, in a frame that binds the helper's parameters and `this`. */
@@ -28,16 +32,31 @@ export const indirectRegistrationsIn = defineQuery(
     const constructions = unit.facts.calls.filter(({ construct }) => construct);
     const calls = [...new Set([...callsTo(program, unit, 'function'), ...constructions])];
     return [
-      ...calls.flatMap((call) => throughCall(program, { unit, call }, 1).map((ref) => ({ span: call.calleeSpan, ref }))),
+      ...calls.flatMap((call) => throughCall(program, { unit, call }, 1).map((ref) => ({ by: call, span: call.calleeSpan, ref }))),
       ...unit.facts.classes
         .filter((one) => one.extends !== undefined && !one.abstract)
-        .flatMap(({ id, nameSpan }) => {
-          return throughInstance(program, instanceOf(program, unit, id)).map((ref) => ({ span: nameSpan, ref }));
-        }),
+        .flatMap((by) => throughInstance(program, instanceOf(program, unit, by.id)).map((ref) => ({ by, span: by.nameSpan, ref }))),
     ];
   },
   { initial: [] },
 );
+
+/** Everything that leads to a registration, from the outermost call of a helper to the library call. */
+export function registrantsOf(ref: CallRef): readonly Registrant[] {
+  const calls: CallEvent[] = [];
+  for (let frame = ref.frame; frame?.call !== undefined; frame = frame.caller) calls.unshift(frame.call);
+  const receiver = ref.frame?.receiver;
+  const creation = receiver?.is === 'instance' ? receiver.creation?.call : undefined;
+  return [...calls, creation ?? [], subclassOf(ref) ?? [], ref.call].flat();
+}
+
+/** The class of `this`, if it inherits the code that registers. */
+export function subclassOf({ unit, call, frame }: CallRef): ClassFacts | undefined {
+  const receiver = frame?.receiver;
+  if (receiver?.is !== 'instance') return undefined;
+  const facts = receiver.unit.facts.classes[receiver.class];
+  return facts && receiver.unit === unit && contains(facts.span, call.span) ? undefined : facts;
+}
 
 function registrationsIn(program: Program, unit: FileUnit): readonly CallEvent[] {
   return operationsIn(program, unit, 'handler')
@@ -53,7 +72,7 @@ function registrationsIn(program: Program, unit: FileUnit): readonly CallEvent[]
 
 function throughCall(program: Program, ref: CallRef, depth: number): readonly CallRef[] {
   const callee = calleeOf(program, ref);
-  if ((callee.is !== 'function' && callee.is !== 'class') || !passesFunction(program, ref)) return [];
+  if ((callee.is !== 'function' && callee.is !== 'class') || functionsPassed(program, ref).length === 0) return [];
   if (callee.is === 'class') return throughInstance(program, instanceOf(program, callee.value.unit, callee.value.class, ref));
   const { unit, function: id } = callee.fn;
   const frame = program.frame(callee.fn, ref);
@@ -67,17 +86,19 @@ function throughCall(program: Program, ref: CallRef, depth: number): readonly Ca
 }
 
 /** As an argument, or as a member of an object literal. */
-function passesFunction(program: Program, { unit, call, frame }: CallRef): boolean {
+export function functionsPassed(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] {
   return call.arguments
     .flatMap(({ value: id }) => {
       const value = unit.facts.values[id];
       return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' ? [member.value] : [])) : [id];
     })
-    .some((id) => !PRIMITIVE_KINDS.has(unit.facts.values[id]?.kind) && program.evaluate({ unit, id, frame }).is === 'function');
+    .filter((id) => !PRIMITIVE_KINDS.has(unit.facts.values[id]?.kind))
+    .map((id) => program.evaluate({ unit, id, frame }))
+    .filter((value) => value.is === 'function');
 }
 
 /** The registrations in the base classes of an instance and, where its construction is known, in its own class. */
-export function throughInstance(program: Program, receiver: InstanceValue): readonly CallRef[] {
+function throughInstance(program: Program, receiver: InstanceValue): readonly CallRef[] {
   return [...lineage(program, receiver)].slice(receiver.creation === undefined ? 1 : 0).flatMap(([{ unit, creation }, facts]) => {
     return registrationsIn(program, unit)
       .filter(({ span }) => contains(facts.span, span))

@@ -8,7 +8,13 @@ import { equalitiesOf } from '../../../ir/equalities.ts';
 import { contains } from '../../../ir/span.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery, programOrFile } from '../../../query/query.ts';
-import { indirectRegistrationsIn, processMethodsOf, withReceiver } from '../../../summaries/entries/indirect-registrations.ts';
+import {
+  indirectRegistrationsIn,
+  processMethodsOf,
+  registrantsOf,
+  withReceiver,
+  type IndirectRegistration,
+} from '../../../summaries/entries/indirect-registrations.ts';
 import { lookUpOption, type Found } from '../../../summaries/written-options.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
@@ -31,10 +37,23 @@ interface JobHandler {
   /** Set if the handler takes only the jobs with this name. */
   readonly job: string | undefined;
   readonly fn: FunctionValue;
+  readonly indirect?: IndirectRegistration;
 }
 
-export function jobHandlers(program: Program, { callee, ref }: QueueCall): readonly FunctionValue[] {
-  if (isActivityProxy(callee)) return proxiedActivities(program, ref).map(({ fn }) => fn);
+export type RegisteredHandler = Pick<JobHandler, 'fn' | 'indirect'>;
+
+export function jobHandlers(program: Program, site: QueueCall): readonly FunctionValue[] {
+  return registeredHandlers(program, site).map(({ fn }) => fn);
+}
+
+/** Of the registrations that a helper or base class makes for its users, the one that is made in this frame. */
+export function jobRegistrationAt(program: Program, ref: CallRef): IndirectRegistration | undefined {
+  const all = allHandlers(program, ref.unit).flatMap(({ indirect }) => (indirect?.ref.call === ref.call ? indirect : []));
+  return registrantsOf(ref).flatMap((registrant) => all.filter(({ by }) => by === registrant))[0];
+}
+
+export function registeredHandlers(program: Program, { callee, ref }: QueueCall): readonly RegisteredHandler[] {
+  if (isActivityProxy(callee)) return proxiedActivities(program, ref);
   const creation = callee.operation.is === 'client' ? ref : callee.on?.creation;
   const names = creation === undefined ? injectedQueueNames(program, ref) : queueNames(program, creation, callee);
   if (creation === undefined && names.length === 0) return [];
@@ -42,8 +61,7 @@ export function jobHandlers(program: Program, { callee, ref }: QueueCall): reado
   return allHandlers(program, ref.unit)
     .filter(({ library }) => library === queueLibrary(callee.library))
     .filter(({ queue }) => (typeof queue === 'string' ? names.includes(queue) : queue === creation?.call))
-    .filter((handler) => job === undefined || handler.job === undefined || handler.job === job)
-    .map(({ fn }) => fn);
+    .filter((handler) => job === undefined || handler.job === undefined || handler.job === job);
 }
 
 /** The queues that a call creates or configures: its own, those under `forRoot`, or one for each caller of a factory. */
@@ -97,7 +115,9 @@ const allHandlers = defineQuery(
   (program: Program, from: FileUnit): readonly JobHandler[] => {
     return unitsInScope(program, from).flatMap((unit) => [
       ...operationsPerClient(program, unit, 'handler').flatMap(({ call, callee }) => handlersRegisteredBy(program, { unit, call }, callee)),
-      ...indirectRegistrationsIn(program, unit).flatMap(({ ref }) => handlersRegisteredBy(program, ref, calleeOf(program, ref))),
+      ...indirectRegistrationsIn(program, unit).flatMap((indirect) =>
+        handlersRegisteredBy(program, indirect.ref, calleeOf(program, indirect.ref)).map((handler) => ({ ...handler, indirect })),
+      ),
     ]);
   },
   { key: programOrFile },

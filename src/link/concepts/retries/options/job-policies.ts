@@ -4,9 +4,9 @@ import { factsOf } from '../../../callgraph/callers.ts';
 import { locate, type FileUnit } from '../../../ir/unit.ts';
 import type { Delay, Location } from '../../../program-facts.ts';
 import { defineQuery, programOrFile } from '../../../query/query.ts';
-import { absent, type FunctionValue } from '../../../values/abstract.ts';
+import { absent, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
-import { jobHandlers } from '../effects/job-handlers.ts';
+import { jobHandlers, jobRegistrationAt, registeredHandlers, type RegisteredHandler } from '../effects/job-handlers.ts';
 import type { AttemptLimit, RetryConfig } from './config.ts';
 import { configuredDelay, configuredDelayTimes } from './effective-delay.ts';
 import { allJobsRunOnce, sitesPerCaller } from './overridden-defaults.ts';
@@ -23,10 +23,18 @@ export interface JobPolicy {
   readonly firstDelayMs?: number | undefined;
 }
 
-/** One policy for each queue and each call that adds a job for these handlers. */
-export function jobPolicies(program: Program, from: FileUnit, handlers: readonly FunctionValue[]): readonly JobPolicy[] {
+/** One policy for each queue and each call that adds a job for these handlers. `registration` tells apart the users of one helper. */
+export function jobPolicies(
+  program: Program,
+  from: FileUnit,
+  handlers: readonly FunctionValue[],
+  registration?: CallRef,
+): readonly JobPolicy[] {
+  const own = registration?.frame && jobRegistrationAt(program, registration);
+  const isOwn = ({ fn, indirect }: RegisteredHandler): boolean =>
+    own === undefined ? handlers.some((handler) => factsOf(handler) === factsOf(fn)) : indirect === own;
   return jobSites(program, from).flatMap(({ site, handled }): readonly JobPolicy[] => {
-    const handler = handlers.find((fn) => handled.some((other) => factsOf(other) === factsOf(fn)));
+    const handler = handled.find(isOwn)?.fn;
     if (handler === undefined || allJobsRunOnce(program, site, handler)) return [];
     const option = reportedRetryOption(program, site);
     const location = option?.unit && option.span ? locate(option.unit, option.span) : locate(site.ref.unit, site.ref.call.span);
@@ -49,7 +57,7 @@ function scheduleOf(config: RetryConfig): Omit<JobPolicy, 'origin'> {
 }
 
 const jobSites = defineQuery(
-  (program: Program, from: FileUnit): readonly { readonly site: OptionSite; readonly handled: readonly FunctionValue[] }[] => {
+  (program: Program, from: FileUnit): readonly { readonly site: OptionSite; readonly handled: readonly RegisteredHandler[] }[] => {
     const isOfJobs = ({ facts }: OptionSite): boolean => facts.form === 'redelivery' && facts.attempts.paths.length > 0;
     return optionSitesInScope(program, from)
       .filter(isOfJobs)
@@ -59,7 +67,7 @@ const jobSites = defineQuery(
         const perCaller = isOpen ? sitesPerCaller(program, site.ref).filter(isOfJobs) : [];
         return perCaller.length > 0 ? perCaller : [site];
       })
-      .map((site) => ({ site, handled: jobHandlers(program, site) }));
+      .map((site) => ({ site, handled: registeredHandlers(program, site) }));
   },
   { key: programOrFile },
 );
