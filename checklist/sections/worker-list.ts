@@ -54,24 +54,16 @@ export function findWorkers(reviewed: Reviewed): readonly FoundWorker[] {
   return workers;
 }
 
-/** The subclasses of one base class share its handler, and that handler's summary has the writes of them all. */
+/** The users of one helper or base class share its handler, and that handler's summary has the writes of them all. */
 export function isOwnWrite({ entry }: FoundWorker, { location }: RepeatedWrite): boolean {
   return entry?.registeredAt === undefined || [...entry.reaches].some((call) => siteKey(call.location) === siteKey(location));
 }
 
-/** Without the writes and job options of the workers that share its registration. */
-export function ownWork(worker: FoundWorker, all: readonly FoundWorker[]): EntryWork | undefined {
-  const [work, shared] = [worker.entry && resultOf(worker.entry.work), worker.entry?.registeredAt];
-  if (work === undefined || shared === undefined) return work;
-  const otherFiles = all
-    .filter(({ entry }) => entry?.registeredAt && siteKey(entry.registeredAt) === siteKey(shared))
-    .map(({ at }) => at.path)
-    .filter((path) => path !== worker.at.path && path !== shared.path);
-  return {
-    ...work,
-    policies: work.policies.filter(({ location }) => location === undefined || !otherFiles.includes(location.path)),
-    runs: work.runs.map((run) => ({ ...run, duplicates: run.duplicates.filter(({ repeats }) => isOwnWrite(worker, repeats)) })),
-  };
+/** Without the writes of the workers that share its registration. */
+export function ownWork(worker: FoundWorker): EntryWork | undefined {
+  const work = worker.entry && resultOf(worker.entry.work);
+  const runs = work?.runs.map((run) => ({ ...run, duplicates: run.duplicates.filter(({ repeats }) => isOwnWrite(worker, repeats)) }));
+  return work && runs && { ...work, runs };
 }
 
 /** Whether the code at a location is part of a function that the entry point reaches. */

@@ -197,6 +197,66 @@ describe('the table of workers', () => {
     expect(JSON.stringify(review)).not.toContain('no consumer was found');
   });
 
+  describe('with a registration that several workers share', () => {
+    const HEAD = `import { Queue, Worker } from 'bullmq'; import Bull from 'bull'; import PgBoss from 'pg-boss'; import Stripe from 'stripe';
+      const stripe = new Stripe(process.env.KEY); const boss = new PgBoss(process.env.DATABASE_URL);
+      async function pay(job) { await stripe.charges.create(job.data); }
+      async function audit(job) { await stripe.charges.retrieve(job.data.id); }`;
+    const LIBRARIES = {
+      BullMQ: ['new Worker(NAME, HANDLER)', "new Queue(NAME).add('run', data, { attempts: COUNT })"],
+      'pg-boss': ['boss.work(NAME, HANDLER)', 'boss.send(NAME, data, { retryLimit: COUNT - 1 })'],
+    } as const;
+    const CALLS = "listen('pay', pay); listen('audit', audit);";
+    const FORMS = {
+      'a helper': (register: string) => `function listen(name, handler) { ${register.replace('HANDLER', 'handler')}; } ${CALLS}`,
+      'a helper that logs': (register: string) =>
+        `function listen(name, handler) { ${register.replace('HANDLER', 'async (job) => { console.log(name); await handler(job); }')}; } ${CALLS}`,
+      'two helpers': (register: string) => `function inner(name, handler) { ${register.replace('HANDLER', 'handler')}; }
+        function listen(name, handler) { inner(name, async (job) => { await handler(job); }); } ${CALLS}`,
+      'a constructor': (register: string) => `class Runner {
+          constructor(private name: string, private handler) {}
+          start() { const { name } = this; ${register.replace('HANDLER', '(job) => this.handler(job)')}; }
+        }
+        new Runner('pay', pay).start(); new Runner('audit', audit).start();`,
+      'a base class': (register: string) => `abstract class Base {
+          start() { const { name } = this; ${register.replace('HANDLER', '(job) => this.handle(job)')}; }
+        }
+        class Pay extends Base { name = 'pay'; async handle(job) { await pay(job); } }
+        class Audit extends Base { name = 'audit'; async handle(job) { await audit(job); } }
+        new Pay().start(); startLater(Audit);`,
+    };
+    const EXPECTED = [
+      ['pay', 'at most 3', true],
+      ['audit', 'at most 5', false],
+    ];
+
+    async function rowsOf(code: string): Promise<unknown> {
+      const { workers = [] } = await reviewOf(scratch({ 'server.ts': `${HEAD}\n${code}` }));
+      return workers.map(({ name, attempts, repeats }) => [name, attempts.map(({ text }) => text).join(), repeats[0]?.state === 'seen']);
+    }
+
+    const cases = Object.entries(LIBRARIES).flatMap(([library, [register, add]]) =>
+      Object.entries(FORMS).map(([form, write]) => ({ library, form, add, code: write(register.replace('NAME', 'name')) })),
+    );
+    it.each(cases)('gives each its queue, attempts and write: $library, $form', async ({ code, add }) => {
+      const adding = (name: string, count: number): string =>
+        `export const add${count} = (data) => ${add.replace('NAME', `'${name}'`).replace('COUNT', String(count))};`;
+      expect(await rowsOf([code, adding('pay', 3), adding('audit', 5)].join('\n'))).toEqual(EXPECTED);
+    });
+
+    it('keeps apart the queues that one base class creates', async () => {
+      const subclass = (name: string, count: number): string => `export class For${count} extends Base {
+        constructor() { super('${name}'); }
+        async handle(job) { await ${name}(job); }
+        add(data) { return this.queue.add(data, { attempts: ${count} }); }
+      }`;
+      const base = `abstract class Base {
+        constructor(name: string) { this.queue = new Bull(name); this.queue.process((job) => this.handle(job)); }
+      }`;
+      expect(await rowsOf([base, subclass('pay', 3), subclass('audit', 5)].join('\n'))).toEqual(EXPECTED);
+    });
+  });
+
   it('lists a timer that sets itself again if it writes', async () => {
     const timer = (name: string, work: string) =>
       `async function ${name}() { try { await ${work}; } finally { setTimeout(${name}, 5000); } }\n${name}();`;

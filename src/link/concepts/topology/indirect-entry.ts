@@ -16,7 +16,7 @@ import { callsReached } from './call-graph.ts';
 import type { EntryReach } from './facts.ts';
 import type { ReachOf, WorkerEntry } from './worker-entry.ts';
 
-export interface Use extends IndirectRegistration {
+interface Use extends IndirectRegistration {
   readonly unit: FileUnit;
   /** Absent for a library that is no broker. */
   readonly worker: Consumer | undefined;

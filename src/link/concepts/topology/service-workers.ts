@@ -12,7 +12,7 @@ import { indirectEntry } from './indirect-entry.ts';
 import { workersBehind, type ReachOf } from './worker-entry.ts';
 
 /** One registration may be listed at its library call, at a subclass and at the calls of its helpers. */
-export interface ListedWorker extends WorkerReach {
+interface ListedWorker extends WorkerReach {
   readonly call: CallEvent | undefined;
   readonly by: Registrant | undefined;
   /** Those between it and the library, whose workers it describes more exactly. */

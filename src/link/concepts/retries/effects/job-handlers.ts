@@ -12,13 +12,14 @@ import {
   indirectRegistrationsIn,
   processMethodsOf,
   registrantsOf,
+  subclassOf,
   withReceiver,
   type IndirectRegistration,
 } from '../../../summaries/entries/indirect-registrations.ts';
 import { lookUpOption, type Found } from '../../../summaries/written-options.ts';
 import type { CallRef, FunctionValue } from '../../../values/abstract.ts';
 import { argument } from '../../../values/arguments.ts';
-import { calleeOf, type Callee, type OperationCallee } from '../../../values/callee.ts';
+import { calleeOf, libraryCalleeOf, type Callee, type OperationCallee } from '../../../values/callee.ts';
 import { creationOptions, optionAt } from '../../../values/option-path.ts';
 import type { Program } from '../../../values/program.ts';
 import { callOf, wordOf } from '../../../values/words.ts';
@@ -50,6 +51,16 @@ export function jobHandlers(program: Program, site: QueueCall): readonly Functio
 export function jobRegistrationAt(program: Program, ref: CallRef): IndirectRegistration | undefined {
   const all = allHandlers(program, ref.unit).flatMap(({ indirect }) => (indirect?.ref.call === ref.call ? indirect : []));
   return registrantsOf(ref).flatMap((registrant) => all.filter(({ by }) => by === registrant))[0];
+}
+
+/** One `new Queue(name)` in a factory or base class makes a queue for each of its users. */
+export function isOtherQueue(program: Program, { callee, ref }: QueueCall, registration: CallRef): boolean {
+  const added = callee.operation.is === 'client' ? ref : callee.on?.creation;
+  const processed = libraryCalleeOf(program, registration)?.on?.creation;
+  if (added === undefined || processed === undefined) return false;
+  const names = [added, processed].map((creation) => nameArgument(program, creation));
+  const [a, b] = names.includes(undefined) ? [added, processed].map(subclassOf) : names;
+  return a !== undefined && b !== undefined && a !== b;
 }
 
 export function registeredHandlers(program: Program, { callee, ref }: QueueCall): readonly RegisteredHandler[] {

@@ -6,7 +6,7 @@ import type { Delay, Location } from '../../../program-facts.ts';
 import { defineQuery, programOrFile } from '../../../query/query.ts';
 import { absent, type CallRef, type FunctionValue } from '../../../values/abstract.ts';
 import type { Program } from '../../../values/program.ts';
-import { jobHandlers, jobRegistrationAt, registeredHandlers, type RegisteredHandler } from '../effects/job-handlers.ts';
+import { isOtherQueue, jobHandlers, jobRegistrationAt, registeredHandlers, type RegisteredHandler } from '../effects/job-handlers.ts';
 import type { AttemptLimit, RetryConfig } from './config.ts';
 import { configuredDelay, configuredDelayTimes } from './effective-delay.ts';
 import { allJobsRunOnce, sitesPerCaller } from './overridden-defaults.ts';
@@ -35,7 +35,7 @@ export function jobPolicies(
     own === undefined ? handlers.some((handler) => factsOf(handler) === factsOf(fn)) : indirect === own;
   return jobSites(program, from).flatMap(({ site, handled }): readonly JobPolicy[] => {
     const handler = handled.find(isOwn)?.fn;
-    if (handler === undefined || allJobsRunOnce(program, site, handler)) return [];
+    if (handler === undefined || allJobsRunOnce(program, site, handler) || (own && isOtherQueue(program, site, own.ref))) return [];
     const option = reportedRetryOption(program, site);
     const location = option?.unit && option.span ? locate(option.unit, option.span) : locate(site.ref.unit, site.ref.call.span);
     return [{ origin: option === undefined ? 'default' : 'option', location, ...scheduleOf(retryConfigOf(program, site)) }];
