@@ -14,9 +14,7 @@ export function consumers({ system }: Reviewed): readonly Evidence[] {
     ...volatile,
     ...system.services.flatMap((service) => {
       const known = new Set(service.consumers.flatMap(({ location, entry }) => [location?.path, entry?.location.path]));
-      const others = service.entries.filter(
-        ({ by, location, registeredAt = location }) => (by === 'message' || by === 'job') && !known.has(registeredAt.path),
-      );
+      const others = service.entries.filter(({ by, location }) => (by === 'message' || by === 'job') && !known.has(location.path));
       return [
         ...service.consumers
           .filter(({ forwarded }) => forwarded !== true)

@@ -133,19 +133,14 @@ export function entriesReaching(
     .filter(({ at, location, queue }) =>
       [at, location, queue?.visibilityTimeoutMs.at].some((place) => place !== undefined && keyOf(place) === key),
     )
-    .flatMap(({ entry, location, topics }) => [
-      ...(entry ? [entry] : []),
-      ...service.entries.filter(
-        ({ registeredAt, name }) => registeredAt && (registeredAt.path === location?.path || name === `on ${topics.join(', ')}`),
-      ),
-    ])
-    .map(({ location }) => keyOf(location));
+    .flatMap(({ entry }) => entry?.id ?? []);
   const nearness = ({ path }: Location): number =>
     path.split('/').findIndex((part, index) => part !== key.split('/')[index]) + Number(key.startsWith(`${path}:`));
   return service.entries
     .filter(
-      ({ location, reaches, functions }) =>
-        [key, ...consumed].includes(keyOf(location)) ||
+      ({ id, location, registeredAt = location, reaches, functions }) =>
+        consumed.includes(id) ||
+        [location, registeredAt].map(keyOf).includes(key) ||
         calls.some((call) => reaches.has(call)) ||
         context?.functions.some((fn) => functions.has(fn)),
     )

@@ -162,12 +162,8 @@ function schedules(reviewed: Reviewed): readonly Question[] {
 }
 
 function oneSidedTopics(reviewed: Reviewed): readonly Question[] {
-  const { topics: all, services } = reviewed.system;
-  // A subclass whose base class subscribes for it is an entry point named after its topics.
-  const inherited = services
-    .flatMap(({ entries }) => entries)
-    .flatMap(({ registeredAt, name }) => (registeredAt && name.startsWith('on ') ? name.slice('on '.length).split(', ') : []));
-  const unread = new Set(all.filter(({ name, consumers }) => consumers.length === 0 && !inherited.includes(name)).map(({ name }) => name));
+  const { topics: all } = reviewed.system;
+  const unread = new Set(all.filter(({ consumers }) => consumers.length === 0).map(({ name }) => name));
   return judgedServices(reviewed).flatMap((service) =>
     service.publishes.flatMap(({ site, topics }) =>
       topics

@@ -13,9 +13,8 @@ import { guardsOf, harmOf, repeatsOf, worstWrite } from './worker-repeats.ts';
 export function workerTable(reviewed: Reviewed): readonly Worker[] {
   const sites = sitesOf(reviewed);
   const isUnguarded = ({ guards }: Worker): number => Number(guards.every(({ state }) => state !== 'seen'));
-  const workers = findWorkers(reviewed);
-  return workers
-    .map((worker) => rowOf(worker, ownWork(worker, workers), sites))
+  return findWorkers(reviewed)
+    .map((worker) => rowOf(worker, ownWork(worker), sites))
     .sort(
       (a, b) =>
         a.harm - b.harm ||

@@ -21,7 +21,7 @@ export function lambdaHandlers(
 
 /** Whether two descriptions are of one entry point. */
 export function isSameEntry(a: EntryReach | undefined, b: EntryReach): boolean {
-  return a?.location.start.offset === b.location.start.offset && a.location.path === b.location.path && a.name === b.name;
+  return a?.id === b.id;
 }
 
 /** Adds the limits of the server, the Lambda function, the gateway and the mesh. */

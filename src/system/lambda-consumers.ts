@@ -16,7 +16,7 @@ export function lambdaConsumers(
     const queue = queues.find(({ id }) => id === trigger.queue);
     const policy = queue ? policyOfQueue(queue) : policyOfTrigger(trigger, lambda);
     if (policy === undefined) return [];
-    const common = { library: undefined, location: entry?.location, through: [], entry, lambda, ...policy };
+    const common = { library: undefined, location: entry?.location, entry, lambda, ...policy };
     const forwarded = (queue?.subscriptions ?? []).map((subscription): ConsumerModel => ({
       ...common,
       ...subscription,

@@ -8,16 +8,15 @@ import { sideEffectOf } from '../../summaries/side-effects/side-effect.ts';
 import { isPayment } from '../../summaries/side-effects/value-movement.ts';
 import { calleeName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
-import { consumersIn, indirectConsumersIn, secondRunOf, workflowTasksIn } from '../messaging/index.ts';
+import { isTask, secondRunOf, workersIn } from '../messaging/index.ts';
 import { classifyIdempotencyKey, defaultRedeliveries } from '../retries/index.ts';
 import { paymentOf } from '../topology/index.ts';
 import { siteAt } from './site.ts';
 
 /** Consumers that can get a message twice and reach a write without a key. */
 export function consumerWrites(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  const tasks = workflowTasksIn(program, unit).filter(({ hasRetrySite }) => !hasRetrySite);
-  const consumers = [...consumersIn(program, unit), ...indirectConsumersIn(program, unit), ...tasks];
-  const workflows = new Map(tasks.map(({ handler, resumed }) => [handler, resumed?.fn]));
+  const consumers = workersIn(program, unit).filter((worker) => !isTask(worker) || !worker.hasRetrySite);
+  const workflows = new Map(consumers.filter(isTask).map(({ handler, resumed }) => [handler, resumed?.fn]));
   return consumers.flatMap(({ site: { location, redelivery }, handler }): HotspotSite[] => {
     if (handler === undefined || redelivery.kind === 'none') return [];
     const repeats = mostHarmful(secondRunOf(program, handler, workflows.get(handler)).duplicates)?.repeats;
