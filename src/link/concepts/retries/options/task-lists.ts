@@ -8,11 +8,12 @@ import type { FunctionValue } from '../../../values/abstract.ts';
 import { argument, optionsArgument } from '../../../values/arguments.ts';
 import type { Program } from '../../../values/program.ts';
 import { stringConstant } from '../effects/call-inputs.ts';
+import type { RegisteredHandler } from '../effects/job-handlers.ts';
 import { retryFactsNamed, type OptionSite } from './site.ts';
 
 /** The calls that add a job for a listed task. Their retries are built in, so `optionSites` leaves them out. */
 export const taskListSites = defineQuery(
-  (program: Program, from: FileUnit): readonly { readonly site: OptionSite; readonly handled: readonly FunctionValue[] }[] => {
+  (program: Program, from: FileUnit): readonly { readonly site: OptionSite; readonly handled: readonly RegisteredHandler[] }[] => {
     const units = unitsInScope(program, from);
     const tasks = units.flatMap((unit) => tasksIn(program, unit));
     if (tasks.length === 0) return [];
@@ -23,7 +24,7 @@ export const taskListSites = defineQuery(
         if (facts?.form !== 'redelivery' || facts.asked !== 'implicit') return [];
         // A function that is called without a client takes the connection's options first.
         const name = stringConstant(argument(program, ref, 0)) ?? stringConstant(argument(program, ref, 1));
-        const handled = tasks.filter((task) => task.library === callee.library.id && task.name === name).flatMap(({ fns }) => fns);
+        const handled = tasks.filter((task) => task.library === callee.library.id && task.name === name).flatMap(({ fns }) => fns.map((fn) => ({ fn })));
         const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
         return [{ site: { ref, callee, facts, options, explicit: false }, handled }];
       }),
