@@ -213,6 +213,7 @@ const LINK_FOLDERS = within('src/link', [
     'liveness',
     'transactions',
     'messaging',
+    'queue-uses',
     'webhooks',
     'short-lived',
     'breakers',

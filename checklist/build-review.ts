@@ -25,6 +25,7 @@ import { meetingQuestions } from './sections/meeting.ts';
 import { openCauses } from './sections/open-causes.ts';
 import { questions } from './sections/questions.ts';
 import { edgeRows, serviceRows } from './sections/service-tables.ts';
+import { unseenWork } from './sections/unseen-work.ts';
 import { workerTable } from './sections/worker-table.ts';
 import { judgeWithAnswers } from './verdicts/apply-answers.ts';
 import { withDismissedHotspots } from './verdicts/dismissed-hotspots.ts';
@@ -57,6 +58,7 @@ export function buildReview(
   const background = backgroundWork(reviewed);
   const causes = openCauses(items, answers, reviewed);
   const workers = reviewed.contain('listing the background work', () => workerTable(reviewed));
+  const unseen = reviewed.contain('looking for unseen background work', () => unseenWork(reviewed, workers ?? [])) ?? [];
   const unanswered = items.filter(({ id }) => !answers.some(({ item, status }) => item === id && status === 'applied'));
   const open = openHotspotsOf({ guidelines: judged });
   const ofAnalysis = ranked.filter((risk): risk is SystemRisk => !isReviewerRisk(risk));
@@ -86,6 +88,7 @@ export function buildReview(
     systemRisks: ofAnalysis,
     blindSpots: blindSpots(reviewed.gaps, items),
     ...(meeting.length > 0 && { meeting }),
+    ...(unseen.length > 0 && { unseenWork: unseen }),
     questions: questions(open, unanswered, reviewed),
     ...(causes.length > 0 && { openCauses: causes }),
     ...(written && { answers }),

@@ -9,6 +9,7 @@ import type { Action, ReviewedTriage, ReviewerRisk } from './review-decisions.ts
 import type { GuidelineReview, OpenCause } from './review-items.ts';
 import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
 import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
+import type { UnseenWork } from './review-unseen-work.ts';
 import type { Worker } from './review-workers.ts';
 
 export type { ListedRisk } from './listed-risk.ts';
@@ -20,6 +21,7 @@ export type * from './review-decisions.ts';
 export type * from './review-items.ts';
 export type * from './review-system.ts';
 export type * from './review-tables.ts';
+export type * from './review-unseen-work.ts';
 export type * from './review-workers.ts';
 
 /** Unless noted, the optional lists are absent only from stored reports of earlier releases. */
@@ -61,6 +63,8 @@ export interface Review {
   readonly blindSpots?: readonly BlindSpot[];
   /** At most three, the most important first; absent if there are none. */
   readonly meeting?: readonly MeetingQuestion[];
+  /** Further questions for the meeting, one for each library; absent if there are none. */
+  readonly unseenWork?: readonly UnseenWork[];
   /** Absent if no open items share a cause. */
   readonly openCauses?: readonly OpenCause[];
   /** At most ten. */

@@ -52,6 +52,7 @@ export function noSites(path: string): FileSites {
     webhookRepeats: [],
     webhookFailures: [],
     consumers: [],
+    queueUses: [],
     acknowledgements: [],
     dualWrites: [],
     publishPromises: [],

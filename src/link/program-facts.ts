@@ -13,6 +13,7 @@ import type { LeaderLease, LockAcquisition, LockRelease, TwoStepLock } from './f
 import type { Acknowledgement, ConsumerSite, DualWrite, PublishSite, UnfinishedWork } from './facts/messaging.ts';
 import type { Location, Truncation } from './facts/place.ts';
 import type { ClaimSite } from './facts/claims.ts';
+import type { QueueUse } from './facts/queue-uses.ts';
 import type { CheckThenAct } from './facts/races.ts';
 import type { RetryConstruct, RetryNest } from './facts/retries.ts';
 import type { Safeguard } from './facts/safeguards.ts';
@@ -37,6 +38,7 @@ export type * from './facts/locks.ts';
 export type * from './facts/messaging.ts';
 export type * from './facts/place.ts';
 export type * from './facts/claims.ts';
+export type * from './facts/queue-uses.ts';
 export type * from './facts/races.ts';
 export type * from './facts/retries.ts';
 export type * from './facts/safeguards.ts';
@@ -94,6 +96,7 @@ export interface FileSites {
   readonly webhookRepeats?: readonly WebhookSite[];
   readonly webhookFailures?: readonly WebhookSite[];
   readonly consumers: readonly ConsumerSite[];
+  readonly queueUses?: readonly QueueUse[];
   readonly acknowledgements: readonly Acknowledgement[];
   readonly dualWrites: readonly DualWrite[];
   readonly updates: readonly ReadModifyWrite[];

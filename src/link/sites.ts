@@ -33,6 +33,7 @@ import { dualWritesOf } from './concepts/messaging/dual-writes.ts';
 import { publishesOf, publishPromisesOf } from './concepts/messaging/publishes.ts';
 import { redeliveredIn } from './concepts/messaging/redelivered.ts';
 import { unfinishedWorkOf } from './concepts/messaging/unfinished-work.ts';
+import { queueUsesIn } from './concepts/queue-uses/queue-uses.ts';
 import { racesOf } from './concepts/races/sites.ts';
 import { bulkReadsOf } from './concepts/responses/bulk-reads.ts';
 import { responsesOf } from './concepts/responses/status-checks.ts';
@@ -112,6 +113,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   webhookRepeats: webhookRepeatsOf,
   webhookFailures: webhookFailuresOf,
   consumers: consumersOf,
+  queueUses: queueUsesIn,
   acknowledgements: acknowledgementsOf,
   dualWrites: dualWritesOf,
   updates: updatesOf,

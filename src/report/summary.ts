@@ -3,7 +3,7 @@ import { createPalette, type Palette } from './palette.ts';
 import { changeCounts, changeNotes, entryHeadline } from './review/changes.ts';
 import { evidenceTable } from './review/evidence.ts';
 import { groupBy } from './review/group-by.ts';
-import { MEETING, placesLine } from './review/meeting.ts';
+import { askedInMeeting, MEETING, placesLine } from './review/meeting.ts';
 import { andMore, DRAFT_NOTE, openingPage, topDrafts, topRisks, type OpeningPage } from './review/opening-page.ts';
 import { firstSentence, oneLine, placeLabel } from './review/phrases.ts';
 import { citedLine, headlineOf, isFromReviewer, peopleOf, placePrefix, placesOf, reasonOf, type RiskPlace } from './review/risks.ts';
@@ -132,8 +132,8 @@ function riskParagraphs(review: Review, page: OpeningPage, palette: Palette): re
   ];
 }
 
-function meetingLines({ meeting = [] }: Review, palette: Palette): readonly Line[] {
-  const lines = meeting.flatMap((asked) => [
+function meetingLines(review: Review, palette: Palette): readonly Line[] {
+  const lines = askedInMeeting(review).flatMap((asked) => [
     { text: `   - ${palette.bold(visible(asked.what))}`, indent: 5 },
     indented(visible(asked.question), 5),
     indented(placesLine(asked, { place: (at) => palette.cyan(visible(placeLabel(at))), code: visible }), 5),

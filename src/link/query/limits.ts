@@ -346,6 +346,8 @@ export const limits = {
     writeCalls: 2,
     /** Definition: a function further from the broker is a use case that happens to publish, not a wrapper. */
     publishWrappers: 3,
+    /** Definition: a table of functions further from a worker's handler chooses a step of one job, not the job. */
+    dispatchCalls: 2,
   },
 
   topology: {

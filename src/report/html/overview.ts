@@ -2,7 +2,7 @@
 import type { Review } from '../../../checklist/index.ts';
 import { changeCounts } from '../review/changes.ts';
 import type { Markup } from '../review/markup.ts';
-import { MEETING, placesLine } from '../review/meeting.ts';
+import { askedInMeeting, MEETING, placesLine } from '../review/meeting.ts';
 import { andMore, DRAFT_NOTE, type OpeningPage } from '../review/opening-page.ts';
 import { EVIDENCE_LEGEND } from '../review/phrases.ts';
 import { element } from './element.ts';
@@ -43,9 +43,9 @@ export function overview(review: Review, page: OpeningPage, markup: Markup): str
   );
 }
 
-function meetingBlock({ meeting = [] }: Review, markup: Markup): string {
+function meetingBlock(review: Review, markup: Markup): string {
   const { text, paragraph } = markup;
-  const cards = meeting.map((asked) =>
+  const cards = askedInMeeting(review).map((asked) =>
     element(
       'li',
       {},

@@ -1,0 +1,18 @@
+/** The part of a review that says which background work it could not list. */
+import type { Place } from './place.ts';
+
+/** A queue or workflow library behind which work runs that `workers` does not list. */
+export interface UnseenWork {
+  /** A product or a package. */
+  readonly library: string;
+  /** The first of these that applies. */
+  readonly reason: 'unresolved-handler' | 'shared-registration' | 'unlisted-workflows' | 'no-worker' | 'untraced' | 'unknown-package';
+  /** One sentence: the service, the library, and what was not seen. */
+  readonly what: string;
+  readonly question: string;
+  readonly at: Place;
+  /** Those for which any reason applies. */
+  readonly services: readonly string[];
+  /** The queues and topics that are sent to, and for which no worker was found. */
+  readonly queues?: readonly string[];
+}

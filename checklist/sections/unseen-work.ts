@@ -1,0 +1,156 @@
+/** Asks what runs behind a queue or workflow engine, where the table of workers cannot say. */
+import type { Location, QueueUse } from '../../src/link/program-facts.ts';
+import type { ServiceModel } from '../../src/system/index.ts';
+import { comparePlaces, compareText, placeOf } from '../model/place.ts';
+import type { Place, UnseenWork, Worker } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+type Reason = UnseenWork['reason'];
+
+interface Lead {
+  readonly library: string;
+  readonly reason: Reason;
+  readonly service: string;
+  readonly at: Place;
+  readonly queues?: readonly string[];
+}
+
+/** The most specific first. Each completes "The service uses the library, but …". */
+const REASONS: Readonly<Record<Reason, string>> = {
+  'unresolved-handler': 'the code that one of its workers runs was not found',
+  'shared-registration': 'one row of the table stands for several of its jobs',
+  'unlisted-workflows': 'the workflows that its worker loads were not found',
+  'no-worker': 'no worker was found for what is sent',
+  untraced: 'no send or worker was traced',
+  'unknown-package': 'that package is not in the catalog, so its workers are not listed',
+};
+
+const OF_REGISTRATION: Partial<Record<QueueUse['kind'], Reason>> = {
+  unresolved: 'unresolved-handler',
+  loop: 'shared-registration',
+  dispatch: 'shared-registration',
+};
+
+/** Their senders name an exchange, topic or pattern, and their workers a queue or subscription. */
+const ROUTING_BROKERS = ['RabbitMQ', 'Google Pub/Sub', 'Azure Service Bus', 'NATS', 'MQTT', 'SNS', 'EventBridge', 'Inngest'];
+const MAX_NAMES = 3;
+
+/** One question for each library. */
+export function unseenWork(reviewed: Reviewed, workers: readonly Worker[]): readonly UnseenWork[] {
+  const uses = reviewed.sites.flatMap(({ queueUses = [] }) => queueUses);
+  const order = Object.keys(REASONS);
+  const leads = reviewed.system.services
+    .flatMap((service) => {
+      const own = uses.filter(({ location, registration = location }) => service.files.has(registration.path));
+      return [
+        ...openRegistrations(service, own, uses, workers),
+        ...unansweredSends(service, uses, reviewed),
+        ...untracedImports(service, own, uses, reviewed),
+        ...unknownPackages(service, own, reviewed),
+      ];
+    })
+    .filter(({ at }) => reviewed.includesPath(at.path))
+    .sort((a, b) => order.indexOf(a.reason) - order.indexOf(b.reason) || comparePlaces(a.at, b.at) || compareText(a.service, b.service));
+  return leads
+    .filter((lead, index) => leads.findIndex(({ library }) => library === lead.library) === index)
+    .map((first) =>
+      questionOf(
+        first,
+        leads.filter(({ library }) => library === first.library),
+      ),
+    );
+}
+
+function openRegistrations(
+  service: ServiceModel,
+  own: readonly QueueUse[],
+  all: readonly QueueUse[],
+  workers: readonly Worker[],
+): readonly Lead[] {
+  return own.flatMap(({ kind, library, location, registration = location }): readonly Lead[] => {
+    const lead = { library, service: service.name, at: placeOf(location) };
+    if (kind === 'workflow-host') return listsWorkflows(library, all, workers) ? [] : [{ ...lead, reason: 'unlisted-workflows' }];
+    const reason = OF_REGISTRATION[kind];
+    return reason === undefined || isListedByCallers(registration, service, workers) ? [] : [{ ...lead, reason }];
+  });
+}
+
+/** The table lists the callers of a wrapper or the subclasses of a base class, each with its handler, in place of the registration. */
+function isListedByCallers(registration: Location, { consumers, entries }: ServiceModel, workers: readonly Worker[]): boolean {
+  const { path, start, end } = registration;
+  const isInside = (at: Place): boolean => at.path === path && start.line <= at.line && at.line <= end.line;
+  if (workers.some(({ at }) => isInside(at))) return false;
+  const callers = consumers.filter(({ through }) => through.some((step) => isInside(placeOf(step))));
+  if (callers.some(({ entry }) => entry === undefined)) return false;
+  return callers.length > 0 || entries.some(({ registeredAt }) => registeredAt !== undefined && isInside(placeOf(registeredAt)));
+}
+
+/** Activities are listed at the worker that registers them, and workflows in their own files. */
+function listsWorkflows(library: string, uses: readonly QueueUse[], workers: readonly Worker[]): boolean {
+  return workers.some(({ kind, at }) => {
+    const inFile = kind === 'workflow' ? uses.filter((use) => use.library === library && use.location.path === at.path) : [];
+    return inFile.length > 0 && inFile.every((use) => use.kind === 'import');
+  });
+}
+
+function unansweredSends(service: ServiceModel, uses: readonly QueueUse[], reviewed: Reviewed): readonly Lead[] {
+  const sends = reviewed.system.dependencies
+    .filter((dependency) => dependency.service === service && dependency.peer.kind === 'broker')
+    .flatMap(({ publishes }) => publishes);
+  const consumers = reviewed.allServices.flatMap((one) => one.consumers);
+  return sends.flatMap(({ site: { broker, location }, topics }): readonly Lead[] => {
+    const lead = { library: broker, service: service.name, at: placeOf(location), reason: 'no-worker' } as const;
+    if (!hasWorker(broker, uses, reviewed)) return [{ ...lead, queues: topics }];
+    const served = consumers.filter((consumer) => consumer.broker === broker).map((consumer) => consumer.topics);
+    const areComparable = served.length > 0 && served.every((names) => names.length > 0 && names.every(isLiteral));
+    if (!areComparable || ROUTING_BROKERS.includes(broker)) return [];
+    const queues = topics.filter((name) => isLiteral(name) && !served.some((names) => names.includes(name)));
+    return queues.length === 0 ? [] : [{ ...lead, queues }];
+  });
+}
+
+/** `$NAME` is a setting without a known value, and may equal any other name. */
+function isLiteral(name: string): boolean {
+  return !name.startsWith('$');
+}
+
+function hasWorker(library: string, uses: readonly QueueUse[], { allServices }: Reviewed): boolean {
+  return uses.some((use) => use.library === library && use.kind !== 'import') || allServices.some((one) => runsWorker(one, library));
+}
+
+function runsWorker({ consumers, entries }: ServiceModel, library: string): boolean {
+  return consumers.some(({ broker }) => broker === library) || entries.some(({ delivery }) => delivery?.sources.includes(library));
+}
+
+/** A client that only reads, or whose sends are not seen, hides nothing if the repository's workers of that library are listed. */
+function untracedImports(service: ServiceModel, own: readonly QueueUse[], all: readonly QueueUse[], reviewed: Reviewed): readonly Lead[] {
+  return own
+    .filter(({ library }) => !hasWorker(library, all, reviewed) && !service.publishes.some(({ site }) => site.broker === library))
+    .map(({ library, location }) => ({ library, service: service.name, at: placeOf(location), reason: 'untraced' }));
+}
+
+/** The catalog may know the product of a package that it does not describe. */
+function unknownPackages({ name: service, files }: ServiceModel, own: readonly QueueUse[], { system }: Reviewed): readonly Lead[] {
+  return system.unknownImports
+    .filter(({ kind, location }) => kind === 'queue' && files.has(location.path))
+    .map(({ name, location }) => {
+      const product = own.find((use) => use.module === name || use.module?.startsWith(`${name}/`))?.library;
+      return { library: product ?? name, service, at: placeOf(location), reason: 'unknown-package' };
+    });
+}
+
+function questionOf({ library, reason, at, service }: Lead, leads: readonly Lead[]): UnseenWork {
+  const queues = [...new Set(leads.flatMap((lead) => lead.queues ?? []))].sort(compareText);
+  const services = [...new Set(leads.map((lead) => lead.service))].sort(compareText);
+  const more = queues.length > MAX_NAMES ? ` and ${queues.length - MAX_NAMES} more` : '';
+  const sentTo = reason === 'no-worker' && queues.length > 0 ? ` to ${queues.slice(0, MAX_NAMES).join(', ')}${more}` : '';
+  return {
+    library,
+    reason,
+    what: `${service} uses ${library}, but ${REASONS[reason]}${sentTo}.`,
+    question: 'What runs there, and what happens if it runs twice or never?',
+    at,
+    services,
+    ...(queues.length > 0 && { queues }),
+  };
+}

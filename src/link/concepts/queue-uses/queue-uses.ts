@@ -1,0 +1,61 @@
+/** Finds the imports of queue and workflow libraries, and says how much of each worker's registration is resolved. */
+import { workflowEngines, type Product } from '../../../catalog/index.ts';
+import type { LibraryFacts } from '../../../catalog/schema.ts';
+import { operationsIn, type FoundCall } from '../../callgraph/search.ts';
+import { ITERATING_METHOD } from '../../heuristics/misses.ts';
+import { enclosing } from '../../ir/enclosing.ts';
+import { locate, type FileUnit } from '../../ir/unit.ts';
+import type { QueueUse } from '../../program-facts.ts';
+import { sitesAt } from '../../query/truncation.ts';
+import { functionsByPath, handlerArguments } from '../../summaries/entries/handlers.ts';
+import { productOfModule } from '../../summaries/products.ts';
+import type { CallRef } from '../../values/abstract.ts';
+import type { Program } from '../../values/program.ts';
+import { calledName } from '../../values/words.ts';
+import { consumerAt } from '../messaging/index.ts';
+import { dispatchIn } from './dispatch.ts';
+
+export function queueUsesIn(program: Program, unit: FileUnit): readonly QueueUse[] {
+  const imports = unit.facts.imports.flatMap(({ specifier, span, typeOnly }): readonly QueueUse[] => {
+    const library = typeOnly ? undefined : queueName(productOfModule(specifier));
+    const isPackage = library !== undefined && program.binder.resolve(unit.path, specifier).kind === 'package';
+    return isPackage ? [{ kind: 'import', library, module: specifier, location: locate(unit, span) }] : [];
+  });
+  const registrations = operationsIn(program, unit, 'handler').filter(({ callee }) => callee.operation.entry !== 'request');
+  return [...imports, ...registrations.flatMap((found) => sitesAt(unit, [found.call], () => usesAt(program, unit, found)))];
+}
+
+function usesAt(program: Program, unit: FileUnit, { call, callee: { library, operation } }: FoundCall<'handler'>): readonly QueueUse[] {
+  const ref = { unit, call };
+  const consumer = consumerAt(program, ref);
+  const name = queueNameOf(library) ?? (consumer?.site.redelivery.kind === 'none' ? undefined : consumer?.site.broker);
+  if (name === undefined) return [];
+  const registration = locate(unit, call.span);
+  const use = (kind: QueueUse['kind'], location = registration): QueueUse => ({ kind, library: name, location, registration });
+  const host = operation.activitiesOf === undefined ? [] : [use('workflow-host')];
+  const tasks = functionsByPath(program, ref, operation);
+  if (tasks.length > 0) return [...host, use(tasks.every(([, found]) => found.length > 0) ? 'worker' : 'unresolved')];
+  if (isForEachElement(ref) && consumer?.site.topics.length !== 1) return [...host, use('loop')];
+  const handlers = consumer?.handler ? [consumer.handler] : handlerArguments(program, ref, operation);
+  if (handlers.length === 0) return [...host, use(operation.runs === 'decorated' ? 'worker' : 'unresolved')];
+  const [dispatch] = handlers.flatMap((handler) => dispatchIn(program, handler) ?? []);
+  return [...host, dispatch === undefined ? use('worker') : use('dispatch', locate(dispatch.unit, dispatch.call.span))];
+}
+
+function queueNameOf({ packages }: LibraryFacts): string | undefined {
+  return packages.flatMap((name) => queueName(productOfModule(name)) ?? [])[0];
+}
+
+/** Publishers and consumers name the services of AWS without that prefix. */
+function queueName(product: Product | undefined): string | undefined {
+  if (product === undefined) return undefined;
+  const isEngine = [...workflowEngines.values()].some(({ title }) => title === product.name);
+  return product.kind === 'broker' || isEngine ? product.name.replace(/^AWS /, '') : undefined;
+}
+
+/** A `while` loop around a registration reconnects one worker. */
+function isForEachElement({ unit, call }: CallRef): boolean {
+  const iterator = unit.index.passedTo.get(call.function)?.call;
+  if (iterator !== undefined && ITERATING_METHOD.test(calledName(unit, iterator) ?? '')) return true;
+  return enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.over !== undefined);
+}
