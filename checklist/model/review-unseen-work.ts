@@ -6,7 +6,8 @@ export interface UnseenWork {
   /** A product or a package. */
   readonly library: string;
   /** The first of these that applies. */
-  readonly reason: 'unresolved-handler' | 'shared-registration' | 'unlisted-workflows' | 'no-worker' | 'untraced' | 'unknown-package';
+  readonly reason:
+    'unresolved-handler' | 'shared-registration' | 'unlisted-workflows' | 'no-trigger' | 'no-worker' | 'untraced' | 'unknown-package';
   /** One sentence: the service, the library, and what was not seen. */
   readonly what: string;
   readonly question: string;

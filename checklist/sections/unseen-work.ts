@@ -20,6 +20,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
   'unresolved-handler': 'the code that one of its workers runs was not found',
   'shared-registration': 'one row of the table stands for several of its jobs',
   'unlisted-workflows': 'the workflows that its worker loads were not found',
+  'no-trigger': 'nothing was seen to start several of its functions',
   'no-worker': 'no worker was found for what is sent',
   untraced: 'no send or worker was traced',
   'unknown-package': 'that package is not in the catalog, so its workers are not listed',
@@ -38,12 +39,17 @@ const MAX_NAMES = 3;
 /** One question for each library. */
 export function unseenWork(reviewed: Reviewed, workers: readonly Worker[]): readonly UnseenWork[] {
   const uses = reviewed.sites.flatMap(({ queueUses = [] }) => queueUses);
+  const wrapped = reviewed.sites
+    .flatMap(({ consumers }) => consumers)
+    .flatMap(({ path, registeredAt }) => (path.length > 0 && registeredAt) || []);
   const order = Object.keys(REASONS);
   const leads = reviewed.system.services
     .flatMap((service) => {
       const own = uses.filter(({ location, registration = location }) => service.files.has(registration.path));
       return [
-        ...openRegistrations(service, own, uses, workers),
+        ...openRegistrations(service, own, uses, workers, wrapped),
+        ...unresolvedConsumers(service),
+        ...untriggeredFunctions(service),
         ...unansweredSends(service, uses, reviewed),
         ...untracedImports(service, own, uses, reviewed),
         ...unknownPackages(service, own, reviewed),
@@ -66,23 +72,35 @@ function openRegistrations(
   own: readonly QueueUse[],
   all: readonly QueueUse[],
   workers: readonly Worker[],
+  wrapped: readonly Location[],
 ): readonly Lead[] {
   return own.flatMap(({ kind, library, location, registration = location }): readonly Lead[] => {
     const lead = { library, service: service.name, at: placeOf(location) };
     if (kind === 'workflow-host') return listsWorkflows(library, all, workers) ? [] : [{ ...lead, reason: 'unlisted-workflows' }];
     const reason = OF_REGISTRATION[kind];
-    return reason === undefined || isListedByCallers(registration, service, workers) ? [] : [{ ...lead, reason }];
+    const used = [...wrapped, ...service.entries.flatMap(({ registeredAt }) => registeredAt ?? [])];
+    return reason === undefined || (kind !== 'loop' && isListedByUsers(registration, used, workers)) ? [] : [{ ...lead, reason }];
   });
 }
 
 /** The table lists the callers of a wrapper or the subclasses of a base class, each with its handler, in place of the registration. */
-function isListedByCallers(registration: Location, { consumers, entries }: ServiceModel, workers: readonly Worker[]): boolean {
-  const { path, start, end } = registration;
+function isListedByUsers({ path, start, end }: Location, used: readonly Location[], workers: readonly Worker[]): boolean {
   const isInside = (at: Place): boolean => at.path === path && start.line <= at.line && at.line <= end.line;
-  if (workers.some(({ at }) => isInside(at))) return false;
-  const callers = consumers.filter(({ through }) => through.some((step) => isInside(placeOf(step))));
-  if (callers.some(({ entry }) => entry === undefined)) return false;
-  return callers.length > 0 || entries.some(({ registeredAt }) => registeredAt !== undefined && isInside(placeOf(registeredAt)));
+  return used.map(placeOf).some(isInside) && !workers.some(({ at }) => isInside(at));
+}
+
+/** Those that only a manifest registers. */
+function unresolvedConsumers({ name: service, consumers }: ServiceModel): readonly Lead[] {
+  return consumers.flatMap(({ broker, entry, location, lambda, at }): readonly Lead[] => {
+    if (entry !== undefined || lambda === undefined) return [];
+    return [{ library: broker, service, at: placeOf(location ?? at), reason: 'unresolved-handler' }];
+  });
+}
+
+/** A state machine that was not read leaves several. A single one is usually an authorizer or a custom resource. */
+function untriggeredFunctions({ name: service, functions, analysed }: ServiceModel): readonly Lead[] {
+  const found = functions.filter(({ triggers, disabled }) => analysed && triggers.length === 0 && disabled !== true);
+  return found.length < 2 ? [] : found.map(({ at }) => ({ library: 'AWS Lambda', service, at: placeOf(at), reason: 'no-trigger' }));
 }
 
 /** Activities are listed at the worker that registers them, and workflows in their own files. */
@@ -124,8 +142,12 @@ function runsWorker({ consumers, entries }: ServiceModel, library: string): bool
 
 /** A client that only reads, or whose sends are not seen, hides nothing if the repository's workers of that library are listed. */
 function untracedImports(service: ServiceModel, own: readonly QueueUse[], all: readonly QueueUse[], reviewed: Reviewed): readonly Lead[] {
+  // SNS also sends text messages, and has no workers of its own.
   return own
-    .filter(({ library }) => !hasWorker(library, all, reviewed) && !service.publishes.some(({ site }) => site.broker === library))
+    .filter(
+      ({ library }) =>
+        library !== 'SNS' && !hasWorker(library, all, reviewed) && !service.publishes.some(({ site }) => site.broker === library),
+    )
     .map(({ library, location }) => ({ library, service: service.name, at: placeOf(location), reason: 'untraced' }));
 }
 

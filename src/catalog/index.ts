@@ -19,7 +19,7 @@ export { concurrentStreams, streams } from './streams.ts';
 export { callContexts, clientHolders, dispatchers, resolvers, tokenContainers, type Dispatcher, type Provision } from './wiring.ts';
 export { schemaMethods, tracingWrappers } from './client-extensions.ts';
 export * from './brokers.ts';
-export { workflowEngines, type WorkflowFacts } from './workflows.ts';
+export { platformTriggers, stepFunctions, workflowEngines, type TriggerFacts, type WorkflowFacts } from './workflows.ts';
 export { otherUrlTimeouts, postgresSession } from './shared/connection-urls.ts';
 export { dialects, nestTransports, peerlessPackages, products, type Product } from './products/index.ts';
 export { provenEdits } from './proven-edits.ts';

@@ -80,3 +80,45 @@ export const workflowEngines: ReadonlyMap<string, WorkflowFacts> = new Map<strin
     },
   ],
 ]);
+
+/** Its retries are written in the state machine, not in the code. */
+export const stepFunctions: DeliveryFacts = {
+  title: 'Step Functions',
+  evidence: [
+    {
+      kind: 'documented',
+      address: 'https://docs.aws.amazon.com/step-functions/latest/dg/concepts-error-handling.html',
+      says: 'an error fails the whole execution, unless the state retries or catches it',
+    },
+  ],
+};
+
+/** A call of a server convention whose handler runs for a task or an event. */
+export interface TriggerFacts extends Pick<DeliveryFacts, 'evidence'> {
+  readonly convention: string;
+  readonly registers: RegExp;
+  /** Each gives the number of attempts, or turns retries on. */
+  readonly options: readonly string[];
+  readonly attemptsByDefault: number;
+}
+
+/** The first that matches applies. */
+export const platformTriggers: readonly TriggerFacts[] = [
+  {
+    convention: 'firebase',
+    registers: /^on(?:TaskDispatched|Dispatch)$/,
+    options: ['retryConfig.maxAttempts'],
+    attemptsByDefault: 3,
+    evidence: [{ kind: 'types', version: '6.6.0', says: 'firebase-functions: maxAttempts of RetryConfig defaults to 3' }],
+  },
+  {
+    convention: 'firebase',
+    registers: /^on/,
+    options: ['retry', 'failurePolicy'],
+    attemptsByDefault: 1,
+    evidence: [
+      { kind: 'source', version: '6.6.0', file: 'lib/v2/providers/firestore.js', says: 'retry is false unless it is set' },
+      { kind: 'types', version: '6.6.0', says: 'firebase-functions/v1: failurePolicy is true or an object' },
+    ],
+  },
+];

@@ -84,7 +84,9 @@ describe('Ask in the meeting', () => {
     const { hotspots = [] } = await checkJson(root, '--preset', 'all', '--show', 'hotspots');
     expect(hotspots.map(({ source }) => source)).toEqual(expect.arrayContaining(['consumer-write', 'unknown-fanout', 'failure-pause']));
     expect((await reviewOf(root)).meeting).toBeUndefined();
-    expect((await fallacies(root, 'review')).stdout).not.toContain('Ask in the meeting');
+    // The prelude's queue is asked about, since it has no worker.
+    const section = /## Ask in the meeting\n([^#]+)/.exec((await fallacies(root, 'review')).stdout)?.[1];
+    expect(section?.trim().split('\n')).toEqual([expect.stringContaining('uses BullMQ')]);
   });
 
   it.each(['summary', 'md', 'html'])('stands on the opening page of %s, with the place and id', async (format) => {

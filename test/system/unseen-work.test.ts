@@ -40,8 +40,9 @@ describe('the question about unseen background work', () => {
     ],
     [
       'a wrapper that a loop calls',
-      'unresolved-handler',
+      'shared-registration',
       `${BOSS} function register(name, run) { return boss.work(name, run); }
+      await register('first', mail);
       for (const [name, run] of Object.entries({ mail, bill })) await register(name, run);`,
     ],
     [

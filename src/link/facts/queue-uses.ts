@@ -2,7 +2,7 @@
 import type { Location } from './place.ts';
 
 export interface QueueUse {
-  /** For a `dispatch`, the call that picks the handler. */
+  /** For a `dispatch`, the call that picks the handler. For a `loop`, the call in that loop. */
   readonly location: Location;
   /** Its name as a broker: `pg-boss`, `SQS`, `Temporal`. */
   readonly library: string;

@@ -1,6 +1,7 @@
 /** Finds the imports of queue and workflow libraries, and says how much of each worker's registration is resolved. */
-import { workflowEngines, type Product } from '../../../catalog/index.ts';
+import { stepFunctions, workflowEngines, type Product } from '../../../catalog/index.ts';
 import type { LibraryFacts } from '../../../catalog/schema.ts';
+import { callersOf } from '../../callgraph/callers.ts';
 import { operationsIn, type FoundCall } from '../../callgraph/search.ts';
 import { ITERATING_METHOD } from '../../heuristics/misses.ts';
 import { enclosing } from '../../ir/enclosing.ts';
@@ -36,6 +37,8 @@ function usesAt(program: Program, unit: FileUnit, { call, callee: { library, ope
   const tasks = functionsByPath(program, ref, operation);
   if (tasks.length > 0) return [...host, use(tasks.every(([, found]) => found.length > 0) ? 'worker' : 'unresolved')];
   if (isForEachElement(ref) && consumer?.site.topics.length !== 1) return [...host, use('loop')];
+  const looped = consumer?.site.topics.length === 0 ? callersInLoops(program, ref) : [];
+  if (looped.length > 0) return looped.map((caller) => use('loop', locate(caller.unit, caller.call.span)));
   const handlers = consumer?.handler ? [consumer.handler] : handlerArguments(program, ref, operation);
   if (handlers.length === 0) return [...host, use(operation.runs === 'decorated' ? 'worker' : 'unresolved')];
   const [dispatch] = handlers.flatMap((handler) => dispatchIn(program, handler) ?? []);
@@ -49,8 +52,15 @@ function queueNameOf({ packages }: LibraryFacts): string | undefined {
 /** Publishers and consumers name the services of AWS without that prefix. */
 function queueName(product: Product | undefined): string | undefined {
   if (product === undefined) return undefined;
-  const isEngine = [...workflowEngines.values()].some(({ title }) => title === product.name);
-  return product.kind === 'broker' || isEngine ? product.name.replace(/^AWS /, '') : undefined;
+  const name = product.name.replace(/^AWS /, '');
+  const isEngine = [...workflowEngines.values(), stepFunctions].some(({ title }) => title === name);
+  return product.kind === 'broker' || isEngine ? name : undefined;
+}
+
+/** `for (const job of jobs) register(job.name, job.run)`. */
+function callersInLoops(program: Program, { unit, call }: CallRef): readonly CallRef[] {
+  const callers = callersOf(program, { is: 'function', unit, function: call.function });
+  return callers.filter((caller) => caller.call.arguments.length > 0 && isForEachElement(caller));
 }
 
 /** A `while` loop around a registration reconnects one worker. */
