@@ -314,6 +314,8 @@ export interface Trigger {
   /** For a stream: whether attempts or record age are limited, and whether discarded records have a destination. Undefined: unknown. */
   readonly retriesEnd?: boolean | undefined;
   readonly keepsFailures?: boolean | undefined;
+  /** The state of a Step Functions state machine that invokes it. Its attempts are undefined if they are unresolved. */
+  readonly step?: { readonly name: string; readonly attempts: number | undefined };
 }
 
 /** SNS topics or EventBridge event types that are delivered to a queue. */

@@ -1,23 +1,11 @@
 /** The entry points of a service, each with the time limits that apply to it. */
 import type { Deployment, Fact, LambdaFunction } from '../deployment/index.ts';
-import type { EntryReach, Topology } from '../link/index.ts';
+import type { EntryReach } from '../link/index.ts';
 import { lineOf } from './line.ts';
 import type { EntryModel, TimeLimit } from './model.ts';
 import { rulesCovering, rulesForMethod } from './routes.ts';
 
-/** The handler of each function; undefined where it was not found. */
-export function lambdaHandlers(
-  functions: readonly LambdaFunction[],
-  topology: Topology,
-): ReadonlyMap<LambdaFunction, EntryReach | undefined> {
-  return new Map(
-    functions.map((lambda) => {
-      const kinds = lambda.triggers.map(({ kind }) => kind);
-      const by = kinds.includes('http') ? 'request' : kinds.includes('schedule') ? 'cron' : 'message';
-      return [lambda, lambda.entry && topology.exportedEntry(lambda.entry.path, lambda.entry.exportName ?? 'handler', by)];
-    }),
-  );
-}
+export { lambdaHandlers } from './lambda-handlers.ts';
 
 /** Whether two descriptions are of one entry point. */
 export function isSameEntry(a: EntryReach | undefined, b: EntryReach): boolean {
@@ -32,8 +20,9 @@ export function withLimits(
   { routes, mesh }: Deployment,
 ): EntryModel {
   const own = [...handlers].filter(([, handler]) => isSameEntry(handler, entry)).map(([lambda]) => lambda);
+  const all = [...handlers.keys()];
   // The routes of a web framework inside a function run under that function's limits.
-  const lambdas = own.length === 0 && handlers.size === 1 ? [...handlers.keys()] : own;
+  const lambdas = own.length === 0 && all.every(({ at, name }) => at === all[0]?.at && name === all[0].name) ? all.slice(0, 1) : own;
   const method = /^(GET|HEAD|POST|PUT|PATCH|DELETE) \//.exec(entry.name)?.[1];
   const leadingHere = <Rule extends { readonly service?: string | undefined; readonly path?: string | undefined }>(
     rules: readonly Rule[],
@@ -44,7 +33,10 @@ export function withLimits(
           rulesForMethod(method, rules).filter((rule) => rule.service === service),
         )
       : [];
-  const gateways = lambdas.length > 0 ? routes.filter(({ backend }) => lambdas.some(({ name }) => name === backend)) : leadingHere(routes);
+  const gateways =
+    lambdas.length > 0 && entry.by === 'request'
+      ? routes.filter(({ backend }) => lambdas.some(({ name }) => name === backend))
+      : leadingHere(routes);
   const bound = lambdas.length === 0 ? entry.latency?.bound : undefined;
   const limits = [
     ...(bound ? [{ what: 'the server timeout', ms: bound.ms, at: lineOf(bound.location) }] : []),

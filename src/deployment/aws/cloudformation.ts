@@ -8,6 +8,7 @@ import { Tree } from '../tree.ts';
 import { count, duration } from '../units.ts';
 import { HTTP_API_TIMEOUT_MS, LAMBDA_MEMORY_MB, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS, VISIBILITY_TIMEOUT_MS } from './defaults.ts';
 import { resolveIntrinsics, resourceId } from './intrinsics.ts';
+import { tasksOf, type StateTask } from './state-machines.ts';
 import { apiRoute, redriveOf, triggerOf } from './triggers.ts';
 
 export const LAMBDA_TOPICS: readonly Topic[] = ['services', 'functions', 'queues', 'routes', 'environment'];
@@ -40,6 +41,7 @@ export class Stack {
   addTo(repository: Repository, inventory: Inventory, failureTargets: readonly Tree[] = []): void {
     const resources = this.#template.get('Resources').entries;
     const targets = [...failureTargets, ...resources.map(([, resource]) => failureTarget(this.#properties(resource)))];
+    const tasks = this.tasks(repository);
     for (const [name, resource] of resources) {
       const type = resource.get('Type').partialText;
       const properties = this.#properties(resource);
@@ -47,7 +49,8 @@ export class Stack {
       const id = resourceId(this.#path, name);
       if (!isOff) inventory.subscriptions.push(...this.#topicSubscriptions(type, name, properties));
       if (type === 'AWS::Serverless::Function' || type === 'AWS::Lambda::Function') {
-        inventory.functions.push(this.#function(name, properties, isOff));
+        const steps = tasks.filter(({ target }) => target === id).map(({ trigger: step }) => step);
+        inventory.functions.push(this.#function(name, properties, isOff, steps));
       } else if (type === 'AWS::SQS::Queue' && !isOff) {
         inventory.queues.push({
           id,
@@ -65,6 +68,19 @@ export class Stack {
         repository.report('unsupported', resource.at, `Resources of type ${type} are not read.`, [...LAMBDA_TOPICS, 'workloads']);
       }
     }
+  }
+
+  /** The tasks of its state machines, whose definitions are in the template or in a file beside it. */
+  tasks(repository: Repository): StateTask[] {
+    return this.#template.get('Resources').entries.flatMap(([, resource]) => {
+      if (!resource.get('Type').partialText.endsWith('::StateMachine')) return [];
+      const properties = resource.get('Properties');
+      const file = properties.get('DefinitionUri').text;
+      const path = file === undefined ? undefined : join(this.#path, '..', file);
+      const definition =
+        path !== undefined && repository.files.includes(path) ? repository.document(path, ['functions']) : properties.get('Definition');
+      return tasksOf(definition, properties.get('DefinitionSubstitutions'));
+    });
   }
 
   /** The queues that an SNS resource subscribes. Either end may be the ARN of another stack's resource. */
@@ -107,7 +123,7 @@ export class Stack {
     return (isSam ? this.#template.get('Globals', 'Function').merge(own) : own).locatedAt(resource.at);
   }
 
-  #function(name: string, properties: Tree, disabled: boolean): DeclaredFunction {
+  #function(name: string, properties: Tree, disabled: boolean, steps: readonly Trigger[]): DeclaredFunction {
     const events = properties.get('Events').entries.map(([, event]) => event);
     const triggers = events.flatMap((event) => {
       const settings = event.get('Properties');
@@ -130,7 +146,7 @@ export class Stack {
         reservedConcurrency: properties.get('ReservedConcurrentExecutions').fact(count),
         deadLetter: failureConfig(properties).presence,
         environment: environmentOf(properties.get('Environment', 'Variables').entries),
-        triggers: [...triggers, ...this.#separateTriggers(name)],
+        triggers: [...triggers, ...this.#separateTriggers(name), ...steps],
         ...(disabled && { disabled }),
       },
     };

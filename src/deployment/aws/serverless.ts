@@ -7,10 +7,11 @@ import { Tree } from '../tree.ts';
 import { count, duration } from '../units.ts';
 import { LAMBDA_TOPICS, Stack } from './cloudformation.ts';
 import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SERVERLESS_MEMORY_MB, SERVERLESS_TIMEOUT_MS } from './defaults.ts';
-import { resolveIntrinsics } from './intrinsics.ts';
+import { resolveIntrinsics, resourceId } from './intrinsics.ts';
 import { stagesOf } from './serverless-stage.ts';
 import { resolveVariables } from './serverless-variables.ts';
 import { describeStages, productionStages } from './stages.ts';
+import { tasksOf, type StateTask } from './state-machines.ts';
 import { apiRoute, triggerOf } from './triggers.ts';
 
 /** Adds what Serverless Framework services declare, and returns the files that were read. */
@@ -56,12 +57,23 @@ function readService(repository: Repository, inventory: Inventory, path: string,
   ];
   const unread = parts.find((part) => part.isUnresolved)?.at ?? config.get('constructs').presence;
   if (unread) repository.report('dynamic', unread, 'Part of the Serverless configuration cannot be evaluated statically.', LAMBDA_TOPICS);
-  inventory.functions.push(...functions.map(([name, settings]) => functionOf(name, settings, provider, directoryOf(path), variant)));
-  new Stack(template, path, 'serverless').addTo(
+  const stack = new Stack(template, path, 'serverless');
+  const machines = config.get('stepFunctions', 'stateMachines').entries;
+  const tasks = [...stack.tasks(repository), ...machines.flatMap(([, machine]) => tasksOf(machine.get('definition')))];
+  for (const [name, settings] of functions) {
+    inventory.functions.push(functionOf(name, settings, provider, directoryOf(path), variant, stepsOf(name, path, tasks)));
+  }
+  stack.addTo(
     repository,
     inventory,
     functions.map(([, settings]) => failureTarget(settings)),
   );
+}
+
+/** A task names a function by its key, or by the logical id that the framework derives from that. */
+function stepsOf(name: string, path: string, tasks: readonly StateTask[]): Trigger[] {
+  const derived = `${name.charAt(0).toUpperCase()}${name.slice(1)}LambdaFunction`.replaceAll('-', 'Dash').replaceAll('_', 'Underscore');
+  return tasks.filter(({ target }) => [name, derived].some((id) => resourceId(path, id) === target)).map((task) => task.trigger);
 }
 
 function failureTarget(settings: Tree): Tree {
@@ -69,10 +81,10 @@ function failureTarget(settings: Tree): Tree {
   return target.get('arn').or(target);
 }
 
-function functionOf(name: string, settings: Tree, provider: Tree, code: string, variant: Stages): DeclaredFunction {
+function functionOf(name: string, settings: Tree, provider: Tree, code: string, variant: Stages, steps: Trigger[]): DeclaredFunction {
   const inherited = (key: string): Tree => settings.get(key).or(provider.get(key));
   const events = settings.get('events').items.flatMap((event) => event.entries.slice(0, 1));
-  const triggers = events.flatMap(([type, event]) => trigger(type, event));
+  const triggers = [...events.flatMap(([type, event]) => trigger(type, event)), ...steps];
   const url = settings.get('url');
   if (url.presence && url.text !== 'false') triggers.push({ kind: 'http', at: url.at });
   const onFailure = failureTarget(settings);

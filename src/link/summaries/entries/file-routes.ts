@@ -8,9 +8,10 @@ import { conventionCalls } from './convention-calls.ts';
 import { conventionExports } from './convention-exports.ts';
 import { functionsDeployedFrom } from './deployed-functions.ts';
 import type { Entry } from './entries.ts';
+import { nodeServerEntries } from './node-servers.ts';
 
 export function fileEntries(program: Program, unit: FileUnit): readonly Entry[] {
-  return [...conventionCalls(program, unit), ...entriesOfExports(program, unit)];
+  return [...conventionCalls(program, unit), ...nodeServerEntries(program, unit), ...entriesOfExports(program, unit)];
 }
 
 /** The handlers that the file exports under a server convention, or else its Lambda handlers. */
