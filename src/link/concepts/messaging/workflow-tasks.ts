@@ -15,6 +15,7 @@ import type { Program } from '../../values/program.ts';
 import { defaultRedeliveries, proxiedActivities } from '../retries/index.ts';
 import { valueAt } from './broker-calls.ts';
 import { hostedConsumer, type Consumer } from './consumers.ts';
+import { triggeredTasksIn } from './platform-triggers.ts';
 
 export interface WorkflowTask extends Consumer {
   readonly span: Span;
@@ -26,6 +27,8 @@ export interface WorkflowTask extends Consumer {
   readonly hasRetrySite: boolean;
   /** A workflow calls it through a proxy. */
   readonly isActivity?: true;
+  /** A platform runs it for a task or an event, outside any workflow. */
+  readonly isTriggered?: true;
   /** The function around the steps, if the engine runs it from its start on every resume and retry. */
   readonly resumed?: ResumedFunction | undefined;
 }
@@ -47,7 +50,7 @@ interface Work {
 /** `task({ run })`, `step.run('charge', work)`, `proxyActivities<typeof activities>(options)`. */
 export const workflowTasksIn = defineQuery(
   (program: Program, unit: FileUnit): readonly WorkflowTask[] => {
-    return [...operationsIn(program, unit, 'handler'), ...operationsIn(program, unit, 'client')].flatMap(({ call, callee }) => {
+    const ofEngines = [...operationsIn(program, unit, 'handler'), ...operationsIn(program, unit, 'client')].flatMap(({ call, callee }) => {
       const { operation, library } = callee;
       const engine = workflowEngines.get(library.id);
       if (engine === undefined) return [];
@@ -69,6 +72,7 @@ export const workflowTasksIn = defineQuery(
       if (steps.length === 0) return [toTask({ ...whole, fn })];
       return asSteps(steps.map((step) => toTask(fn?.unit === unit ? step : { ...step, ...whole })));
     });
+    return [...ofEngines, ...triggeredTasksIn(program, unit)];
   },
   { initial: [] },
 );

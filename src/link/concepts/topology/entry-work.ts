@@ -22,7 +22,7 @@ export function workOfEntry(program: Program, unit: FileUnit, entry: Entry): Ent
     policies: by === 'request' || repeater ? [] : policiesOf(program, unit, entry, tasks[0]),
     // A workflow may also write outside its steps.
     runs: [...steps, ...handlers.map((handler) => secondRunOf(program, handler))],
-    engine: tasks[0]?.site.broker ?? ofActivity(program, unit, entry)[0]?.title,
+    engine: tasks.find(({ isTriggered }) => !isTriggered)?.site.broker ?? ofActivity(program, unit, entry)[0]?.title,
   };
 }
 
