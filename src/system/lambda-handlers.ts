@@ -28,7 +28,7 @@ function handlersOf(lambda: LambdaFunction, topology: Topology): readonly Handle
       : [
           [
             { ...lambda, triggers: own },
-            { ...found, name: `${found.name} ${suffix}` },
+            { ...found, id: `${found.id} ${suffix}`, name: `${found.name} ${suffix}` },
           ],
         ];
   return [

@@ -114,7 +114,7 @@ function taskLocation({ unit, call }: CallRef, name: string, handler: FunctionVa
 }
 
 /** The consumer that a library call registers. */
-function consumerAt(program: Program, ref: CallRef): Consumer | undefined {
+export function consumerAt(program: Program, ref: CallRef): Consumer | undefined {
   const found = libraryCall(program, ref);
   const broker = found && consumesFrom(program, found);
   if (found === undefined || broker?.consume === undefined) return undefined;
