@@ -65,7 +65,7 @@ const stageBorders = [
     'system-joins-code-and-deployment',
     'The system model joins what link and deployment found. Verdicts belong to the checklist.',
     { path: '^src/system/' },
-    allBut('^src/system/', '^src/(link|deployment|discover)/index\\.ts$', CONVENTIONS),
+    allBut('^src/system/', '^src/(link|deployment|discover)/index\\.ts$', CONVENTIONS, BASE),
   ),
   forbid(
     'report-reads-review-and-findings',
