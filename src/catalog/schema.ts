@@ -1,4 +1,5 @@
 import type { AnswerFacts } from './schema/answers.ts';
+import type { BrokerFacts } from './schema/brokers.ts';
 import type { KindName } from './schema/calls.ts';
 import type { LeaseFacts, VersionedKeyFacts } from './schema/coordination.ts';
 import type { DeadlineFacts } from './schema/deadlines.ts';
@@ -20,6 +21,7 @@ export type * from './schema/delivery.ts';
 export type * from './schema/answers.ts';
 export type * from './schema/api.ts';
 export type * from './schema/arguments.ts';
+export type * from './schema/brokers.ts';
 export type * from './schema/calls.ts';
 export type * from './schema/clients.ts';
 export type * from './schema/coordination.ts';
@@ -107,10 +109,12 @@ export interface LibraryFacts {
   readonly implicitTransactionSwitch?: string;
   readonly versionedKeys?: VersionedKeyFacts;
   readonly leases?: readonly LeaseFacts[];
+  /** The first that matches a call applies. Required of an entry that sends or handles messages or jobs, unless `unstated` says why not. */
+  readonly brokers?: readonly BrokerFacts[];
   readonly scheduler?: SchedulerFacts;
   readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */
-  readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency', Unstated>>>;
+  readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency' | 'publish' | 'consume', Unstated>>>;
   /** What people get wrong about it, one sentence each, for `explain`. */
   readonly notes?: readonly string[];
 }

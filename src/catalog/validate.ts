@@ -3,7 +3,7 @@ import type { Condition, Evidence, Kind, LibraryFacts, Member, Operation, Remote
 
 /** What is wrong with a library's facts, each as `path: what`; empty when nothing is. The shape itself is the compiler's business. */
 export function validate(facts: LibraryFacts): string[] {
-  return [...identity(facts), ...references(facts), ...unused(facts), ...omissions(facts), ...evidence(facts)];
+  return [...identity(facts), ...references(facts), ...unused(facts), ...omissions(facts), ...brokerOmissions(facts), ...evidence(facts)];
 }
 
 /** The facts that this kind of library must state, if only as 'unknown'. */
@@ -16,9 +16,24 @@ function omissions({ kinds, category, store, baseError }: LibraryFacts): string[
   return omitted.map((path) => `${path}: not stated; write 'unknown' if it is`);
 }
 
-function remoteCallsOf({ call, construct, members = {} }: Kind): RemoteCallOperation[] {
-  const operations = [call ?? [], construct ?? [], ...Object.values(members)].flat();
-  return operations.filter((member): member is RemoteCallOperation => 'is' in member && member.is === 'remote-call');
+/** Without these facts, the sends and workers of a library are recognised but never listed. */
+function brokerOmissions({ kinds, brokers = [], unstated = {} }: LibraryFacts): string[] {
+  const operations = Object.values(kinds).flatMap(operationsOf);
+  const needed = {
+    publish: operations.some((one) => one.is === 'remote-call' && (one.delivers === 'message' || one.delivers === 'job')),
+    consume: operations.some((one) => one.is === 'handler' && (one.entry === 'message' || one.entry === 'job')),
+  };
+  return (['publish', 'consume'] as const)
+    .filter((side) => needed[side] && !(side in unstated) && !brokers.some((broker) => side in broker))
+    .map((side) => `brokers: none has '${side}'; state it, or say why not in unstated.${side}`);
+}
+
+function operationsOf({ call, construct, members = {} }: Kind): Operation[] {
+  return [call ?? [], construct ?? [], ...Object.values(members)].flat().filter((member): member is Operation => 'is' in member);
+}
+
+function remoteCallsOf(kind: Kind): RemoteCallOperation[] {
+  return operationsOf(kind).filter((operation) => operation.is === 'remote-call');
 }
 
 function identity(facts: LibraryFacts): string[] {

@@ -1,5 +1,5 @@
 /** Engines that run a task, step or activity again when it throws. */
-import type { Slot } from './brokers.ts';
+import type { Slot } from './schema/brokers.ts';
 import type { DeliveryFacts } from './schema/delivery.ts';
 
 export interface WorkflowFacts extends DeliveryFacts {

@@ -72,6 +72,18 @@ describe('validate', () => {
     );
   });
 
+  it('asks for the broker facts of an entry that sends or handles messages', () => {
+    const members = {
+      send: { is: 'remote-call', judged: 'client', effect: 'write', delivers: 'job' },
+      work: { is: 'handler', entry: 'job', runs: 0 },
+    } as const;
+    const queue = { ...facts, baseError: 'unknown', kinds: { client: { ...facts.kinds.client, members } } } as const;
+    const brokers = [{ name: 'X', publish: { topic: [] } }];
+    expect(validate(queue)).toEqual([expect.stringContaining("none has 'publish'"), expect.stringContaining("none has 'consume'")]);
+    expect(validate({ ...queue, brokers })).toEqual([expect.stringContaining("none has 'consume'")]);
+    expect(validate({ ...queue, brokers, unstated: { consume: { is: 'not-applicable', why: 'no broker' } } })).toEqual([]);
+  });
+
   it('names a kind that does not exist', () => {
     expect(validate({ ...facts, exports: { default: 'nobody' } })).toContain("exports.default: 'nobody' is not in kinds");
   });

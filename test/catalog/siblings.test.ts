@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { brokers, catalog, type LibraryFacts } from '../../src/catalog/index.ts';
+import { catalog, type LibraryFacts } from '../../src/catalog/index.ts';
 
 /** The facts that rarely differ between versions. Where their values may, only their presence is compared. */
 function profileOf(library: LibraryFacts): Record<string, unknown> {
@@ -15,7 +15,7 @@ function profileOf(library: LibraryFacts): Record<string, unknown> {
     implicitTransactionSwitch: library.implicitTransactionSwitch,
     pooled: ofKinds('pooled'),
     arguments: ofKinds('arguments'),
-    broker: [...new Set(brokers.filter((broker) => broker.library.test(library.id)).map(({ name }) => name))],
+    broker: [...new Set(library.brokers?.map(({ name }) => name))],
   };
 }
 

@@ -3,7 +3,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { failureProofs } from '../../lab/acks/failures/index.ts';
 import { ackProofs } from '../../lab/acks/proofs/index.ts';
 import { readAckResult, readFailureResults } from '../../lab/acks/results.ts';
-import { brokers } from '../../src/catalog/index.ts';
+import { brokers, catalog, type ConsumeFacts } from '../../src/catalog/index.ts';
 import { runCase } from '../support/run-case.ts';
 
 /** How each package registers `handle`. */
@@ -30,11 +30,13 @@ const STATEMENTS = {
   'calls reject': 'channel.reject(message);',
 };
 
+const consumeFactsOf = (id: string): ConsumeFacts | undefined => catalog.find((library) => library.id === id)?.brokers?.[0]?.consume;
+
 const runs = Object.entries(ackProofs).flatMap(([name, { versions }]) => versions.map((version) => ({ name, version })));
 
 describe.each(runs)('what acknowledges a message in $name $version', ({ name, version }) => {
   const measured = readAckResult(name).acknowledged[version];
-  const facts = brokers.find(({ library, consume }) => library.test(name) && consume !== undefined)?.consume;
+  const facts = consumeFactsOf(name);
   assert(measured !== undefined && facts !== undefined);
   const measuredWith = (option: string): boolean | undefined => Object.entries(measured).find(([trial]) => trial.endsWith(option))?.[1];
 
@@ -80,16 +82,13 @@ describe('failing work', () => {
 
   it.each(releases)('in $release does what the catalog says, and the advice keeps the message', ({ release, id }) => {
     const { throws, advised = throws } = readFailureResults()[release] ?? {};
-    expect(throws).toBe(brokers.find(({ library }) => library.test(id))?.consume?.failure?.onThrow);
+    expect(throws).toBe(consumeFactsOf(id)?.failure?.onThrow);
     expect(['redelivered', 'dead-lettered']).toContain(advised);
   });
 
-  it.each(brokers.filter(({ consume }) => consume?.failure !== undefined))(
-    'has evidence and advice for $library',
-    ({ library, consume }) => {
-      const { onThrow, how, source } = consume?.failure ?? {};
-      expect(source !== undefined || releases.some(({ id }) => library.test(id))).toBe(true);
-      expect(how !== undefined).toBe(onThrow === 'unhandled' || onThrow === 'failed');
-    },
-  );
+  it.each(brokers.filter(({ consume }) => consume?.failure !== undefined))('has evidence and advice for $name', ({ consume }) => {
+    const { onThrow, how, source } = consume?.failure ?? {};
+    expect(source !== undefined || releases.some(({ id }) => consumeFactsOf(id) === consume)).toBe(true);
+    expect(how !== undefined).toBe(onThrow === 'unhandled' || onThrow === 'failed');
+  });
 });

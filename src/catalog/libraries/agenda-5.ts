@@ -1,5 +1,6 @@
 import agenda from './agenda.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { firstArgument, jobs } from '../shared/brokers.ts';
 
 const construct = { is: 'client', returns: 'agenda', options: [0], adopts: { option: 'mongo' }, deadline: 'database' } as const;
 
@@ -17,6 +18,7 @@ export default {
       members: { ...agenda.kinds.agenda.members, define: { is: 'handler', entry: 'job', runs: -1 } },
     },
   },
+  brokers: [{ ...agenda.brokers[0], consume: { topic: firstArgument, outcomeBy: 'callback', ...jobs, redelivery: 'none' } }],
   deadlines: {
     database: {
       byDefault: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { firstArgument, jobs } from '../shared/brokers.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const schedule = { ...call, effect: 'write', delivers: 'job' } as const;
@@ -27,6 +28,14 @@ export default {
     headers: [],
     evidence: [{ kind: 'types', version: '6.2.6', says: "a job's unique() sets its uniqueness condition; no option does" }],
   },
+  brokers: [{
+    name: 'Agenda',
+    publish: { topic: [] },
+    consume: {
+      topic: firstArgument, outcomeBy: 'callback', ...jobs, retriedWith: { argument: 2, option: 'backoff' },
+      failure: { onThrow: 'redelivered', source: 'handleRetry in dist/Job.js of 6.2.6' },
+    },
+  }],
   baseError: 'unknown',
   unstated: {
     deadlines: { is: 'not-applicable', why: 'the backend that it is given connects to the database, and its options say how long that waits' },

@@ -25,6 +25,7 @@ export default {
       },
     },
   },
+  brokers: [{ ...amqplib.brokers[0], publish: { topic: amqplib.brokers[0].publish.topic } }],
   baseError: 'unknown',
   deadlines: {
     publish: {

@@ -1,5 +1,6 @@
 import { items } from '../shared/dynamodb.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { awsBrokers } from '../shared/brokers.ts';
 
 const construct = { is: 'client', returns: 'service', options: [0], deadline: 'service', retry: 'service' } as const;
 const retries = {
@@ -49,6 +50,7 @@ export default {
   items,
   traits: { namesAwsService: true },
   store: 'by-product',
+  brokers: awsBrokers,
   baseError: 'unknown',
   deadlines: {
     service: {

@@ -2,6 +2,7 @@ import { commands, methods, mostKeys, mostMessages } from '../shared/aws-command
 import { serviceExports, serviceKinds } from '../shared/aws-services.ts';
 import { items } from '../shared/dynamodb.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { awsBrokers } from '../shared/brokers.ts';
 
 const send = { is: 'remote-call', effect: { command: 0 }, judged: 'client', options: [1], rejectsUnless: ['middlewareStack'] } as const;
 const operation = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } as const;
@@ -185,6 +186,7 @@ export default {
   },
   traits: { namesAwsService: true },
   store: 'by-product',
+  brokers: awsBrokers,
   baseError: 'none',
   deadlines: {
     client,

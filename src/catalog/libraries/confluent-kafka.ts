@@ -20,6 +20,8 @@ export default {
     },
     producer, transaction, consumer, admin,
   },
+  // After a throw it seeks back too: lib/kafkajs/_consumer.js.
+  brokers: kafkajs.brokers,
   baseError: 'unknown',
   deadlines: {
     request: {

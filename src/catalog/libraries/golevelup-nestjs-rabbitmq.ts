@@ -16,6 +16,7 @@ export default {
       },
     },
   },
+  brokers: [{ name: 'RabbitMQ', publish: { topic: [{ argument: 0 }, { argument: 1 }] } }],
   baseError: 'unknown',
   deadlines: {
     reply: {

@@ -1,6 +1,7 @@
 import { emitterMembers, idempotent, lowerCase, read, unknown, write } from '../shared/redis-commands.ts';
 import { setNx, setnxCommand } from '../shared/redis-locks.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { redisBrokers } from '../shared/brokers.ts';
 
 const resend = 'autoResendUnfulfilledCommands is on: an INCR whose reply was lost with the connection was executed twice';
 const url = { argument: 0, carriesOptions: false } as const;
@@ -62,6 +63,7 @@ export default {
     },
   },
   traits: { execGivesNull: true },
+  brokers: redisBrokers,
   baseError: 'none',
   deadlines: {
     command: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { firstArgument } from '../shared/brokers.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const send = { ...call, effect: 'write', delivers: 'message' } as const;
@@ -24,6 +25,7 @@ export default {
       },
     },
   },
+  brokers: [{ name: 'MQTT', publish: { topic: firstArgument, synchronous: ['publish'] } }],
   baseError: 'unknown',
   deadlines: {
     publish: {

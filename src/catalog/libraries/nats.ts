@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { broadcast, firstArgument } from '../shared/brokers.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const send = { ...call, effect: 'write', delivers: 'message' } as const;
@@ -30,6 +31,10 @@ export default {
     },
     views: {},
   },
+  brokers: [
+    { name: 'NATS', kind: 'jetstream', publish: { topic: firstArgument } },
+    { name: 'NATS', publish: { topic: firstArgument, synchronous: ['publish'], ephemeral: true }, consume: broadcast },
+  ],
   baseError: 'unknown',
   deadlines: {
     request: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { firstArgument, setOnBroker } from '../shared/brokers.ts';
 
 /** Over every transport the answer is another message, which may never come. */
 const send = { is: 'remote-call', effect: 'unknown', judged: 'call', deadline: 'reply' } as const;
@@ -25,6 +26,7 @@ export default {
       },
     },
   },
+  brokers: [{ name: 'NestJS transport', publish: { topic: firstArgument, synchronous: ['emit'] }, consume: { topic: firstArgument, ack: 'unknown', ...setOnBroker } }],
   baseError: 'unknown',
   deadlines: {
     reply: {

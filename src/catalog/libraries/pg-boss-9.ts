@@ -30,6 +30,7 @@ export default {
       },
     },
   },
+  brokers: [{ ...boss.brokers[0], consume: { ...boss.brokers[0].consume, failure: { onThrow: 'failed', how: 'give the job a retryLimit and retryBackoff: true' } } }],
   deadlines: { query: queryProvenIn('pg-boss-9') },
   retries: {
     job: { ...redelivery, inherits: 'client', optionByOption: true, evidence: evidence('job') },

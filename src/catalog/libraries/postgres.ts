@@ -77,4 +77,5 @@ export default {
     },
   },
   notes: ['connect_timeout, idle_timeout and max_lifetime are seconds, statement_timeout is milliseconds.'],
+  unstated: { publish: { is: 'not-applicable', why: 'NOTIFY is a statement of the database, with no broker' } },
 } as const satisfies LibraryFacts;

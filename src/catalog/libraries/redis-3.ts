@@ -2,6 +2,7 @@ import { emitterMembers, idempotent, lowerCase, unknown } from '../shared/redis-
 import { setNx, setnxCommand } from '../shared/redis-locks.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
+import { redisBrokers } from '../shared/brokers.ts';
 
 const client = {
   is: 'client', returns: 'redis', keeps: 'connections', options: 'any', deadline: 'command', retry: 'reconnect', url: { argument: 0, option: 'url', carriesOptions: false },
@@ -39,6 +40,7 @@ export default {
       members: { exec: unknown, exec_atomic: unknown, '*': { is: 'value', returns: 'multi' } },
     },
   },
+  brokers: redisBrokers,
   baseError: 'unknown',
   deadlines: {
     command: {

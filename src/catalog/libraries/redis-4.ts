@@ -2,6 +2,7 @@ import { camelCase, emitterMembers, idempotent, read, unknown, write } from '../
 import { setNx, setnxCommand } from '../shared/redis-locks.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
+import { redisBrokers } from '../shared/brokers.ts';
 
 const make = { is: 'client', returns: 'redis', openedBy: 'connect', keeps: 'connections', options: [0], retry: 'reconnect', url: { option: 'url', carriesOptions: false } } as const;
 const takesOptions = { ...idempotent, options: [2] } as const;
@@ -62,6 +63,7 @@ export default {
       members: { exec: unknown, execAsPipeline: unknown, execTyped: unknown, '*': { is: 'value', returns: 'multi' } },
     },
   },
+  brokers: redisBrokers,
   baseError: 'unknown',
   misses: [
     { methods: ['^(?:setNX|hSetNX|H?SETNX)$'], gives: false, evidence: [{ kind: 'source', version: '4.7.1', file: '@redis/client/dist/lib/commands/SETNX.js', says: 'SETNX and HSETNX turn the reply into a boolean' }] },

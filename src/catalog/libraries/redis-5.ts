@@ -1,6 +1,7 @@
 import redis4, { ignoredFlags } from './redis-4.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
+import { redisBrokers } from '../shared/brokers.ts';
 
 const [overLocalSocket, overNetwork] = redis4.kinds.createClient.call;
 const client = [
@@ -38,6 +39,7 @@ export default {
     createClient: { call: client },
     createSentinel: { call: { is: 'client', returns: 'redis', keeps: 'connections', options: [0] } },
   },
+  brokers: redisBrokers,
   baseError: 'unknown',
   misses: [
     {

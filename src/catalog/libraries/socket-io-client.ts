@@ -75,4 +75,5 @@ export default {
       ],
     },
   },
+  unstated: { consume: { is: 'not-applicable', why: 'messages come over a socket, with no broker to store them' } },
 } as const satisfies LibraryFacts;

@@ -1,5 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
+import { inOption } from '../shared/brokers.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
 const publish = { ...call, effect: 'write', delivers: 'message' } as const;
@@ -15,6 +16,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } },
     client: { deep: true, members: { publish, publishJSON: publish, batch: publish, batchJSON: publish, enqueue: publish, enqueueJSON: publish, queue: { is: 'value', returns: 'client' }, '*': call } },
   },
+  brokers: [{ name: 'QStash', publish: { topic: inOption('topic'), once: { argument: 0, option: 'retries', equals: 0 } } }],
   baseError: 'unknown',
   deadlines: {
     client: {

@@ -80,6 +80,7 @@ export default {
     setnx: { ...setnxCommand, evidence: [{ kind: 'types', version: '1.39.0', says: 'setnx(key, value) takes no time to live' }] },
   },
   unstated: {
+    publish: { is: 'not-known', tried: 'its publish and xadd were not compared with those of the other Redis clients' },
     idempotency: { is: 'not-applicable', why: 'idempotency depends on the command' },
   },
   notes: [

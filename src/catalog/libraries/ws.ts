@@ -42,6 +42,7 @@ export default {
     },
   },
   unstated: {
+    consume: { is: 'not-applicable', why: 'messages come over a socket, with no broker to store them' },
     retries: { is: 'none', evidence: [{ kind: 'source', version: '8.23.0', file: 'lib/websocket.js', says: 'a socket that closes is not opened again' }] },
   },
   notes: [

@@ -1,16 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { brokers, catalog } from '../../../src/catalog/index.ts';
 import { sitesOf } from '../../../src/link/index.ts';
 import { programOf } from '../../support/program.ts';
 
 const sites = (text: string) => sitesOf(programOf({ 'service.ts': text }), 'service.ts');
 const orders = [{ kind: 'literal', name: 'orders' }];
 
-describe('the broker table', () => {
-  it('names only libraries of the catalog', () => {
-    expect(brokers.filter(({ library }) => !catalog.some(({ id }) => library.test(id)))).toEqual([]);
-  });
-
+describe('the broker facts', () => {
   it.each([
     [
       'Kafka',

@@ -1,9 +1,7 @@
-/** Matches library calls with the catalog's broker table, and reads their topics. */
-import { brokers, type BrokerFacts, type Slot } from '../../../catalog/index.ts';
-import type { LibraryFacts } from '../../../catalog/schema.ts';
+/** Matches library calls with the catalog's broker facts, and reads their topics. */
+import type { BrokerFacts, Slot } from '../../../catalog/index.ts';
 import type { ReachedCall } from '../../notions/calls/index.ts';
 import type { Topic } from '../../program-facts.ts';
-import { defineLocalQuery } from '../../query/query.ts';
 import { absent, choose, possibleValuesOf, unknown, type Abstract, type CallRef } from '../../values/abstract.ts';
 import { argument } from '../../values/arguments.ts';
 import { callees } from '../../values/callee.ts';
@@ -11,12 +9,10 @@ import { commandClass } from '../../values/effect.ts';
 import { optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
 
-/** The rows of the broker table for the called library. */
+/** The broker facts of the called library. */
 export function brokersOf({ callee: { library, on } }: ReachedCall): readonly BrokerFacts[] {
-  return brokerRows(library).filter(({ kind }) => kind === undefined || kind === on?.kind);
+  return (library.brokers ?? []).filter(({ kind }) => kind === undefined || kind === on?.kind);
 }
-
-const brokerRows = defineLocalQuery(({ id }: LibraryFacts): readonly BrokerFacts[] => brokers.filter((row) => row.library.test(id)));
 
 /** The broker that the call publishes to. */
 export function publishesTo(program: Program, found: ReachedCall): BrokerFacts | undefined {
@@ -24,7 +20,7 @@ export function publishesTo(program: Program, found: ReachedCall): BrokerFacts |
   if (operation.is !== 'remote-call') return undefined;
   return brokersOf(found).find(({ publish }) => {
     if (publish?.calls === undefined) return publish !== undefined && operation.delivers !== undefined;
-    if (!publish.calls.test(actionOf(program, found))) return false;
+    if (!isOneOf(program, found, publish.calls)) return false;
     return publish.requires === undefined || valueAt(program, found.ref, { argument: 0, option: publish.requires }).is !== 'undefined';
   });
 }
@@ -33,14 +29,15 @@ export function publishesTo(program: Program, found: ReachedCall): BrokerFacts |
 export function consumesFrom(program: Program, found: ReachedCall): BrokerFacts | undefined {
   const { operation } = found.callee;
   return brokersOf(found).find(({ consume }) => {
-    if (consume?.calls !== undefined) return consume.calls.test(actionOf(program, found));
+    if (consume?.calls !== undefined) return isOneOf(program, found, consume.calls);
     return consume !== undefined && operation.is === 'handler' && operation.entry !== 'request';
   });
 }
 
-/** The method, or `SendMessage` of `client.send(new SendMessageCommand())`. */
-function actionOf(program: Program, { ref, callee }: ReachedCall): string {
-  return commandClass(program, ref, 0)?.replace(/Command$/, '') ?? callee.name;
+/** Compares the method, or `SendMessage` of `client.send(new SendMessageCommand())`. */
+function isOneOf(program: Program, { ref, callee }: ReachedCall, calls: readonly string[]): boolean {
+  const action = (commandClass(program, ref, 0)?.replace(/Command$/, '') ?? callee.name).toLowerCase();
+  return calls.some((name) => name.toLowerCase() === action);
 }
 
 /** The library operation that a call performs itself. */
@@ -49,7 +46,7 @@ export function libraryCall(program: Program, ref: CallRef): ReachedCall | undef
   return callee && { ref, callee };
 }
 
-/** What a call gives for a slot of the broker table. */
+/** What a call gives for a slot of the broker facts. */
 export function valueAt(program: Program, ref: CallRef, slot: Slot): Abstract {
   const from = slot.onClient === true ? libraryCall(program, ref)?.callee.on?.creation : ref;
   if (from === undefined) return unknown('the client is created elsewhere');

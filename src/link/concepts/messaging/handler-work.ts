@@ -75,7 +75,7 @@ export function isLeftUnfinished(program: Program, ref: CallRef, handler: Functi
     (isDiscarded(ref) || isNeverAwaited(program, ref, handler)) &&
     !outgoingOfCall(program, ref, 'any').some((one) => {
       return (
-        publishesTo(program, one)?.publish?.synchronous?.test(one.callee.name) === true &&
+        publishesTo(program, one)?.publish?.synchronous?.includes(one.callee.name) === true &&
         !settlesAwaitedPromise(one.ref.unit, one.ref.call)
       );
     })

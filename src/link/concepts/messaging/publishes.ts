@@ -107,7 +107,7 @@ function resultOf(program: Program, { ref, outgoing, broker: { publish } }: Publ
   if (publish?.ephemeral === true || path.slice(1).some(isDiscarded)) return 'unconfirmed';
   if (!settlesAwaitedPromise(last.unit, last.call)) {
     if (hasCallback(program, last)) return 'caught';
-    if (sending === undefined && publish?.synchronous?.test(outgoing.callee.name) === true) return 'unconfirmed';
+    if (sending === undefined && publish?.synchronous?.includes(outgoing.callee.name) === true) return 'unconfirmed';
   }
   if (!isDiscarded(outgoing.hops.length === 0 ? (sending ?? ref) : ref)) return 'used';
   return path.some((step) => isHandled(program, step)) ? 'caught' : 'dropped';

@@ -145,7 +145,7 @@ function doubtAbout(program: Program, effect: SideEffect): UnfinishedWork['doubt
   if (!isWrite(effect)) return 'effect';
   if (settlesAwaitedPromise(unit, call) || call.used === 'awaited') return undefined;
   const publish = publishesTo(program, effect)?.publish;
-  const isSynchronous = publish?.synchronous?.test(callee.name) === true && sendingCall(ref, publish) === undefined;
+  const isSynchronous = publish?.synchronous?.includes(callee.name) === true && sendingCall(ref, publish) === undefined;
   const builder = callOf(unit, receiverOf(unit, call) ?? -1);
   const isBuilding =
     call.used === 'dropped' &&
