@@ -98,6 +98,7 @@ import fastify_ from './libraries/fastify.ts';
 import fastifyPlugin_ from './libraries/fastify-plugin.ts';
 import fetchRetry_ from './libraries/fetch-retry.ts';
 import firebaseAdmin_ from './libraries/firebase-admin.ts';
+import firebaseStorage_ from './libraries/firebase-storage.ts';
 import firestore_ from './libraries/firestore.ts';
 import followRedirects_ from './libraries/follow-redirects.ts';
 import gaxios_ from './libraries/gaxios.ts';
@@ -112,6 +113,7 @@ import googleCloudPubsub_ from './libraries/google-cloud-pubsub.ts';
 import googleCloudStorage6_ from './libraries/google-cloud-storage-6.ts';
 import googleCloudStorage7_ from './libraries/google-cloud-storage-7.ts';
 import googleCloudStorage8_ from './libraries/google-cloud-storage-8.ts';
+import googleCloudTasks_ from './libraries/google-cloud-tasks.ts';
 import googleGenai_ from './libraries/google-genai.ts';
 import googleGenerativeAi_ from './libraries/google-generative-ai.ts';
 import googleSpreadsheet_ from './libraries/google-spreadsheet.ts';
@@ -323,6 +325,7 @@ import proxyAgents_ from './libraries/proxy-agents.ts';
 import puppeteer_ from './libraries/puppeteer.ts';
 import pusher_ from './libraries/pusher.ts';
 import qdrant_ from './libraries/qdrant.ts';
+import rabbitmqClient_ from './libraries/rabbitmq-client.ts';
 import radash_ from './libraries/radash.ts';
 import rateLimiterFlexible_ from './libraries/rate-limiter-flexible.ts';
 import razorpay_ from './libraries/razorpay.ts';
@@ -536,6 +539,7 @@ export const libraries: readonly LibraryFacts[] = [
   fastifyPlugin_,
   fetchRetry_,
   firebaseAdmin_,
+  firebaseStorage_,
   firestore_,
   followRedirects_,
   gaxios_,
@@ -550,6 +554,7 @@ export const libraries: readonly LibraryFacts[] = [
   googleCloudStorage6_,
   googleCloudStorage7_,
   googleCloudStorage8_,
+  googleCloudTasks_,
   googleGenai_,
   googleGenerativeAi_,
   googleSpreadsheet_,
@@ -761,6 +766,7 @@ export const libraries: readonly LibraryFacts[] = [
   puppeteer_,
   pusher_,
   qdrant_,
+  rabbitmqClient_,
   radash_,
   rateLimiterFlexible_,
   razorpay_,

@@ -59,6 +59,8 @@ export interface LibraryFacts {
   /** Semver range that this entry holds for; absent: every version. */
   readonly versions?: string;
   readonly category: Category;
+  /** The name in `products/` of what it talks to, where that is not the product of its package. */
+  readonly product?: string;
   /** A Cloudflare Worker receives it as a binding of this kind. Its `exports` are also global types. */
   readonly binding?: 'kv' | 'd1';
   /** Its errors carry SMTP reply codes: 4xx is temporary and 5xx permanent, the reverse of HTTP. */

@@ -1,7 +1,7 @@
 import { kafkajs } from './kafka.ts';
 import { graphileWorker, pgBoss } from './postgres.ts';
 import type { FailureProof } from './proof.ts';
-import { amqpConnectionManager, amqplib } from './rabbitmq.ts';
+import { amqpConnectionManager, amqplib, rabbitmqClient } from './rabbitmq.ts';
 import { beeQueue, bull, bullmq } from './redis.ts';
 import { sqsConsumer } from './sqs.ts';
 
@@ -9,6 +9,7 @@ import { sqsConsumer } from './sqs.ts';
 export const failureProofs: Readonly<Record<string, FailureProof>> = {
   amqplib,
   'amqp-connection-manager': amqpConnectionManager,
+  'rabbitmq-client': rabbitmqClient,
   bullmq,
   bull,
   'bee-queue': beeQueue,

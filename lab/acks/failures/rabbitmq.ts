@@ -39,9 +39,11 @@ function trial(name: string, { nacks, hasExchange }: Readonly<Record<'nacks' | '
   };
 }
 
+const start = async (): Promise<string> => `amqp://127.0.0.1:${await startUntilExit('rabbitmq')}`;
+
 function proofOf(name: string): Omit<FailureProof, 'versions'> {
   return {
-    start: async () => `amqp://127.0.0.1:${await startUntilExit('rabbitmq')}`,
+    start,
     trials: {
       throws: trial(name, { nacks: false, hasExchange: true }),
       advised: trial(name, { nacks: true, hasExchange: true }),
@@ -56,4 +58,44 @@ export const amqpConnectionManager: FailureProof = {
   versions: { '5.0.0': 'amqp-connection-manager' },
   with: { amqplib: '0.10.9' },
   ...proofOf('amqp-connection-manager'),
+};
+
+interface Consumer {
+  readonly on: (event: 'error', listener: () => void) => void;
+  readonly close: () => Promise<void>;
+}
+
+interface RabbitmqClient {
+  readonly Connection: new (url: string) => { readonly createConsumer: (options: object, handler: () => unknown) => Consumer };
+}
+
+function consumerTrial(options: object): FailureTrial {
+  return async (context) => {
+    const { folder, address, queue, work, attempts } = context;
+    const observer = await channelOf('amqplib', context);
+    const dead = `${queue}.dead`;
+    const queueOptions = { durable: true, arguments: { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead } };
+    await observer.assertQueue(dead);
+    await observer.assertQueue(queue, queueOptions);
+    observer.sendToQueue(queue, Buffer.from('work'));
+    const { Connection } = await loadFrom<RabbitmqClient>(folder, 'rabbitmq-client');
+    const consumer = new Connection(address.replace('//', '//guest:guest@')).createConsumer({ queue, queueOptions, ...options }, work);
+    consumer.on('error', () => undefined);
+    await until(
+      'the message comes again or is dead-lettered',
+      async () => attempts() > 1 || (await observer.checkQueue(dead)).messageCount > 0,
+    );
+    await consumer.close();
+    return attempts() > 1 ? 'redelivered' : 'dead-lettered';
+  };
+}
+
+export const rabbitmqClient: FailureProof = {
+  versions: { '5.0.8': 'rabbitmq-client' },
+  with: { amqplib: '0.10.9' },
+  start,
+  trials: {
+    throws: consumerTrial({}),
+    'throws, requeue: false': consumerTrial({ requeue: false }),
+  },
 };

@@ -19,6 +19,12 @@ describe('the broker facts', () => {
       `import type { Channel } from 'amqplib';
       export function start(channel: Channel) { channel.publish('', 'orders', body); channel.consume('orders', () => {}); }`,
     ],
+    ...["'orders'", "{ exchange: 'orders', routingKey: 'placed' }", "{ routingKey: 'orders' }"].map((envelope) => [
+      'RabbitMQ',
+      'on-return',
+      `import { Connection } from 'rabbitmq-client'; const rabbit = new Connection('');
+      rabbit.createPublisher().send(${envelope}, {}); rabbit.createConsumer({ queue: 'orders' }, () => {});`,
+    ]),
     ['BullMQ', 'on-return', `import { Queue, Worker } from 'bullmq'; new Queue('orders').add('job'); new Worker('orders', () => {});`],
     ['Bull', 'on-return', `import Queue from 'bull'; const queue = new Queue('orders'); queue.add({}); queue.process(() => {});`],
     [

@@ -55,10 +55,12 @@ export function valueAt(program: Program, ref: CallRef, slot: Slot): Abstract {
   return each === undefined ? value : choose(elementsOf(program, value).map((element) => program.property(element, each)));
 }
 
-/** The topics in the first slot that is filled; none where it does not resolve. */
+/** The topics in the first slot that is filled, other than by an object of options; none where it does not resolve. */
 export function topicsAt(program: Program, ref: CallRef, slots: readonly Slot[]): readonly Topic[] {
   const values = slots.map((slot) => valueAt(program, ref, slot));
-  const given = values.find((value) => value.is !== 'undefined' && !(value.is === 'constant' && value.value === ''));
+  const given = values.find(
+    (value) => !['undefined', 'object', 'merged'].includes(value.is) && !(value.is === 'constant' && value.value === ''),
+  );
   return elementsOf(program, given ?? absent)
     .flatMap(possibleValuesOf)
     .flatMap((value): readonly Topic[] => {

@@ -46,15 +46,15 @@ function byReturnValue(program: Program, consumer: Consumer, handler: FunctionVa
     facts: { voidKeepsMessage },
     registration,
   } = consumer;
-  if (voidKeepsMessage === undefined || registration === undefined) return loss;
+  const results = resultsAfterFailure(program, handler);
+  const returnsValue = results.some((value) => value !== undefined && handler.unit.facts.values[value]?.kind !== 'undefined');
+  const reported = unresolved('the handler reports its outcome through its return value');
+  if (voidKeepsMessage === undefined || registration === undefined) return returnsValue ? reported : loss;
   const always = valueAt(program, registration, voidKeepsMessage.unless);
   if (always.is === 'constant' && always.value === true) return loss;
-  const results = resultsAfterFailure(program, handler);
   if (results.every((value) => value !== undefined && value === factsOf(handler)?.parameters[0]?.value)) return loss;
   const keeps = versionLiesIn(program.binder.packageVersion(registration.unit.path, voidKeepsMessage.package), voidKeepsMessage.versions);
-  if (results.some((value) => value !== undefined && handler.unit.facts.values[value]?.kind !== 'undefined')) {
-    return unresolved('the handler reports its outcome through its return value');
-  }
+  if (returnsValue) return reported;
   if (keeps === 'no') return loss;
   const isKnown = keeps === 'yes' && (always.is === 'undefined' || always.is === 'constant');
   return isKnown ? afterWork : unresolved("the library's version and options decide whether returning nothing acknowledges");
