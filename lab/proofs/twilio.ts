@@ -23,7 +23,7 @@ export default proof<Twilio>({
     },
   },
   retries: {
-    client: { run: post, write: post, fails: 429, asked: { autoRetry: true }, attempts: 'maxRetries' },
+    client: { run: post, write: post, fails: 429, options: { autoRetry: true }, attempts: 'maxRetries' },
   },
   idempotency: { send: ({ options, ...attempt }) => post({ ...attempt, options: { autoRetry: true, ...options } }), fails: 429 },
 });

@@ -95,7 +95,7 @@ export const startupHooks = ['onModuleInit', 'onApplicationBootstrap'];
 export const startupCallbacks: readonly { readonly method: string; readonly events?: readonly string[] }[] = [
   { method: 'listen' },
   { method: 'ready' },
-  { method: 'once', events: ['open', 'ready', 'listening', 'connect', 'connected'] },
+  { method: 'once', events: ['open', 'ready', 'clientReady', 'listening', 'connect', 'connected'] },
   { method: 'on', events: ['listening'] },
   { method: 'addHook', events: ['onReady', 'onListen'] },
 ];

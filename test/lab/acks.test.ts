@@ -30,7 +30,8 @@ const STATEMENTS = {
   'calls reject': 'channel.reject(message);',
 };
 
-const consumeFactsOf = (id: string): ConsumeFacts | undefined => catalog.find((library) => library.id === id)?.brokers?.[0]?.consume;
+const consumeFactsOf = (id: string): ConsumeFacts | undefined =>
+  catalog.find((library) => library.id === id)?.brokers?.find(({ consume }) => consume !== undefined)?.consume;
 
 const runs = Object.entries(ackProofs).flatMap(([name, { versions }]) => versions.map((version) => ({ name, version })));
 

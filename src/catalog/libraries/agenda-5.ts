@@ -2,6 +2,7 @@ import agenda from './agenda.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { firstArgument, jobs } from '../shared/brokers.ts';
 
+const { queryJobs, ...members } = agenda.kinds.agenda.members;
 const construct = { is: 'client', returns: 'agenda', options: [0], adopts: { option: 'mongo' }, deadline: 'database' } as const;
 
 export default {
@@ -15,7 +16,7 @@ export default {
   kinds: {
     Agenda: { construct, call: construct },
     agenda: {
-      members: { ...agenda.kinds.agenda.members, define: { is: 'handler', entry: 'job', runs: -1 } },
+      members: { ...members, jobs: queryJobs, define: { is: 'handler', entry: 'job', runs: -1 } },
     },
   },
   brokers: [{ ...agenda.brokers[0], consume: { topic: firstArgument, outcomeBy: 'callback', ...jobs, redelivery: 'none' } }],

@@ -18,7 +18,7 @@ export default {
       members: {
         define: { is: 'handler', entry: 'job', runs: 1, options: [2] },
         every: { ...schedule, effect: 'idempotent' }, schedule, now: schedule,
-        jobs: { ...call, effect: 'read' }, cancel: { ...call, effect: 'idempotent' }, start: { ...call, effect: 'read' },
+        queryJobs: { ...call, effect: 'read' }, cancel: { ...call, effect: 'idempotent' }, start: { ...call, effect: 'read' },
       },
     },
   },

@@ -137,6 +137,7 @@ export default {
       delay: { byDefault: 'none' },
       jitter: { byDefault: false },
       writes: 'recognised',
+      reconnectsForReads: true,
       defaultIn: { present: '>=7' },
       evidence: [
         { kind: 'source', version: '7.9.0', file: 'lib/operations/execute_operation.js', says: 'one more attempt of a read or write that may be repeated, on a retryable error; retryReads and retryWrites are on' },

@@ -3,7 +3,13 @@ import type { LibraryFacts } from '../schema.ts';
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
 /** Every other call picks a resource: `client.verify.v2.services(sid).verifications.create(…)`. */
 const verbs = Object.fromEntries(['create', 'fetch', 'list', 'page', 'getPage', 'update', 'remove', 'request'].flatMap((verb) => [verb, `${verb}WithHttpInfo`]).map((verb) => [verb, call]));
-const construct = { is: 'client', returns: 'client', options: [2], deadline: 'client', retry: 'client' } as const;
+/** The resources whose `create` takes an `idempotencyKey`, by the types of 6.3.1. Messages and calls take none. */
+const keyedResources = Object.fromEntries(
+  ['payments', 'userDefinedMessages', 'userDefinedMessageSubscriptions', 'authProfiles', 'sharedKeys', 'queryJobs'].map((name) => [name, { kind: 'keyed' }] as const),
+);
+const plain = { is: 'client', returns: 'client', options: [2], deadline: 'client' } as const;
+/** Without `autoRetry`, `maxRetries` has no effect. */
+const construct = [{ ...plain, retry: 'client', when: { option: 'autoRetry' } }, { ...plain, retry: 'client', when: { written: 'autoRetry' } }, plain] as const;
 
 export default {
   id: 'twilio',
@@ -14,7 +20,11 @@ export default {
   exports: { '.': 'twilio', default: 'twilio', Twilio: 'twilio' },
   kinds: {
     twilio: { call: construct, construct, members: { Twilio: { kind: 'twilio' } } },
-    client: { deep: true, call: { is: 'value', returns: 'client' }, members: { ...verbs, '*': { is: 'value', returns: 'client' } }, notMembers: ['each'] },
+    client: { deep: true, call: { is: 'value', returns: 'client' }, members: { ...verbs, ...keyedResources, '*': { is: 'value', returns: 'client' } }, notMembers: ['each'] },
+    keyed: {
+      call: { is: 'value', returns: 'keyed' },
+      members: { ...verbs, create: { ...call, keyOption: 'idempotencyKey' }, createWithHttpInfo: { ...call, keyOption: 'idempotencyKey' } },
+    },
   },
   store: false,
   baseError: 'unknown',
@@ -45,7 +55,9 @@ export default {
     client: {
       asked: 'option',
       form: 'operation',
-      attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 0 },
+      attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 3 },
+      defaultIn: { present: '>=5' },
+      unless: { path: 'autoRetry', equals: false },
       delay: { byDefault: 'growing', baseMs: 100, cap: 'maxRetryDelay' },
       jitter: { byDefault: true },
       answers: [429],

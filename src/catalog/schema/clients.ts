@@ -41,6 +41,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly lock?: string;
   /** Methods chained on what it returns that set its deadline or retry (superagent `.timeout(n)`, `req.setTimeout(n, destroy)`). */
   readonly setters?: readonly ChainedSetter[];
+  /** The option that carries an idempotency key, where the library's other calls take none. */
+  readonly keyOption?: string;
   /** 'message' for sends to a broker or queue, for delivery rules. */
   readonly delivers?: 'message' | 'mail' | 'job';
   /** It returns as soon as the message is buffered: only a callback hears of an answer. */

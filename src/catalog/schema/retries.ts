@@ -114,6 +114,8 @@ export interface RetryFacts {
   readonly write?: { readonly backoff?: string; readonly jitter?: string; readonly limit?: string };
   /** Of writes: 'never' it repeats none of which anything may have been done, 'recognised' the server knows the second from the first. Absent: as its methods say. */
   readonly writes?: 'never' | 'recognised';
+  /** After an idle timeout it repeats a read on a new connection, and that timeout does not cover connecting. */
+  readonly reconnectsForReads?: true;
   /** Position of a function that is asked before each further attempt: where it returns false there is none. */
   readonly asks?: number;
   /** Position of the parameter that the function must call to be run again: what it merely throws ends it. */

@@ -112,6 +112,7 @@ export function mayComeFromEnvironment({ value }: Written): boolean {
 
 function memberOf(program: Program, value: Abstract, name: string, depth: number): Found {
   if (depth > limits.retries.optionSources) return unseen;
+  if (value.is === 'single' && value.path.split('.')[0] !== name) return nothing;
   switch (value.is) {
     case 'object':
       return objectMember(program, value.ref, name, depth);

@@ -5,6 +5,7 @@ import { locate } from '../../ir/unit.ts';
 import type { Deadline } from '../../program-facts.ts';
 import { possibleValuesOf, type CallRef } from '../../values/abstract.ts';
 import { argumentsFrom } from '../../values/arguments.ts';
+import { effectOf } from '../../values/effect.ts';
 import { calleeName } from '../../values/name.ts';
 import { optionAt } from '../../values/option-path.ts';
 import type { Program } from '../../values/program.ts';
@@ -34,7 +35,15 @@ export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee,
   const own = perCallOutcome(program, ref, callee, client).kind === 'set';
   const until = own ? signalOf(program, ref) : undefined;
   const once: Time = { ...timeOf(program, ref, deadline, own), ...(until === undefined ? {} : { until }) };
+  if (reconnectsAfter(program, ref, callee, deadline))
+    return { ...once, end: 'unknown', because: `${callee.library.title} repeats a read that times out, on a new connection` };
   return isForOneAttempt(deadline) ? withAttempts(program, ref, callee, once) : once;
+}
+
+function reconnectsAfter(program: Program, ref: CallRef, callee: RemoteCallee, deadline: Deadline): boolean {
+  if (deadline.kind !== 'set' || deadline.coverage !== 'idle') return false;
+  const reconnects = Object.values(callee.library.retries ?? {}).some(({ reconnectsForReads }) => reconnectsForReads);
+  return reconnects && effectOf(program, ref, callee) === 'read';
 }
 
 function isForOneAttempt(deadline: Deadline): boolean {

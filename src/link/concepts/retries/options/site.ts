@@ -1,7 +1,9 @@
 /** Which library calls can retry, and which options apply to them? */
-import type { LibraryFacts, RetryFacts } from '../../../../catalog/schema.ts';
+import type { ChainedSetter, LibraryFacts, RetryFacts } from '../../../../catalog/schema.ts';
 import { unitsInScope } from '../../../callgraph/callers.ts';
 import { callsTo } from '../../../callgraph/search.ts';
+import { methodOf } from '../../../ir/chain.ts';
+import { chainedCalls } from '../../../ir/chained-calls.ts';
 import type { FileUnit } from '../../../ir/unit.ts';
 import { defineQuery } from '../../../query/query.ts';
 import { lookUpOption } from '../../../summaries/written-options.ts';
@@ -93,6 +95,8 @@ function isPollingPolicy(program: Program, ref: CallRef, { operation }: Operatio
 
 /** The options object, or a bare value such as the 3 in `retry(3)`. The catalog addresses a bare value by the empty path. */
 function optionsOfCall(program: Program, ref: CallRef, { operation }: OperationCallee, facts: RetryFacts): Abstract {
+  if (operation.is === 'remote-call' && operation.setters !== undefined && facts.form === 'redelivery')
+    return chainedOptions(program, ref, operation.setters);
   const positions = operation.options ?? (operation.is === 'retry' ? [] : 'any');
   const object = optionsArgument(program, ref, positions);
   if (operation.is === 'client' && operation.registers === true && facts.form === 'redelivery')
@@ -100,6 +104,20 @@ function optionsOfCall(program: Program, ref: CallRef, { operation }: OperationC
   const acceptsBareValue = [...facts.attempts.paths, facts.delay.computed, facts.delay.constant].includes('');
   if (object.is !== 'undefined' || positions === 'any' || !acceptsBareValue) return object;
   return argument(program, ref, positions[0] ?? 0) ?? object;
+}
+
+/** The options that `createJob(data).retries(4).backoff('fixed', 500)` sets. */
+function chainedOptions(program: Program, ref: CallRef, setters: readonly ChainedSetter[]): Abstract {
+  const groups = new Map<string, Abstract[]>();
+  for (const call of chainedCalls(ref.unit, ref.call)) {
+    for (const setter of setters.filter(({ member }) => member === methodOf(ref.unit, call))) {
+      const value = argument(program, { ...ref, call }, setter.argument) ?? absent;
+      const [group = '', member] = setter.option.split('.');
+      groups.set(group, member === undefined ? [value] : [...(groups.get(group) ?? []), { is: 'single', path: member, value }]);
+    }
+  }
+  const merge = (parts: readonly Abstract[]): Abstract => (parts.length > 1 ? { is: 'merged', parts } : (parts[0] ?? absent));
+  return merge([...groups].map(([path, parts]) => ({ is: 'single', path, value: merge(parts) })));
 }
 
 /** Completes the options of a site with its count argument and the defaults of its queue, client or library version. */
