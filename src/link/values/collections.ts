@@ -85,6 +85,6 @@ function eachOf(program: Program, unit: FileUnit, written: readonly ValueId[]): 
   return hasIdentity(values) ? choose(values) : unknown('one of those kept by key');
 }
 
-function hasIdentity(values: readonly Abstract[]): boolean {
+export function hasIdentity(values: readonly Abstract[]): boolean {
   return values.length > 0 && values.every(({ is }) => is === 'library' || is === 'instance');
 }

@@ -9,6 +9,7 @@ import { moduleOfGlobal, withAssignedGlobal } from './assigned-globals.ts';
 import { ofOwnModule } from './assigned-members.ts';
 import { sharedBuilderLoop } from './builder-loops.ts';
 import { keptByName, keptIn, oneOfWritten } from './collections.ts';
+import { withDefaultedClient } from './defaulted-clients.ts';
 import { ask, recall } from './evaluation-cache.ts';
 import { frameOf } from './frames.ts';
 import { globalValue, importedValue, moduleValue, requiredValue } from './modules.ts';
@@ -47,6 +48,7 @@ function answer(program: Program, ref: Ref): Abstract {
   if (ref.id > limits.values.expressionHeight && (ref.unit.heights[ref.id] ?? 0) > limits.values.expressionHeight)
     return unknown('nested too deeply');
   const computed = compute(program, ref, value);
+  if (computed.is === 'choice') return withDefaultedClient(computed);
   if (computed.is !== 'parameter') return computed;
   return passedClient(program, ref, computed) ?? routerParameter(program, ref, computed) ?? computed;
 }

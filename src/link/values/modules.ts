@@ -6,6 +6,7 @@ import { defineLocalQuery } from '../query/query.ts';
 import { choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
 import { memberOf } from './catalog-index.ts';
 import { underAlias } from './installed-name.ts';
+import { nodeConfigSetting } from './node-config.ts';
 import type { Program } from './program.ts';
 
 type External = Extract<Abstract, { is: 'external' }>;
@@ -137,7 +138,9 @@ export function namespaceItself(program: Program, path: string): Abstract | unde
 
 export function externalMember(program: Program, value: External, name: string): Abstract {
   const path = [...value.path, name];
-  return libraryExport(program, value, path) ?? { ...value, path };
+  const setting =
+    value.package === 'config' ? nodeConfigSetting(program, value.from, path.slice(path[0] === 'default' ? 1 : 0)) : undefined;
+  return libraryExport(program, value, path) ?? setting ?? { ...value, path };
 }
 
 /** The module itself, used as a function or class: `require('axios')(…)`, `new (require('ioredis'))()`. */

@@ -14,6 +14,7 @@ import { callees, type Callee } from './callee.ts';
 import { declaredResult } from './declared-result.ts';
 import { parseDuration } from './duration-text.ts';
 import { frameOfCall } from './frames.ts';
+import { createdByHelper } from './get-or-create.ts';
 import { instanceOf } from './instances.ts';
 import { helperResult } from './object-helpers.ts';
 import { withWrites } from './parameter-writes.ts';
@@ -29,7 +30,8 @@ export function evaluateCall(program: Program, ref: CallRef): Abstract {
   const shared = found.length === 1 ? ref : { ...ref, share: found.length };
   return choose(
     found.map((callee) => {
-      const result = resultOf(program, shared, callee);
+      const created = callee.is === 'function' ? createdByHelper(program, shared, callee.fn) : undefined;
+      const result = created ?? resultOf(program, shared, callee);
       // A generic wrapper often holds its content as an untyped constructor parameter.
       if (result.is === 'parameter' && result.type === undefined && callee.is === 'function') {
         const type = resultByTypeArgument(program, ref, callee.fn);

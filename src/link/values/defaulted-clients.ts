@@ -1,0 +1,13 @@
+/** Resolves an untyped parameter by the client that replaces it when it is missing: `if (!channel) channel = await open()`. */
+import { choose, type Abstract } from './abstract.ts';
+
+/** Limited to brokers and queues: callers often pass a transaction for a database client, or another library's HTTP client. */
+export function withDefaultedClient(value: Extract<Abstract, { is: 'choice' }>): Abstract {
+  const [first, second] = value.options;
+  if (value.options.length !== 2) return value;
+  const [parameter, client] = first?.is === 'parameter' ? [first, second] : [second, first];
+  if (parameter?.is !== 'parameter' || parameter.type !== undefined || client?.is !== 'library') return value;
+  const { library, kind } = client;
+  if (library.category !== 'broker' && library.category !== 'queue') return value;
+  return choose([{ is: 'library', library, kind, injected: true }, client], value.fallback);
+}
