@@ -21,7 +21,7 @@ export default {
     Publisher: { instance: 'publisher' },
     connection: {
       members: {
-        createConsumer: { is: 'handler', entry: 'message', runs: 1, redelivers: true, options: [0] },
+        createConsumer: { is: 'handler', entry: 'message', runs: 1, options: [0] },
         createPublisher: { is: 'value', returns: 'publisher', inherits: true },
         queueDeclare: idempotent, queueBind: idempotent, queueUnbind: idempotent, queueDelete: idempotent, queuePurge: idempotent,
         exchangeDeclare: idempotent, exchangeBind: idempotent, exchangeUnbind: idempotent, exchangeDelete: idempotent,
