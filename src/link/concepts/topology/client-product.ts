@@ -18,6 +18,7 @@ export function clientProduct(
   module: string | undefined,
   creation: CallRef | undefined,
 ): Product | undefined {
+  if (library.product !== undefined) return productNamed(library.product);
   const name = (creation && calledName(creation.unit, creation.call)) ?? '';
   const imported = productOfModule(module ?? '');
   if (library.traits?.namesAwsService === true) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');

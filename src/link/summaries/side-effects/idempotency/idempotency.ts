@@ -68,16 +68,18 @@ function reusedKey(program: Program, value: Ref | undefined, attempt: Attempt): 
 }
 
 /** Whatever else a mail or a text message is told, its provider knows no key. */
-export function takesNoKey({ library: { category, idempotency } }: OperationCallee): boolean {
+export function takesNoKey({ library: { category, idempotency }, operation }: OperationCallee): boolean {
+  if ('keyOption' in operation) return false;
   return (category === 'mail' || category === 'vendor') && idempotency?.options.length === 0 && idempotency.headers.length === 0;
 }
 
 function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
-  const facts = callee.library.idempotency;
+  const own = callee.operation.is === 'remote-call' ? callee.operation.keyOption : undefined;
+  const paths = own === undefined ? (callee.library.idempotency?.options ?? []) : [own];
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
   if (hasKeyInWrongArgument(program, ref, callee)) return assignsKeyHeader(ref) ? 'unknown' : 'misplaced';
   const found =
-    (facts?.options ?? []).map((path) => optionKey(program, ref, options, path, attempt)).find((key) => key !== 'none') ??
+    paths.map((path) => optionKey(program, ref, options, path, attempt)).find((key) => key !== 'none') ??
     commandKey(program, ref, callee, attempt);
   if (found !== undefined) return found;
   if (isKeyed(program, ref, callee)) return attempt.by === 'library' ? 'automatic' : identifierKey(program, ref, attempt);
@@ -135,7 +137,8 @@ function namedKey(program: Program, ref: CallRef, name: string, value: Ref, atte
 function optionKey(program: Program, ref: CallRef, options: Abstract, path: string, attempt: Attempt): Key {
   const values = possibleValuesOf(optionAt(program, options, path));
   if (values.every(({ is }) => is === 'undefined')) return 'none';
-  const written = path.includes('.') ? undefined : keyRef(program, ref, options, (key) => key === path);
+  const steps = path.split('.');
+  const written = keyRef(program, ref, optionAt(program, options, steps.slice(0, -1).join('.')), (key) => key === steps.at(-1));
   if (written !== undefined) return namedKey(program, ref, path, written, attempt);
   return values.some(({ is }) => is === 'unknown' || is === 'undefined') ? 'unknown' : 'stable';
 }
