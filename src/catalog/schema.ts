@@ -1,4 +1,5 @@
 import type { AnswerFacts } from './schema/answers.ts';
+import type { BrokerFacts } from './schema/brokers.ts';
 import type { KindName } from './schema/calls.ts';
 import type { LeaseFacts, VersionedKeyFacts } from './schema/coordination.ts';
 import type { DeadlineFacts } from './schema/deadlines.ts';
@@ -20,6 +21,7 @@ export type * from './schema/delivery.ts';
 export type * from './schema/answers.ts';
 export type * from './schema/api.ts';
 export type * from './schema/arguments.ts';
+export type * from './schema/brokers.ts';
 export type * from './schema/calls.ts';
 export type * from './schema/clients.ts';
 export type * from './schema/coordination.ts';
@@ -57,6 +59,8 @@ export interface LibraryFacts {
   /** Semver range that this entry holds for; absent: every version. */
   readonly versions?: string;
   readonly category: Category;
+  /** The name in `products/` of what it talks to, where that is not the product of its package. */
+  readonly product?: string;
   /** A Cloudflare Worker receives it as a binding of this kind. Its `exports` are also global types. */
   readonly binding?: 'kv' | 'd1';
   /** Its errors carry SMTP reply codes: 4xx is temporary and 5xx permanent, the reverse of HTTP. */
@@ -107,6 +111,8 @@ export interface LibraryFacts {
   readonly implicitTransactionSwitch?: string;
   readonly versionedKeys?: VersionedKeyFacts;
   readonly leases?: readonly LeaseFacts[];
+  /** The first that matches a call applies. Required of an entry that sends or handles messages or jobs, unless `unstated` says why not. */
+  readonly brokers?: readonly BrokerFacts[];
   readonly scheduler?: SchedulerFacts;
   /** A handler's error of these classes stops the consumer. After any other, a callback in `restartOption` can stop it too. */
   readonly consumerStops?: { readonly errors: readonly string[]; readonly restartOption: string };
@@ -114,7 +120,7 @@ export interface LibraryFacts {
   readonly inProcess?: { readonly packages: readonly string[]; readonly methods: readonly string[] };
   readonly terms?: Readonly<Partial<Record<Meaning, TermFacts>>>;
   /** Where there is no figure to state: that there is none, that the question does not arise, or that nobody could tell. */
-  readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency', Unstated>>>;
+  readonly unstated?: Readonly<Partial<Record<'deadlines' | 'off' | 'retries' | 'idempotency' | 'publish' | 'consume', Unstated>>>;
   /** What people get wrong about it, one sentence each, for `explain`. */
   readonly notes?: readonly string[];
 }

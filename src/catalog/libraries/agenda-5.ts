@@ -1,6 +1,8 @@
 import agenda from './agenda.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { firstArgument, jobs } from '../shared/brokers.ts';
 
+const { queryJobs, ...members } = agenda.kinds.agenda.members;
 const construct = { is: 'client', returns: 'agenda', options: [0], adopts: { option: 'mongo' }, deadline: 'database' } as const;
 
 export default {
@@ -14,9 +16,10 @@ export default {
   kinds: {
     Agenda: { construct, call: construct },
     agenda: {
-      members: { ...agenda.kinds.agenda.members, define: { is: 'handler', entry: 'job', runs: -1 } },
+      members: { ...members, jobs: queryJobs, define: { is: 'handler', entry: 'job', runs: -1 } },
     },
   },
+  brokers: [{ ...agenda.brokers[0], consume: { topic: firstArgument, outcomeBy: 'callback', ...jobs, redelivery: 'none' } }],
   deadlines: {
     database: {
       byDefault: {

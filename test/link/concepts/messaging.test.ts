@@ -1,16 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { brokers, catalog } from '../../../src/catalog/index.ts';
 import { sitesOf } from '../../../src/link/index.ts';
 import { programOf } from '../../support/program.ts';
 
 const sites = (text: string) => sitesOf(programOf({ 'service.ts': text }), 'service.ts');
 const orders = [{ kind: 'literal', name: 'orders' }];
 
-describe('the broker table', () => {
-  it('names only libraries of the catalog', () => {
-    expect(brokers.filter(({ library }) => !catalog.some(({ id }) => library.test(id)))).toEqual([]);
-  });
-
+describe('the broker facts', () => {
   it.each([
     [
       'Kafka',
@@ -24,6 +19,12 @@ describe('the broker table', () => {
       `import type { Channel } from 'amqplib';
       export function start(channel: Channel) { channel.publish('', 'orders', body); channel.consume('orders', () => {}); }`,
     ],
+    ...["'orders'", "{ exchange: 'orders', routingKey: 'placed' }", "{ routingKey: 'orders' }"].map((envelope) => [
+      'RabbitMQ',
+      'on-return',
+      `import { Connection } from 'rabbitmq-client'; const rabbit = new Connection('');
+      rabbit.createPublisher().send(${envelope}, {}); rabbit.createConsumer({ queue: 'orders' }, () => {});`,
+    ]),
     ['BullMQ', 'on-return', `import { Queue, Worker } from 'bullmq'; new Queue('orders').add('job'); new Worker('orders', () => {});`],
     ['Bull', 'on-return', `import Queue from 'bull'; const queue = new Queue('orders'); queue.add({}); queue.process(() => {});`],
     [
