@@ -83,7 +83,7 @@ const stageBorders = [
     'discover-finds-files',
     'Discovery reads the machine for the other stages and knows none of them; what it hands over is plain data.',
     { path: '^src/discover/' },
-    allBut('^src/discover/', '^src/(extract/file-facts|link/program-facts|catalog/schema|engine/result)\\.ts$', '^rules/finding\\.ts$'),
+    allBut('^src/discover/', '^src/(extract/file-facts|link/program-facts|catalog/schema|engine/result)\\.ts$', '^rules/finding\\.ts$', BASE),
   ),
   forbid(
     'contexts-see-one-file',

@@ -115,6 +115,7 @@ export const cures = {
       blocks:
         'Rethrow unexpected errors; after a few attempts, produce the message to a dead-letter topic and move on, as it blocks its partition.',
       redelivered: 'Rethrow unexpected errors so that the message is delivered again, and limit its deliveries.',
+      redeliveredWith: 'Rethrow unexpected errors, and {how}.',
     },
     condition: 'The work is safe to repeat, and someone replays the messages that were given up.',
     prevents: 'lost',

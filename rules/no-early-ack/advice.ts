@@ -5,7 +5,8 @@ import { fill } from '../define-rule.ts';
 /** How to fail a message with this library. */
 export function failureAdvice({ failure, timing, isExplicit }: Acknowledgement): string {
   const { variants } = cures.failMessage;
-  const advice = failure === undefined ? cures.failMessage.fix : fill(variants[failure.onThrow], { how: failure.how ?? '' });
+  const variant = failure?.onThrow === 'redelivered' && failure.how !== undefined ? 'redeliveredWith' : failure?.onThrow;
+  const advice = variant === undefined ? cures.failMessage.fix : fill(variants[variant], { how: failure?.how ?? '' });
   // A handler that acknowledges in `finally` may rethrow already.
   return timing.kind === 'swallowed' && isExplicit === true ? fill(cures.lateAcknowledgement.variants.onSuccess, { advice }) : advice;
 }

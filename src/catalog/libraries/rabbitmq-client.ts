@@ -33,7 +33,8 @@ export default {
     name: 'RabbitMQ',
     publish: { topic: [...firstArgument, ...inOption('exchange', 'routingKey')] },
     consume: {
-      topic: inOption('queue'), ack: 'on-return', outcomeBy: 'value', failure: { onThrow: 'redelivered' }, ...setOnBroker,
+      topic: inOption('queue'), ack: 'on-return', outcomeBy: 'value', ...setOnBroker,
+      failure: { onThrow: 'redelivered', how: "give the consumer a listener for 'error', or a throw ends the process; with a dead-letter exchange and requeue: false, the message is not redelivered for ever" },
       switches: [{ argument: 0, option: 'noAck', equals: true, ack: 'on-delivery' }],
       manualSetting: 'noAck: false',
     },

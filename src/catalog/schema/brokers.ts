@@ -35,7 +35,7 @@ export interface FailureFacts {
    * retried. `blocks`: the message is retried without limit, ahead of all later ones.
    */
   readonly onThrow: 'unhandled' | 'failed' | 'blocks' | 'redelivered';
-  /** A clause for messages: what replaces an `unhandled` throw, or what gets a `failed` job retried. */
+  /** A clause for messages: what replaces an `unhandled` throw, what gets a `failed` job retried, or what else a rethrow needs. */
   readonly how?: string;
   /** Where it was read, if `lab acks` does not run it. */
   readonly source?: string;
