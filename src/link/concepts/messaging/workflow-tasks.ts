@@ -25,8 +25,8 @@ export interface WorkflowTask extends Consumer {
   readonly attempts?: { readonly count: number; readonly isDefault: boolean } | undefined;
   /** Its retry options form a retry construct, which already lists what it repeats. */
   readonly hasRetrySite: boolean;
-  /** A workflow calls it through a proxy. */
-  readonly isActivity?: true;
+  /** The name by which a workflow calls it through a proxy. */
+  readonly activity?: string;
   /** A platform runs it for a task or an event, outside any workflow. */
   readonly isTriggered?: true;
   /** The function around the steps, if the engine runs it from its start on every resume and retry. */
@@ -58,10 +58,11 @@ export const workflowTasksIn = defineQuery(
       if (operation.is === 'client') {
         if (operation.runsTyped !== true) return [];
         const hasRetrySite = !defaultRedeliveries(program, unit).includes(call);
-        const activities = proxiedActivities(program, ref).map(({ fn, span = call.calleeSpan }): Work => {
-          return { name: factsOf(fn)?.name ?? calleeName(unit, call), span, fn };
+        const activities = proxiedActivities(program, ref).map(({ fn, name, span = call.calleeSpan }): WorkflowTask => {
+          const work = { name: factsOf(fn)?.name ?? calleeName(unit, call), span, fn };
+          return { ...taskOf(program, ref, engine, work), hasRetrySite, activity: name };
         });
-        return asSteps(activities.map((work) => ({ ...taskOf(program, ref, engine, work), hasRetrySite, isActivity: true })));
+        return asSteps(activities);
       }
       const [fn] = handlerArguments(program, ref, operation);
       const scheduled = operation.entry === 'cron' || engine.schedules.some((slot) => valueAt(program, ref, slot).is === 'constant');

@@ -1,6 +1,5 @@
 /** Background work that is no entry point: timers, pollers whose start was not seen, workflows, and webhook handlers apart from their route. */
 import { record, resultOf } from '../../../base/recording.ts';
-import { factsOf } from '../../callgraph/callers.ts';
 import { callsWithin } from '../../ir/calls.ts';
 import type { FileUnit } from '../../ir/unit.ts';
 import { exportedEntries } from '../../summaries/entries/file-routes.ts';
@@ -36,14 +35,14 @@ export function otherWorkersIn(program: Program, unit: FileUnit, reachOf: ReachO
 
 /** Exported functions that call the activities of a proxy in their file. Their work is that of those activities. */
 function workflowsIn(program: Program, unit: FileUnit, reachOf: ReachOf): readonly EntryReach[] {
-  const tasks = workflowTasksIn(program, unit).filter(({ isActivity }) => isActivity);
+  const tasks = workflowTasksIn(program, unit).filter(({ activity }) => activity !== undefined);
   const engine = tasks[0]?.site.broker;
   if (engine === undefined) return [];
   return unit.facts.exports
     .flatMap((one) => (one.kind === 'value' ? exportedEntries(program, unit, one.name, 'job') : []))
     .flatMap((workflow): readonly EntryReach[] => {
       const called = new Set(workflow.handlers.flatMap((fn) => callsWithin(unit, fn.function)).map((call) => calledName(unit, call)));
-      const handlers = tasks.flatMap(({ handler }) => (handler && called.has(factsOf(handler)?.name ?? '') ? [handler] : []));
+      const handlers = tasks.flatMap(({ handler, activity }) => (handler && called.has(activity) ? [handler] : []));
       if (handlers.length === 0) return [];
       const entry = reachOf(unit, { ...workflow, handlers });
       const work = record(() => {

@@ -10,6 +10,8 @@ import type { Program } from '../../../values/program.ts';
 
 export interface ProxiedActivity {
   readonly fn: FunctionValue;
+  /** Its member of the proxy, which an export may have renamed. */
+  readonly name: string;
   /** Where the file that makes the proxy first takes the activity from it. Undefined if only other files do. */
   readonly span: Span | undefined;
 }
@@ -35,7 +37,7 @@ export const proxiedActivities = defineQuery(
         if (read !== undefined) used.set(name, from === unit ? read.span : undefined);
       }
     }
-    return [...used].flatMap(([name, span]) => functionsNamed(name).map((fn) => ({ fn, span })));
+    return [...used].flatMap(([name, span]) => functionsNamed(name).map((fn) => ({ fn, name, span })));
   },
   { initial: [], key: (_program, { call }) => call },
 );
