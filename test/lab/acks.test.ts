@@ -90,6 +90,7 @@ describe('failing work', () => {
   it.each(brokers.filter(({ consume }) => consume?.failure !== undefined))('has evidence and advice for $name', ({ consume }) => {
     const { onThrow, how, source } = consume?.failure ?? {};
     expect(source !== undefined || releases.some(({ id }) => consumeFactsOf(id) === consume)).toBe(true);
-    expect(how !== undefined).toBe(onThrow === 'unhandled' || onThrow === 'failed');
+    // A rethrow that is redelivered may need a further step.
+    if (onThrow !== 'redelivered') expect(how !== undefined).toBe(onThrow !== 'blocks');
   });
 });
