@@ -154,7 +154,7 @@ function untracedImports(service: ServiceModel, own: readonly QueueUse[], all: r
 /** The catalog may know the product of a package that it does not describe. */
 function unknownPackages({ name: service, files }: ServiceModel, own: readonly QueueUse[], { system }: Reviewed): readonly Lead[] {
   return system.unknownImports
-    .filter(({ kind, location }) => kind === 'queue' && files.has(location.path))
+    .filter(({ kind, location, isOnlyByVerb }) => kind === 'queue' && !isOnlyByVerb && files.has(location.path))
     .map(({ name, location }) => {
       const product = own.find((use) => use.module === name || use.module?.startsWith(`${name}/`))?.library;
       return { library: product ?? name, service, at: placeOf(location), reason: 'unknown-package' };

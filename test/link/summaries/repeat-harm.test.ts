@@ -56,6 +56,13 @@ describe('one side effect under each trigger', () => {
     expect(await triggersReporting(effect)).toEqual(expect.arrayContaining(['consumer', 'webhook', 'schedule']));
   });
 
+  it('is not taken for a query because a getter makes the handler', async () => {
+    const code = `${HEAD} import { Worker } from 'bullmq';
+      function getProcessor() { return async ({ data }) => { await api.post(data.url, data); }; }
+      new Worker('mails', getProcessor());`;
+    expect(await reported('require-idempotency-key', code)).not.toBe('nothing');
+  });
+
   it('adds again despite a version check only if a later delivery reads again', async () => {
     const effect = `const { rows: [row] } = await pool.query('SELECT balance, version FROM wallets WHERE id = $1', [order.id]);
       await pool.query('UPDATE wallets SET balance = $1, version = $4 WHERE id = $2 AND version = $3',

@@ -1,4 +1,5 @@
 /** What a handler writes again if it runs twice, and what keeps it from doing so. */
+import { factsOf } from '../../callgraph/callers.ts';
 import { locate } from '../../ir/unit.ts';
 import type { Location, RepeatedWrite } from '../../program-facts.ts';
 import { outgoingOfFunction } from '../../summaries/outgoing.ts';
@@ -41,7 +42,9 @@ export function secondRunOf(program: Program, handler: FunctionValue, workflow =
   for (const reached of work.effects) {
     const { effect } = reached;
     const attempt = handlerAsAttempt(handler, [workflow, ...functionsEntered(reached)]);
-    const { outcome } = harmOfRepeating(program, effect, attempt, functionNames(reached));
+    // An anonymous handler is not described by the function that makes it, such as `getProcessor`.
+    const names = functionNames(reached).slice(0, factsOf(handler)?.name === undefined ? -1 : undefined);
+    const { outcome } = harmOfRepeating(program, effect, attempt, names);
     if (DUPLICATING.has(outcome)) {
       const best = bestDuplicateCheck(program, reached, work, attempt);
       const guard = best && { kind: best.check, location: locationOf(best.by.effect) };

@@ -212,11 +212,15 @@ export interface UnknownImport {
   readonly location: Location;
   /** The file has a use of this kind that the `clients` setting does not describe. */
   readonly hasUnjudgedCalls?: true;
+  /** For a queue: only a verb such as `publish` or `enqueue` suggests it, which many other packages have too. */
+  readonly isOnlyByVerb?: true;
 }
 
 /** A call, decorator or base class that comes from an uncatalogued package. */
 export interface PackageUse extends PackageOrigin, Pick<UseWords, 'form' | 'isWaited'> {
   readonly kinds: readonly PackageKind[];
+  /** The module or the callee, as written, has a noun such as `queue` or `consumer`. */
+  readonly namesMessaging: boolean;
   /** The keys of the object literals among its arguments. */
   readonly options: readonly { readonly argument: number; readonly option: string }[];
   /** The positions of the first function and the first number among its arguments. */

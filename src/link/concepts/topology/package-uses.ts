@@ -3,7 +3,7 @@ import { isBuiltin } from 'node:module';
 import { localPackages, memoryPackages, processPackages, promptPackages } from '../../../catalog/index.ts';
 import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../dataflow/index.ts';
-import { FACTORY_VERB, kindsOfUse, type UseWords } from '../../heuristics/package-uses.ts';
+import { FACTORY_VERB, kindsOfUse, MESSAGING_NOUN, type UseWords } from '../../heuristics/package-uses.ts';
 import { spacedWords } from '../../heuristics/tokenise.ts';
 import { AUXILIARY_PACKAGE, IN_PROCESS_PACKAGE } from '../../heuristics/unknown-packages.ts';
 import { ALIAS } from '../../ir/operands.ts';
@@ -13,6 +13,7 @@ import { defineLocalQuery } from '../../query/query.ts';
 import { isSqlStatement } from '../../sql/statement-start.ts';
 import type { Abstract } from '../../values/abstract.ts';
 import { calleeOf } from '../../values/callee.ts';
+import { valueName } from '../../values/name.ts';
 import type { Program } from '../../values/program.ts';
 import { callName, callOf, receiverOf, textOf } from '../../values/words.ts';
 import type { PackageUse } from './facts.ts';
@@ -101,6 +102,7 @@ function useOf(program: Program, unit: FileUnit, candidate: Candidate, origin: P
     isWaited,
     options,
     kinds: kindsOfUse(words),
+    namesMessaging: MESSAGING_NOUN.test(spacedWords(`${origin.module} ${valueName(unit, candidate.id)}`)),
     callbackAt: callback && given.indexOf(callback),
     numberAt: numberAt === -1 ? undefined : numberAt,
     declaredAs: callee?.is === 'operation' ? callee.operation.is : undefined,

@@ -12,8 +12,12 @@ export function unknownImportsIn(program: Program, unit: FileUnit): readonly Unk
   const found = new Map<string, UnknownImport>();
   for (const one of [...byName(program, unit), ...used]) {
     const key = `${one.kind} ${one.name}`;
-    const first = found.get(key) ?? one;
-    found.set(key, one.hasUnjudgedCalls === true ? { ...first, hasUnjudgedCalls: true } : first);
+    const { isOnlyByVerb, ...first } = found.get(key) ?? one;
+    found.set(key, {
+      ...first,
+      ...(one.hasUnjudgedCalls && { hasUnjudgedCalls: true }),
+      ...(isOnlyByVerb && one.isOnlyByVerb && { isOnlyByVerb }),
+    });
   }
   return [...found.values()];
 }
@@ -45,8 +49,9 @@ const DESCRIBED_BY: Readonly<Record<PackageKind, readonly PackageUse['declaredAs
 function byUse(program: Program, use: PackageUse, kind: PackageKind): UnknownImport | undefined {
   const { package: name, declaredAs, location } = use;
   const isDescribed = DESCRIBED_BY[kind].includes(declaredAs) || isDeclaredClass(program, use, kind);
-  if (!isDescribed) return { kind, name, location, hasUnjudgedCalls: true };
-  return kind === 'queue' || kind === 'store' ? { kind, name, location } : undefined;
+  const unknown: UnknownImport = { kind, name, location, ...(kind === 'queue' && !use.namesMessaging && { isOnlyByVerb: true }) };
+  if (!isDescribed) return { ...unknown, hasUnjudgedCalls: true };
+  return kind === 'queue' || kind === 'store' ? unknown : undefined;
 }
 
 /** The base class of a declared client, or a retry policy whose method is declared. The calls of their methods are uses too. */
