@@ -41,7 +41,7 @@ export function unseenWork(reviewed: Reviewed, workers: readonly Worker[]): read
   const uses = reviewed.sites.flatMap(({ queueUses = [] }) => queueUses);
   const wrapped = reviewed.sites
     .flatMap(({ consumers }) => consumers)
-    .flatMap(({ path, registeredAt }) => (path.length > 0 && registeredAt) || []);
+    .flatMap(({ path, registeredAt }) => (path.length > 0 ? (registeredAt ?? []) : []));
   const order = Object.keys(REASONS);
   const leads = reviewed.system.services
     .flatMap((service) => {

@@ -3,7 +3,16 @@ import { InputError } from '../../base/input-error.ts';
 import { presetOption, ruleOption } from '../check/rule-options.ts';
 import type { CheckOptions } from '../check/run-check.ts';
 import { formatOption, jsonOption } from '../formats.ts';
-import { cacheLocationOption, noCacheOption, contextOption, failOnEmptyOption, failOnOption, outputOption, strictInputOption, workersOption } from '../options.ts';
+import {
+  cacheLocationOption,
+  noCacheOption,
+  contextOption,
+  failOnEmptyOption,
+  failOnOption,
+  outputOption,
+  strictInputOption,
+  workersOption,
+} from '../options.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `

@@ -32,7 +32,8 @@ export function ownFilesIn(root: string, { isStdout }: Io): (directory: string, 
     if (known === undefined) {
       const entries = attempt(() => DISK.list(directory)) ?? [];
       // Files first: one of them usually settles it.
-      known = entries.length > 0 && entries.toSorted((a, b) => Number(b.isFile()) - Number(a.isFile())).every((one) => isOwn(directory, one));
+      known =
+        entries.length > 0 && entries.toSorted((a, b) => Number(b.isFile()) - Number(a.isFile())).every((one) => isOwn(directory, one));
       directories.set(directory, known);
     }
     return known;

@@ -1,5 +1,5 @@
 /** What later concepts may use of this one. */
-export { consumerAt, consumersByTopic, consumersIn, genericOf, indirectConsumersIn, type Consumer } from './consumers.ts';
+export { consumerAt, consumersByTopic, genericOf, type Consumer } from './consumers.ts';
 export { isTask, workersIn, type Worker } from './workers.ts';
 export { activityCalls, workflowTasksIn, type WorkflowTask } from './workflow-tasks.ts';
 export { returnsFailedItems } from './failed-items.ts';

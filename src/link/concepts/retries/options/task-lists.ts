@@ -24,7 +24,9 @@ export const taskListSites = defineQuery(
         if (facts?.form !== 'redelivery' || facts.asked !== 'implicit') return [];
         // A function that is called without a client takes the connection's options first.
         const name = stringConstant(argument(program, ref, 0)) ?? stringConstant(argument(program, ref, 1));
-        const handled = tasks.filter((task) => task.library === callee.library.id && task.name === name).flatMap(({ fns }) => fns.map((fn) => ({ fn })));
+        const handled = tasks
+          .filter((task) => task.library === callee.library.id && task.name === name)
+          .flatMap(({ fns }) => fns.map((fn) => ({ fn })));
         const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
         return [{ site: { ref, callee, facts, options, explicit: false }, handled }];
       }),
