@@ -20,7 +20,7 @@ function project() {
   return commitAll(root);
 }
 
-// https://code.claude.com/docs/en/hooks: JSON on standard input; exit code 2 gives standard error to the agent, and others do not block.
+// A hook gets JSON on standard input; exit code 2 gives standard error to the agent, and others do not block.
 function stop(root: string, input = {}) {
   const settings = JSON.parse(codeBlocks('agents.md', 'json')[0] ?? '') as { hooks: { Stop: [{ hooks: [{ command: string }] }] } };
   const { command } = settings.hooks.Stop[0].hooks[0];

@@ -9,7 +9,7 @@ import { isInside } from '../path-spelling.ts';
 import { selectPaths } from '../select-paths.ts';
 import { isUneditedSkill, SKILL_NAME, skillText } from './skill-file.ts';
 
-/** Codex reads the first and Claude Code the second: https://developers.openai.com/codex/skills, https://code.claude.com/docs/en/skills */
+/** Codex reads the first and Claude Code the second: https://code.visualstudio.com/docs/agents/reference/agent-skills-reference.md */
 const SKILL_FOLDERS = ['.agents/skills', '.claude/skills'];
 /** Far above the size of any skill that this command writes. */
 const MAX_SKILL_BYTES = 100_000;
