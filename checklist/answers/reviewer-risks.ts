@@ -23,7 +23,7 @@ import { assignmentOf } from './assignment.ts';
 import { citationsOf, isInScope, isStale, missingPlace, whyStale } from './cited-code.ts';
 import { compareHotspots } from './hotspot-groups.ts';
 import { fingerprintsOf } from './hotspots.ts';
-import { coverFinder, describeOutcome, outcomeState } from './risk-outcome.ts';
+import { coverFinder, describeOutcome, isInDuplicateCycle, outcomeState } from './risk-outcome.ts';
 
 export type UnrankedRisk = Omit<ReviewerRisk, 'rank' | 'firstPage'>;
 
@@ -83,7 +83,7 @@ export function riskEvidence(risk: UnrankedRisk | ClosedRisk, item: string, revi
 
 function fromEntry(entry: RiskEntry, file: AnswersFile, reviewed: RiskScope): UnrankedRisk | ClosedRisk {
   const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix } = entry;
-  const state = outcomeState(entry, reviewed.date);
+  const state = outcomeState(entry, file.risks ?? [], reviewed.date);
   const { stale, ...risk } = riskOf(entry, reviewed, {
     id,
     origin: 'risk',
@@ -105,8 +105,12 @@ function fromEntry(entry: RiskEntry, file: AnswersFile, reviewed: RiskScope): Un
   return { ...risk, ...state, ...(stale && { stale }), ...(problems.length > 0 && { problem: problems.join(' ') }) };
 }
 
-function duplicateProblem({ id, duplicateOf }: RiskEntry, { risks = [], items, hotspots = [] }: AnswersFile): string | undefined {
-  if (duplicateOf === undefined || Object.hasOwn(riskKinds, duplicateOf)) return undefined;
+function duplicateProblem(entry: RiskEntry, { risks = [], items, hotspots = [] }: AnswersFile): string | undefined {
+  const { id, duplicateOf } = entry;
+  if (duplicateOf === undefined) return undefined;
+  if (isInDuplicateCycle(entry, risks))
+    return `The risk ${id} is a duplicate of ${duplicateOf}, whose \`duplicateOf\` leads back to it, so it stays open. Use --reopen on the risk to keep.`;
+  if (Object.hasOwn(riskKinds, duplicateOf)) return undefined;
   const exists =
     risks.some((other) => other.id === duplicateOf && other.id !== id) ||
     items.some(({ item, answer }) => answer === 'no' && item === duplicateOf) ||

@@ -4,9 +4,9 @@ import type { HotspotAnswer, ReviewerRisk, RiskEntry, RiskOutcome } from '../mod
 /** At most one field is present. Only `outcome` closes the risk. */
 type OutcomeState = Pick<ReviewerRisk, 'proposedOutcome' | 'expiredAcceptance'> & { readonly outcome?: RiskOutcome };
 
-export function outcomeState(entry: RiskEntry, date: string): OutcomeState {
+export function outcomeState(entry: RiskEntry, risks: readonly RiskEntry[], date: string): OutcomeState {
   const { outcome: status, why, expires, duplicateOf, outcomeBy: by, outcomeOn: on, outcomeProposed } = entry;
-  if (status === undefined) return {};
+  if (status === undefined || isInDuplicateCycle(entry, risks)) return {};
   const outcome = {
     status,
     ...(why !== undefined && { why }),
@@ -17,6 +17,15 @@ export function outcomeState(entry: RiskEntry, date: string): OutcomeState {
   };
   if (outcomeProposed) return { proposedOutcome: outcome };
   return expires !== undefined && expires < date ? { expiredAcceptance: outcome } : { outcome };
+}
+
+/** Two branches can each close one risk as a duplicate of the other. None would stay, so all risks of such a cycle are open. */
+export function isInDuplicateCycle(entry: RiskEntry, risks: readonly RiskEntry[]): boolean {
+  const keptFor = ({ duplicateOf, outcomeProposed }: RiskEntry): RiskEntry | undefined =>
+    duplicateOf === undefined || outcomeProposed ? undefined : risks.find(({ id }) => id === duplicateOf);
+  const chain = new Set<string>();
+  for (let next = keptFor(entry); next !== undefined && !chain.has(next.id); next = keptFor(next)) chain.add(next.id);
+  return chain.has(entry.id);
 }
 
 /** `Accepted by Ada until 2027-03-31: The job runs once a year.` */
@@ -42,7 +51,7 @@ export type CoverFinder = (given: HotspotAnswer) => CoveringRisk | undefined;
 /** A duplicate passes its hotspots to the risk that stays. */
 export function coverFinder(risks: readonly RiskEntry[], date: string): CoverFinder {
   const byId = new Map(
-    risks.map((entry): [string, CoveringRisk] => [entry.id, { id: entry.id, outcome: outcomeState(entry, date).outcome }]),
+    risks.map((entry): [string, CoveringRisk] => [entry.id, { id: entry.id, outcome: outcomeState(entry, risks, date).outcome }]),
   );
   const find = (id: string | undefined): CoveringRisk | undefined => (id === undefined ? undefined : byId.get(id));
   return ({ answer, risk }) => {

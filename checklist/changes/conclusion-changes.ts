@@ -10,8 +10,10 @@ export function compareConclusions(earlier: Review, current: Review): Conclusion
     counterpart(decision, before, now) === undefined && wasAdded(decision.on, earlier, current);
   const isNewlyDecided = (decision: Decision): boolean => {
     const previous = counterpart(decision, before, now);
-    if (decision.decided === undefined) return false;
-    return previous ? previous.decided !== decision.decided : wasAdded(decision.decidedOn ?? decision.on, earlier, current);
+    if (decision.decided === undefined || decision.proposed) return false;
+    return previous
+      ? previous.proposed === true || previous.decided !== decision.decided
+      : wasAdded(decision.decidedOn ?? decision.on, earlier, current);
   };
   const removed = covers(current, earlier) ? before.filter((decision) => counterpart(decision, now, before) === undefined) : [];
   const isPartial = current.service !== undefined || (current.scope?.paths ?? []).length > 0;

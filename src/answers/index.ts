@@ -6,3 +6,4 @@ export { GUIDELINE_IDS, guidelineNumberOf, idForTitle, isFingerprint, isItemId, 
 export { DECISION_TEXT_KEYS, ENTRY_KEYS, OUTCOME_KEYS } from './keys.ts';
 export { storedEntries } from './stored-entries.ts';
 export { formatPlace, parsePlace, splitNote } from './places.ts';
+export { outcomeProblems } from './parse-outcome.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readAnswers } from '../../src/api/answers-file.ts';
 import { answerProject, answersText, riskFlags, SYNC } from '../support/answer-project.ts';
 import { write } from '../support/git-repository.ts';
-import { fallacies } from '../support/real-cli.ts';
+import { answerBatch, fallacies } from '../support/real-cli.ts';
 
 const AGENT = ['--proposed', '--by', 'agent'];
 const CHANGED = SYNC.replace('updatedAt', 'id');
@@ -82,6 +82,55 @@ describe("a risk's outcome", () => {
     await answer(root, '--confirm-drafts', digest, '--by', 'Bo');
     expect(risk(root, 'one')).toMatchObject({ outcome: 'fixed', outcomeBy: 'Bo', by: 'agent' });
     expect(answersText(root)).not.toMatch(/proposed/i);
+  });
+
+  it.each([[['one', 'two', 'two', 'three']], [['two', 'three', 'one', 'two']], [['one', 'three', 'two', 'three']]])(
+    'keeps the severity, confirmation and owners through the duplicates %j',
+    async ([a, b, c, d]) => {
+      const root = await drafted();
+      await answer(root, ...riskFlags('Three'), '--severity', 'low', '--owner', 'sync', '--due', '2999-06-01', ...AGENT);
+      await answer(root, 'one', '--confirm', '--severity', 'critical', '--owner', 'pay', '--due', '2999-01-01', '--by', 'Ada');
+      const { code, stderr } = await answerBatch(root, [
+        { id: a, duplicateOf: b },
+        { id: c, duplicateOf: d },
+      ]);
+      expect(code, stderr).toBe(0);
+      expect(risk(root, 'three')).toMatchObject({ severity: 'critical', owner: 'sync, pay', due: '2999-01-01' });
+      expect(risk(root, 'three')?.proposed).toBeUndefined();
+    },
+  );
+
+  it('refuses a duplicate of a risk of the analysis that has a lower severity or no owner', async () => {
+    const root = await drafted();
+    await answer(root, 'one', '--confirm', '--severity', 'critical', '--owner', 'pay');
+    expect(await refusal(root, 'one', '--duplicate-of', 'no-timeout')).toContain('severity critical, owner pay');
+  });
+
+  it.each([[['a']], [['a', 'b']], [['a', 'b', 'c']]])('keeps the cycle of duplicates %j open, and warns', async (ids) => {
+    const root = answerProject();
+    const entry = (id: string, other = 'a') => `- { title: ${id}, item: '4.6', severity: high, outcome: rejected, duplicateOf: ${other} }`;
+    write(root, 'design-review.yml', ['version: 1', 'risks:', entry('outside'), ...ids.map((id, n) => entry(id, ids[n + 1]))].join('\n'));
+    const { stdout, stderr } = await fallacies(root, 'review', '--json');
+    expect(JSON.parse(stdout)).toMatchObject({ reviewerRisks: ids.map((id) => ({ id })), closedRisks: [{ id: 'outside' }] });
+    expect(stderr).toContain('leads back to it');
+  });
+
+  it('can be proposed as fixed after an acceptance has expired', async () => {
+    const root = await drafted();
+    await answer(root, 'one', '--accept', 'Rare.', '--expires', '2999-01-01');
+    write(root, 'design-review.yml', answersText(root).replace('2999', '2020'));
+    expect((await answer(root, 'one', '--fixed', ...AGENT)).stdout).toContain('one was accepted until 2020-01-01 ("Rare.")');
+    expect(risk(root, 'one')).toMatchObject({ outcome: 'fixed', outcomeProposed: true });
+  });
+
+  it('leaves a decision on the agenda until its proposed outcome is confirmed', async () => {
+    const root = await drafted();
+    const page = async () => (await fallacies(root, 'review', '--format', 'md')).stdout;
+    const slot = /^\| \d+–\d+ .*Page by id/m;
+    await answer(root, 'paging', '--decision', 'Page by id?', '--risks', 'one', '--decided', 'Yes.', ...AGENT);
+    expect(await page()).toMatch(slot);
+    await answer(root, 'paging', '--confirm');
+    expect(await page()).not.toMatch(slot);
   });
 
   it('moves the places and references of a duplicate once it is confirmed', async () => {

@@ -20,3 +20,8 @@ export async function reported(cwd: string, ...argv: readonly string[]): Promise
   const { findings } = await checkJson(cwd, ...argv);
   return findings.filter(({ suppression }) => !suppression).map(({ location }) => `${location.path}:${location.start.line}`);
 }
+
+/** Records entries through `answer --stdin`. */
+export function answerBatch(cwd: string, entries: unknown, ...argv: readonly string[]): Promise<CliResult> {
+  return runCli(['answer', '--stdin', ...argv], { cwd, analyse, env: GIT_ENV, stdin: JSON.stringify(entries) });
+}

@@ -5,6 +5,7 @@ import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import type { Change, Context } from './apply-request.ts';
 import { isLost } from './cited-places.ts';
+import { checkNothingLost, describeInherited, inheritedValues } from './duplicate-risk.ts';
 import { entryOf, isDraft, recordedIds, type Entry } from './entries.ts';
 import type { Request } from './request.ts';
 import { describeClosed, hasConfirmedOutcome, isClosed, outcomeText, withoutOutcome } from './risk-outcome.ts';
@@ -19,7 +20,11 @@ export function risksById(entries: readonly Entry[]): Risks {
 /** The risk that stays must be another one, and open. */
 export function checkDuplicate(id: string, other: string, risks: Risks, { date, review }: Context): void {
   if (other === id) throw new InputError(`${id} cannot be a duplicate of itself`);
-  if (!risks.has(other) && review?.systemRisks?.some((risk) => risk.id === other)) return;
+  const ofAnalysis = risks.has(other) ? undefined : review?.systemRisks?.find((risk) => risk.id === other);
+  if (ofAnalysis) {
+    checkNothingLost(id, risks.get(id)?.values ?? {}, ofAnalysis);
+    return;
+  }
   const { values } = findRisk(other, risks);
   if (isClosed(values, date)) throw new InputError(`${other} ${describeClosed(values)}; name an open risk, or --reopen that one`);
 }
@@ -35,6 +40,8 @@ export class RiskLinks {
   readonly #before: Risks;
   readonly #after: Risks;
   readonly #context: Context;
+  /** The risks that a person has confirmed. An outcome also clears the draft mark, so the entries do not tell. */
+  readonly #confirmed: Set<string>;
   #placesByPath: ReadonlyMap<string, readonly (readonly [Entry, Citation])[]> | undefined;
 
   constructor(before: readonly Entry[], after: readonly Entry[], context: Context) {
@@ -42,6 +49,7 @@ export class RiskLinks {
     this.#before = risksById(before);
     this.#after = risksById(after);
     this.#context = context;
+    this.#confirmed = new Set([...this.#before.values()].filter(({ values }) => !values.proposed).map(({ id }) => id));
   }
 
   /** Updates the entries that the change affects, and returns what the user should know about it. */
@@ -54,6 +62,7 @@ export class RiskLinks {
     if (section !== 'risks') return [];
     if (action === 'removed') return this.#after.has(id) ? [] : this.#release(id, request);
     const earlier = this.#before.get(id)?.values ?? {};
+    if (!values.proposed && !hasConfirmedOutcome(values)) this.#confirmed.add(id);
     const keptBy = hasConfirmedOutcome(earlier) ? earlier.duplicateOf : undefined;
     const setsOutcome =
       (request.outcome ?? request.dismissed ?? request.answer ?? request.duplicateOf) !== undefined ||
@@ -61,6 +70,7 @@ export class RiskLinks {
     return [
       ...(action === 'recorded' ? this.#overlaps(entry) : []),
       ...(request.reopen && keptBy ? [`${keptBy} keeps the places that it gained from ${id}; --remove-place takes one out.`] : []),
+      ...(setsOutcome && hasConfirmedOutcome(earlier) ? [`Before this, ${id} ${describeClosed(earlier)}.`] : []),
       ...(setsOutcome && values.duplicateOf !== undefined ? this.#merge(entry, values.duplicateOf) : []),
       ...(setsOutcome ? this.#lostPlaces(entry) : []),
     ];
@@ -75,10 +85,14 @@ export class RiskLinks {
     if (values.outcomeProposed) return [];
     // An earlier merge of the batch may have changed both risks.
     const risks = risksById(this.entries);
-    const { places = [], duplicateOf: other } = risks.get(id)?.values ?? {};
+    const duplicate = risks.get(id)?.values ?? {};
+    const { places = [], duplicateOf: other } = duplicate;
     if (other === undefined) return [];
     const kept = risks.get(other);
-    if (kept === undefined) return [`${other} is a risk of the analysis, which keeps its own places.`];
+    if (kept === undefined) {
+      checkDuplicate(id, other, risks, this.#context);
+      return [`${other} is a risk of the analysis, which keeps its own places.`];
+    }
     if (kept.values.duplicateOf === id && hasConfirmedOutcome(kept.values))
       throw new InputError(`${id} and ${other} cannot be duplicates of each other`);
     const today = (place: Citation): string => formatPlace(this.#context.citations.estimate(place));
@@ -95,8 +109,17 @@ export class RiskLinks {
       const { risks: ids = [] } = entry.values;
       return ids.includes(id) ? { ...entry.values, risks: [...new Set(ids.map((one) => (one === id ? other : one)))] } : undefined;
     });
-    this.#update((entry) => (entry === kept ? { ...entry.values, places: [...noted, ...gained] } : undefined));
+    const inherited = inheritedValues(duplicate, kept.values);
+    const confirmedBy = duplicate.confirmedBy ?? duplicate.outcomeBy;
+    const confirmation =
+      this.#confirmed.has(id) && kept.values.proposed ? { proposed: false, ...(confirmedBy && { confirmedBy }) } : undefined;
+    if (this.#confirmed.has(id)) this.#confirmed.add(other);
+    this.#update((entry) =>
+      entry === kept ? { ...entry.values, ...inherited, ...confirmation, places: [...noted, ...gained] } : undefined,
+    );
     return [
+      ...(Object.keys(inherited).length > 0 ? [`${other} now has ${describeInherited(inherited)}.`] : []),
+      ...(confirmation ? [`${other} is now confirmed, as ${id} was.`] : []),
       ...(gained.length > 0 ? [`${other} gained ${gained.map(today).join(', ')}.`] : []),
       ...(renamed.length > 0 ? [`These entries now name ${other} instead of ${id}: ${idsOf(renamed)}.`] : []),
     ];

@@ -1,6 +1,6 @@
 /** Rejects, accepts, closes and reopens a reviewer's risk. */
 import type { Citation } from '../../../checklist/index.ts';
-import { OUTCOME_KEYS, riskIdOf, type EntryValues } from '../../answers/index.ts';
+import { OUTCOME_KEYS, outcomeProblems, riskIdOf, type EntryValues } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { isLost, type ReviewedCode } from './cited-places.ts';
 import { entryOf, type Entry } from './entries.ts';
@@ -39,18 +39,19 @@ export function withoutOutcome<Values extends EntryValues | Request>(values: Val
 /** The risk with the outcome that the request leaves it with. The risk keeps its author. */
 export function withOutcome({ id, values }: Entry, request: Request, context: Signing): Entry {
   const { reopen, confirm, proposed } = request;
-  if (proposed && hasConfirmedOutcome(values))
+  const isNew = request.outcome !== undefined;
+  if (proposed && (isNew ? isClosed(values, context.date) : hasConfirmedOutcome(values)))
     throw new InputError(`${id} ${describeClosed(values)}; a draft cannot change that, but a person can, with --reopen`);
   if (reopen) {
     if (values.outcome === undefined) throw new InputError(`${id} is open, and has no outcome to discard`);
     if ((request.why ?? request.expires) !== undefined) throw new InputError('--reopen takes no --why or --expires');
     return entryOf('risks', id, withoutOutcome(values));
   }
-  const isNew = request.outcome !== undefined;
   const { outcome, why, expires, duplicateOf } = isNew ? request : { ...values, ...request };
-  if (outcome === undefined)
-    throw new InputError(`--why and --expires need an outcome for ${id}: --dismiss, --accept or --fixed. The risk itself has a --reason`);
-  checkOutcome(id, { outcome, ...(why && { why }), ...(expires && { expires }), ...(duplicateOf && { duplicateOf }) }, context.date);
+  const [problem] = outcomeProblems({ outcome, why, expires, duplicateOf });
+  if (problem) throw new InputError(`${id}: ${problem.message}. Use ${problem.flags}`);
+  if (expires !== undefined && expires < context.date)
+    throw new InputError(`${id} would have expired on ${expires}; give a later --expires`);
   const signer = request.by ?? context.author;
   const isDraft = proposed === true || (!isNew && !confirm && values.outcomeProposed === true);
   // Rewording a reason does not vouch for changed code, and a fix is expected to change it.
@@ -62,14 +63,6 @@ export function withOutcome({ id, values }: Entry, request: Request, context: Si
     confirmedBy: confirm ? signer : values.confirmedBy,
     places: citesAgain ? values.places?.map((place) => citeIfFound(place, context)) : values.places,
   });
-}
-
-function checkOutcome(id: string, { outcome, why, expires, duplicateOf }: EntryValues, date: string): void {
-  if (outcome !== 'accepted' && expires !== undefined) throw new InputError('--expires needs --accept: only an acceptance ends');
-  if (outcome === 'rejected' && (why ?? duplicateOf) === undefined) throw new InputError(`rejecting ${id} needs --dismiss REASON`);
-  if (outcome !== 'accepted') return;
-  if (why === undefined || expires === undefined) throw new InputError(`accepting ${id} needs --accept REASON and --expires YYYY-MM-DD`);
-  if (expires < date) throw new InputError(`${id} would have expired on ${expires}; give a later --expires`);
 }
 
 function citeIfFound(place: Citation, { citations }: ReviewedCode): Citation {

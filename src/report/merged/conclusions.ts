@@ -1,6 +1,6 @@
 /** The recommendations, decisions and ratings of the merged page. Each section is left out if it is empty. */
 import type { MergedDecision, MergedReview, Provenance } from '../../../checklist/index.ts';
-import { authorOf, ownerCell } from '../review/assignment.ts';
+import { authorOf, ownerCell, teamDecision } from '../review/assignment.ts';
 import type { Markup, Row, Section } from '../review/markup.ts';
 import { oneLine } from '../review/phrases.ts';
 import { subjectsCell, type MarkupFor } from './subjects.ts';
@@ -18,7 +18,7 @@ export function decisionSections({ decisions }: MergedReview, markup: Markup, ma
     cells: [
       subjectsCell(one, markup),
       decisionCell(one, markupFor(one.repository)),
-      lines(text(oneLine(one.decided ?? 'open')), text(one.decidedOn ?? '')),
+      teamDecision(one) === undefined ? 'open' : lines(text(oneLine(one.decided ?? '')), text(one.decidedOn ?? '')),
       ownerCell(one, 'no owner', markup),
       lines(text(one.due ?? 'no date'), one.overdue ? strong('overdue') : ''),
     ],

@@ -1,6 +1,6 @@
 /** The record that the meeting fills in: each decision with its fixes and its test, then the other actions. */
 import type { Action, Decision, RankedRisk, Review } from '../../../checklist/index.ts';
-import { ownerCell } from '../review/assignment.ts';
+import { ownerCell, teamDecision } from '../review/assignment.ts';
 import type { Row } from '../review/markup.ts';
 import { asSentence, oneLine } from '../review/phrases.ts';
 import type { PagePart, PageWriter } from './page-markup.ts';
@@ -30,7 +30,8 @@ export function actionPart({ actions = [] }: Review, { decisions, statedIn, top 
 
 function decisionRow({ decision, number }: NumberedDecision, risks: readonly RankedRisk[], markup: PageWriter): Row {
   const { text, strong, link } = markup;
-  const { doneWhen = '', decided, decidedOn } = decision;
+  const { doneWhen = '', decidedOn } = decision;
+  const decided = teamDecision(decision);
   const outcome = decided === undefined ? 'open' : oneLine(`${asSentence(decided)} ${decidedOn === undefined ? '' : `(${decidedOn})`}`);
   const title = link(strong(`Decision ${number}`), `decision-${number}`);
   return { cells: [tasks(title, risks, markup), text(oneLine(doneWhen)), text(outcome), ...assignmentCells(decision, markup)] };

@@ -1,5 +1,6 @@
 /** A timed agenda for the decisions that are still open. */
 import type { Severity } from '../../../rules/finding.ts';
+import { teamDecision } from '../review/assignment.ts';
 import { firstSentence, oneLine } from '../review/phrases.ts';
 import type { PageMarkup, PagePart } from './page-markup.ts';
 import type { NumberedDecision } from './place-risks.ts';
@@ -19,7 +20,7 @@ interface Slot {
 
 /** The open decisions that get time in the meeting. */
 export function discussed(decisions: readonly NumberedDecision[]): readonly NumberedDecision[] {
-  return decisions.filter(({ decision }) => decision.decided === undefined).slice(0, MAX_DISCUSSED);
+  return decisions.filter(({ decision }) => teamDecision(decision) === undefined).slice(0, MAX_DISCUSSED);
 }
 
 export function agendaPart(decisions: readonly NumberedDecision[], hasRatings: boolean, markup: PageMarkup): PagePart {
@@ -41,7 +42,7 @@ export function agendaPart(decisions: readonly NumberedDecision[], hasRatings: b
   ];
   let end = 0;
   const rows = slots.map((slot) => ({ cells: [`${end}–${(end += slot.minutes)}`, slot.item, slot.answer ?? '', slot.ask] }));
-  const untimed = decisions.filter((one) => one.decision.decided === undefined && !timed.includes(one)).map(({ number }) => number);
+  const untimed = decisions.filter((one) => teamDecision(one.decision) === undefined && !timed.includes(one)).map(({ number }) => number);
   const rest = untimed.length > 0 ? paragraph(`Assign without discussion: decision ${untimed.join(', ')}.`) : '';
   return {
     id: 'agenda',

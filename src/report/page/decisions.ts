@@ -1,6 +1,6 @@
 /** A section for each decision: its risks, then what the reviewer proposes. */
 import type { Decision, RankedRisk } from '../../../checklist/index.ts';
-import { assignmentLine } from '../review/assignment.ts';
+import { assignmentLine, teamDecision } from '../review/assignment.ts';
 import { asSentence, oneLine } from '../review/phrases.ts';
 import { guidelinesOf } from '../review/risks.ts';
 import { discussed } from './agenda.ts';
@@ -23,7 +23,7 @@ function decisionPart(numbered: NumberedDecision, { decisions, statedIn }: Place
     return { content: `${text(asSentence(risk.what))} See ${link(`decision ${stated.number}`, riskAnchor(risk))}.` };
   });
   const field = (label: string, words = ''): string => labelled(label, text(oneLine(words)), markup);
-  const isAskedElsewhere = decided !== undefined || discussed(decisions).includes(numbered);
+  const isAskedElsewhere = teamDecision(decision) !== undefined || discussed(decisions).includes(numbered);
   return {
     id: `decision-${number}`,
     title: `Decision ${number}. ${oneLine(question)}`,
@@ -31,7 +31,11 @@ function decisionPart(numbered: NumberedDecision, { decisions, statedIn }: Place
       subtitle(decision, risks, markup),
       list(items),
       group([
-        labelled('Decided.', decided ? `${text(asSentence(decided))} ${assignmentLine(decision, markup)}`.trim() : '', markup),
+        labelled(
+          decision.proposed ? 'Proposed outcome.' : 'Decided.',
+          decided ? `${text(asSentence(decided))} ${assignmentLine(decision, markup)}`.trim() : '',
+          markup,
+        ),
         field('Proposal.', proposal),
         field('Alternative.', alternative),
         field('Caution.', caution),

@@ -1,5 +1,5 @@
 /** The people of an entry, and its ticket. */
-import type { Assignment, FileEntry } from '../../../checklist/index.ts';
+import type { Assignment, Decision, FileEntry } from '../../../checklist/index.ts';
 import type { Markup } from './markup.ts';
 import { asSentence, oneLine } from './phrases.ts';
 
@@ -27,4 +27,9 @@ export function authorOf({ by, confirmedBy }: Pick<FileEntry, 'by' | 'confirmedB
 export function ticketUrl(ticket: string): string | undefined {
   if (!/^https?:\/\/\S+$/i.test(ticket) || !URL.canParse(ticket)) return undefined;
   return new URL(ticket).href.replace(/[()|`\\]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
+}
+
+/** What the team decided. The `decided` of a draft is only proposed, so that decision is still open. */
+export function teamDecision({ decided, proposed }: Pick<Decision, 'decided' | 'proposed'>): string | undefined {
+  return proposed ? undefined : decided;
 }

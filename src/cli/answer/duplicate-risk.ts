@@ -1,0 +1,32 @@
+/** What a risk takes over from its duplicate, so that closing the duplicate undoes no decision. */
+import { reaches, type Assignment, type SystemRisk } from '../../../checklist/index.ts';
+import type { EntryValues } from '../../answers/index.ts';
+import { InputError } from '../../base/input-error.ts';
+
+/** The values of `kept` that change: the higher severity, both risks' owners, the earlier date, and a ticket that it lacks. */
+export function inheritedValues(duplicate: EntryValues, kept: Assignment & Pick<EntryValues, 'severity'>): EntryValues {
+  const { severity, stakes, due, ticket } = duplicate;
+  const owner = [...new Set([kept.owner, duplicate.owner].flatMap((names) => names?.split(', ') ?? []))].join(', ');
+  return {
+    ...(severity && !reaches(kept.severity ?? 'low', severity) && { severity, ...(stakes && { stakes }) }),
+    ...(owner !== (kept.owner ?? '') && { owner }),
+    ...(due !== undefined && (kept.due === undefined || due < kept.due) && { due }),
+    ...(ticket !== undefined && kept.ticket === undefined && { ticket }),
+  };
+}
+
+/** `severity critical, owner payments` */
+export function describeInherited({ severity, stakes, owner, due, ticket }: EntryValues): string {
+  return Object.entries({ severity, stakes, owner, due, ticket })
+    .flatMap(([key, value]) => (value === undefined ? [] : `${key} ${value}`))
+    .join(', ');
+}
+
+/** A risk of the analysis inherits nothing, so it must already have the duplicate's severity and assignment. */
+export function checkNothingLost(id: string, duplicate: EntryValues, kept: SystemRisk): void {
+  const lost = describeInherited(inheritedValues(duplicate, kept));
+  if (lost === '') return;
+  throw new InputError(
+    `${kept.id} is a ${kept.severity} risk of the analysis, and lacks what ${id} has: ${lost}. Keep ${id} open, or first make the two agree`,
+  );
+}
