@@ -2,7 +2,7 @@
 import type { PackageName } from './packages.ts';
 
 /** Any code that calls the service can meet these. */
-export const FAULTS = ['droppedConnection', 'typeError', 'permanentError', 'retryAfter', 'slowCall'] as const;
+export const FAULTS = ['droppedConnection', 'typeError', 'permanentError', 'retryAfter', 'slowCall', 'slowAnswer'] as const;
 /** These need code that retries, polls or claims rows. */
 export const SPECIFIC_FAULTS = ['secondAttempt', 'idleLongPoll', 'severalRows'] as const;
 export type Fault = (typeof FAULTS)[number] | (typeof SPECIFIC_FAULTS)[number];

@@ -21,6 +21,7 @@ export const PINNED = {
   pg: '8.23.1',
   redis: '6.4.0',
   'reflect-metadata': '0.2.2',
+  request: '2.88.2',
   stripe: '23.4.0',
   typeorm: '0.3.27',
   ws: '8.23.4',

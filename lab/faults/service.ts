@@ -7,6 +7,8 @@ import type { Fault } from './case.ts';
 
 /** The length of a ban and of a slow call. */
 export const FAULT_MS = 3000;
+/** Longer than the usual advised timeout of 5 s. */
+export const SLOW_ANSWER_MS = 7000;
 /** A long poll of 10 s, and the time that its answer travels. */
 const IDLE_POLL_MS = 10_300;
 const WORK_ID = /(?:healthy|faulted|later)(?:-\d+)?/;
@@ -49,6 +51,7 @@ export async function startService(): Promise<Service> {
     if (fault === 'slowCall' && isFirstAttempt) await sleep(FAULT_MS);
     keys.set(key, 'done');
     done.push(id);
+    if (fault === 'slowAnswer' && isFirstAttempt) await sleep(SLOW_ANSWER_MS);
     return 200;
   };
 

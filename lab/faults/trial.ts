@@ -5,7 +5,7 @@ import { until } from '../harness/until.ts';
 import { watch, type Watched } from '../harness/watchdog.ts';
 import { stalling } from '../servers/stalling.ts';
 import type { Fault, Form } from './case.ts';
-import { FAULT_MS, startService } from './service.ts';
+import { FAULT_MS, SLOW_ANSWER_MS, startService } from './service.ts';
 
 /** Printed before the fault, so that an earlier crash is not blamed on it. */
 export const INJECTED = 'fault injected';
@@ -41,7 +41,8 @@ export async function runTrial(form: Form, fault: Fault, port: number | undefine
     proxy?.drop();
     await sleep(SETTLE_MS);
   }
-  const [call] = await Promise.all([watch(() => operation('faulted'), PATIENCE_MS), sleep(FAULT_MS + SETTLE_MS)]);
+  const faultMs = fault === 'slowAnswer' ? SLOW_ANSWER_MS : FAULT_MS;
+  const [call] = await Promise.all([watch(() => operation('faulted'), PATIENCE_MS), sleep(faultMs + SETTLE_MS)]);
   const later = await watch(() => operation('later'), PATIENCE_MS);
   await sleep(SETTLE_MS);
 

@@ -59,7 +59,7 @@ export const claimCases: Cases = {
     packages: ['@prisma/orm-postgres', 'pg'],
     node: prisma8.node ?? '*',
     server: 'postgres',
-    faults: ['typeError', 'permanentError', 'retryAfter', 'slowCall', 'severalRows'],
+    faults: ['typeError', 'permanentError', 'retryAfter', 'slowCall', 'slowAnswer', 'severalRows'],
     before: poller((jobs, { owner }) => jobs.where({ owner, status: 'pending' }).updateFirst(CLAIMED)),
     after: poller((jobs, { id, owner }) => jobs.where({ id, owner, status: 'pending' }).updateAndCount(CLAIMED)),
     control: {

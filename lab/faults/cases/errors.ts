@@ -90,7 +90,7 @@ export const errorCases: Cases = {
     packages: ['kafkajs'],
     server: 'kafka',
     // The broker advertises its own address, so the proxy cannot drop its connections.
-    faults: ['typeError', 'permanentError', 'retryAfter', 'slowCall'],
+    faults: ['typeError', 'permanentError', 'retryAfter', 'slowCall', 'slowAnswer'],
     before: consumer(),
     after: consumer((cause) => new Error('the work failed', { cause })),
     cost: {

@@ -5,6 +5,7 @@ import { errorCases } from './errors.ts';
 import { layerCases } from './layers.ts';
 import { retryCases } from './retries.ts';
 import { storeCases } from './stores.ts';
+import { timeoutErrorCases } from './timeout-errors.ts';
 import { timeoutCases } from './timeouts.ts';
 
 export const cases: Cases = {
@@ -12,6 +13,7 @@ export const cases: Cases = {
   ...connectionCases,
   ...errorCases,
   ...timeoutCases,
+  ...timeoutErrorCases,
   ...storeCases,
   ...retryCases,
   ...claimCases,

@@ -10,7 +10,12 @@ import { urlOf } from './pool.ts';
 import { send } from './request.ts';
 
 /** `options` is called for each use, since a signal fires only once. */
-type Client = (options: () => object) => Form;
+export type Client = (options: () => object) => Form;
+
+export const SLOW_ANSWER_FAILS = {
+  harms: { slowAnswer: ['call fails'] },
+  reason: 'The one call that outlasts the timeout fails.',
+} as const;
 
 const fetchClient: Client =
   (options) =>
@@ -71,7 +76,12 @@ const telegramPoll: Client =
     return (id) => bot.getUpdates({ timeout: 10, id });
   };
 
-function timeout(client: Client, library: string, deadline: string, packages: readonly PackageName[]): FaultCase & { advice: string } {
+export function timeout(
+  client: Client,
+  library: string,
+  deadline: string,
+  packages: readonly PackageName[],
+): FaultCase & { advice: string } {
   const advice = adviceOf({ advice: [library, deadline] }).fix;
   return { cures: ['timeout'], packages, advice, faults: FAULTS, before: client(() => ({})), after: client(() => evaluateAdvice(advice)) };
 }
@@ -83,6 +93,7 @@ function ormTimeout(client: Client, library: PackageName, option: string): Fault
   return {
     ...base,
     server: 'postgres',
+    cost: SLOW_ANSWER_FAILS,
     after: client(() => ({ ...advised(), idle_in_transaction_session_timeout: FAULT_MS * 2 })),
     control: { form: client(advised), fault: 'slowCall', harm: 'call fails' },
   };
@@ -94,21 +105,22 @@ function timeoutPerAttempt(): FaultCase {
   const advised = (): object => evaluateAdvice(withDuration(base.advice, FAULT_MS / 2));
   return {
     ...base,
-    faults: ['droppedConnection', 'typeError', 'permanentError', 'retryAfter', 'secondAttempt'],
+    faults: ['droppedConnection', 'typeError', 'permanentError', 'retryAfter', 'slowAnswer', 'secondAttempt'],
+    cost: { harms: { slowAnswer: ['work repeated'] }, reason: 'A timeout inside a retry repeats a request that has no idempotency key.' },
     after: retriedFetch(advised),
     control: { form: retriedFetch(() => ({}), advised), fault: 'secondAttempt', harm: 'call fails' },
   };
 }
 
 export const timeoutCases: Cases = {
-  'fetch-timeout': timeout(fetchClient, 'undici', 'fetch', []),
+  'fetch-timeout': { ...timeout(fetchClient, 'undici', 'fetch', []), cost: SLOW_ANSWER_FAILS },
   'retried-fetch-timeout': timeoutPerAttempt(),
   'telegram-timeout': {
     ...timeout(telegramPoll, 'node-telegram-bot-api-0', 'client', ['node-telegram-bot-api']),
     faults: [...FAULTS, 'idleLongPoll'],
     control: { form: telegramPoll(() => ({ request: { timeout: 10_000 } })), fault: 'idleLongPoll', harm: 'call fails' },
   },
-  'axios-timeout': timeout(axios, 'axios', 'request', ['axios']),
+  'axios-timeout': { ...timeout(axios, 'axios', 'request', ['axios']), cost: SLOW_ANSWER_FAILS },
   'ioredis-timeout': { ...timeout(ioredis, 'ioredis', 'command', ['ioredis']), server: 'redis', faults: ['droppedConnection'] },
   'knex-timeout': ormTimeout(knex, 'knex', 'connection'),
   'typeorm-timeout': ormTimeout(typeorm, 'typeorm', 'extra'),
