@@ -85,7 +85,11 @@ runs:
           # Never with --changed or --new-since: code scanning closes every alert that an upload leaves out.
           check --format sarif --output "$sarif" --fail-on never \
             --sarif-omit-suppressed --sarif-git-root --sarif-category "$INPUT_CATEGORY"
-          echo "sarif=$sarif" >> "$GITHUB_OUTPUT"
+          if node -e 'process.exit(JSON.parse(fs.readFileSync(0)).runs[0].invocations[0].executionSuccessful ? 0 : 1)' < "$sarif"; then
+            echo "sarif=$sarif" >> "$GITHUB_OUTPUT"
+          else
+            echo "::warning::Nothing is uploaded: the recorded risks could not be read, and code scanning would close their alerts."
+          fi
         elif [ "$INPUT_UPLOAD_SARIF" != false ]; then
           echo "::error::upload-sarif must be true or false"
           exit 2

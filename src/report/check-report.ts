@@ -22,6 +22,8 @@ export interface CheckReport {
   readonly hotspots?: readonly ReviewedHotspot[];
   /** The risks of `design-review.yml`, most severe first and drafts last; only when asked for. */
   readonly reviewerRisks?: readonly ListedRisk[];
+  /** The first reason why the risks could not be read. They are then neither listed nor counted. */
+  readonly risksError?: Pick<Warning, 'path' | 'line' | 'message'>;
   readonly summary: Summary;
   readonly warnings: readonly Warning[];
   readonly notes: readonly string[];

@@ -1,7 +1,7 @@
 import type { ListedRisk } from '../../checklist/index.ts';
 import type { Finding, Severity } from '../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
-import { riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { summaryLine } from './summary-line.ts';
 import { visible } from './visible.ts';
@@ -18,7 +18,13 @@ export function toGithub(report: CheckReport, pathPrefix: string): string {
   const open = findings.filter(({ suppression }) => !suppression);
   // GitHub shows only the first few annotations of each level.
   const worstFirst = Object.keys(COMMANDS).flatMap((severity) => open.filter((finding) => finding.severity === severity));
-  return `${[...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), summaryLine(report)].join('\n')}\n`;
+  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), summaryLine(report)].join('\n')}\n`;
+}
+
+function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {
+  const missing = missingRisks(report);
+  if (!missing) return [];
+  return [command('warning', { file: pathPrefix + missing.path, line: missing.line, title: 'fallacies/incomplete' }, [missing.message])];
 }
 
 function annotation(finding: Finding): string {

@@ -1,7 +1,7 @@
 import type { Severity } from '../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { toJson } from './json.ts';
-import { riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { missingRisks, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { visible } from './visible.ts';
 
 const SEVERITIES: Readonly<Record<Severity, string>> = { critical: 'critical', high: 'major', medium: 'minor', low: 'info' };
@@ -10,7 +10,8 @@ const SEVERITIES: Readonly<Record<Severity, string>> = { critical: 'critical', h
  * A GitLab Code Quality report of the findings that are not suppressed, and of the listed risks.
  * `pathPrefix` leads from the git root to the analysed root.
  */
-export function toGitlab({ findings, reviewerRisks = [] }: CheckReport, pathPrefix: string): string {
+export function toGitlab(report: CheckReport, pathPrefix: string): string {
+  const { findings, reviewerRisks = [] } = report;
   const open = findings.filter(({ suppression }) => !suppression);
   const risks = reviewerRisks.map((risk) => {
     const { path, line, endLine = line } = shownAt(risk);
@@ -32,5 +33,21 @@ export function toGitlab({ findings, reviewerRisks = [] }: CheckReport, pathPref
       location: { path: pathPrefix + path, lines: { begin: start.line, end: end.line } },
     })),
     ...risks,
+    ...incompleteIssues(report, pathPrefix),
   ]);
+}
+
+/** The format has no status for a run, so an issue says that risks are missing. */
+function incompleteIssues(report: CheckReport, pathPrefix: string): readonly object[] {
+  const missing = missingRisks(report);
+  if (!missing) return [];
+  return [
+    {
+      check_name: 'fallacies/incomplete',
+      description: visible(missing.message),
+      severity: 'blocker',
+      fingerprint: `${pathPrefix}fallacies/incomplete`,
+      location: { path: pathPrefix + missing.path, lines: { begin: missing.line, end: missing.line } },
+    },
+  ];
 }

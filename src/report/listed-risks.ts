@@ -1,5 +1,6 @@
 /** What the formats of `check` and the ESLint rule share about a reviewer's risk. */
 import type { CitedLines, ListedRisk } from '../../checklist/index.ts';
+import type { CheckReport } from './check-report.ts';
 import { asSentence, oneLine } from './review/phrases.ts';
 import { marksOf, outcomeProposal } from './review/risks.ts';
 
@@ -32,4 +33,9 @@ export function riskText(risk: ListedRisk, further: readonly string[] = []): str
 export function riskMessage(risk: ListedRisk): string {
   const others = risk.places.slice(1).map(({ path, line }) => `${path}:${line}`);
   return riskText(risk, others.length > 0 ? [`Also at ${others.join(', ')}.`] : []);
+}
+
+/** Where and why the report is incomplete, if risks were asked for and could not be read. */
+export function missingRisks({ reviewerRisks, risksError }: CheckReport): Required<CheckReport['risksError']> {
+  return reviewerRisks && risksError && { line: 1, ...risksError, message: `Incomplete report: ${risksError.message}` };
 }

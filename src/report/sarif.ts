@@ -1,6 +1,7 @@
 import type { Log, Notification, ReportingDescriptor, Run } from 'sarif';
 import type { CheckReport, RuleInfo, Warning } from './check-report.ts';
 import { toJson } from './json.ts';
+import { missingRisks } from './listed-risks.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { helpAsMarkdown, helpAsText } from './rule-help.ts';
 import { levelOf } from './sarif-level.ts';
@@ -38,7 +39,8 @@ export function toSarif(
   return toJson(log);
 }
 
-function runOf({ tool, rules, findings, reviewerRisks, warnings, notes }: CheckReport, rulePage: RulePage, category: string): Run {
+function runOf(report: CheckReport, rulePage: RulePage, category: string): Run {
+  const { tool, rules, findings, reviewerRisks, warnings, notes } = report;
   const positions = new Map(rules.map(({ id }, index) => [id, index]));
   return {
     tool: {
@@ -53,7 +55,7 @@ function runOf({ tool, rules, findings, reviewerRisks, warnings, notes }: CheckR
     ...(category !== '' && { automationDetails: { id: category.endsWith('/') ? category : `${category}/` } }),
     columnKind: 'utf16CodeUnits',
     originalUriBaseIds: { SRCROOT: { description: { text: 'The root of the repository.' } } },
-    invocations: [{ executionSuccessful: true, toolExecutionNotifications: [...warnings.map(warn), ...notes.map(note)] }],
+    invocations: [{ executionSuccessful: !missingRisks(report), toolExecutionNotifications: [...warnings.map(warn), ...notes.map(note)] }],
     results: [
       ...findings.map((finding) => resultOf(finding, positions.get(finding.rule))),
       ...(reviewerRisks ?? []).map((risk) => riskResult(risk, rules.length)),

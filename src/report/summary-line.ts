@@ -52,7 +52,8 @@ function hotspotsText(hotspots: number, shown: boolean): string {
 }
 
 /** Risks are counted even where no file is judged. */
-function risksText({ summary: { reviewerRisks: risks = 0 }, reviewerRisks: listed }: CheckReport): string {
+function risksText({ summary: { reviewerRisks: risks = 0 }, reviewerRisks: listed, risksError }: CheckReport): string {
+  if (risksError) return '; recorded risks could not be read';
   return risks === 0 ? '' : `; ${count(risks, 'recorded risk')}${listed ? '' : ': --show risks'}`;
 }
 

@@ -192,3 +192,49 @@ it.each([[[]], [SHOW], [[...SHOW, '--quiet']]])('warns about a broken file with 
   expect(code).toBe(0);
   expect(stderr).toMatch(/^warning: design-review\.yml:3: .*\(its risks are left out\)$/m);
 });
+
+describe('an incomplete report', () => {
+  const VALID = risksFile({ title: 'Skips' });
+  const INVALID = risksFile({ title: 'Skips', severity: 'dire' });
+
+  function isSuccessful(sarif: string): boolean | undefined {
+    const log = JSON.parse(sarif) as Log;
+    expect(violations('sarif', log)).toEqual([]);
+    return log.runs[0]?.invocations?.[0]?.executionSuccessful;
+  }
+
+  it.each<[string, Record<string, string>]>([
+    ['an invalid value', { [ANSWERS]: INVALID }],
+    ['invalid YAML', { [ANSWERS]: 'risks: [' }],
+    ['a duplicate key', { [ANSWERS]: `${VALID}risks: []\n` }],
+    ['conflict markers', { [ANSWERS]: `<<<<<<< HEAD\n${VALID}=======\n${VALID}>>>>>>> other\n` }],
+    ['a NUL byte', { [ANSWERS]: `${VALID}# \0\n` }],
+    ['a directory', { [`${ANSWERS}/`]: '' }],
+    ['two answers files', { [ANSWERS]: VALID, 'design-review.yaml': VALID }],
+  ])('is marked in SARIF and JSON for %s', async (_, files) => {
+    const root = syncService(files);
+    expect(isSuccessful(await printed(root, 'sarif'))).toBe(false);
+    const report = await checkJson(root, ...SHOW);
+    expect(violations('findings', report)).toEqual([]);
+    expect(report).toMatchObject({ reviewerRisks: [], risksError: { path: ANSWERS } });
+  });
+
+  it.each([
+    ['terminal', /^no findings .*; recorded risks could not be read/],
+    ['md', /recorded risks could not be read/],
+    ['json', /"risksError"/],
+    ['sarif', /"executionSuccessful": false/],
+    ['github', /^::warning file=design-review\.yml,line=3,title=fallacies\/incomplete::Incomplete report: /],
+    ['gitlab', /"fallacies\/incomplete".*"blocker".*"design-review\.yml".*"begin": 3/s],
+  ])('is marked in %s until the file is repaired', async (format, mark) => {
+    const root = syncService({ [ANSWERS]: INVALID });
+    expect(await printed(root, format)).toMatch(mark);
+    write(root, ANSWERS, VALID);
+    expect(await printed(root, format)).not.toMatch(mark);
+  });
+
+  it('is not marked in SARIF without --show risks', async () => {
+    const { stdout } = await fallacies(syncService({ [ANSWERS]: INVALID }), 'check', '--format', 'sarif');
+    expect(isSuccessful(stdout)).toBe(true);
+  });
+});

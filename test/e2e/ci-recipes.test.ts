@@ -14,7 +14,7 @@ type Strings = Readonly<Record<string, string>>;
 
 interface Action {
   readonly inputs: Readonly<Record<string, { readonly default: string }>>;
-  readonly runs: { readonly steps: readonly { run?: string; env?: Strings; 'working-directory'?: string }[] };
+  readonly runs: { readonly steps: readonly { run?: string; uses?: string; if?: string; env?: Strings; 'working-directory'?: string }[] };
 }
 
 const packageRoot = path.resolve(import.meta.dirname, '../..');
@@ -92,6 +92,14 @@ describe('the Action', () => {
     expect(readFileSync(outputs.replace(/^sarif=/, '').trim(), 'utf8')).toContain('Skips rows');
   });
 
+  it('skips the upload for a broken answers file if it shows risks, and still passes', () => {
+    const workspace = scratch({ '.git/': '', 'a.ts': 'export const a = 1;\n', 'design-review.yml': 'risks: [' });
+    const { status, log, outputs } = runAction(workspace, { 'show-risks': 'true', 'upload-sarif': 'true' });
+    expect([status, outputs]).toEqual([0, '']);
+    expect(log).toContain('::warning::Nothing is uploaded');
+    expect(action.runs.steps.find(({ uses }) => uses?.includes('upload-sarif'))?.if).toContain("&& steps.check.outputs.sarif != ''");
+  });
+
   it('builds a checkout that has no dist, and passes its inputs on unexpanded', () => {
     const checkout = scratch({
       'package.json': JSON.stringify({ scripts: { 'build:js': 'mkdir dist && cp echo.js dist/cli.js' } }),
@@ -133,6 +141,16 @@ describe('the documented recipe', () => {
     expect(JSON.parse(readFileSync(path.join(root, job.artifacts.reports.codequality), 'utf8'))).toMatchObject([
       { location: { path: 'a.ts' } },
     ]);
+  });
+
+  slowIt('for a SARIF upload fails only if the answers file is broken', (context) => {
+    skipWithoutBash(context);
+    const [script = ''] = codeBlocks('ci.md', 'sh');
+    const root = installed();
+    write(root, 'design-review.yml', 'version: 1\n');
+    expect(bash(script, root).status).toBe(0);
+    write(root, 'design-review.yml', 'risks: [');
+    expect(bash(script, root).status).toBe(1);
   });
 
   slowIt('for lint-staged judges each root by its own baseline', (context) => {

@@ -114,6 +114,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ),
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
     ...(showsRisks && { reviewerRisks: recorded.risks }),
+    ...(recorded.warnings[0] && { risksError: recorded.warnings[0] }),
   };
   // A commit without server code is no sign of a wrong setup, as long as the repository has some.
   const mayJudgeNothing = subset !== undefined && analysis.files.some(({ context }) => options.context.includes(context));
