@@ -3,6 +3,7 @@ import { HEADLINE_RULES } from '../../rules/headline.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { FAIL_ON_SETTING, HOTSPOTS, PROJECT_SETTING } from './lint-settings.ts';
 import { parser, type Parser } from './parser.ts';
+import { createProcessor, type Processor } from './processor.ts';
 
 type RuleEntry = 'error' | 'warn' | ['error' | 'warn', object];
 
@@ -19,13 +20,17 @@ export interface Config<Plugin> {
  * `all`: all rules, with the options of `recommended`. `project`: the rules of `recommended`, on the whole program.
  * `editor`: `project`, and warnings for the hotspots of the four headline hazards.
  * `check`: what `fallacies check` reports, with an error for exactly the findings that fail it.
- * `parser`: lets ESLint open TypeScript files without typescript-eslint. It enables no rule, and other rules see no code under it.
+ * `parser`: lets ESLint open TypeScript files without typescript-eslint. It enables no rule, and other rules report and fix nothing under it.
  */
 export type Configs<Plugin> = Record<'recommended' | 'strict' | 'all' | 'project' | 'editor' | 'check', Config<Plugin>> & {
-  parser: Config<Plugin> & { files: string[]; languageOptions: { parser: Parser } };
+  parser: Config<Plugin> & {
+    files: string[];
+    languageOptions: { parser: Parser; parserOptions: Record<string, boolean> };
+    processor: Processor;
+  };
 };
 
-export function createConfigs<Plugin>(plugin: Plugin, rules: readonly Rule[]): Configs<Plugin> {
+export function createConfigs<Plugin extends { readonly rules: object }>(plugin: Plugin, rules: readonly Rule[]): Configs<Plugin> {
   const config = (name: string, chosen: readonly Rule[], entry: (rule: Rule) => RuleEntry): Config<Plugin> => ({
     name: `fallacies/${name}`,
     plugins: { fallacies: plugin },
@@ -51,7 +56,12 @@ export function createConfigs<Plugin>(plugin: Plugin, rules: readonly Rule[]): C
       rules: { ...errors.rules, [`fallacies/${BELOW_THRESHOLD}`]: 'warn' },
       settings: { [PROJECT_SETTING]: true, [FAIL_ON_SETTING]: 'medium' },
     },
-    parser: { ...config('parser', [], severityOf), files: ['**/*.{ts,tsx,mts,cts}'], languageOptions: { parser } },
+    parser: {
+      ...config('parser', [], severityOf),
+      files: ['**/*.{ts,tsx,mts,cts}'],
+      languageOptions: { parser, parserOptions: { fallaciesProcessor: true } },
+      processor: createProcessor(Object.getOwnPropertyNames(plugin.rules)),
+    },
   };
 }
 

@@ -2,17 +2,22 @@
 import { name, version } from '../base/tool.ts';
 import { languageOf } from '../engine/index.ts';
 import { commentSpans, parse, syntaxErrorsOf } from '../extract/index.ts';
+import { requestFiltering } from './processor.ts';
+
+const PROCESSOR_REPLACED =
+  'fallacies.configs.parser needs its own processor, or --fix could delete code. Put it after configs that set a processor, or use typescript-eslint.';
 
 /** A parser as ESLint takes it. */
 export interface Parser {
   readonly meta: { readonly name: string; readonly version: string };
-  parse(text: string, options?: { readonly filePath?: string | undefined }): object;
+  parse(text: string, options?: { readonly filePath?: string | undefined; readonly fallaciesProcessor?: boolean }): object;
 }
 
 /** Returns a program with comments and no code. Throws the first syntax error, which ESLint reports as a parsing error. */
 export const parser: Parser = {
   meta: { name: `${name}/parser`, version },
-  parse(text, { filePath = '' } = {}) {
+  parse(text, { filePath = '', fallaciesProcessor = false } = {}) {
+    if (!requestFiltering(filePath) && fallaciesProcessor) throw Object.assign(new Error(PROCESSOR_REPLACED), { lineNumber: 1, column: 1 });
     const file = parse(text, languageOf(filePath));
     const positionOf = (offset: number): { line: number; column: number } => {
       const { line, character } = file.getLineAndCharacterOfPosition(offset);
