@@ -5,7 +5,7 @@ import { commentSpans, parse, syntaxErrorsOf } from '../extract/index.ts';
 import { requestFiltering } from './processor.ts';
 
 const PROCESSOR_REPLACED =
-  'fallacies.configs.parser needs its own processor, or --fix could delete code. Put it after configs that set a processor, or use typescript-eslint.';
+  'fallacies.configs.parser needs its own processor, or --fix could change what the code does. Put it after configs that set a processor, or use typescript-eslint.';
 
 /** A parser as ESLint takes it. */
 export interface Parser {
@@ -13,7 +13,7 @@ export interface Parser {
   parse(text: string, options?: { readonly filePath?: string | undefined; readonly fallaciesProcessor?: boolean }): object;
 }
 
-/** Returns a program with comments and no code. Throws the first syntax error, which ESLint reports as a parsing error. */
+/** Returns a program with comments and no statements. Throws the first syntax error, which ESLint reports as a parsing error. */
 export const parser: Parser = {
   meta: { name: `${name}/parser`, version },
   parse(text, { filePath = '', fallaciesProcessor = false } = {}) {
@@ -33,10 +33,18 @@ export const parser: Parser = {
       const { line, column } = positionOf(error.span[0]);
       throw Object.assign(new SyntaxError(error.message), { lineNumber: line, column: column + 1 });
     }
-    const comments = commentSpans(file).map(([start, end]) => {
+    const spans = commentSpans(file);
+    const comments = spans.map(([start, end]) => {
       const isBlock = text.startsWith('/*', start);
       return { type: isBlock ? 'Block' : 'Line', value: text.slice(start + 2, isBlock ? end - 2 : end), ...located(start, end) };
     });
-    return { type: 'Program', sourceType: 'module', body: [], tokens: [], comments, ...located(0, text.length) };
+    // The code between two comments is one token. Rules such as `lines-around-comment` crash if they find none there.
+    const tokens = [0, ...spans.map(([, end]) => end)].flatMap((from, index) => {
+      const code = text.slice(from, spans[index]?.[0]);
+      const value = code.trim();
+      const end = from + code.trimEnd().length;
+      return value === '' ? [] : [{ type: 'String', value, ...located(end - value.length, end) }];
+    });
+    return { type: 'Program', sourceType: 'module', body: [], tokens, comments, ...located(0, text.length) };
   },
 };

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import stylistic from '@stylistic/eslint-plugin';
 import typescriptParser from '@typescript-eslint/parser';
 import type { ESLint, Linter, Rule } from 'eslint';
 import { describe, expect, it } from 'vitest';
@@ -10,6 +9,7 @@ import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const require = createRequire(import.meta.url);
+const stylistic = require('@stylistic/eslint-plugin') as { rules: Record<string, Rule.RuleModule> };
 const FIXTURES = path.join(import.meta.dirname, '../../fixtures');
 const SOURCES = readdirSync(FIXTURES, { recursive: true, encoding: 'utf8' })
   .filter((file) => /\.(?:[cm]?ts|tsx)$/.test(file) && !file.includes('node_modules'))
@@ -65,6 +65,7 @@ describe.each(['eslint8', 'eslint9', 'eslint'])('--fix of %s', (host) => {
 
   it.each([
     '',
+    'run();\n/** First comment. */\nrun();',
     '\uFEFF#!/usr/bin/env node\r\n  run(); // now\r\n',
     '// eslint-disable-next-line no-debugger\ndebugger;',
     '// eslint-disable-next-line\ndebugger;',
