@@ -1,12 +1,13 @@
 /**
- * Stray files are notes, logs, pictures and saved output, which no stage searches a listing for. A cached analysis does not see them
- * in listings, so they cannot invalidate it. A stage that asks for one by its path still finds it, and then depends on it.
+ * Stray files are notes, logs, pictures and saved output, which no stage searches a listing for. The file host leaves them out of
+ * listings, with or without the cache. A stage that asks for one by its path still finds it, and then depends on it.
  */
 
 /** The part of a directory listing that is filtered. */
 interface Listing {
   readonly path: string;
   readonly names: readonly string[];
+  readonly namesBehindLink: readonly string[];
   readonly files: ReadonlySet<string>;
   readonly directories: ReadonlySet<string>;
   readonly unfollowed: readonly string[];
@@ -24,7 +25,7 @@ const CONFIGURATION_FOLDER = /(?:k8s|kube|deploy|manifests|conf|setting|template
 
 /** Files with a stray ending that a stage does search for. A new search of this kind must be added here. */
 const SEARCHED_FILES = [
-  /(?:^|\/)(?:readme\.md|requirements\.txt|robots\.txt|index\.html)$/i,
+  /(?:^|\/)(?:readme\.md|pom\.xml|requirements\.txt|robots\.txt|index\.html)$/i,
   // These are recognised whatever their ending.
   /(?:^|\/)(?:(?:docker|container|make|proc)file|crontab|values\b|default\.|production\.|env[._-]|[^/]*\.env\b)[^/]*$/i,
   // Decision records.
@@ -60,25 +61,32 @@ export function withoutStrays<T extends Listing>(open: (directory: string) => T 
   }
 
   function filter(listing: T): T {
-    const pathOf = (name: string): string => (listing.path === '' ? name : `${listing.path}/${name}`);
-    const strays = new Set([
-      ...[...listing.files].filter((name) => isStrayFile(pathOf(name))),
-      ...[...listing.directories].filter((name) => !SEARCHED_FOLDER.test(name) && holdsOnlyStrays(pathOf(name))),
-    ]);
+    const strays = new Set(listing.names.filter((name) => isStray(listing, name)));
     if (strays.size === 0) return listing;
     const kept = (names: Iterable<string>): string[] => [...names].filter((name) => !strays.has(name));
+    const names = kept(listing.names);
     return {
       ...listing,
-      names: kept(listing.names),
+      names,
+      // Walks through links recognise a directory by the identity of its list.
+      namesBehindLink: listing.namesBehindLink === listing.names ? names : kept(listing.namesBehindLink),
       files: new Set(kept(listing.files)),
       directories: new Set(kept(listing.directories)),
       tracked: listing.tracked && kept(listing.tracked),
     };
   }
 
+  function isStray(listing: T, name: string): boolean {
+    const path = listing.path === '' ? name : `${listing.path}/${name}`;
+    if (listing.files.has(name)) return isStrayFile(path);
+    return listing.directories.has(name) && !SEARCHED_FOLDER.test(name) && holdsOnlyStrays(path);
+  }
+
+  /** Stops at the first other file, so that listing one directory does not read the whole tree. */
   function holdsOnlyStrays(directory: string): boolean {
-    const listing = filtered(directory);
-    return listing?.names.length === 0 && listing.unfollowed.length + listing.installed.length === 0 && listing.tracked !== undefined;
+    const listing = open(directory);
+    if (listing?.tracked === undefined || listing.unfollowed.length + listing.installed.length > 0) return false;
+    return [...new Set([...listing.files, ...listing.names])].every((name) => isStray(listing, name));
   }
 
   return filtered;

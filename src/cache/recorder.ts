@@ -1,4 +1,3 @@
-import { withoutStrays } from '../base/stray-files.ts';
 import type { DiskHost } from '../discover/index.ts';
 import { digest } from './digest.ts';
 
@@ -29,7 +28,7 @@ const summarise: { readonly [M in Method]: (answer: Answers[M]) => string } = {
   readLocated: ({ content }) => ofData(content),
 };
 
-/** Records what a computation learns from a file host, including that a file is absent. Its listings lack stray files. */
+/** Records what a computation learns from a file host, including that a file is absent. */
 export class Recorder {
   /** The host to compute with. */
   readonly host: DiskHost;
@@ -48,8 +47,7 @@ export class Recorder {
       if (source === undefined) this.#sources.set(path, (source = disk.readSource(path)));
       return source;
     };
-    const directory = withoutStrays((path) => disk.directory(path));
-    this.#disk = { ...disk, readSource, directory, listDirectory: namesIn(disk, directory) };
+    this.#disk = { ...disk, readSource };
     // No spread of `disk`: a new method of the host must not compile until it is recorded.
     this.host = {
       root: disk.root,
@@ -128,23 +126,6 @@ export class Recorder {
     if (this.#current('readText', path) === '') this.#record('readData', path);
     return value;
   }
-}
-
-/** The host's lists of names, cut to the entries of `directory`. Equal lists stay identical, which walks through links rely on. */
-function namesIn(disk: DiskHost, directory: DiskHost['directory']): DiskHost['listDirectory'] {
-  const known = new Map<readonly string[], readonly string[]>();
-  return (path) => {
-    const all = disk.listDirectory(path);
-    if (all === undefined) return undefined;
-    if (!known.has(all)) {
-      const kept = new Set(directory(path)?.names);
-      known.set(
-        all,
-        all.filter((name) => kept.has(name)),
-      );
-    }
-    return known.get(all);
-  };
 }
 
 function keyOf(method: Method, path: string): string {

@@ -1,5 +1,4 @@
 import { inspect } from 'node:util';
-import { withoutStrays } from '../base/stray-files.ts';
 import type { DiskHost } from '../discover/index.ts';
 import type { Stage, StageCache } from '../engine/stages.ts';
 import type { LayoutEntry } from '../engine/stored-survey.ts';
@@ -33,7 +32,7 @@ export class ResultCache<Result> implements StageCache {
     this.#recorder = new Recorder(disk);
     this.host = this.#recorder.host;
     // This only keeps repositories from evicting each other's entries. The inputs decide whether one is valid.
-    const repository = [disk.readText('package.json'), withoutStrays((path) => disk.directory(path))('')?.directories];
+    const repository = [disk.readText('package.json'), disk.directory('')?.directories];
     const inFull = { depth: null, maxArrayLength: null, maxStringLength: null };
     this.#repository = inspect([buildId(), repository], inFull);
     this.#key = digest(inspect([this.#repository, request], inFull));

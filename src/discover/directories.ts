@@ -71,12 +71,6 @@ export class Directories {
     return this.#known.get(directory);
   }
 
-  /** The entries of a directory. A walk over these lists passes through at most one link, so links cannot make it endless. */
-  names(directory: string): readonly string[] | undefined {
-    const found = this.open(directory);
-    return found?.path === directory ? found.names : found?.namesBehindLink;
-  }
-
   /** The real path of a file, followed through links that stay in the repository; undefined when it is not there. */
   file(filePath: string): string | undefined {
     const slash = filePath.lastIndexOf('/');

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
+import { withoutStrays } from '../base/stray-files.ts';
 import { parseData, parseDocuments } from './data-file.ts';
 import type { DataFile } from './data-file.ts';
 import { decodeSource, decodeText } from './decode.ts';
@@ -55,10 +56,17 @@ interface HostOptions {
   /** Read in place of the disk. */
   readonly fileSystem?: FileSystem | undefined;
   readonly isHidden?: HiddenTest;
+  /** Also lists notes, logs and pictures. Never for an analysis, which must see the same files with and without the cache. */
+  readonly listsStrays?: boolean;
 }
 
-export function createFileHost(root: string, { watch = false, fileSystem = DISK, isHidden }: HostOptions = {}): DiskHost {
+export function createFileHost(
+  root: string,
+  { watch = false, fileSystem = DISK, isHidden, listsStrays = false }: HostOptions = {},
+): DiskHost {
   const directories = new Directories(path.resolve(root), watch, fileSystem, isHidden);
+  const open = (directory: string): Directory | undefined => directories.open(directory);
+  const list = listsStrays ? open : withoutStrays(open);
   const stamps = new Map<string, string>();
   const namedStamps = new Map<string, string>();
   let manifests: readonly string[] | undefined;
@@ -118,7 +126,11 @@ export function createFileHost(root: string, { watch = false, fileSystem = DISK,
     readData: remember(readData),
     readDocuments: remember(readDocuments),
     isFile: (file) => directories.file(file) !== undefined,
-    listDirectory: (directory) => directories.names(directory),
+    listDirectory(directory) {
+      const found = list(directory);
+      // A walk over these lists passes through at most one link, so links cannot make it endless.
+      return found?.path === directory ? found.names : found?.namesBehindLink;
+    },
     findManifests: () =>
       (manifests ??= [...walk(directories)].filter((file) => file === 'package.json' || file.endsWith('/package.json')).sort()),
     realPath: (file) => directories.file(file) ?? file,
@@ -128,7 +140,7 @@ export function createFileHost(root: string, { watch = false, fileSystem = DISK,
       const bytes = readBytes(file);
       return typeof bytes === 'string' ? { warning: { path: file, message: `left out: ${bytes}` } } : sourceText(file, decodeSource(bytes));
     },
-    directory: (directory) => directories.open(directory),
+    directory: list,
     locate: named(locateFile),
     readLocated: named(readNamedFile),
     ...(fileSystem !== DISK && storedNamedFiles(root, fileSystem, (file) => directories.ignores(file))),

@@ -21,30 +21,32 @@ interface Tree {
 }
 
 /** A session that loads the engine only on a cache miss. A cached analysis has no `sites`, so it cannot serve a review. */
-export function withCache(session: Session, { cache = true, cacheLocation }: CacheFlags, tree: Tree = {}): Session {
-  if (!cache) return session;
-  const analyse = (options: AnalysisRequest): Promise<Analysis> => analyseCached(options, cacheLocation, session, tree);
+export function withCache(session: Session, flags: CacheFlags, tree: Tree = {}): Session {
+  const analyse = (options: AnalysisRequest): Promise<Analysis> => analyseCached(options, flags, session, tree);
   return { ...session, engine: () => Promise.resolve({ analyse }) };
 }
 
 async function analyseCached(
   options: AnalysisRequest,
-  given: string | undefined,
+  { cache: isEnabled = true, cacheLocation: given }: CacheFlags,
   { io, engine, config }: Session,
   { fileSystem, settings }: Tree,
 ): Promise<Analysis> {
   const { root } = options;
-  const directory = cacheDirectory({ root, cwd: io.cwd, env: io.env, given, fallback: io.cacheDirectory });
+  const isWorkTree = fileSystem === undefined;
+  const openHost = (): DiskHost => createFileHost(root, isWorkTree ? { watch: true, isHidden: ownFilesIn(root, io) } : { fileSystem });
+  const directory = isEnabled ? cacheDirectory({ root, cwd: io.cwd, env: io.env, given, fallback: io.cacheDirectory }) : undefined;
   // Unsaved text is seldom checked twice.
-  if (directory === undefined || options.buffers !== undefined) return (await engine()).analyse(options);
+  if (directory === undefined || options.buffers !== undefined) {
+    return (await engine()).analyse(options, withoutStages(openHost(), settings));
+  }
 
   // The merge base is often what the previous run checked in full.
   const { subset, ...wholeRun } = options;
   const acceptsWholeRun = subset?.isForPairing === true && subset.hotspotsAnsweredBy === 'all-files';
-  const isWorkTree = fileSystem === undefined;
 
   return loadOrCompute(() => {
-    const host = createFileHost(root, isWorkTree ? { watch: true, isHidden: ownFilesIn(root, io) } : { fileSystem });
+    const host = openHost();
     const open = (request: AnalysisRequest): ResultCache<Analysis> => new ResultCache(directory, host, keyOf(request, config));
     const cache = open(options);
     return {

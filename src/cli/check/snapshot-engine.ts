@@ -1,4 +1,4 @@
-import { createFileHost, type FileSystem } from '../../discover/index.ts';
+import type { FileSystem } from '../../discover/index.ts';
 import { FactsCache } from '../../engine/facts-cache.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
@@ -6,7 +6,7 @@ import type { SettingsTree } from '../../settings/index.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import type { Engine } from '../load-engine.ts';
 import type { Session } from '../session.ts';
-import { withCache, withoutStages, type CacheFlags } from './cached-engine.ts';
+import { withCache, type CacheFlags } from './cached-engine.ts';
 
 /** An analysis that says where its files are, if they are not on disk. */
 export interface SourcedAnalysis extends Analysis {
@@ -15,10 +15,7 @@ export interface SourcedAnalysis extends Analysis {
 
 /** A session that analyses a snapshot. `settings` replace its own. */
 export function withSnapshot(session: Session, flags: CacheFlags, snapshot: Snapshot, settings?: SettingsTree): Session {
-  const uncached = withEngine(session, async (options, cache) =>
-    (await session.engine()).analyse(options, cache ?? withoutStages(createFileHost(options.root, { fileSystem: snapshot }), settings)),
-  );
-  const { engine } = withCache(uncached, flags, { fileSystem: snapshot, settings });
+  const { engine } = withCache(session, flags, { fileSystem: snapshot, settings });
   return withEngine(session, async (options: AnalysisRequest): Promise<SourcedAnalysis> => {
     try {
       return { ...(await (await engine()).analyse(options)), fileSystem: snapshot };

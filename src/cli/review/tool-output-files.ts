@@ -18,7 +18,7 @@ const REPORT_HEADS = [
   /^## fallacies\r?\n/,
 ];
 
-/** Returns a test of whether an entry is such a file. Stray files are not opened, since the cache ignores them by name. */
+/** Returns a test of whether an entry is such a file. Stray files are not opened, since the host omits them by name. */
 export function ownFilesIn(root: string, { isStdout }: Io): (directory: string, entry: DirectoryEntry) => boolean {
   return (directory, entry) => {
     if (ANSWERS.test(entry.name) && directory === root) return true;
