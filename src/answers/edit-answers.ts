@@ -10,6 +10,7 @@ import { releaseHotspots } from './regroup-hotspots.ts';
 import { addEntries, membersById, updateEntries, type EntryUpdate } from './section-editor.ts';
 import { contentOf, storedEntries, type Content, type StoredEntry } from './stored-entries.ts';
 import { FILE_START } from './template.ts';
+import { updateKeys } from './value-editor.ts';
 import { lineEndingOf, YamlEditor } from './yaml-editor.ts';
 import type { Path, YamlSource } from './yaml-source.ts';
 
@@ -117,35 +118,28 @@ function apply(editor: YamlEditor, section: Section, changes: readonly Change[])
 }
 
 function changeEntry(editor: YamlEditor, path: Path, change: Change): void {
-  const { section, id, values } = change;
+  const { section, id, previous, values } = change;
+  const before = previous?.id === id ? contentOf(section, id, previous.values) : {};
   if (values === undefined) editor.delete(path);
   else if (editor.source.members(path).length === 0) editor.set(path, contentOf(section, id, values));
-  else updateKeys(editor, path, contentOf(section, id, values), keysToWrite(editor.source, path, change));
+  else updateKeys(editor, path, before, contentOf(section, id, values), keysToWrite(editor.source, path, change));
 }
 
 /** Keys that keep their value keep their spelling too. */
 function keysToWrite(source: YamlSource, path: Path, { section, id, previous, values = {} }: Change): readonly string[] {
   const inheritsKeys = source.member([...path, '<<']) !== undefined;
-  if (inheritsKeys || previous?.id !== id) return [...ENTRY_KEYS[section], '<<'];
+  if (previous?.id !== id) return [...ENTRY_KEYS[section], '<<'];
   const before = contentOf(section, id, previous.values);
   const after = contentOf(section, id, values);
-  return ENTRY_KEYS[section].filter((key) => {
+  const changed = ENTRY_KEYS[section].filter((key) => {
     const isBlank = source.isBlank(source.pathOf(path, key));
     if (key === 'id') return isBlank && riskIdOf(values.title ?? '') !== id;
     // A given `by` or `on` is written even if it equals the file's default, which can change later.
-    return !isDeepStrictEqual(before[key], after[key]) || (isBlank && values[key] !== undefined);
+    return !isDeepStrictEqual(before[key], after[key]) || (isBlank && after[key] !== undefined && (key === 'by' || key === 'on'));
   });
-}
-
-/** Adds before it deletes, so that the entry is never empty. */
-function updateKeys(editor: YamlEditor, entry: Path, content: Content, keys: readonly string[]): void {
-  const order = Object.keys(content);
-  for (const [key, value] of Object.entries(content)) {
-    if (keys.includes(key)) editor.set(editor.source.pathOf(entry, key), value, order.slice(order.indexOf(key) + 1));
-  }
-  for (const key of keys) {
-    if (!(key in content)) editor.delete(editor.source.pathOf(entry, key), { keepComments: true });
-  }
+  // An inherited key can be overridden, but deleting one needs the others written out.
+  if (!inheritsKeys || changed.every((key) => key in after)) return changed;
+  return [...changed, ...Object.keys(after).filter((key) => source.isBlank(source.pathOf(path, key))), '<<'];
 }
 
 function unintendedEffect(before: AnswersFile, after: AnswersFile, changes: readonly Change[]): string | undefined {

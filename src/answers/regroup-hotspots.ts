@@ -1,5 +1,6 @@
 /** Keeps each hotspot in one entry when a part of a group is answered or removed. Blank groups from `init` count too. */
 import { loadYaml } from './text-tree.ts';
+import { updateList } from './value-editor.ts';
 import type { YamlEditor } from './yaml-editor.ts';
 import type { Path, YamlSource } from './yaml-source.ts';
 
@@ -44,7 +45,7 @@ function release(editor: YamlEditor, affected: readonly Group[], released: reado
   }
 }
 
-function shrink(editor: YamlEditor, { key, path }: Group, remaining: readonly string[]): void {
+function shrink(editor: YamlEditor, { key, path, members }: Group, remaining: readonly string[]): void {
   const { source } = editor;
   if (source.member(path) === undefined) return;
   const entryOf = (member: string): Path => source.pathOf(path.slice(0, -1), member);
@@ -54,7 +55,7 @@ function shrink(editor: YamlEditor, { key, path }: Group, remaining: readonly st
     editor.delete(path);
     return;
   }
-  if (also.length > 0) editor.set(source.pathOf(path, 'also'), also);
+  if (also.length > 0) updateList(editor, source.pathOf(path, 'also'), members.slice(1), also);
   else editor.delete(source.pathOf(path, 'also'), { keepComments: true });
   if (first === key) return;
   // A member of an answered group can still have a blank entry of its own.

@@ -2,7 +2,7 @@
 import type { Section } from './entry-edit.ts';
 import { guidelineNumberOf, riskIdOf, STATEMENT_IDS } from './ids.ts';
 import { ENTRY_KEYS } from './keys.ts';
-import { addMarks, markOf, removeMarks, sectionMarkOf } from './merge-marks.ts';
+import { addMarks, editMarked, markOf, sectionMarkOf } from './merge-marks.ts';
 import type { Content } from './stored-entries.ts';
 import { oneLine, YamlEditor, type Splice } from './yaml-editor.ts';
 import { block } from './yaml-format.ts';
@@ -49,13 +49,12 @@ export function updateEntries(editor: YamlEditor, section: Section, updates: rea
       const replace = (original: string): string => {
         const [lineBreak = ''] = /(?:\r\n?|\n)$/.exec(original) ?? [];
         const entry = original.slice(0, original.length - lineBreak.length);
-        const unmarked = removeMarks(entry);
-        const local = new YamlEditor(head + (unmarked?.text ?? entry), step);
-        change(local, [section, section === 'risks' ? 0 : member.key]);
-        const text = local.text.slice(head.length);
-        if (text === '') return '';
-        const keepsMarks = unmarked !== undefined && !text.trimStart().startsWith('#');
-        return (keepsMarks ? addMarks(text, markOf(section, id), editor.lineEnding, unmarked.marked) : text) + lineBreak;
+        const text = editMarked(entry, markOf(section, id), editor.lineEnding, (body) => {
+          const local = new YamlEditor(head + body, step);
+          change(local, [section, section === 'risks' ? 0 : member.key]);
+          return local.text.slice(head.length);
+        });
+        return text === '' ? '' : text + lineBreak;
       };
       return { start: member.start - source.column(member.start), end: source.blockEnd(member) + 1, replace };
     }),
@@ -101,7 +100,7 @@ export function addEntries(editor: YamlEditor, section: Section, entries: readon
       const lines = block(key === undefined ? [content] : { [key]: content }, step).map((line) => indent + line);
       const text = isOneLine
         ? indent + (key === undefined ? '- ' : '') + oneLine(key, content)
-        : addMarks(lines.join('\n'), markOf(section, id), '\n');
+        : addMarks(lines.join('\n'), markOf(section, id));
       const start = after ? source.blockEnd(after) : source.lineEnd(header.keyEnd);
       return { start, end: start, replace: () => (after ? `${gap}\n${text}` : `\n${text}${gap}`).replaceAll('\n', editor.lineEnding) };
     }),

@@ -1,5 +1,5 @@
 /** Edits YAML by replacing ranges of its text. Printing the parsed document would reformat the lines that did not change. */
-import { removeMarks } from './merge-marks.ts';
+import { hasEndLine } from './merge-marks.ts';
 import { block, inline, quoted, type Value } from './yaml-format.ts';
 import { startsWithTicketNumber, YamlSource, type Member, type Path } from './yaml-source.ts';
 
@@ -92,8 +92,8 @@ export class YamlEditor {
     }
     const { start } = member;
     const lastLineEnd = source.lineEnd(member.end);
-    const hasEndLine = path.length === 2 && removeMarks(source.text.slice(start, source.lineEnd(lastLineEnd + 1))) !== undefined;
-    const end = hasEndLine ? source.lineEnd(lastLineEnd + 1) : lastLineEnd;
+    const isMarked = path.length === 2 && hasEndLine(source.text.slice(start, source.lineEnd(lastLineEnd + 1)));
+    const end = isMarked ? source.lineEnd(lastLineEnd + 1) : lastLineEnd;
     const column = source.column(start);
     const comments = keepComments ? source.comments(start, end) : [];
     if (comments.length > 0) this.#splice(start, end, comments.join(newLine(column)));
@@ -183,6 +183,6 @@ function newLine(column: number): string {
   return `\n${' '.repeat(column)}`;
 }
 
-function indented(lines: readonly string[], column: number): string {
+export function indented(lines: readonly string[], column: number): string {
   return lines.map((line) => newLine(column) + line).join('');
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { editAnswers, parseValidAnswers, storedEntries, type EntryEdit, type Section } from '../../src/answers/index.ts';
+import { editAnswers, parseValidAnswers, storedEntries, type EntryEdit, type EntryValues, type Section } from '../../src/answers/index.ts';
 import { shop, write } from './shop.ts';
 import { isSampled } from '../support/sample.ts';
 
@@ -45,6 +45,7 @@ function oldFile(edits: readonly EntryEdit[]): string {
 const edited = (text: string, edits: readonly EntryEdit[]) => editAnswers(FILE, text, edits);
 const entries = (text: string) =>
   Object.fromEntries(storedEntries(parseValidAnswers(FILE, text)).map(({ section, id, values }) => [`${section} ${id}`, values]));
+const keepBoth = (text: string) => text.replace(/^\|{7}[^]*?^={7}\n|^(?:<{7}|={7}|>{7}).*\n/gm, '');
 const git = (cwd: string, ...args: string[]) =>
   spawnSync('git', ['-c', 'user.name=A', '-c', 'user.email=a@example.com', '-c', 'commit.gpgsign=false', ...args], {
     cwd,
@@ -55,6 +56,61 @@ function merge(root: string, texts: { ours: string; base: string; theirs: string
   for (const [name, text] of Object.entries(texts)) write(root, name, text);
   return git(root, '-c', 'merge.conflictStyle=merge', 'merge-file', '-p', ...flags, 'ours', 'base', 'theirs').stdout;
 }
+
+const RUNS = { numRuns: Number(process.env.PROPERTY_RUNS ?? (isSampled ? 4 : 40)), seed: Number(process.env.PROPERTY_SEED ?? 1) };
+const risk = (id: string, values: EntryValues): EntryEdit => ({
+  action: 'set',
+  section: 'risks',
+  id,
+  values: { ...SECTIONS.risks.values, ...values },
+});
+const word = fc.constantFrom('one', 'two');
+/** Successive values of one risk. No two of its lines are equal. */
+const revisions = fc.array(
+  fc
+    .tuple(fc.dictionary(fc.constantFrom('fix', 'owner', 'ticket', 'by', 'confirmedBy'), word), fc.subarray([1, 2, 3, 4]), fc.nat(2))
+    .map(([values, lines, age]): EntryValues => ({
+      ...values,
+      places: lines.map((line) => ({ path: 'a.ts', line, digest: `1:a${line}${age}`, ...(age > 0 && { note: `note ${line}` }) })),
+    })),
+  { minLength: 2, maxLength: 5 },
+);
+
+describe('a line whose value does not change', () => {
+  const valueOf = (line: string) => line.replace(/ #.*|['",\s]|\.\//g, '');
+  const linesOf = (text: string) => text.split(/[\r\n]+/).filter((line) => valueOf(line) !== '');
+  const unmarked = (text: string) => text.replace(/\s+# .*/g, '');
+  const respelled = (text: string) =>
+    text.replace(/(at|note|digest|owner|title): ([^#\n]*[^#\s])/g, "$1:  '$2'").replaceAll('a.ts', './a.ts');
+
+  it.each<[string, (text: string) => string]>([
+    ['marks', (text) => text],
+    ['CRLF', (text) => text.replaceAll('\n', '\r\n')],
+    ['CR', (text) => text.replaceAll('\n', '\r')],
+    ['other spelling', respelled],
+    ['comments', (text) => respelled(unmarked(text)).replaceAll('\n', ' # ours\n')],
+    ['a block scalar', (text) => text.replace(/reason: .*/, 'reason: |\n      Same')],
+    ['inherited keys', (text) => respelled(text).replace('severity: high', '<<: { severity: high }')],
+    [
+      'a flow list of several lines',
+      (text) =>
+        unmarked(text)
+          .replace(/- (at: .*(?:\n {8}.*)*)/g, (_, keys: string) => `{${keys.replace(/\n */g, ',  ')}},`)
+          .replace(/places:([^]*)/, 'places: [$1    ]\n'),
+    ],
+  ])('stays byte for byte in an entry with %s', (_, layout) => {
+    const property = fc.property(revisions, ([first = {}, ...later]) => {
+      let text = layout(edited('version: 1\n', [risk('x', first)]));
+      for (const values of later) {
+        const before = new Map(linesOf(text).map((line) => [valueOf(line), line]));
+        text = edited(text, [risk('x', values)]);
+        expect(linesOf(text)).toEqual(linesOf(text).map((line) => before.get(valueOf(line)) ?? line));
+        expect(edited(text, [risk('x', values)])).toBe(text);
+      }
+    });
+    fc.assert(property, RUNS);
+  });
+});
 
 describe('keeping both sides of a merge', () => {
   it.each([...NAMES.map((name) => [name]), NAMES].map((names) => ({ names })))('gives the entries of both in $names', ({ names }) => {
@@ -67,25 +123,20 @@ describe('keeping both sides of a merge', () => {
       const share = (part: number) => edits.filter((_, index) => index % 3 === part);
       const base = age === 0 ? edited('version: 1\n', share(2)) : oldFile(age === 1 ? share(2) : []);
       const texts = { base, ours: edited(base, share(0)), theirs: share(1).reduce((text, edit) => edited(text, [edit]), base) };
-      const byHand = [[], ['--diff3']].map((flags) =>
-        merge(root, texts, ...flags).replace(/^\|{7}[^]*?^={7}\n|^(?:<{7}|={7}|>{7}).*\n/gm, ''),
-      );
+      const byHand = [[], ['--diff3']].map((flags) => keepBoth(merge(root, texts, ...flags)));
       const both = { ...entries(texts.ours), ...entries(texts.theirs) };
-      for (const merged of new Set([merge(root, texts, '--union'), ...byHand])) {
+      for (const merged of new Set(byHand)) {
         expect(entries(merged)).toEqual(both);
         const kept = base.split('\n');
         for (const line of merged.split('\n')) if (line === kept[0]) kept.shift();
         expect(kept).toEqual([]);
       }
     });
-    fc.assert(property, {
-      numRuns: Number(process.env.PROPERTY_RUNS ?? (isSampled ? 4 : 40)),
-      seed: Number(process.env.PROPERTY_SEED ?? 1),
-    });
+    fc.assert(property, RUNS);
   });
 
-  it('works for branches with merge=union, and the result can be edited', () => {
-    const root = shop({ '.gitattributes': `${FILE} merge=union\n` });
+  it('gives a file that can be edited, after a conflict between branches', () => {
+    const root = shop();
     const commit = (text: string) => {
       write(root, FILE, text);
       git(root, 'add', '.');
@@ -99,17 +150,27 @@ describe('keeping both sides of a merge', () => {
     commit(edited(edited(base, drafts(0)), drafts(0, false)));
     git(root, 'checkout', '-');
     commit(edited(base, drafts(1)));
-    expect(git(root, 'merge', '--no-edit', 'other').status).toBe(0);
-    const merged = readFileSync(path.join(root, FILE), 'utf8');
+    expect(git(root, 'merge', '--no-edit', 'other').status).toBe(1);
+    const merged = keepBoth(readFileSync(path.join(root, FILE), 'utf8'));
     expect(entries(merged)).toEqual(entries(edited(base, [...drafts(0, false), ...drafts(1)])));
     const later = [...drafts(0, false), ...drafts(1, false), ...drafts(2)];
     expect(entries(edited(merged, later))).toEqual(entries(edited(base, later)));
   });
 
+  it('gives both new entries after each was edited on its branch', () => {
+    const root = shop();
+    const base = edited('', [draft('risks', 0)]);
+    const property = fc.property(revisions, (steps) => {
+      const [ours = '', theirs = ''] = ['x', 'y'].map((id) => steps.reduce((text, values) => edited(text, [risk(id, values)]), base));
+      expect(entries(keepBoth(merge(root, { base, ours, theirs })))).toEqual({ ...entries(ours), ...entries(theirs) });
+    });
+    fc.assert(property, RUNS);
+  });
+
   it('names both lines where both sides changed one key', () => {
     const owned = (owner: string) => edited('', [{ action: 'set', section: 'triage', id: 'x', values: { owner } }]);
     const texts = { base: owned('a'), ours: owned('b'), theirs: owned('c') };
-    expect(() => entries(merge(shop(), texts, '--union'))).toThrow(':6: this key appears twice, here and at line 5');
+    expect(() => entries(keepBoth(merge(shop(), texts)))).toThrow(':6: this key appears twice, here and at line 5');
     expect(() => entries(merge(shop(), texts))).toThrow(':5: this is a conflict marker');
   });
 });
