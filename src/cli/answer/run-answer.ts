@@ -12,6 +12,7 @@ import { hazardFilter } from './hazards.ts';
 import { asJson, describeExcluded, describeOutcome, draftsAsJson, draftsAsText, listAsJson, listAsText, missingAsText } from './output.ts';
 import { Recorder, type Outcome } from './recorder.ts';
 import { requestsFromJson, toRequest } from './request.ts';
+import { warnOfUnionMerge } from './union-merge.ts';
 
 const ENTRY_FLAGS = [
   'risk',
@@ -83,6 +84,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
     throw new InputError('use only one of --list, --drafts, --confirm-drafts, --stdin, and the ids and flags of an entry');
   if (!list && (options.service ?? options.hazard) !== undefined) throw new InputError('--service and --hazard need --list');
   const recorder = new Recorder(selectPaths([options.root], io.cwd, { ownRoot: true }), options, session);
+  await warnOfUnionMerge(recorder.code.root, io);
   // A mistake in the file fails before the analysis.
   recorder.file();
   if (list) return runList(recorder, options, io);

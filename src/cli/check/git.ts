@@ -5,11 +5,11 @@ import { InputError } from '../../base/input-error.ts';
 import type { Io } from '../io.ts';
 
 /**
- * These read references and objects only. `diff` and `status` also read the work tree, and for that they run the filters,
+ * These read references, objects and attributes only. `diff` and `status` also read the work tree, and for that they run the filters,
  * textconv and diff programs that a repository configures. `diff-index` needs `--cached` for the same reason.
  * `config` needs `--get`.
  */
-type ReadOnlyCommand = 'rev-parse' | 'merge-base' | 'ls-tree' | 'cat-file' | 'diff-index' | 'config';
+type ReadOnlyCommand = 'rev-parse' | 'merge-base' | 'ls-tree' | 'cat-file' | 'diff-index' | 'config' | 'check-attr';
 
 export interface GitResult<Output = string> {
   readonly ok: boolean;
