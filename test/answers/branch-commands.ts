@@ -1,0 +1,68 @@
+/** The arguments of the `answer` commands that merge-branches.test.ts runs. Add a row for a new kind of entry. */
+import { riskFlags } from '../support/answer-project.ts';
+
+export type Command = readonly string[];
+
+interface Kind {
+  /** Run before the branches part. */
+  readonly base: readonly Command[];
+  /** A branch draws from these. A command may be refused, if it then writes nothing. */
+  readonly edits: readonly Command[];
+}
+
+const DRAFT = ['--proposed', '--by', 'agent'];
+const ANY_ENTRY = [['--confirm'], ['--remove'], ['--place', 'src/sync.js:3']];
+const ASSIGN = [
+  ['--owner', 'Bo'],
+  ['--owner', 'Cy'],
+  ['--ticket', 'T-1'],
+  ['--due', '2999-01-01'],
+];
+const OUTCOMES = [
+  ['--fixed'],
+  ['--dismiss', 'Harmless.'],
+  ['--accept', 'Rare.', '--expires', '2999-01-01'],
+  ['--duplicate-of', 'one'],
+  ['--duplicate-of', 'two'],
+  ['--duplicate-of', 'draft'],
+];
+
+const each = (ids: readonly string[], flags: readonly Command[]) => ids.flatMap((id) => flags.map((one) => [id, ...one]));
+
+export const KINDS: Readonly<Record<string, Kind>> = {
+  risks: {
+    base: [
+      riskFlags('One'),
+      riskFlags('Two'),
+      [...riskFlags('Draft', 'src/sync.js:1'), ...DRAFT],
+      riskFlags('Rejected'),
+      ['rejected', '--dismiss', 'Unique.'],
+    ],
+    edits: [
+      ...['Added', 'Other', 'Zone'].map((title) => riskFlags(title)),
+      ...each(
+        ['one', 'two', 'draft', 'rejected'],
+        [...ANY_ENTRY, ...ASSIGN, ...OUTCOMES, ...OUTCOMES.map((flags) => [...flags, ...DRAFT]), ['--reopen'], ['--severity', 'critical']],
+      ),
+    ],
+  },
+  answers: {
+    base: [['4.6', '--answer', 'no', '--why', 'Clocks.', ...DRAFT]],
+    edits: each(['4.5', '4.6'], [...ANY_ENTRY, ...ASSIGN, ['--answer', 'no', '--why', 'Not yet.']]),
+  },
+  decisions: {
+    base: [['page', '--decision', 'Do we page by id?', '--risks', 'one', ...DRAFT]],
+    edits: [
+      ['lock', '--decision', 'Do we lock?', '--risks', 'two'],
+      ...each(['page'], [...ANY_ENTRY, ...ASSIGN, ['--decided', 'Yes.'], ['--risks', 'one,two']]),
+    ],
+  },
+  guidelines: {
+    base: [['G4', '--rating', 'partly', '--why', 'One cursor.', ...DRAFT]],
+    edits: each(['G3', 'G4'], [...ANY_ENTRY, ['--rating', 'not met', '--why', 'Rows are lost.'], ['--next', 'Page by id.']]),
+  },
+  conclusion: {
+    base: [['--recommendation', 'Wait.', ...DRAFT]],
+    edits: [['--recommendation', 'Release.'], ['--scope', 'One service.'], ...each(['recommendation'], ANY_ENTRY)],
+  },
+};

@@ -1,0 +1,122 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parseValidAnswers, storedEntries } from '../../src/answers/index.ts';
+import { answersText, riskFlags, SIGNED, SYNC } from '../support/answer-project.ts';
+import { commitAll, git, write } from '../support/git-repository.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { isSampled } from '../support/sample.ts';
+import { scratch } from '../support/scratch.ts';
+import { KINDS, type Command } from './branch-commands.ts';
+
+const FILE = 'design-review.yml';
+const FILES = { 'package.json': '{}', 'src/sync.js': SYNC, [FILE]: SIGNED };
+const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 3 : 30));
+let baseText: string | undefined;
+
+async function repository() {
+  const root = scratch({ ...FILES, [FILE]: baseText ?? SIGNED });
+  for (const command of baseText === undefined ? Object.values(KINDS).flatMap(({ base }) => base) : []) {
+    const { code, stderr } = await fallacies(root, 'answer', ...command);
+    expect(code, stderr).toBe(0);
+  }
+  baseText = answersText(root);
+  return commitAll(root);
+}
+
+/** Each entry, value and list element as a line of text. */
+function factsOf(text: string) {
+  return storedEntries(parseValidAnswers(FILE, text)).flatMap(({ section, id, values }) => [
+    `${section} ${id}`,
+    ...Object.entries(values).flatMap(([key, value]) => [value].flat().map((one) => `${section} ${id} ${key} ${JSON.stringify(one)}`)),
+  ]);
+}
+
+async function branch(root: string, name: string, commands: readonly Command[]) {
+  git(root, 'checkout', '-fB', name, 'main');
+  for (const command of commands) {
+    const before = answersText(root);
+    const { code, stderr } = await fallacies(root, 'answer', ...command);
+    expect(stderr).not.toMatch(/unknown option|cannot (?:record|remove) '/);
+    if (code !== 0) expect(answersText(root)).toBe(before);
+  }
+  git(root, 'commit', '--allow-empty', '-am', name);
+  return factsOf(answersText(root));
+}
+
+/** Risks that are duplicates of each other have no outcome to close them. */
+async function expectOpenRisks(root: string) {
+  const { risks = [] } = parseValidAnswers(FILE, answersText(root));
+  const closed = new Map(risks.filter((risk) => risk.outcome && !risk.outcomeProposed).map(({ id, duplicateOf }) => [id, duplicateOf]));
+  const isInCycle = (id: string) => {
+    let next = closed.get(id);
+    for (let step = 0; step < closed.size && next !== undefined && next !== id; step++) next = closed.get(next);
+    return next === id;
+  };
+  const open = risks.map(({ id }) => id).filter((id) => !closed.has(id) || isInCycle(id));
+  const report = await checkJson(root, '--show', 'risks');
+  expect(report.reviewerRisks?.map(({ id }) => id) ?? []).toEqual(expect.arrayContaining(open));
+}
+
+/** Runs the commands on two branches, and checks the result if git merges them. */
+async function checkMerge(root: string, ours: readonly Command[], theirs: readonly Command[]) {
+  const base = factsOf(baseText ?? '');
+  const sides = [await branch(root, 'theirs', theirs), await branch(root, 'ours', ours)];
+  try {
+    git(root, 'merge', '--no-edit', 'theirs');
+  } catch {
+    expect(answersText(root)).toContain('<<<<<<<');
+    return 'conflict';
+  }
+  const expected = sides.flat().filter((fact) => !base.includes(fact) || sides.every((side) => side.includes(fact)));
+  expect(new Set(factsOf(answersText(root)))).toEqual(new Set(expected));
+  await expectOpenRisks(root);
+  return 'clean';
+}
+
+describe('`answer` on two branches', () => {
+  it.each([
+    ['draft --confirm', 'draft --ticket T-1', 'clean'],
+    ['rejected --reopen', 'rejected --ticket T-1', 'conflict'],
+    ['two --remove', 'two --owner Bo', 'conflict'],
+  ])(
+    'merges `%s` and `%s` with the result: %s',
+    async (ours, theirs, result) => {
+      expect(await checkMerge(await repository(), [ours.split(' ')], [theirs.split(' ')])).toBe(result);
+    },
+    60_000,
+  );
+
+  it('keeps every change and every open risk in a clean merge of any commands', { timeout: 60_000 + RUNS * 10_000 }, async () => {
+    const root = await repository();
+    const kinds = Object.values(KINDS).map(({ edits }) => edits);
+    // Commands on one kind of entry meet more often than commands on all kinds.
+    const pairs = fc.oneof(
+      ...[...kinds, kinds.flat()].map((edits) => {
+        const commands = fc.array(fc.constantFrom(...edits), { minLength: 1, maxLength: 3 });
+        return { arbitrary: fc.tuple(commands, commands), weight: edits.length };
+      }),
+    );
+    const results: string[] = [];
+    const property = fc.asyncProperty(pairs, async ([ours, theirs]) => {
+      results.push(await checkMerge(root, ours, theirs));
+    });
+    await fc.assert(property, {
+      numRuns: RUNS,
+      seed: Number(process.env.PROPERTY_SEED ?? 1),
+      examples: [[[[['one', '--duplicate-of', 'two']], [['two', '--duplicate-of', 'one']]]]],
+    });
+    expect(results).toContain('clean');
+  });
+});
+
+it.each([
+  ['.gitattributes', '*.yml merge=union', true],
+  ['.git/info/attributes', `${FILE} merge=union`, true],
+  ['.gitattributes', `*.yml merge=union\n${FILE} merge=text`, false],
+  ['.gitattributes', 'CHANGELOG.md merge=union', false],
+])('`answer` with %s holding %j warns: %s', async (file, text, warns) => {
+  const root = commitAll(scratch(FILES));
+  write(root, file, text);
+  const { code, stderr } = await fallacies(root, 'answer', ...riskFlags());
+  expect([code, stderr.includes('merge=union')]).toEqual([0, warns]);
+});
