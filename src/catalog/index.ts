@@ -22,6 +22,7 @@ export * from './brokers.ts';
 export { platformTriggers, stepFunctions, workflowEngines, type TriggerFacts, type WorkflowFacts } from './workflows.ts';
 export { otherUrlTimeouts, postgresSession } from './shared/connection-urls.ts';
 export { dialects, nestTransports, peerlessPackages, products, type Product } from './products/index.ts';
+export * from './error-delivery.ts';
 export { provenEdits } from './proven-edits.ts';
 export { transport } from './transport.ts';
 export * from './discovery.ts';

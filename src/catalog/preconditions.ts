@@ -23,6 +23,10 @@ export const preconditionWarnings: Readonly<Record<Precondition, string>> = {
   'no-compensation': `a write that timed out may still complete, while its failure may trigger another write; ${UNKNOWN_OUTCOME}`,
   'known-requests': `this client's requests are unresolved, and a write that timed out may still complete; ${UNKNOWN_OUTCOME}`,
   'proven-form': 'this form of the edit has not been run against the library; check that the timeout fires',
+  'handled-error': 'a timeout adds an error that may end the process or be lost; first handle it, here or in every caller',
+  'no-stored-promise': 'the promise is stored, so one timeout may fail later calls too; clear it when it fails',
+  'no-error-filter': 'a handler selects errors by type; check that it covers the timeout error',
+  'known-error-path': 'the timeout error could not be followed to a handler; check that it has one',
   'no-blocking-command': 'a timeout can cut a blocking command or subscription',
   'no-long-statement': 'a timeout can cut a migration, a bulk statement or a wait for a lock',
 };

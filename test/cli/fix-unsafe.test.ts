@@ -11,7 +11,7 @@ const AXIOS = "import axios from 'axios';\n";
 const POOL = "import { Pool } from 'pg';\nexport const pool = new Pool({ host: 'db' });\n";
 const REDIS = "import Redis from 'ioredis';\nconst client = new Redis();\nexport const f = () => client.get('a');\n";
 const PLAIN = 'export const load = (url) => fetch(url);\n';
-const UPLOAD = "export const send = (url, chunk) => fetch(url, { method: 'POST', body: chunk });\n";
+const UPLOAD = "export const send = (url, chunk) => fetch(url, { method: 'POST', body: new FormData(chunk) });\n";
 const POST = "axios.post('https://vms.internal/assignVM', { size, uid })";
 const KEYED = "axios.post('https://vms.internal/assignVM', { size }, { headers: { 'Idempotency-Key': key } })";
 const PUT = "axios.put('https://vms.internal/vm', { size })";
@@ -35,6 +35,7 @@ describe('the preconditions of an edit', () => {
     ['PgBouncer', "import knex from 'knex';\nexport const db = knex({ client: 'pg', connection: { host: 'db' } });"],
     ['bulk statement', `${POOL}export const f = () => pool.query('REFRESH MATERIALIZED VIEW totals');`],
     ['upload', UPLOAD],
+    ['upload', "export const f = (url, chunk) => fetch(url, { method: 'POST', body: chunk });"],
     ['upload', "export const f = (url, body) => fetch(url, { method: 'PUT', body });"],
     ['upload', "export const f = (url: string, body: Buffer) => fetch(url, { method: 'POST', body, timeout: 3000 });"],
     ['upload', `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.post('/b', new FormData())];`],
@@ -84,7 +85,7 @@ describe('the preconditions of an edit', () => {
     ],
     ['blocking', `${REDIS}import { consume } from 'some-queue';\nconsume({ client });`],
   ])('warns of %s: %s', async (word, source) => {
-    const { findings } = await checkJson(service({ 'a.ts': source }));
+    const { findings } = await checkJson(service({ 'a.ts': source }, { fallacies: { suggestedTimeout: 5000 } }));
     const finding = findings.find(({ rule }) => rule.endsWith('timeout'));
     expect(finding?.unsafeSuggestion?.reason).toContain(word);
     expect(finding?.message).toContain(finding?.unsafeSuggestion?.reason);

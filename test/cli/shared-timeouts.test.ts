@@ -85,17 +85,14 @@ describe('the duration of an edit', () => {
   it.each([
     PAY,
     PAY.replace('charges', 'payments/7/confirm'),
+    PAY.replace('body:', "headers: { 'Idempotency-Key': order.id }, body:"),
     "import axios from 'axios';\nconst pay = (http) => http.post('/transfers', {});\nexport const run = () => pay(axios.create());\n",
     "import axios from 'axios';\nconst bank = axios.create();\nexport const pay = (amount) => bank.post('/stk/push', { amount });\n",
-  ])('is not guessed for a payment without a key: %s', async (code) => {
+  ])('is not guessed for a payment: %s', async (code) => {
     const { output, text } = await fixed(code);
     expect(text).toBe(code);
     expect(output).toMatch(/^skipped .*set suggestedTimeout$/m);
     expect((await fixed(code, '{ "suggestedTimeout": 5000 }')).text).toContain('5000');
-  });
-
-  it('is the usual one for a payment with a key', async () => {
-    expect((await fixed(PAY.replace('body:', "headers: { 'Idempotency-Key': order.id }, body:"))).text).toContain('timeout(5000)');
   });
 
   it.each([
@@ -116,7 +113,7 @@ describe('the duration of an edit', () => {
   });
 
   it('is not taken from a field of the request body', async () => {
-    const code = "import axios from 'axios';\nexport const run = (url, id) => axios.put(url, { id, timeoutMs: 900 });\n";
+    const code = "import axios from 'axios';\nexport const run = (url, id) => axios.patch(url, { id, timeoutMs: 900 });\n";
     expect((await fixed(code)).text).toContain('timeout: 5000');
   });
 

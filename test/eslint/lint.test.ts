@@ -48,11 +48,11 @@ const places = (messages: readonly Linter.LintMessage[]): readonly string[] =>
 
 describe('a finding', () => {
   it('has its exact place, its message and a suggestion that puts it right', () => {
-    const [message] = lint(`const url = 'x';\n\n  ${CALL}`);
+    const [message] = lint(`async function charge() {\n\n  ${CALL}}`);
     expect(message).toMatchObject({ line: 3, column: 9, endLine: 3, endColumn: 50, messageId: 'call' });
     expect(message?.message).toMatch(/^fetch has no timeout\. .* Use signal: AbortSignal\.timeout\(5000\) in the options\.$/);
     expect(message?.suggestions).toMatchObject([
-      { desc: 'Write signal: AbortSignal.timeout(5000).', fix: { range: [66, 66], text: ', { signal: AbortSignal.timeout(5000) }' } },
+      { desc: 'Write signal: AbortSignal.timeout(5000).', fix: { range: [75, 75], text: ', { signal: AbortSignal.timeout(5000) }' } },
     ]);
   });
 

@@ -44,7 +44,7 @@ describe('a tailable cursor that waits 30 s', () => {
     expect(finding?.message).toContain('above any maxAwaitTimeMS');
     expect(finding?.message).not.toContain('AbortSignal');
     expect(finding?.suggestion).toBeUndefined();
-    expect(finding?.unsafeSuggestion).toBeDefined();
+    expect(finding?.message).toContain('caution');
     expect(await findingsIn(service(', { socketTimeoutMS: 35000 }'), dependencies)).toEqual([]);
   });
 

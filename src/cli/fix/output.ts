@@ -36,7 +36,7 @@ export function describeFixes(plan: FixPlan, files: SourceFiles, dryRun: boolean
   return [...lines, ...(lines.length === 0 ? [] : ['']), summary, ...reminder, ''].join('\n');
 }
 
-const NEEDS_DURATION = 'no duration is guessed for a payment without an idempotency key: write one, or set suggestedTimeout';
+const NEEDS_DURATION = 'no duration is guessed for a payment, a transfer or a slow call: write one, or set suggestedTimeout';
 
 /** The findings whose edit is withheld until the user chooses a duration. */
 function withoutDuration({ remaining, after }: FixPlan): readonly Finding[] {

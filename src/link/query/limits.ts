@@ -156,6 +156,8 @@ export const limits = {
     wrapperCallers: 3,
     /** Call sites searched for a write that reacts to a request's failure. Beyond that, its timeout edit is unsafe. */
     compensationCallers: 100,
+    /** Promises, functions and callbacks that the error of a new timeout is followed through. Beyond that, its edit is unsafe. */
+    errorPathSteps: 5000,
     /** Functions searched between a call and a timer that ends the process. */
     watchdogCallers: 200,
     /** Remote calls behind one call whose deadline a wrapper leaves to its caller. */

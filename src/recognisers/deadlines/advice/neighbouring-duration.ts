@@ -1,4 +1,5 @@
 /** Advises the timeout that the same file already gives to other requests to a peer. */
+import { preconditionWarnings } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
@@ -7,6 +8,13 @@ import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
 import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.ts';
 
+/** These say nothing about how long the call takes. */
+const ERROR_WARNINGS: readonly string[] = [
+  preconditionWarnings['handled-error'],
+  preconditionWarnings['no-stored-promise'],
+  preconditionWarnings['no-error-filter'],
+];
+
 /** The longest of those timeouts counts. A call that needs a duration of its own neither takes nor gives one. */
 export function withNeighbouringDurations(
   program: Program,
@@ -14,7 +22,8 @@ export function withNeighbouringDurations(
   sites: ReadonlyMap<CallEvent, DeadlineSite>,
 ): ReadonlyMap<CallEvent, DeadlineSite> {
   const ordinary = [...sites].filter(
-    ([, { subject, remedy }]) => subject === 'call' && !remedy.special && !remedy.warning && !remedy.written,
+    ([, { subject, remedy }]) =>
+      subject === 'call' && !remedy.special && (!remedy.warning || ERROR_WARNINGS.includes(remedy.warning)) && !remedy.written,
   );
   const missing = ordinary.filter(([, { deadline }]) => deadline.kind === 'none');
   if (missing.length === 0) return sites;

@@ -1,5 +1,12 @@
 /** Warns when the advised timeout could break healthy traffic. The catalog lists the preconditions of each advice, such as `no-upload`. */
-import { inProcessMigrators, preconditionsOf, preconditionWarnings, withoutTimeoutSignal } from '../../../catalog/index.ts';
+import {
+  advisedMs,
+  inProcessMigrators,
+  preconditionsOf,
+  preconditionWarnings,
+  SLOW_MS,
+  withoutTimeoutSignal,
+} from '../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/version-range.ts';
 import { QUEUE_OR_STREAM_PACKAGE } from '../../../link/heuristics/long-calls.ts';
@@ -10,6 +17,7 @@ import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
+import { errorHazardOf } from '../error-paths/index.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
 import { isPassedToPackage, staysInFile } from './client-escapes.ts';
@@ -22,11 +30,25 @@ import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
 /** These depend on the deployment or the traffic, so source code never proves them. */
 const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-transaction', 'no-idle-connection', 'small-payloads']);
 
+/** The cautions of the advice: what a timeout could cut and, unless `advice-only`, what its error could do. */
+export function warningAt(program: Program, facts: DeadlineFacts, ref: CallRef, scope?: 'advice-only'): string | undefined {
+  return joined(trafficWarning(program, facts, ref, scope), scope === undefined ? errorWarning(program, ref) : undefined);
+}
+
+function joined(first: string | undefined, second: string | undefined): string | undefined {
+  return first !== undefined && second !== undefined ? `${first}; ${second}` : (first ?? second);
+}
+
+function errorWarning(program: Program, ref: CallRef, judged: FileUnit = ref.unit): string | undefined {
+  const hazard = errorHazardOf(program, callsAt(program, ref, judged));
+  return hazard === undefined || hazard === 'known-error-path' ? undefined : preconditionWarnings[hazard];
+}
+
 /**
  * The warnings for the preconditions that can never be proved, or else, unless `advice-only`, for the first that is violated.
  * `judged` is the file of the site, which for a client from a factory is the caller's.
  */
-export function warningAt(
+function trafficWarning(
   program: Program,
   facts: DeadlineFacts,
   ref: CallRef,
@@ -70,6 +92,10 @@ function remoteUses(program: Program, ref: CallRef, judged: FileUnit): readonly 
   return [...new Set(files.flatMap((unit) => usesOfClient(program, unit, ref.call)))].filter(({ local }) => !local);
 }
 
+function callsAt(program: Program, ref: CallRef, judged: FileUnit): readonly CallRef[] {
+  return [ref, ...remoteUses(program, ref, judged).map((use) => use.ref)];
+}
+
 /** Adds to a remedy what makes an ordinary timeout unsuitable here. */
 export function withWarning(
   program: Program,
@@ -80,15 +106,20 @@ export function withWarning(
   judged: FileUnit = ref.unit,
 ): Remedy {
   // Only a missing timeout is reported, so the calls of other sites are not inspected.
-  if (kind !== 'none') return warned(advised, warningAt(program, facts, ref, 'advice-only', judged));
-  const special = specialCallAt(program, facts, ref, [ref, ...remoteUses(program, ref, judged).map((use) => use.ref)]);
+  if (kind !== 'none') return warned(advised, warningAt(program, facts, ref, 'advice-only'));
+  const special = specialCallAt(program, facts, ref, callsAt(program, ref, judged));
   const remedy = withWrittenDuration({ ...advised, ...(special && { special }) }, misspeltDuration(program, facts, ref));
-  if (special === 'keyless-payment' && remedy.written === undefined) {
-    const changes = remedy.changes?.map((change) => ({ ...change, needsDuration: true }) as const);
-    return warned(withChanges(remedy, changes), preconditionWarnings['no-keyless-payment']);
-  }
-  const warning = warningAt(program, facts, ref, undefined, judged);
-  return warned(remedy, warning, warning ?? (remedy.changes && editOnlyWarning(program, facts, ref)));
+  const isKeylessPayment = special === 'keyless-payment' && remedy.written === undefined;
+  const isGuess = isKeylessPayment || (special !== undefined && remedy.written === undefined && advisedMs(remedy.fix) < SLOW_MS);
+  const planned = isGuess
+    ? withChanges(
+        remedy,
+        remedy.changes?.map((change) => ({ ...change, needsDuration: true }) as const),
+      )
+    : remedy;
+  const traffic = isKeylessPayment ? preconditionWarnings['no-keyless-payment'] : trafficWarning(program, facts, ref, undefined, judged);
+  const warning = joined(traffic, errorWarning(program, ref, judged));
+  return warned(planned, warning, warning ?? (remedy.changes && editOnlyWarning(program, facts, ref)));
 }
 
 function warned(remedy: Remedy, warning: string | undefined, editWarning = warning): Remedy {
@@ -99,7 +130,9 @@ function warned(remedy: Remedy, warning: string | undefined, editWarning = warni
 /** Why the edit needs `--unsafe` although the code shows no hazard. The finding's message does not repeat it. */
 export function editOnlyWarning(program: Program, facts: DeadlineFacts, ref: CallRef): string | undefined {
   if (!isProvenEdit(program, facts, ref)) return preconditionWarnings['proven-form'];
-  return hasUnresolvedRequests(program, facts, ref) ? preconditionWarnings['known-requests'] : warningForOtherFiles(program, facts, ref);
+  if (hasUnresolvedRequests(program, facts, ref)) return preconditionWarnings['known-requests'];
+  const hazard = errorHazardOf(program, callsAt(program, ref, ref.unit));
+  return hazard !== undefined ? preconditionWarnings[hazard] : warningForOtherFiles(program, facts, ref);
 }
 
 /** An HTTP or SDK client with no known request, or one that is given to a package or leaves the only file that is analysed. */

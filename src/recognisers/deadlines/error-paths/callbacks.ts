@@ -1,0 +1,90 @@
+/** What an error-first callback or an `error` listener does with the error. */
+import type { Block, FunctionFacts, Node, ValueId } from '../../../extract/file-facts.ts';
+import { callersOf, factsOf } from '../../../link/callgraph/callers.ts';
+import { flowsFrom } from '../../../link/dataflow/index.ts';
+import { isExit } from '../../../link/ir/exits.ts';
+import { truthThatEntersThen } from '../../../link/ir/guards.ts';
+import { literalAt } from '../../../link/ir/literals.ts';
+import { nodesIn } from '../../../link/ir/nodes.ts';
+import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import { usesIn } from '../../../link/ir/uses.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { settledBy, stepsOfHandler } from './handlers.ts';
+import type { Carrier, Step } from './model.ts';
+
+export function stepsOfCallback(program: Program, carrier: Carrier): readonly Step[] {
+  const { unit, id, kind } = carrier;
+  const settled = settledBy(carrier, id);
+  if (settled !== undefined) return settled;
+  const written = unit.facts.values[id];
+  if (written?.kind === 'parameter') {
+    return callersOf(program, { unit, function: written.function }).map((caller) => {
+      const passed = caller.call.arguments[written.index];
+      return passed === undefined ? 'known-error-path' : { unit: caller.unit, kind, id: passed.value };
+    });
+  }
+  const target = program.evaluate({ unit, id });
+  const fn = target.is === 'function' ? factsOf(target) : undefined;
+  if (target.is !== 'function' || fn === undefined) return kind === 'listener' ? [] : ['known-error-path'];
+  const error = fn.parameters[0]?.value;
+  const nodes = nodesOnError(target.unit, fn, fn.body).nodes;
+  const isRead = error !== undefined && usesIn(target.unit).has(error);
+  if (kind === 'callback' && (!isRead || nodes.some((node) => needsResult(target.unit, fn, node)))) return ['handled-error'];
+  return stepsOfHandler(program, { scope: { unit: target.unit }, fn, uncaught: ['handled-error'] }, nodes, error);
+}
+
+/** The nodes that may run when the callback gets an error, and whether they are sure to leave the block. */
+function nodesOnError(unit: FileUnit, fn: FunctionFacts, block: Block): { readonly nodes: readonly Node[]; readonly leaves: boolean } {
+  const parts: (readonly Node[])[] = [];
+  const leaves = block.some((node) => {
+    const truth = node.kind === 'branch' ? truthOnError(unit, fn, node.test) : undefined;
+    if (node.kind !== 'branch' || truth === undefined) {
+      parts.push(nodesIn([node]));
+      return isExit(node);
+    }
+    const arm = nodesOnError(unit, fn, truth === truthThatEntersThen(node) ? node.then : node.else);
+    parts.push(arm.nodes);
+    return arm.leaves;
+  });
+  return { nodes: parts.flat(), leaves };
+}
+
+/** The first parameter is then set, and the others are undefined. */
+function truthOnError(unit: FileUnit, fn: FunctionFacts, id: ValueId): boolean | undefined {
+  const value = unit.facts.values[id];
+  const negated = (operand: ValueId): boolean | undefined => {
+    const truth = truthOnError(unit, fn, operand);
+    return truth === undefined ? undefined : !truth;
+  };
+  if (value?.kind === 'parameter' && value.function === fn.id) return value.index === 0;
+  if (value?.kind === 'unary' && value.operator === '!') return negated(value.operand);
+  if (value?.kind === 'binary' && value.left === fn.parameters[0]?.value && literalAt(unit, value.right) === null) {
+    return value.operator.startsWith('!');
+  }
+  if (value?.kind !== 'choice' || (value.operator !== '&&' && value.operator !== '||')) return undefined;
+  const left = truthOnError(unit, fn, value.options[0]);
+  return left === (value.operator === '&&') ? truthOnError(unit, fn, value.options[1]) : left;
+}
+
+/** `response.statusCode` and `JSON.parse(body)` throw without a result. `done(error, body)` only passes it on. */
+function needsResult(unit: FileUnit, fn: FunctionFacts, node: Node): boolean {
+  const [error, ...results] = fn.parameters.map(({ value }) => value);
+  const inputs = inputsOf(node);
+  const passesError = error !== undefined && inputs.includes(error);
+  return flowsFrom(unit, passesError ? inputs.filter((id) => !results.includes(id)) : inputs, {
+    edges: [...EXPRESSION, ...OBJECT, 'array'],
+    // A call is a node of its own.
+    barrier: (value, id) =>
+      value.kind === 'result' || (value.kind === 'member' && value.optional) || truthOnError(unit, fn, id) !== undefined,
+    matches: (_value, id) => results.includes(id),
+  }).found;
+}
+
+function inputsOf(node: Node): readonly ValueId[] {
+  if (node.kind === 'call') return [node.callee, ...node.arguments.map(({ value }) => value)];
+  if (node.kind === 'branch') return [node.test];
+  if (node.kind === 'switch') return [node.subject];
+  if (node.kind === 'loop') return [node.test, node.over].filter((id) => id !== undefined);
+  return 'value' in node ? [node.value] : [];
+}

@@ -1,0 +1,76 @@
+/** What a `catch` or another handler does with the error. */
+import type { FunctionFacts, Node, ValueId } from '../../../extract/file-facts.ts';
+import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
+import { CALLBACK_PARAMETER } from '../../../link/heuristics/callbacks.ts';
+import { enclosuresOf, isTryBlock } from '../../../link/ir/enclosing.ts';
+import { nodesIn } from '../../../link/ir/nodes.ts';
+import { isPromiseClass } from '../../../link/ir/promise.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import { calleeName, valueName } from '../../../link/values/name.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { rejectionOf, type Scope, type Step } from './model.ts';
+
+export interface Frame {
+  readonly scope: Scope;
+  readonly fn: FunctionFacts;
+  /** Where an exception goes that leaves the function. */
+  readonly uncaught: readonly Step[];
+}
+
+/** Where the exception of an `await` or `throw` goes. */
+export function stepsOfException(program: Program, frame: Frame, node: Node): readonly Step[] {
+  const { scope, fn, uncaught } = frame;
+  const clause = enclosuresOf(fn.body, node)
+    .filter(isTryBlock)
+    .flatMap(({ region }) => (region.kind === 'try' ? (region.catch ?? []) : []))
+    .at(-1);
+  if (clause === undefined) return uncaught;
+  const recovered = fn.kind === 'module' ? [] : rejectionOf({ ...scope, isRecovered: true }, fn.id);
+  return [...stepsOfHandler(program, frame, nodesIn(clause.body), clause.parameter), ...recovered];
+}
+
+/** `nodes` are those that may run once the handler has the error. */
+export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly Node[], error: ValueId | undefined): readonly Step[] {
+  const { scope, fn } = frame;
+  const { unit } = scope;
+  if (selectsByType(program, unit, error)) return ['no-error-filter'];
+  // Throws in the same `try` block go to the same place.
+  const throws = new Map(
+    nodes.filter(({ kind }) => kind === 'throw').map((node) => [enclosuresOf(fn.body, node).findLast(isTryBlock)?.region, node]),
+  );
+  const passedOn = nodes
+    .filter((node) => node.kind === 'call')
+    .flatMap((call): readonly Step[] => {
+      const name = calleeName(unit, call);
+      if (name === 'process.exit' || name === 'process.kill') return ['handled-error'];
+      if (name === 'Promise.reject') return [{ ...scope, kind: 'promise', id: call.result }];
+      const callsBack = CALLBACK_PARAMETER.test(name) && error !== undefined && call.arguments[0]?.value === error;
+      return settledBy(scope, call.callee) ?? (callsBack ? [{ ...scope, kind: 'callback', id: call.callee }] : []);
+    });
+  return [...passedOn, ...[...throws.values()].flatMap((node) => stepsOfException(program, frame, node))];
+}
+
+/** The promise of `new Promise((resolve, reject) => …)`, if the value is one of those two parameters. */
+export function settledBy(scope: Scope, id: ValueId): readonly Step[] | undefined {
+  const { facts, index } = scope.unit;
+  const value = facts.values[id];
+  if (value?.kind !== 'parameter') return undefined;
+  const host = index.passedTo.get(value.function)?.call;
+  if (host === undefined || !isPromiseClass(facts.values[host.callee])) return undefined;
+  return [{ ...scope, kind: 'promise', id: host.result, isRecovered: value.index === 0 }];
+}
+
+const TYPE_PROPERTIES: ReadonlySet<unknown> = new Set(['name', 'code', 'type', 'constructor']);
+
+/** `error instanceof HttpError`, `error.code === 'ECONNRESET'`, `if (isHttpError(error))`. Every error is an `instanceof Error`. */
+function selectsByType(program: Program, unit: FileUnit, error: ValueId | undefined): boolean {
+  const isTested = (id: ValueId): boolean =>
+    flowsTo(program, unit, id, { edges: ['same', 'operand'], matches: ({ as }) => as === 'test' }).found;
+  return forwardSlice(program, unit, error, { edges: ['same'] }).uses.some((use) => {
+    if (use.as === 'argument') return isTested(use.call.result);
+    if (use.as === 'object') return TYPE_PROPERTIES.has(use.property) && isTested(use.by);
+    if (use.as !== 'operand') return false;
+    const test = unit.facts.values[use.by];
+    return test?.kind === 'binary' && test.operator === 'instanceof' && valueName(unit, test.right) !== 'Error';
+  });
+}

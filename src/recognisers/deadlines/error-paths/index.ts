@@ -1,0 +1,72 @@
+/** Follows the error that a new timeout adds to a request, and finds where it could end the process or fail later calls. */
+import { errorEventLibraries, errorEventPackages } from '../../../catalog/index.ts';
+import { forwardSlice, search } from '../../../link/dataflow/index.ts';
+import { methodName } from '../../../link/ir/chain.ts';
+import { callsOnReceiver } from '../../../link/ir/lookups.ts';
+import { limits } from '../../../link/query/limits.ts';
+import { defineQuery } from '../../../link/query/query.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
+import { argument } from '../../../link/values/arguments.ts';
+import { libraryCalleeOf } from '../../../link/values/callee.ts';
+import { libraryRef } from '../../../link/values/effect.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { endsInCallback } from '../../../models/continuation.ts';
+import { operationsByCallers } from '../../../models/parameter-callees.ts';
+import { stepsOfCallback } from './callbacks.ts';
+import { stepsOfFunction } from './functions.ts';
+import type { Carrier, ErrorHazard, Step } from './model.ts';
+import { stepsOfResult } from './results.ts';
+
+/** The nearest hazard on any path from these calls. One that the code shows takes precedence over an unresolved path. */
+export function errorHazardOf(program: Program, calls: readonly CallRef[]): ErrorHazard | undefined {
+  const starts = calls.flatMap((call) => firstSteps(program, call));
+  const { match, visited, truncated } = search<Step>(starts, {
+    order: 'breadth-first',
+    maxNodes: limits.deadlines.errorPathSteps,
+    key: (step) => (typeof step === 'string' ? step : `${step.unit.path} ${keyInFile(step)}`),
+    next: (step) => (typeof step === 'string' ? [] : nextSteps(program, step)),
+    matches: (step) => typeof step === 'string' && step !== 'known-error-path',
+  });
+  if (typeof match === 'string') return match;
+  return truncated || visited.includes('known-error-path') ? 'known-error-path' : undefined;
+}
+
+function firstSteps(program: Program, ref: CallRef): readonly Step[] {
+  const { unit, call } = ref;
+  const callee = libraryCalleeOf(program, ref) ?? operationsByCallers(program, ref)[0];
+  if (callee === undefined || callee.operation.is === 'client' || callee.operation.is === 'value') return [];
+  const emitter: Carrier = { unit, kind: 'emitter', id: call.result };
+  if (errorEventLibraries.includes(callee.library.id)) return [emitter];
+  const isStream = errorEventPackages.includes(libraryRef(program, callee.library, unit.path, call.callee).module ?? callee.library.id);
+  const last = call.arguments.at(-1);
+  const mayTakeCallback = isStream || (callee.operation.is === 'remote-call' && call.used !== 'awaited' && call.used !== 'chained');
+  if (last && mayTakeCallback && (endsInCallback(unit, call) || argument(program, ref, -1)?.is === 'function')) {
+    return [{ unit, kind: 'callback', id: last.value }];
+  }
+  if (isStream) return [emitter];
+  // The timeout may also fire while the body is read.
+  const bodyReads = [...forwardSlice(program, unit, call.result, { edges: ['same'] }).ids]
+    .flatMap((id) => callsOnReceiver(unit, id))
+    .filter((read) => ['json', 'text'].includes(methodName(unit, read)));
+  return [call, ...bodyReads].map(({ result }) => ({ unit, kind: 'promise', id: result }));
+}
+
+function keyInFile({ kind, id, isRecovered = false, isInHelper = false }: Carrier): string {
+  return [kind, id, isRecovered, isInHelper].join(' ');
+}
+
+const STEPS: Readonly<Record<Carrier['kind'], (program: Program, carrier: Carrier) => readonly Step[]>> = {
+  promise: stepsOfResult,
+  emitter: stepsOfResult,
+  function: stepsOfFunction,
+  callback: stepsOfCallback,
+  listener: stepsOfCallback,
+};
+
+const nextSteps = defineQuery(
+  (program: Program, carrier: Carrier): readonly Step[] => {
+    const steps = STEPS[carrier.kind](program, carrier);
+    return carrier.isRecovered === true ? steps.filter((step) => typeof step !== 'string' || step === 'no-stored-promise') : steps;
+  },
+  { key: (_program, { unit }) => unit, variant: (_program, carrier) => keyInFile(carrier) },
+);

@@ -1,0 +1,33 @@
+/** The nodes of the graph along which the error of a timeout travels. */
+import type { Precondition } from '../../../catalog/schema.ts';
+import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+
+export type ErrorHazard = Extract<Precondition, 'handled-error' | 'no-stored-promise' | 'no-error-filter' | 'known-error-path'>;
+
+export interface Scope {
+  readonly unit: FileUnit;
+  /** A handler has recovered. The fallback only does harm if its promise is stored. */
+  readonly isRecovered?: boolean;
+  /** The path entered a helper from one call, so it does not return to the helper's other callers. */
+  readonly isInHelper?: boolean;
+}
+
+export interface Carrier extends Scope {
+  /**
+   * `promise` rejects, `emitter` emits `error`, and `function` returns a promise that rejects.
+   * `callback` is called with the error and no result, and `listener` with the error alone.
+   */
+  readonly kind: 'promise' | 'emitter' | 'function' | 'callback' | 'listener';
+  readonly id: ValueId;
+}
+
+/** A path without further steps ends in a handler, or leaves the analysed code. */
+export type Step = Carrier | ErrorHazard;
+
+/** The step for a function whose promise rejects. At the top level, that ends the process. */
+export function rejectionOf(scope: Scope, id: FunctionId): readonly Step[] {
+  const fn = scope.unit.facts.functions[id];
+  if (fn === undefined || fn.kind === 'module') return ['handled-error'];
+  return scope.isInHelper === true ? [] : [{ ...scope, kind: 'function', id: fn.value }];
+}

@@ -1,0 +1,123 @@
+/** What the code does with a promise that rejects, or with a request that emits an error. */
+import type { AwaitEvent, CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
+import { factsOf } from '../../../link/callgraph/callers.ts';
+import { forwardSlice } from '../../../link/dataflow/index.ts';
+import { ADDS_LISTENER } from '../../../link/heuristics/callbacks.ts';
+import { methodName } from '../../../link/ir/chain.ts';
+import { literalAt } from '../../../link/ir/literals.ts';
+import { nodesIn } from '../../../link/ir/nodes.ts';
+import { isPromiseClass } from '../../../link/ir/promise.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { Use } from '../../../link/ir/uses.ts';
+import { defineLocalQuery } from '../../../link/query/query.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { callOf, receiverOf } from '../../../link/values/words.ts';
+import { stepsOfArgument } from './functions.ts';
+import { settledBy, stepsOfException, stepsOfHandler } from './handlers.ts';
+import { rejectionOf, type Carrier, type Step } from './model.ts';
+
+const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
+
+export function stepsOfResult(program: Program, carrier: Carrier): readonly Step[] {
+  const { unit, kind } = carrier;
+  const { ids, uses, ends } = forwardSlice(program, unit, carrier.id, {
+    edges: ['same', 'element', 'spread', 'object'],
+    barrier: (use) => use.as === 'same' && unit.facts.values[use.by]?.kind === 'awaited',
+    follow: (use) => aliasesAt(carrier, use),
+  });
+  const listeners = uses.flatMap((use) => (use.as === 'callee' ? errorListenerOf(unit, use.call) : []));
+  if (listeners.length > 0) return listeners;
+  if (kind === 'emitter') return [ends.some(({ as }) => as === 'return' || as === 'argument') ? 'known-error-path' : 'handled-error'];
+  if ([...ids].some((id) => storedValues(unit).has(id))) return ['no-stored-promise'];
+  const consumers = ends.map((use) => stepsOfUse(program, carrier, use)).filter((steps) => steps !== undefined);
+  if (carrier.isRecovered === true) return consumers.flat();
+  const awaits = [...ids].flatMap((id) => awaitsByValue(unit).get(id) ?? []);
+  if (consumers.length === 0 && (awaits.length === 0 || isAwaitedLate(carrier, awaits))) return ['handled-error'];
+  const thrown = awaits.flatMap(({ fn, node }) =>
+    stepsOfException(program, { scope: carrier, fn, uncaught: rejectionOf(carrier, fn.id) }, node),
+  );
+  return [...consumers.flat(), ...thrown];
+}
+
+/** Values that fail with the used one: the result of `.where(…)` or `Promise.all(…)`, and a list that it is pushed to. */
+function aliasesAt({ unit, kind }: Carrier, use: Use): readonly ValueId[] | undefined {
+  if (use.as !== 'callee' && use.as !== 'argument') return undefined;
+  const method = methodName(unit, use.call);
+  // `pipe` returns its destination, and does not forward errors.
+  if (use.as === 'callee') return PROMISE_METHODS.includes(method) || (kind === 'emitter' && method === 'pipe') ? [] : [use.call.result];
+  const receiver = receiverOf(unit, use.call);
+  if (receiver === undefined) return [];
+  if (method === 'push') return [receiver];
+  return isPromiseClass(unit.facts.values[receiver]) && method !== 'allSettled' ? [use.call.result] : [];
+}
+
+function errorListenerOf(unit: FileUnit, call: CallEvent): readonly Step[] {
+  const [event, listener] = call.arguments;
+  const isOnError = ADDS_LISTENER.test(methodName(unit, call)) && literalAt(unit, event?.value) === 'error';
+  return isOnError && listener ? [{ unit, kind: 'listener', id: listener.value }] : [];
+}
+
+/** Undefined if the use does not consume the promise. */
+function stepsOfUse(program: Program, carrier: Carrier, use: Use): readonly Step[] | undefined {
+  if (use.as === 'return') return rejectionOf(carrier, use.function);
+  if (use.as === 'property') return ['known-error-path'];
+  if (use.as === 'callee') return stepsOfChain(program, carrier, use.call);
+  if (use.as !== 'argument') return undefined;
+  const { unit } = carrier;
+  const { call, index } = use;
+  const method = methodName(unit, call);
+  if (method === 'allSettled') return [{ ...carrier, id: call.result, isRecovered: true }];
+  if (method === 'set') return ['no-stored-promise'];
+  return stepsOfArgument(program, carrier, { unit, call, index }, call.used !== 'dropped');
+}
+
+/** `.then(…)`, `.catch(…)` or `.finally(…)`. */
+function stepsOfChain(program: Program, carrier: Carrier, call: CallEvent): readonly Step[] {
+  const { unit } = carrier;
+  const chained: Carrier = { ...carrier, id: call.result };
+  const id = call.arguments[methodName(unit, call) === 'catch' ? 0 : 1]?.value;
+  if (id === undefined || carrier.isRecovered === true) return [chained];
+  const recovered: Carrier = { ...chained, isRecovered: true };
+  const target = program.evaluate({ unit, id });
+  const fn = target.is === 'function' ? factsOf(target) : undefined;
+  if (target.is !== 'function' || fn === undefined) return settledBy(carrier, id) ?? [recovered];
+  const frame = { scope: { ...carrier, unit: target.unit }, fn, uncaught: [chained] };
+  return [...stepsOfHandler(program, frame, nodesIn(fn.body), fn.parameters[0]?.value), recovered];
+}
+
+interface Await {
+  readonly fn: FunctionFacts;
+  readonly node: AwaitEvent;
+}
+
+/** `const user = load(); await other(); await user;` has no handler while it waits for the other call. */
+function isAwaitedLate({ unit, id }: Carrier, awaits: readonly Await[]): boolean {
+  const call = callOf(unit, id);
+  if (call === undefined || call.used === 'awaited') return false;
+  return awaits.every(({ fn, node }) =>
+    nodesIn(fn.body).some(({ kind, span }) => kind === 'await' && span[0] >= call.span[1] && span[1] <= node.span[0]),
+  );
+}
+
+const awaitsByValue = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, readonly Await[]> => {
+  const byValue = new Map<ValueId, readonly Await[]>();
+  for (const fn of unit.facts.functions) {
+    for (const node of nodesIn(fn.body)) {
+      if (node.kind === 'await') byValue.set(node.value, [...(byValue.get(node.value) ?? []), { fn, node }]);
+    }
+  }
+  return byValue;
+});
+
+/** The values that outlive a call: those in a property, a field, an export, an outer variable or a shared module variable. */
+const storedValues = defineLocalQuery(({ facts, index }: FileUnit): ReadonlySet<ValueId | undefined> => {
+  const variables = facts.bindings.flatMap(({ writes, captured, function: owner }) =>
+    writes.filter((write) => write.function !== owner || (captured && facts.functions[owner]?.kind === 'module')),
+  );
+  return new Set([
+    ...variables.map(({ value }) => value),
+    ...[...index.memberWrites.values()].flat().map(({ event }) => event.value),
+    ...facts.classes.flatMap(({ fields }) => fields.map(({ initialiser }) => initialiser)),
+    ...facts.exports.map((exported) => ('value' in exported ? exported.value : undefined)),
+  ]);
+});

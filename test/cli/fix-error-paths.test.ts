@@ -1,0 +1,165 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const CRASH = 'may end the process';
+const STORED = 'the promise is stored';
+const FILTER = 'selects errors by type';
+const SAFE = 'safe';
+
+const service = (files: Record<string, string>, more: object = {}) =>
+  scratch({ 'package.json': JSON.stringify({ dependencies: { request: '2.88.2', ioredis: '5.4.1', ...more } }), ...files });
+
+/** Calls `run` twice against a loopback server. The first response outlasts any timeout: the server fires the signals, so no clock is involved. */
+const DRIVER = `
+  import { createServer } from 'node:http';
+  const timeouts = [];
+  AbortSignal.timeout = () => timeouts[timeouts.push(new AbortController()) - 1].signal;
+  let requests = 0;
+  const server = createServer((request, response) => {
+    if (requests++ === 0) for (const timeout of timeouts) timeout.abort(new DOMException('slow', 'TimeoutError'));
+    response.setHeader('connection', 'close').end('{}');
+  }).unref();
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const url = 'http://127.0.0.1:' + server.address().port;
+  globalThis.answered = new Promise((resolve) => server.once('request', () => setImmediate(resolve)));
+  const { run } = await import('./a.mjs');
+  await run(url).catch(() => {});
+  await answered;
+  if ((await run(url)) === null) process.exit(1);
+`;
+
+const survives = (cwd: string) => spawnSync(process.execPath, ['--input-type=module', '-e', DRIVER], { cwd }).status === 0;
+
+const REQUESTS = [
+  'const load = async (url) => (await fetch(url)).json();',
+  "import http from 'node:http';\nconst load = (url) => new Promise((resolve, reject) => { http.get(url, {}, (r) => resolve(r.resume().statusCode)).on('error', reject); });",
+] as const;
+
+const USES = [
+  [SAFE, 'return load(url);'],
+  [SAFE, 'try { await load(url); } catch (error) { console.warn(error instanceof Error ? error.message : error); }'],
+  [SAFE, 'load(url).catch(console.warn);'],
+  [SAFE, 'load(url).then(() => {}, () => {});'],
+  [SAFE, 'await Promise.all([url].map((one) => load(one)));'],
+  [SAFE, 'const all = []; all.push(load(url)); await Promise.allSettled(all);'],
+  [SAFE, 'kept ??= await load(url); return kept;'],
+  [SAFE, 'setImmediate(async () => { try { await load(url); } catch {} });'],
+  [CRASH, 'void load(url);'],
+  [CRASH, 'try { load(url); } catch {}'],
+  [CRASH, 'load(url).then(() => {}).finally(() => {});'],
+  [CRASH, 'load(url).catch((error) => { throw error; });'],
+  [CRASH, 'load(url).catch((error) => Promise.reject(error));'],
+  [CRASH, 'await load(url).catch(() => process.exit(1));'],
+  [CRASH, 'const p = load(url); p.then(() => {}); await p;'],
+  [CRASH, 'const p = load(url); await answered; await p;'],
+  [CRASH, '[url].forEach(async (one) => { await load(one); });'],
+  [CRASH, 'setImmediate(load, url);'],
+  [CRASH, '(async () => { try { return load(url); } catch {} })();'],
+  [CRASH, 'await new Promise(async (resolve) => resolve(await load(url)));'],
+  [STORED, 'kept ??= load(url); return kept;'],
+  [STORED, 'kept ??= load(url).catch(() => null); return kept;'],
+  [STORED, 'if (!cache.has(url)) cache.set(url, load(url)); return cache.get(url);'],
+  [STORED, 'return (cache[url] ||= load(url));'],
+  [STORED, 'const memo = (make) => (kept ??= make()); return memo(() => load(url));'],
+  [FILTER, 'load(url).catch((error) => { if (!(error instanceof TypeError)) throw error; });'],
+  [FILTER, "load(url).catch((error) => { if (error.code !== 'ECONNRESET') throw error; });"],
+] as const;
+
+const programOf = (request: string, use: string) =>
+  `${request}\nlet kept;\nconst cache = new Map();\nexport async function run(url) { ${use} }\n`;
+
+async function expectEdit(root: string, expected: string) {
+  const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
+  expect(finding?.suggestion ? SAFE : finding?.unsafeSuggestion?.reason).toContain(expected);
+  expect(finding?.message).toMatch(expected === SAFE ? /^(?!.*caution)/ : expected);
+}
+
+describe('one slow response, then a healthy one', () => {
+  it.each([
+    ...USES.map(([expected, use], index) => [expected, use, REQUESTS[index % 2 === 0 ? 0 : 1]] as const),
+    [CRASH, 'await new Promise((resolve) => { http.get(url, {}, (r) => resolve(r.resume())); });', "import http from 'node:http';"],
+    [SAFE, "const q = http.get(url, {}, (r) => r.resume()); q.on('error', () => {});", "import http from 'node:http';"],
+  ] as const)('plain fix edits a program only if it survives the edit (%s): %s', async (expected, use, request) => {
+    const source = programOf(request, use);
+    const root = service({ 'a.mjs': source });
+    await fallacies(root, 'fix', '--rule', 'require-timeout');
+    const isEdited = readFileSync(join(root, 'a.mjs'), 'utf8') !== source;
+    expect([survives(root), isEdited]).toEqual([true, expected === SAFE]);
+    if (isEdited) return;
+    await expectEdit(root, expected);
+    await fallacies(root, 'fix', '--rule', 'require-timeout', '--unsafe');
+    expect(survives(root)).toBe(false);
+  });
+});
+
+describe('the edit and the caution of a missing timeout', () => {
+  it.each([
+    [CRASH, 'request.get({ url }, (err, res, body) => use(JSON.parse(body)));'],
+    [CRASH, 'request.get({ url }, (err, res) => { if (err) use(err); use(res.statusCode); });'],
+    [CRASH, 'request.get({ url }, (err, res) => { if (err || res.statusCode > 299) use(res.statusCode); });'],
+    [CRASH, 'request.get({ url }, (err) => { if (err) throw err; });'],
+    [CRASH, "request.get(url).on('data', () => {}).on('end', use);"],
+    [CRASH, 'await request.get(url);'],
+    [CRASH, 'const get = (done) => { request.get({ url }, done); }; get((err, res) => use(res.body));'],
+    [SAFE, 'request.get({ url }, (err, res) => { if (err) return use(err); use(res.body); });'],
+    [SAFE, 'request.get({ url }, (err, res) => { if (!err && res.statusCode === 200) use(res.body); });'],
+    [SAFE, 'await new Promise((resolve, reject) => request.get({ url }, (err, res) => (err ? reject(err) : resolve(res.body))));'],
+    [SAFE, "request.get(url).on('error', () => {});"],
+  ])('with request: %s for %s', async (expected, use) => {
+    await expectEdit(service({ 'a.js': programOf("import request from 'request';", use) }), expected);
+  });
+
+  const APP = "import express from 'express';\nconst app = express();\n";
+  it.each([
+    [CRASH, `${APP}app.get('/', load);`, { express: '4.21.0' }],
+    [SAFE, `${APP}app.get('/', load);`, { express: '5.1.0' }],
+    [SAFE, `${APP}app.get('/', load);`, { express: '4.21.0', 'express-async-errors': '3.1.1' }],
+    [SAFE, `${APP}const wrap = (fn) => (req, res, next) => fn(req).catch(next);\napp.get('/', wrap(load));`, { express: '4.21.0' }],
+    [CRASH, 'await load();', {}],
+    [CRASH, 'export class A { async onModuleInit() { await load(); } }', {}],
+    [CRASH, 'export class A { tick() { return load(); } start() { setInterval(this.tick.bind(this), 9); } }', {}],
+    [STORED, 'export class A { ready = load(); }', {}],
+    [STORED, "import { memoize } from 'lodash';\nexport const get = memoize(load);", {}],
+    [SAFE, 'export async function walk(n) { await load(); if (n) await walk(n - 1); }', {}],
+  ])('with a caller in another file: %s for %s %j', async (expected, caller, dependencies) => {
+    await expectEdit(
+      service({ 'a.js': `export ${REQUESTS[0]}`, 'b.js': `import { load } from './a.js';\n${caller}` }, dependencies),
+      expected,
+    );
+  });
+
+  it('is unsafe on a client if one of its calls has no handler', async () => {
+    const source = programOf("import Redis from 'ioredis';\nconst redis = new Redis();", "await redis.get('a'); redis.del('a');");
+    await expectEdit(service({ 'a.js': source }), CRASH);
+  });
+
+  it.each([
+    'every(load);',
+    'export const make = () => () => load();',
+    'export class A { refresh() { return load(); } }\nevery().refresh();',
+  ])('is unsafe, with no caution, if the caller is unresolved: %s', async (use) => {
+    const root = service({ 'a.js': `import { every } from 'some-scheduler';\n${REQUESTS[0]}\n${use}` });
+    const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
+    expect(finding?.unsafeSuggestion?.reason).toContain('could not be followed');
+    expect(finding?.message).not.toContain('caution');
+  });
+});
+
+it.each([
+  'return (await fetch(url)).arrayBuffer();',
+  'return fetch(`${url}/next?timeout=30`);',
+  "return fetch(`${url}/run`, { method: 'POST' });",
+])('fix --unsafe writes only a configured duration for a long call: %s', async (use) => {
+  const source = programOf('', use);
+  const fixed = async (settings: object) => {
+    const root = scratch({ 'package.json': JSON.stringify({ fallacies: settings }), 'a.js': source });
+    await fallacies(root, 'fix', '--unsafe');
+    return readFileSync(join(root, 'a.js'), 'utf8');
+  };
+  expect(await fixed({})).toBe(source);
+  expect(await fixed({ suggestedTimeout: 90_000 })).toContain('AbortSignal.timeout(90000)');
+});
