@@ -94,7 +94,10 @@ describe('the preconditions of an edit', () => {
 
   it.each([
     ['query_timeout', `${POOL}export const f = () => pool.query('SELECT 1');`],
-    ['dialectOptions: { query_timeout', "import { Sequelize } from 'sequelize';\nexport default new Sequelize({ dialect: 'postgres' });"],
+    [
+      'dialectOptions: { query_timeout',
+      "import { Sequelize } from 'sequelize';\nconst db = new Sequelize({ dialect: 'postgres' });\nexport const f = () => db.query('SELECT 1');",
+    ],
     ['signal', "export const f = (url, file) => fetch(`${url}/search`, { method: 'POST', body: JSON.stringify({ id: file.id }) });"],
     ['signal', 'export const f = async (base, job) => (await fetch(`${base}/jobs/${job.id}`)).json();'],
     ['timeout', inFunction(`try { await ${KEYED}; } catch (error) { console.warn(error); throw error; }`)],
@@ -147,6 +150,7 @@ describe('the preconditions of an edit', () => {
 
   it.each([
     ['has not been run', "import { Cluster } from 'ioredis';\nexport const f = () => new Cluster([{ host: 'a' }]).get('a');"],
+    ['could not be followed', "import Redis from 'ioredis';\nexport const redis = new Redis();"],
     ['requests are unresolved', `${AXIOS}export const api = axios.create();`],
   ])('mark only the edit when it %s', async (words, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }), '--rule', 'require-timeout');

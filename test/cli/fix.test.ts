@@ -23,7 +23,8 @@ describe('fallacies fix', () => {
     const root = service({
       'retry.ts': RETRY,
       'http.ts': "import axios from 'axios';\nimport got from 'got';\nexport const both = (url: string) => [axios({ url }), got(url)];\n",
-      'stores.ts': "import Redis from 'ioredis';\nimport { Pool } from 'pg';\nexport const redis = new Redis(), pool = new Pool();\n",
+      'stores.ts':
+        "import Redis from 'ioredis';\nimport { Pool } from 'pg';\nexport const redis = new Redis(), pool = new Pool();\nexport const f = () => [redis.get('a'), pool.query('SELECT 1')];\n",
     });
     expect((await fix(root)).stdout).toContain('Fixed 8 findings in 4 files. No findings left.');
     expect((await analyse({ root, contexts: ['server'] })).findings).toEqual([]);

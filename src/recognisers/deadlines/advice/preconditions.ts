@@ -132,7 +132,7 @@ export function editOnlyWarning(program: Program, facts: DeadlineFacts, ref: Cal
   if (!isProvenEdit(program, facts, ref)) return preconditionWarnings['proven-form'];
   if (hasUnresolvedRequests(program, facts, ref)) return preconditionWarnings['known-requests'];
   const hazard = errorHazardOf(program, callsAt(program, ref, ref.unit));
-  return hazard !== undefined ? preconditionWarnings[hazard] : warningForOtherFiles(program, facts, ref);
+  return warningForOtherFiles(program, facts, ref) ?? (hazard && preconditionWarnings[hazard]);
 }
 
 /** An HTTP or SDK client with no known request, or one that is given to a package or leaves the only file that is analysed. */

@@ -20,6 +20,7 @@ import { stepsOfResult } from './results.ts';
 /** The nearest hazard on any path from these calls. One that the code shows takes precedence over an unresolved path. */
 export function errorHazardOf(program: Program, calls: readonly CallRef[]): ErrorHazard | undefined {
   const starts = calls.flatMap((call) => firstSteps(program, call));
+  if (starts.length === 0) return 'known-error-path';
   const { match, visited, truncated } = search<Step>(starts, {
     order: 'breadth-first',
     maxNodes: limits.deadlines.errorPathSteps,
