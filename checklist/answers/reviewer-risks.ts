@@ -92,7 +92,7 @@ function fromEntry(entry: RiskEntry, file: AnswersFile, reviewed: RiskScope): Un
     ...(fix !== undefined && { fix }),
     severity,
     stakes,
-    items: itemWithId(item) ? [item] : [],
+    items: item !== undefined && itemWithId(item) ? [item] : [],
   });
   // A fix changes or removes the cited code.
   if (state.outcome?.status === 'fixed') return { ...risk, ...state };
@@ -121,7 +121,8 @@ function duplicateProblem(entry: RiskEntry, { risks = [], items, hotspots = [] }
 }
 
 function problemOf(entry: RiskEntry, subject: string): Pick<ReviewerRisk, 'problem'> | undefined {
-  if (itemWithId(entry.item) === undefined) return { problem: `${subject} names ${entry.item}, which is no item of the checklist.` };
+  if (entry.item !== undefined && itemWithId(entry.item) === undefined)
+    return { problem: `${subject} names ${entry.item}, which is no item of the checklist.` };
   const change = whyStale(entry);
   return change === undefined ? missingPlace(entry, subject) : { problem: `${subject} needs a recheck: ${change}.` };
 }

@@ -2,7 +2,7 @@
 import type { Severity, Stakes } from '../../rules/finding.ts';
 import type { Place } from './place.ts';
 import type { ResolvedCitation } from './review-citations.ts';
-import type { DecisionTexts, Rating } from './review-conclusion.ts';
+import type { ActionTerms, DecisionTexts, DependencyTexts, MeetingVerdict, RatingTexts } from './review-conclusion.ts';
 import type { ItemVerdict } from './review-items.ts';
 
 /** Code that an entry cites, as the file has it: `src/db.ts:40` or `src/db.ts:40-52`. */
@@ -15,6 +15,8 @@ export interface Citation {
   readonly digest?: string;
   /** A few words on what the code shows. */
   readonly note?: string;
+  /** How a text of the entry spells this place, between its brackets. It stays when the code moves. */
+  readonly inline?: string;
 }
 
 /** What every entry of the file can have. Dates are YYYY-MM-DD; `by` and `on` include the file's defaults. */
@@ -73,8 +75,12 @@ export type Outcome = 'rejected' | 'accepted' | 'fixed';
 export interface RiskEntry extends FileEntry, Assignment {
   /** As typed, or a slug of the title. Unique in the file. */
   readonly id: string;
+  /** Its order within a severity, and its label: 3 is R3. */
+  readonly number?: number;
   readonly title: string;
-  readonly item: string;
+  readonly item?: string;
+  /** An exposed secret or a missing access check. */
+  readonly exposure?: boolean;
   readonly severity: Severity;
   readonly stakes?: Stakes;
   readonly reason?: string;
@@ -97,6 +103,8 @@ export interface TriageEntry extends FileEntry, Assignment {
   readonly id: string;
   /** The reason for dismissing it. */
   readonly dismissed?: string;
+  /** The id of the entry of `risks` that covers it. */
+  readonly risk?: string;
 }
 
 /** An entry of `conclusion`. 'scope' says what the reviewer did not read. */
@@ -108,18 +116,35 @@ export interface StatementEntry extends FileEntry {
 /** An entry of `decisions`. */
 export interface DecisionEntry extends FileEntry, Assignment, DecisionTexts {
   readonly id: string;
+  readonly number?: number;
   /** Ids of reviewers' risks and of the analysis's. */
   readonly risks: readonly string[];
 }
 
+/** An entry of `actions`. */
+export interface ActionEntry extends FileEntry, Assignment, ActionTerms {
+  readonly id: string;
+  readonly number?: number;
+  readonly risks: readonly string[];
+}
+
+/** An entry of `dependencies`. */
+export interface DependencyEntry extends FileEntry, DependencyTexts {
+  readonly id: string;
+  readonly number?: number;
+}
+
+/** `conclusion.meeting`, whose `by` is the chair. */
+export interface MeetingEntry extends FileEntry {
+  readonly verdict: MeetingVerdict;
+  readonly why?: string;
+}
+
 /** An entry of `guidelines`. */
-export interface RatingEntry extends FileEntry {
+export interface RatingEntry extends FileEntry, RatingTexts {
   /** 1 to 10. */
   readonly guideline: number;
-  readonly rating: Rating;
-  readonly why?: string;
-  /** The next step. */
-  readonly next?: string;
+  readonly risks?: readonly string[];
 }
 
 /** The content of `design-review.yml`, without its blank entries. */
@@ -134,6 +159,9 @@ export interface AnswersFile {
   readonly conclusion?: readonly StatementEntry[];
   readonly decisions?: readonly DecisionEntry[];
   readonly guidelines?: readonly RatingEntry[];
+  readonly actions?: readonly ActionEntry[];
+  readonly dependencies?: readonly DependencyEntry[];
+  readonly meeting?: MeetingEntry;
 }
 
 /** Only an 'applied' answer decides a verdict. 'unneeded': the evidence settles the item. 'orphaned': no such item. */

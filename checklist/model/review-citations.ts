@@ -27,6 +27,8 @@ export interface ResolvedCitation extends CitedLines {
   readonly status: CitationStatus;
   /** The reviewer's words on what the code shows. */
   readonly note?: string;
+  /** How a text of the entry spells this place, between its brackets. */
+  readonly inline?: string;
   /** The fingerprint of the group member whose own code this is. A change here does not reopen the other members. */
   readonly hotspot?: string;
   /** The place as recorded, if the code has moved. */

@@ -29,11 +29,22 @@ export interface Conclusion {
   readonly system?: ReviewerStatement;
   /** What the reviewer did not read or check. */
   readonly scope?: ReviewerStatement;
+  readonly meeting?: MeetingOutcome;
+}
+
+export type MeetingVerdict = 'approved' | 'approved with conditions' | 'changes required';
+
+/** How the meeting ended. `by` is its chair. */
+export interface MeetingOutcome extends Provenance {
+  readonly verdict: MeetingVerdict;
+  readonly why?: string;
 }
 
 /** What a reviewer puts to the team, and what the team decided. */
 export interface DecisionTexts {
   readonly question: string;
+  /** One worked sequence of events that shows the harm. */
+  readonly scenario?: string;
   readonly proposal?: string;
   readonly alternative?: string;
   /** A fix that does harm alone, or in the wrong order. */
@@ -47,10 +58,15 @@ export interface DecisionTexts {
   readonly decidedOn?: string;
 }
 
-export interface Decision extends Provenance, DecisionTexts {
+/** What decisions and planned actions share. */
+export interface TrackedEntry extends Provenance {
   readonly id: string;
+  /** Its order, and its label: 2 is D2 or A2. Absent from stored reports of earlier releases. */
+  readonly number?: number;
   /** The ids of its open risks in `reviewerRisks` and `systemRisks`, by rank. */
   readonly risks: readonly string[];
+  /** The ids of its risks that are closed, or that the rules no longer report; absent if there are none. */
+  readonly closedRisks?: readonly string[];
   readonly owner?: string;
   /** YYYY-MM-DD. */
   readonly due?: string;
@@ -59,12 +75,60 @@ export interface Decision extends Provenance, DecisionTexts {
   readonly overdue?: boolean;
 }
 
+export interface Decision extends TrackedEntry, DecisionTexts {}
+
+export interface ActionTerms {
+  /** What to do. */
+  readonly action: string;
+  /** In words, such as `Before launch`. */
+  readonly when?: string;
+  /** Up to two days, about a week, or more. */
+  readonly size?: 'S' | 'M' | 'L';
+  /** An observable test. */
+  readonly doneWhen?: string;
+  /** It is a condition of approval. */
+  readonly blocks?: boolean;
+}
+
+/** An action that a reviewer recorded. One that is done is never overdue. */
+export interface PlannedAction extends TrackedEntry, ActionTerms {
+  /** It names risks, and all of them are closed. */
+  readonly done?: boolean;
+}
+
+export interface DependencyTexts {
+  /** What the team calls it. */
+  readonly name: string;
+  /** What it is used for. */
+  readonly role?: string;
+  /** What users get while it is slow or down. */
+  readonly outage?: string;
+  /** The processes that use it, by the team's names. */
+  readonly usedBy?: readonly string[];
+}
+
+/** A dependency as a reviewer describes it. */
+export interface NamedDependency extends Provenance, DependencyTexts {
+  readonly id: string;
+}
+
 export type Rating = 'met' | 'partly' | 'not met' | 'n/a' | 'unknown';
 
-/** A reviewer's judgement of a guideline. It changes no verdict. */
-export interface GuidelineRating extends Provenance {
+export interface RatingTexts {
   readonly rating: Rating;
   readonly why?: string;
+  /** What holds. */
+  readonly holds?: string;
+  /** What does not hold. */
+  readonly gaps?: string;
   /** The next step. */
   readonly next?: string;
+}
+
+/** A reviewer's judgement of a guideline. It changes no verdict. */
+export interface GuidelineRating extends Provenance, RatingTexts {
+  /** The ids of the open risks that it names. If it names none, those of the reviewers' risks under the guideline's items. */
+  readonly risks?: readonly string[];
+  /** Likewise, the closed ones. */
+  readonly closedRisks?: readonly string[];
 }

@@ -9,6 +9,10 @@ import type { SystemRisk } from './review-system.ts';
 export interface ReviewerRisk extends Assignment {
   /** What `fallacies answer` takes: the id of the entry, of the item or of the hotspot. */
   readonly id: string;
+  /** Of an entry of `risks`: its order within a severity, and its label. 3 is R3. */
+  readonly number?: number;
+  /** An exposed secret or a missing access check. */
+  readonly exposure?: boolean;
   /** An entry of `risks`, or the answer no to an item or to a hotspot. */
   readonly origin: 'risk' | 'item' | 'hotspot';
   /** The title, or the `why` of an answer. */
@@ -18,7 +22,7 @@ export interface ReviewerRisk extends Assignment {
   readonly fix?: string;
   readonly severity: Severity;
   readonly stakes: Stakes;
-  /** Empty if its item is unknown, or its hotspot is gone. */
+  /** Empty if it names no known item, or its hotspot is gone. */
   readonly items: readonly string[];
   /** Its first place in the code, or else its entry. */
   readonly at: Place;

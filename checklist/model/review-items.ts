@@ -15,6 +15,8 @@ export interface GuidelineReview {
   /** 1 to 10. */
   readonly number: number;
   readonly title: string;
+  /** What a rating answers. Absent from stored reports of earlier releases. */
+  readonly question?: string;
   /** The worst of its items. */
   readonly verdict: ItemVerdict;
   /** Items by verdict. */

@@ -159,6 +159,10 @@ export interface SystemRisk {
   readonly ticket?: string;
   /** The reason of a draft that would dismiss `at`. The risk counts until that is confirmed. */
   readonly proposedDismissal?: string;
+  /** The ids of the reviewers' risks that cover some or all of its places, drafts included. */
+  readonly coveredBy?: readonly string[];
+  /** What is left of it after covers and proposed dismissals, or null if nothing is. Absent if it has neither. */
+  readonly unaddressed?: Pick<SystemRisk, 'what' | 'severity' | 'at' | 'count'> | null;
 }
 
 /** What a risk is ranked by, after its stakes. The weights may change between releases. */

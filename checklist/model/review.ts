@@ -5,7 +5,7 @@
 import type { Finding } from '../../rules/finding.ts';
 import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts';
 import type { ReviewChanges, ReviewScope } from './review-changes.ts';
-import type { Conclusion, Decision } from './review-conclusion.ts';
+import type { Conclusion, Decision, NamedDependency, PlannedAction } from './review-conclusion.ts';
 import type { Action, ClosedRisk, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
 import type { GuidelineReview, OpenCause } from './review-items.ts';
 import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
@@ -88,6 +88,10 @@ export interface Review {
   readonly conclusion?: Conclusion;
   /** By the rank of their worst risk; absent if there are none. */
   readonly decisions?: readonly Decision[];
+  /** The actions that reviewers recorded, by `number`; absent if there are none. */
+  readonly plannedActions?: readonly PlannedAction[];
+  /** In the reviewer's order; absent if there are none. */
+  readonly namedDependencies?: readonly NamedDependency[];
   /** Present when an earlier review was given. */
   readonly changes?: ReviewChanges;
 }
@@ -105,4 +109,6 @@ export interface Repository {
   readonly commit?: string;
   /** Address of the files at that commit on the forge; a path follows. */
   readonly files?: string;
+  /** The cited or reported files that differ from that commit, so that `files` does not show their lines; absent if there are none. */
+  readonly uncommitted?: readonly string[];
 }

@@ -1,0 +1,62 @@
+/** The markup of a reviewer's text: code spans, citations, line breaks and lists. Everything else is plain text. */
+
+/** The value of a citation is what stands between its brackets: `src/db.ts:40-52`. */
+export interface TextSpan {
+  readonly kind: 'text' | 'code' | 'citation';
+  readonly value: string;
+}
+
+/** A paragraph with its lines, or a list with its items. */
+export interface TextBlock {
+  readonly kind: 'paragraph' | 'bullets' | 'steps';
+  readonly lines: readonly (readonly TextSpan[])[];
+}
+
+/** A path can hold brackets, as `app/[[...slug]]/route.ts` does. An index such as `rows[first:2]` and a time are no citations. */
+const SPAN =
+  /``((?:[^`]|`(?!`))+)``|`([^`]+)`|(?<!\w)\[(?![\d.:-]+\])((?:[^\s[\]:`]|\[{1,2}[^\s[\]:`]+\]{1,2})+:\d{1,9}(?:[-–]\d{1,9})?)\]/g;
+const LIST_MARKER = /^(?:([-*])|\d{1,2}[.)]) +/;
+
+export function parseReviewerText(text: string): readonly TextBlock[] {
+  const blocks: { kind: TextBlock['kind']; lines: string[] }[] = [];
+  let open: (typeof blocks)[number] | undefined;
+  for (const typed of text.split(/\r\n?|\n/)) {
+    const line = typed.trim();
+    const [marker = '', bullet] = LIST_MARKER.exec(line) ?? [];
+    const kind = marker === '' ? 'paragraph' : bullet === undefined ? 'steps' : 'bullets';
+    if (line === '') {
+      if (open?.kind === 'paragraph') open = undefined;
+    } else if (open?.kind === kind) {
+      open.lines.push(line.slice(marker.length));
+    } else if (open && kind === 'paragraph' && /^\s/.test(typed)) {
+      open.lines.push(`${open.lines.pop() ?? ''} ${line}`);
+    } else {
+      open = { kind, lines: [line.slice(marker.length)] };
+      blocks.push(open);
+    }
+  }
+  return blocks.map(({ kind, lines }) => ({ kind, lines: lines.map(spansOf) }));
+}
+
+function spansOf(line: string): readonly TextSpan[] {
+  const spans: TextSpan[] = [];
+  let end = 0;
+  for (const { 0: whole, 1: fenced, 2: code = fenced?.trim(), 3: cited = '', index } of line.matchAll(SPAN)) {
+    spans.push({ kind: 'text', value: line.slice(end, index) }, { kind: code === undefined ? 'citation' : 'code', value: code ?? cited });
+    end = index + whole.length;
+  }
+  spans.push({ kind: 'text', value: line.slice(end) });
+  return spans.filter(({ value }) => value !== '');
+}
+
+/** The citations of a text as they are spelled there, in order. */
+export function inlineCitations(text: string): readonly string[] {
+  return parseReviewerText(text)
+    .flatMap(({ lines }) => lines.flat())
+    .flatMap(({ kind, value }) => (kind === 'citation' ? value : []));
+}
+
+/** The text for a host without markup. `describe` gives today's place for the spelling of a citation. */
+export function plainText(text: string, describe: (spelling: string) => string): string {
+  return text.replace(SPAN, (whole, _fenced, _code, cited?: string) => (cited === undefined ? whole : `[${describe(cited)}]`));
+}
