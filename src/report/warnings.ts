@@ -1,4 +1,4 @@
-import type { Warning } from './check-report.ts';
+import type { Warning } from './check/check-report.ts';
 import { alike } from './notes.ts';
 import { visible } from './visible.ts';
 

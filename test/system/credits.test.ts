@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toMermaid } from '../../src/report/mermaid.ts';
+import { toMermaid } from '../../src/report/review/mermaid.ts';
 import { serviceMap } from '../../src/report/review/service-map.ts';
 import { get, itemOf, reviewOf, route, server } from './support.ts';
 

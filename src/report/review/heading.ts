@@ -1,9 +1,9 @@
 /** What a report says of itself, as plain text. */
 import type { Review } from '../../../checklist/index.ts';
-import { answerNotes } from './answers.ts';
+import { answerNotes } from './appendix/answers.ts';
 import { closedRiskNotes } from './closed-risks.ts';
-import { hotspotNotes } from './hotspots.ts';
-import { dismissalNotes } from './triage.ts';
+import { hotspotNotes } from './appendix/hotspots.ts';
+import { dismissalNotes } from './appendix/triage.ts';
 
 export function subjectOf({ repository, service }: Review): string {
   return service === undefined ? repository.name : `${repository.name}, service ${service}`;

@@ -1,0 +1,93 @@
+/**
+ * The findings of one run as plain data: the JSON that `fallacies check --format json` writes
+ * (schema/findings.schema.json) and all that a report of it needs.
+ */
+import type { Fallacy, FileContext, Finding, Severity } from '../../../rules/finding.ts';
+import type { ListedRisk, Place, ReviewedHotspot, Tool } from '../../../checklist/index.ts';
+
+export interface CheckReport {
+  readonly $schema: string;
+  readonly version: 1;
+  readonly tool: Tool;
+  readonly contexts: readonly FileContext[];
+  /** Rules that ran, by id. */
+  readonly rules: readonly RuleInfo[];
+  /** Sorted by path, line, column, rule; suppressed ones too. */
+  readonly findings: readonly Finding[];
+  /** The findings that are not suppressed, joined where they have one cause; positions in `findings`. */
+  readonly causes: readonly CauseGroup[];
+  /** Sites whose answer is not known; only when asked for. */
+  readonly unknown?: readonly UnknownSite[];
+  /** Those that are open or confirmed, ranked; only when asked for. */
+  readonly hotspots?: readonly ReviewedHotspot[];
+  /** The risks of `design-review.yml`, most severe first and drafts last; only when asked for. */
+  readonly reviewerRisks?: readonly ListedRisk[];
+  /** The first reason why the risks could not be read. They are then neither listed nor counted. */
+  readonly risksError?: Pick<Warning, 'path' | 'line' | 'message'>;
+  readonly summary: Summary;
+  readonly warnings: readonly Warning[];
+  readonly notes: readonly string[];
+}
+
+export interface RuleInfo {
+  readonly id: string;
+  readonly description: string;
+  readonly question: string;
+  readonly fallacy: Fallacy;
+  readonly severity: Severity;
+  readonly preset: 'recommended' | 'strict';
+  readonly items: readonly string[];
+  /** Address of its page. */
+  readonly url: string;
+}
+
+export interface CauseGroup {
+  readonly findings: readonly number[];
+  /** What several share. */
+  readonly shared?: Place;
+}
+
+export interface UnknownSite extends Place {
+  readonly rule: string;
+  readonly reason: string;
+}
+
+export interface Summary {
+  /** Not suppressed, by severity. */
+  readonly findings: Readonly<Record<Severity, number>>;
+  readonly suppressed: number;
+  /** Findings left out because the baseline accepts them; absent without a baseline. */
+  readonly baselined?: number;
+  /** Findings left out by `--new-since`; absent without that flag. */
+  readonly preexisting?: number;
+  /** With `--staged-only`: no other files were judged. */
+  readonly stagedOnly?: boolean;
+  /** Findings left out by `--changed`; absent without that flag. */
+  readonly unchanged?: number;
+  readonly filesWithFindings: number;
+  readonly filesRead: number;
+  readonly filesJudged: number;
+  /** Requested files that no rule ran on, by reason. */
+  readonly filesNotJudged?: Readonly<Record<string, number>>;
+  /** Why no file was judged, as the warning says it. */
+  readonly nothingJudged?: string;
+  readonly unknown: number;
+  /** Hotspots that are open or confirmed, whether or not they are listed. */
+  readonly hotspots?: number;
+  /** The risks of `design-review.yml`, whether or not they are listed; absent without any. */
+  readonly reviewerRisks?: number;
+  /** The warnings that are `internal`; absent without any. */
+  readonly internalFaults?: number;
+}
+
+/** Input that could not be used as it stands. */
+export interface Warning {
+  readonly path: string;
+  readonly line?: number;
+  readonly column?: number;
+  readonly message: string;
+  /** It is of a suppression comment; the file itself is sound. */
+  readonly about?: 'suppression';
+  /** A fault in fallacies left part of the work undone; the file itself may be sound. */
+  readonly internal?: true;
+}

@@ -1,0 +1,26 @@
+import type { CheckReport } from './check-report.ts';
+import { riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { visible } from '../visible.ts';
+
+const LEVELS = { critical: 'error', high: 'error', medium: 'warning', low: 'note' } as const;
+
+/** One line for each open finding, hotspot, listed risk and listed unknown site: `path:line:column: level: message [rule, severity]`. */
+export function toCompact({ findings, hotspots = [], reviewerRisks = [], unknown = [] }: CheckReport): string {
+  const rows = [
+    ...findings
+      .filter(({ suppression }) => !suppression)
+      .map(({ location: { path, start }, severity, rule, message }) => ({
+        path,
+        ...start,
+        text: `${LEVELS[severity]}: ${message} [${rule}, ${severity}]`,
+      })),
+    ...hotspots.map(({ location: { path, start }, rule, question }) => ({ path, ...start, text: `note: ${question} [${rule}, hotspot]` })),
+    ...reviewerRisks.map((risk) => ({
+      ...shownAt(risk),
+      column: 1,
+      text: `${riskLevel(risk)}: ${riskMessage(risk)} [${RISKS_RULE}, ${risk.severity}]`,
+    })),
+    ...unknown.map(({ rule, reason, ...place }) => ({ ...place, text: `note: ${reason} [${rule}, unknown]` })),
+  ];
+  return rows.map(({ path, line, column, text }) => `${visible(`${path}:${line}:${column}: ${text}`)}\n`).join('');
+}

@@ -1,0 +1,64 @@
+import type { FileContext, Finding, Judgement } from '../../../rules/finding.ts';
+import { createPalette } from '../palette.ts';
+import type { TerminalOptions } from './terminal.ts';
+import { visible } from '../visible.ts';
+import { wrap } from '../wrap.ts';
+
+/** An acquiring call in a helper, and the calls at which its lock is judged. */
+interface LockHelper {
+  readonly location: Judgement['location'];
+  readonly what: string;
+  readonly callers: readonly Judgement['location'][];
+}
+
+/** What was made of one file. Judgements and findings of other files are passed over. */
+export interface FileVerdicts {
+  readonly file: { readonly path: string; readonly context: FileContext; readonly contextReason: string; readonly judged: boolean };
+  readonly judgements: readonly Judgement[];
+  readonly findings: readonly Finding[];
+  readonly lockHelpers?: readonly LockHelper[];
+}
+
+/** The answer to 'why is nothing reported here?': the file's context, and one line for each verdict, in the order of the text. */
+export function toFileVerdicts(
+  { file: { path, context, contextReason, judged }, judgements, findings, lockHelpers = [] }: FileVerdicts,
+  { colours, width }: Pick<TerminalOptions, 'colours' | 'width'>,
+): string {
+  const palette = createPalette(colours);
+  const head = `${palette.underline(visible(path))} is ${palette.bold(context)} code: ${visible(contextReason)}.`;
+  const print = (body: readonly string[]): string => [head, ...body].map((line) => `${wrap(line, width, '    ')}\n`).join('');
+  if (!judged)
+    return print([`It is checked only with --context ${context}. If it runs on a server, list it under "contexts" in the settings.`]);
+  const lines = judgements
+    .filter(({ location }) => location.path === path)
+    .map((one) => {
+      const {
+        location: { start },
+        verdict,
+        rule,
+      } = one;
+      return `  ${palette.dim(`${String(start.line)}:${String(start.column)}`)}  ${verdict}  ${palette.bold(rule)}  ${visible(wordsOf(one, findings))}`.trimEnd();
+    })
+    .concat(lockHelpers.flatMap(describeLockHelper));
+  return print(
+    lines.length > 0
+      ? lines
+      : ['No rule found anything to check. If it uses an unsupported client, declare that under "clients" in the settings.'],
+  );
+}
+
+function describeLockHelper({ location, what, callers }: LockHelper): readonly string[] {
+  return [
+    `Line ${String(location.start.line)}: ${visible(what)} takes a lock for its callers, so it is judged at`,
+    ...callers.map(({ path, start }) => `  ${visible(path)}:${String(start.line)}`),
+  ];
+}
+
+function wordsOf({ verdict, rule, location, reason = '' }: Judgement, findings: readonly Finding[]): string {
+  if (verdict !== 'breaks') return reason;
+  const finding = findings.find(
+    (one) => one.rule === rule && one.location.path === location.path && one.location.start.offset === location.start.offset,
+  );
+  if (finding === undefined) return 'reported as part of another finding';
+  return finding.suppression === undefined ? finding.message : `suppressed: ${finding.message}`;
+}

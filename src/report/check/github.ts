@@ -1,0 +1,71 @@
+import type { ListedRisk } from '../../../checklist/index.ts';
+import type { Finding, Severity } from '../../../rules/finding.ts';
+import type { CheckReport } from './check-report.ts';
+import { missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { prefixPaths } from './prefix-paths.ts';
+import { summaryLine } from './summary-line.ts';
+import { visible } from '../visible.ts';
+
+const COMMANDS: Readonly<Record<Severity, string>> = { critical: 'error', high: 'error', medium: 'warning', low: 'notice' };
+const MAX_RELATED = 5;
+
+/**
+ * GitHub Actions workflow commands: one annotation for each finding that is not suppressed and each listed risk, then the summary.
+ * `pathPrefix` leads from the git root to the analysed root.
+ */
+export function toGithub(report: CheckReport, pathPrefix: string): string {
+  const { findings, reviewerRisks = [] } = prefixPaths(report, pathPrefix);
+  const open = findings.filter(({ suppression }) => !suppression);
+  // GitHub shows only the first few annotations of each level.
+  const worstFirst = Object.keys(COMMANDS).flatMap((severity) => open.filter((finding) => finding.severity === severity));
+  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), summaryLine(report)].join('\n')}\n`;
+}
+
+function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {
+  const missing = missingRisks(report);
+  if (!missing) return [];
+  return [command('warning', { file: pathPrefix + missing.path, line: missing.line, title: 'fallacies/incomplete' }, [missing.message])];
+}
+
+function annotation(finding: Finding): string {
+  const {
+    rule,
+    severity,
+    location: { path, start, end },
+    related,
+  } = finding;
+  const properties = {
+    file: path,
+    line: start.line,
+    endLine: end.line,
+    // Columns are accepted only within one line.
+    ...(start.line === end.line && { col: start.column, endColumn: end.column }),
+    title: `fallacies/${rule} (${severity})`,
+  };
+  // The job log shows the message without the properties, so it repeats the location.
+  const evidence = [finding, ...related.slice(0, MAX_RELATED)].map(
+    ({ location, message }) => `${location.path}:${location.start.line}: ${message}`,
+  );
+  const lines = [...evidence, `More: fallacies explain ${rule}`];
+  return command(COMMANDS[severity], properties, lines);
+}
+
+function riskAnnotation(risk: ListedRisk): string {
+  const { path, line, endLine = line } = shownAt(risk);
+  const properties = { file: path, line, endLine, title: `fallacies/${RISKS_RULE} (${risk.severity})` };
+  const lines = [`${path}:${line}: ${riskMessage(risk)}`, `Recorded as ${risk.id} at ${risk.entry.path}:${risk.entry.line}`];
+  return command(riskLevel(risk) === 'note' ? 'notice' : 'warning', properties, lines);
+}
+
+function command(level: string, properties: Readonly<Record<string, string | number>>, lines: readonly string[]): string {
+  const written = Object.entries(properties).map(([name, value]) => `${name}=${escapeProperty(String(value))}`);
+  return `::${level} ${written.join(',')}::${lines.map(escapeLine).join('%0A')}`;
+}
+
+function escapeLine(text: string): string {
+  return visible(text).replaceAll('%', '%25');
+}
+
+function escapeProperty(text: string): string {
+  return escapeLine(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+}

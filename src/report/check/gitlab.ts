@@ -1,0 +1,53 @@
+import type { Severity } from '../../../rules/finding.ts';
+import type { CheckReport } from './check-report.ts';
+import { toJson } from '../json.ts';
+import { missingRisks, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { visible } from '../visible.ts';
+
+const SEVERITIES: Readonly<Record<Severity, string>> = { critical: 'critical', high: 'major', medium: 'minor', low: 'info' };
+
+/**
+ * A GitLab Code Quality report of the findings that are not suppressed, and of the listed risks.
+ * `pathPrefix` leads from the git root to the analysed root.
+ */
+export function toGitlab(report: CheckReport, pathPrefix: string): string {
+  const { findings, reviewerRisks = [] } = report;
+  const open = findings.filter(({ suppression }) => !suppression);
+  const risks = reviewerRisks.map((risk) => {
+    const { path, line, endLine = line } = shownAt(risk);
+    return {
+      check_name: `fallacies/${RISKS_RULE}`,
+      description: visible(riskMessage(risk)),
+      severity: risk.proposed ? 'info' : SEVERITIES[risk.severity],
+      fingerprint: pathPrefix + risk.fingerprint,
+      location: { path: pathPrefix + path, lines: { begin: line, end: endLine } },
+    };
+  });
+  return toJson([
+    ...open.map(({ rule, message, severity, fingerprint, location: { path, start, end } }) => ({
+      check_name: `fallacies/${rule}`,
+      description: visible(message),
+      severity: SEVERITIES[severity],
+      // GitLab merges the reports of a pipeline by fingerprint, and two services can hold the same code at the same path.
+      fingerprint: pathPrefix + fingerprint,
+      location: { path: pathPrefix + path, lines: { begin: start.line, end: end.line } },
+    })),
+    ...risks,
+    ...incompleteIssues(report, pathPrefix),
+  ]);
+}
+
+/** The format has no status for a run, so an issue says that risks are missing. */
+function incompleteIssues(report: CheckReport, pathPrefix: string): readonly object[] {
+  const missing = missingRisks(report);
+  if (!missing) return [];
+  return [
+    {
+      check_name: 'fallacies/incomplete',
+      description: visible(missing.message),
+      severity: 'blocker',
+      fingerprint: `${pathPrefix}fallacies/incomplete`,
+      location: { path: pathPrefix + missing.path, lines: { begin: missing.line, end: missing.line } },
+    },
+  ];
+}

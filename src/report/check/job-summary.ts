@@ -1,0 +1,70 @@
+import type { Finding } from '../../../rules/finding.ts';
+import type { CheckReport } from './check-report.ts';
+import { byRank, findingsOf, fixFirst } from './fix-first.ts';
+import { riskMessage, shownAt } from './listed-risks.ts';
+import { code, section, table, text } from '../markdown-text.ts';
+import { summaryLine } from './summary-line.ts';
+
+/** GitHub rejects a summary above 1 MiB. */
+const MAX_ROWS = 100;
+const MAX_CALLERS = 10;
+
+/** What to fix first, the totals, the causes, the risks and the warnings of a check, as Markdown. Cut to fit a CI job's page unless `complete`. */
+export function toJobSummary(report: CheckReport, { complete = false }: { readonly complete?: boolean } = {}): string {
+  const [maxRows, maxCallers] = complete ? [Infinity, Infinity] : [MAX_ROWS, MAX_CALLERS];
+  const warnings = report.warnings.map(({ path, line, message }) => [code(line === undefined ? path : `${path}:${line}`), text(message)]);
+  const blocks = [
+    ...fixFirstList(report),
+    ...summaryLine(report).split('\n').reverse().map(text),
+    ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
+    ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
+    ...firstRows(['Where', 'Warning'], warnings, maxRows),
+  ];
+  return `${section('## fallacies', ...blocks)}\n`;
+}
+
+function fixFirstList(report: CheckReport): readonly string[] {
+  const items = fixFirst(report).map(
+    ({ finding, reason }, index) => `${index + 1}. ${placeOf(finding)} ${text(`${finding.rule}: ${reason}`)}`,
+  );
+  return items.length === 0 ? [] : ['**Fix first**', items.join('\n')];
+}
+
+/** One row for each cause, worst first. */
+function causeRows(report: CheckReport, maxCallers: number): readonly (readonly string[])[] {
+  return report.causes
+    .map((cause) => findingsOf(cause, report).toSorted(byRank))
+    .flatMap(([worst, ...others]) => (worst ? [{ worst, others }] : []))
+    .sort((a, b) => byRank(a.worst, b.worst))
+    .map(({ worst, others }) => [
+      worst.severity,
+      placeOf(worst),
+      text(worst.rule),
+      text(worst.message) + sameCause(others, worst, maxCallers),
+    ]);
+}
+
+function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly string[])[] {
+  return reviewerRisks.map((risk) => {
+    const { path, line } = shownAt(risk);
+    return [risk.severity, code(`${path}:${line}`), text(risk.id), text(riskMessage(risk))];
+  });
+}
+
+function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {
+  if (others.length === 0) return '';
+  const places = others
+    .slice(0, maxCallers)
+    .map((other) => (other.rule === worst.rule ? placeOf(other) : `${placeOf(other)} (${text(other.rule)})`));
+  const more = others.length > maxCallers ? ` and ${others.length - maxCallers} more` : '';
+  return ` Fix with it: ${places.join(', ')}${more}.`;
+}
+
+function placeOf({ location }: Finding): string {
+  return code(`${location.path}:${location.start.line}`);
+}
+
+function firstRows(head: readonly string[], rows: readonly (readonly string[])[], maxRows: number): readonly string[] {
+  if (rows.length === 0) return [];
+  return [table(head, rows.slice(0, maxRows)), rows.length > maxRows ? `${rows.length - maxRows} more are in the log.` : ''];
+}

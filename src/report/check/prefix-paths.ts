@@ -1,0 +1,18 @@
+import type { Finding } from '../../../rules/finding.ts';
+import type { Location } from '../../link/program-facts.ts';
+import type { CheckReport } from './check-report.ts';
+
+/** The report with a directory, such as `services/api/`, before the paths of its findings, risks and warnings. */
+export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
+  function relocate<T extends { readonly location: Location }>(item: T): T {
+    return { ...item, location: { ...item.location, path: prefix + item.location.path } };
+  }
+  const findings = report.findings.map((finding): Finding => ({
+    ...relocate(finding),
+    related: finding.related.map(relocate),
+    ...(finding.suppression && { suppression: relocate(finding.suppression) }),
+  }));
+  const prefixed = <T extends { readonly path: string }>(item: T): T => ({ ...item, path: prefix + item.path });
+  const reviewerRisks = report.reviewerRisks?.map((risk) => ({ ...risk, places: risk.places.map(prefixed), entry: prefixed(risk.entry) }));
+  return { ...report, findings, ...(reviewerRisks && { reviewerRisks }), warnings: report.warnings.map(prefixed) };
+}

@@ -1,0 +1,45 @@
+/** The reviewers' risks in the terminal report. */
+import type { CitedLines, ListedRisk } from '../../../checklist/index.ts';
+import { riskMessage, riskSentences, shownAt } from './listed-risks.ts';
+import { colourOf, type Palette } from '../palette.ts';
+import { listItem, placeText } from './terminal-text.ts';
+import { visible } from '../visible.ts';
+import { wrap } from '../wrap.ts';
+
+export function riskBlocks(risks: readonly ListedRisk[], palette: Palette, width: number | undefined): readonly string[] {
+  if (risks.length === 0) return ['No recorded risks.'];
+  return risks.map((risk) =>
+    [
+      heading(risk, palette),
+      ...riskSentences(risk).map((sentence) => wrap(`  ${visible(sentence)}`, width, '  ')),
+      ...risk.places.slice(1).map((place) => listItem(`also ${lineText(place)}`, width)),
+      listItem(palette.dim(visible(details(risk))), width),
+    ].join('\n'),
+  );
+}
+
+/** For `--quiet`. */
+export function riskLine(risk: ListedRisk, palette: Palette): string {
+  return [heading(risk, palette), visible(riskMessage(risk)), palette.dim(`id ${visible(risk.id)}`)].join('  ');
+}
+
+function heading(risk: ListedRisk, palette: Palette): string {
+  return `${lineText(shownAt(risk))}  ${palette.magenta('risk')}  ${colourOf(risk.severity, palette)}`;
+}
+
+function details({ id, by, confirmedBy, owner, due, ticket, entry }: ListedRisk): string {
+  const parts = [
+    `id ${id}`,
+    by && `by ${by}`,
+    confirmedBy && `confirmed by ${confirmedBy}`,
+    owner && `owner ${owner}`,
+    due && `due ${due}`,
+    `recorded at ${entry.path}:${entry.line}`,
+    ticket && `ticket ${ticket}`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}
+
+function lineText({ path, line }: CitedLines): string {
+  return placeText({ path, line, column: 1 });
+}

@@ -1,0 +1,18 @@
+/** The pieces that all parts of the terminal report are made of. */
+import type { Place } from '../../../checklist/index.ts';
+import type { Finding } from '../../../rules/finding.ts';
+import { visible } from '../visible.ts';
+import { wrap } from '../wrap.ts';
+
+export function placeOf({ location: { path, start } }: Pick<Finding, 'location'>): Place {
+  return { path, line: start.line, column: start.column };
+}
+
+/** `src/a.ts:12:3`, as terminals and editors link it. */
+export function placeText({ path, line, column }: Place): string {
+  return `${visible(path)}:${line}:${column}`;
+}
+
+export function listItem(text: string, width: number | undefined): string {
+  return wrap(`  ${text}`, width, '    ');
+}

@@ -1,0 +1,121 @@
+import type { Finding } from '../../../rules/finding.ts';
+import type { ReviewedHotspot } from '../../../checklist/index.ts';
+import type { CheckReport, Summary, UnknownSite } from './check-report.ts';
+import { findingsOf, fixFirst } from './fix-first.ts';
+import { count } from '../markdown-text.ts';
+import { colourOf, createPalette, type Palette } from '../palette.ts';
+import { groupBy } from '../group-by.ts';
+import { printedId } from '../review/phrases.ts';
+import { summaryLine } from './summary-line.ts';
+import { terminalEntries, type EntryOptions } from './terminal-entries.ts';
+import { riskBlocks, riskLine } from './terminal-risks.ts';
+import { listItem, placeOf, placeText } from './terminal-text.ts';
+import { visible } from '../visible.ts';
+import { wrap } from '../wrap.ts';
+
+export interface TerminalOptions extends EntryOptions {
+  readonly colours: boolean;
+  /** One unwrapped line for each finding, without frames and without the closing line. */
+  readonly quiet: boolean;
+  /** The open hotspots, worst first. The first of them are shown even if the report lists none, unless there is a baseline. */
+  readonly openHotspots?: readonly ReviewedHotspot[];
+  /** The only file that was checked, as the user named it. */
+  readonly onlyFile?: string | undefined;
+  /** The path of the page that explains a run without findings. */
+  readonly silencePage?: string;
+}
+
+const FIRST_HOTSPOTS = 3;
+
+/** Findings for people: one block for each fix, unknown sites when asked for, the totals, and what to fix first. */
+export function toTerminal(report: CheckReport, options: TerminalOptions): string {
+  const { colours, quiet, width, openHotspots = [], onlyFile, silencePage } = options;
+  const palette = createPalette(colours);
+  const unknown = unknownLines(report.unknown);
+  if (quiet) {
+    const hotspots = (report.hotspots ?? []).map((hotspot) => hotspotLines(hotspot, palette).join('  '));
+    const risks = (report.reviewerRisks ?? []).map((risk) => riskLine(risk, palette));
+    const findings = report.causes.flatMap((cause) => findingsOf(cause, report));
+    return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...risks, ...unknown].map((text) => `${text}\n`).join('');
+  }
+  const blocks = [...terminalEntries(report, palette, options)];
+  const isClean = blocks.length + openHotspots.length + unknown.length === 0;
+  if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
+  else if (openHotspots.length > 0 && report.summary.baselined === undefined)
+    blocks.push(
+      wrap('These are questions for a reviewer, and do not fail the run:', width),
+      ...groupByCause(openHotspots)
+        .slice(0, FIRST_HOTSPOTS)
+        .map((one) => hotspotBlock(one, palette, width)),
+    );
+  if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report.reviewerRisks, palette, width));
+  if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
+  const summary = summaryLine(report)
+    .split('\n')
+    .map((text) => wrap(text, width));
+  if (isClean && onlyFile !== undefined) summary.push(palette.dim(`To see what was recognised: fallacies explain ${asArgument(onlyFile)}`));
+  else if (silencePage !== undefined && isSilentWithMostSkipped(report.summary))
+    summary.push(palette.dim(`Why was nothing reported? See ${visible(silencePage)}`));
+  return `${[...blocks, summary.join('\n'), ...fixFirstBlock(report, palette, width)].join('\n\n')}\n`;
+}
+
+/** Nothing was found, not even an accepted finding, and most files were skipped. Skipping tests and ignored files surprises nobody. */
+function isSilentWithMostSkipped(summary: Summary): boolean {
+  const { filesWithFindings, suppressed, baselined = 0, preexisting = 0, unchanged = 0, filesJudged, filesNotJudged = {} } = summary;
+  if (summary.stagedOnly || filesWithFindings + suppressed + baselined + preexisting + unchanged > 0) return false;
+  const skipped = Object.entries(filesNotJudged).filter(([reason]) => reason !== 'test' && reason !== 'ignored');
+  return skipped.reduce((sum, [, files]) => sum + files, 0) > filesJudged;
+}
+
+/** Quoted for a POSIX shell if it needs that, as `app/(shop)/[id].ts` does. */
+function asArgument(path: string): string {
+  return /^[\w./:@\\-]+$/.test(path) ? path : `'${visible(path).replaceAll("'", "'\\''")}'`;
+}
+
+function fixFirstBlock(report: CheckReport, palette: Palette, width: number | undefined): readonly string[] {
+  const lines = fixFirst(report).map(({ finding, reason }, index) =>
+    wrap(`  ${index + 1}. ${palette.underline(placeText(placeOf(finding)))}  ${finding.rule}  ${visible(reason)}`, width, '     '),
+  );
+  return lines.length === 0 ? [] : [[palette.bold('Fix first'), ...lines].join('\n')];
+}
+
+function line(finding: Finding, palette: Palette): string {
+  return `${placeText(placeOf(finding))}  ${colourOf(finding.severity, palette)}  ${finding.rule}  ${visible(finding.message)}`;
+}
+
+function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): readonly string[] {
+  if (hotspots.length === 0) return ['No open hotspots.'];
+  const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
+  const advice = 'To settle one, add a fallacies-ignore comment, or run: fallacies answer ID --answer yes --why REASON';
+  return [...blocks, wrap(`${count(hotspots.length, 'hotspot')}. ${advice}`, width)];
+}
+
+function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly (readonly ReviewedHotspot[])[] {
+  return [...groupBy(hotspots, ({ cause, fingerprint }) => cause ?? fingerprint).values()];
+}
+
+function hotspotBlock([first, ...others]: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): string {
+  if (first === undefined) return '';
+  const alsoAt = others.map((one) => {
+    const rule = one.rule === first.rule ? '' : one.rule;
+    return [`also ${placeText(placeOf(one))}`, rule, idOf(one, palette), visible(one.note ?? '')].filter(Boolean).join('  ');
+  });
+  return [...hotspotLines(first, palette), ...alsoAt].map((text, index) => wrap(index === 0 ? text : `  ${text}`, width, '  ')).join('\n');
+}
+
+function hotspotLines(hotspot: ReviewedHotspot, palette: Palette): readonly string[] {
+  const { rule, question, note } = hotspot;
+  return [
+    `${placeText(placeOf(hotspot))}  ${palette.cyan('hotspot')}  ${rule}`,
+    visible(note === undefined ? question : `${question} ${note}`),
+    idOf(hotspot, palette),
+  ];
+}
+
+function idOf({ fingerprint }: ReviewedHotspot, palette: Palette): string {
+  return palette.dim(`id ${printedId(fingerprint)}`);
+}
+
+function unknownLines(unknown: readonly UnknownSite[] = []): readonly string[] {
+  return unknown.map((site) => `${placeText(site)}  unknown  ${site.rule}  ${visible(site.reason)}`);
+}

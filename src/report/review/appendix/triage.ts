@@ -1,0 +1,38 @@
+/** What reviewers decided about the risks and findings of the analysis. */
+import type { Review, ReviewedTriage } from '../../../../checklist/index.ts';
+import { count } from '../../markdown-text.ts';
+import { assignmentLine, authorOf } from '../assignment.ts';
+import type { Markup, Row, Section } from '../markup.ts';
+import { oneLine } from '../phrases.ts';
+
+const isDismissed = ({ dismissed, status }: ReviewedTriage): boolean => dismissed !== undefined && status === 'applied';
+
+/** Tells a reader of the opening page that something was taken off it. */
+export function dismissalNotes({ triage = [] }: Review): readonly string[] {
+  const dismissed = triage.filter(isDismissed).length;
+  return dismissed > 0 ? [`${count(dismissed, 'risk or finding was', 'risks or findings were')} dismissed.`] : [];
+}
+
+/** Every decision, applied or not. */
+export function triageSection({ triage = [] }: Review, markup: Markup): Section {
+  const rows = triage.map((entry) => triageRow(entry, markup));
+  const blocks = [markup.table(['Risk or finding', 'Decision', 'By', 'On', 'Status'], rows)];
+  return { id: 'triage', title: `Dismissed and assigned (${rows.length})`, blocks };
+}
+
+function triageRow(entry: ReviewedTriage, markup: Markup): Row {
+  const { text, code, strong, place } = markup;
+  const { id, target, dismissed, on = '–', status, problem, at } = entry;
+  const subject = target === undefined ? [] : [text(target.what), `${place(target.at)} (${count(target.count, 'place')})`];
+  const unapplied = status === 'proposed' ? 'Dismissal proposed:' : 'Dismissal not applied:';
+  const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : unapplied)} ${text(oneLine(dismissed))}`;
+  return {
+    cells: [
+      [...subject, `id ${code(id)}`].join('<br>'),
+      [dismissal, assignmentLine(entry, markup), place(at)].filter(Boolean).join('<br>'),
+      text(authorOf(entry, '–')),
+      text(on),
+      problem === undefined ? text(status) : `${strong(status)}<br>${text(problem)}`,
+    ],
+  };
+}

@@ -1,0 +1,84 @@
+/** Positions the nodes and edges of the service map, with dagre. */
+import dagre from '@dagrejs/dagre';
+import type { MapEdge, MapNode, ServiceMap } from '../service-map.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A rectangle around a centre. */
+export type Box = Point & Size;
+
+export interface MapLayout extends Size {
+  /** The least y coordinate. */
+  readonly top: number;
+  readonly boxes: ReadonlyMap<MapNode, Box>;
+  /** From the service to the peer. A route is horizontal at each of its points. */
+  readonly routes: ReadonlyMap<MapEdge, readonly Point[]>;
+}
+
+/** The part of dagre's graph that is used. Its own declarations do not resolve under `nodenext`. */
+interface Graph {
+  setGraph(label: object): void;
+  setNode(id: string, label: Box): void;
+  setEdge(from: string, to: string, label: object): void;
+}
+
+const { graphlib, layout } = dagre as { graphlib: { Graph: new () => Graph }; layout: (graph: Graph) => void };
+
+/** Lays the map out from left to right, in the direction of calls and messages. All nodes have one size. */
+export function layOut({ nodes, edges }: ServiceMap, size: Size): MapLayout {
+  // Many edges need a wide gap between columns, and a map of two columns has room for it.
+  const twoColumns = edges.every(({ peer, direction }) => peer.kind !== 'service' && direction !== 'in');
+  const ranksep = 36 + edges.length * (twoColumns ? 14 : 4);
+  // dagre writes its results into the labels that it is given.
+  const canvas = { rankdir: 'LR', nodesep: 16, edgesep: 10, ranksep, marginx: 8, marginy: 8, width: 0, height: 0 };
+  const boxes = new Map(nodes.map((node) => [node, { ...size, x: 0, y: 0 }]));
+  const labels = new Map<MapEdge, { points: Point[] }>(edges.map((edge) => [edge, { points: [] }]));
+  const graph = new graphlib.Graph();
+  graph.setGraph(canvas);
+  for (const [{ id }, box] of boxes) graph.setNode(id, box);
+  // A consumer with an arrow from its publisher needs no column after the broker.
+  const followsBroker = ({ direction, service }: MapEdge): boolean => direction === 'in' && !edges.some(({ peer }) => peer === service);
+  for (const [edge, label] of labels) {
+    const { service, peer } = edge;
+    if (followsBroker(edge)) graph.setEdge(peer.id, service.id, label);
+    else graph.setEdge(service.id, peer.id, label);
+  }
+  layout(graph);
+
+  const routes = new Map<MapEdge, readonly Point[]>();
+  for (const [edge, { points }] of labels) {
+    const from = boxes.get(edge.service);
+    const to = boxes.get(edge.peer);
+    if (from && to) routes.set(edge, route(from, to, followsBroker(edge) ? points.toReversed() : points));
+  }
+  // dagre measures the nodes alone, and an edge can pass above or below them.
+  const levels = [...routes.values()].flat().map(({ y }) => y);
+  const top = Math.floor(Math.min(0, ...levels.map((y) => y - canvas.marginy)));
+  const bottom = Math.ceil(Math.max(canvas.height, ...levels.map((y) => y + canvas.marginy)));
+  return { top, width: Math.ceil(canvas.width), height: bottom - top, boxes, routes };
+}
+
+/** Joins the facing sides of two nodes, and crosses each column in between through the gap that dagre left. */
+function route(from: Box, to: Box, points: readonly Point[]): readonly Point[] {
+  const half = (Math.sign(to.x - from.x) * from.width) / 2;
+  // dagre's inner points alternate: between two columns, then in one.
+  const gaps = points.slice(1, -1).filter((_, index) => index % 2 === 1);
+  // Ends are spread along a side, so that arrowheads and the two edges of a cycle stay apart.
+  const port = (box: Box, next: Point): number => box.y + (Math.tanh((next.y - box.y) / 160) * box.height) / 3 + (half < 0 ? 6 : 0);
+  return [
+    { x: from.x + half, y: port(from, gaps[0] ?? to) },
+    ...gaps.flatMap(({ x, y }) => [
+      { x: x - half, y },
+      { x: x + half, y },
+    ]),
+    { x: to.x - half, y: port(to, gaps.at(-1) ?? from) },
+  ];
+}

@@ -1,0 +1,17 @@
+import { Marked } from 'marked';
+import type { Review } from '../../../../checklist/index.ts';
+import type { HtmlSources } from '../html.ts';
+import { helpAsMarkdown } from '../../rule-help.ts';
+import { element, escapeHtml } from './element.ts';
+
+const markdown = new Marked({ renderer: { heading: ({ text }) => element('h3', {}, escapeHtml(text)) } });
+
+/** The explanation of each rule with a finding in the review, as HTML by rule id. */
+export function ruleExplanations({ findings }: Review, rulePage: HtmlSources['rulePage']): ReadonlyMap<string, string> {
+  const explanations = new Map<string, string>();
+  for (const rule of new Set(findings.map((finding) => finding.rule).sort())) {
+    const page = rulePage(rule);
+    if (page !== undefined) explanations.set(rule, markdown.parse(helpAsMarkdown(page), { async: false }));
+  }
+  return explanations;
+}

@@ -1,0 +1,122 @@
+/** The content of the merged page, written once for Markdown and HTML. */
+import type { Acceptance, MergedReview, Review } from '../../../../checklist/index.ts';
+import { count } from '../../markdown-text.ts';
+import { ownerCell } from '../assignment.ts';
+import { describeCounts } from './counts.ts';
+import type { Markup, Section } from '../markup.ts';
+import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../phrases.ts';
+import { policyCells } from '../appendix/tables.ts';
+import { decisionSections, ratingSections, recommendationSections } from './conclusions.ts';
+import { actionSections, dismissalSections, riskSection } from './risks.ts';
+import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
+
+/** The title of the page. */
+export const MERGED_TITLE = 'Merged design review';
+
+/** The line below the title, in plain text. */
+export function mergedByline({ date, reports }: MergedReview): string {
+  const repositories = new Set(reports.map(({ review }) => review.repository.name));
+  return `${date}, from ${count(reports.length, 'report')} of ${firstOf([...repositories], MAX_SUBJECTS)}.`;
+}
+
+/** The sections of the page, in order. */
+export function mergedSections(merged: MergedReview, markupFor: MarkupFor): readonly Section[] {
+  const markup = markupFor({ name: '' });
+  return [
+    ...recommendationSections(merged, markup, markupFor),
+    ...decisionSections(merged, markup, markupFor),
+    verdictSection(merged, markup),
+    riskSection(merged, markup, markupFor),
+    ...ratingSections(merged, markup, markupFor),
+    ...actionSections(merged, markup, markupFor),
+    sharedSection(merged, markup, markupFor),
+    expirySection(merged, markup, markupFor),
+    ...dismissalSections(merged, markup, markupFor),
+    reportSection(merged, markup),
+  ];
+}
+
+function verdictSection({ reports, verdicts }: MergedReview, { text, strong, verdict, bar, table, paragraph }: Markup): Section {
+  const titles = (reports[0]?.review.guidelines ?? []).map(({ number, title }) => `G${number}<br>${text(title)}`);
+  const rows = verdicts.map((row) => ({
+    cells: [
+      strong(row.label),
+      ...row.evidence.map((counts, index) => {
+        const result = row.verdicts[index];
+        return bar(counts) + [...describeCounts(counts), result === undefined ? '·' : verdict(result)].join('<br>');
+      }),
+    ],
+  }));
+  const blocks = [table(['Service', ...titles], rows), paragraph(`${EVIDENCE_LEGEND} ${VERDICT_LEGEND}`)];
+  if (verdicts.some((row) => row.verdicts.includes(undefined))) {
+    blocks.push(paragraph('A dot is not a pass: the review of the whole repository ties no failure to that service.'));
+  }
+  return { id: 'by-service', title: 'Guidelines by service', blocks };
+}
+
+function sharedSection({ shared, reports }: MergedReview, markup: Markup, markupFor: MarkupFor): Section {
+  const { text, strong, table, paragraph } = markup;
+  const rows = shared.flatMap(({ peer, users }) =>
+    users.map(({ label, repository, policy }, index) => {
+      const linked = markupFor(repository);
+      const user = [text(label), ...policy.at.slice(0, 1).map(linked.place)].join('<br>');
+      return { cells: [index === 0 ? strong(peer) : text(peer), user, ...policyCells(policy, linked), policy.breaker, policy.transport] };
+    }),
+  );
+  const head = ['Dependency', 'Service', 'Calls', 'Timeout', 'Attempts', 'Worst case', 'Breaker', 'Transport'];
+  const blocks =
+    rows.length === 0
+      ? [paragraph('None was seen.')]
+      : [table(head, rows), paragraph('Dependencies are matched by name. One name can stand for separate instances.')];
+  const older = reports.filter(({ review }) => review.serviceDependencies === undefined).map(({ label }) => label);
+  if (older.length > 0) {
+    blocks.push(paragraph(text(`Not compared, because the report is of an earlier release: ${older.join(', ')}.`)));
+  }
+  return { id: 'shared', title: 'Shared dependencies', blocks };
+}
+
+function expirySection({ expiring, expiringWithin }: MergedReview, markup: Markup, markupFor: MarkupFor): Section {
+  const { text, table, paragraph } = markup;
+  const rows = expiring.map((accepted) => ({
+    cells: [
+      `${text(accepted.expires)}<br>${timeLeft(accepted, markup)}`,
+      subjectsCell(accepted, markup),
+      `${text(accepted.what)}<br>${markupFor(accepted.repository).place(accepted.at)}`,
+      ownerCell(accepted, '–', markup),
+      text(accepted.reason?.replace(/\s+/g, ' ') ?? '–'),
+    ],
+  }));
+  const blocks = [table(['Expires', 'Service', 'Accepted', 'Owner', 'Reason'], rows) || paragraph('None.')];
+  return { id: 'expiring', title: `Accepted risks that expire within ${count(expiringWithin, 'day')}`, blocks };
+}
+
+function timeLeft({ daysLeft }: Acceptance, { strong }: Markup): string {
+  if (daysLeft < 0) return strong('expired');
+  return daysLeft === 0 ? 'today' : `in ${count(daysLeft, 'day')}`;
+}
+
+function reportSection({ reports }: MergedReview, { text, strong, table, paragraph }: Markup): Section {
+  const rows = reports.map(({ label, review }) => {
+    const { date, repository, tool, guidelines } = review;
+    const checklist = `${tool.version}, ${count(guidelines.flatMap(({ items }) => items).length, 'item')}`;
+    return { cells: [strong(label), ...[date, repository.commit?.slice(0, 12) ?? '–', checklist, notCovered(review)].map(text)] };
+  });
+  const blocks = [table(['Report', 'Date', 'Commit', 'Release', 'Not covered'], rows)];
+  const releases = new Set(reports.map(({ review }) => review.tool.version));
+  if (releases.size > 1) blocks.push(paragraph('The reports are of different releases, so their verdicts rest on different checks.'));
+  return { id: 'reports', title: 'Reports and blind spots', blocks };
+}
+
+function notCovered({ blindSpots = [], services = [], looked }: Review): string {
+  const unanalysed = services.filter(({ analysed }) => !analysed).map(({ name }) => name);
+  return (
+    [
+      blindSpots.length > 0 && count(blindSpots.length, 'blind spot'),
+      looked.warnings.length > 0 && count(looked.warnings.length, 'input warning'),
+      looked.unknown.total > 0 && count(looked.unknown.total, 'unknown result'),
+      unanalysed.length > 0 && `not analysed: ${unanalysed.join(', ')}`,
+    ]
+      .filter((part) => part !== false)
+      .join('; ') || '–'
+  );
+}
