@@ -11,6 +11,7 @@ export type { Guideline, Item } from './guidelines/item.ts';
 export { riskKinds, type RiskKind } from './guidelines/risk-kinds.ts';
 export { mergeReviews } from './merge/merge-reviews.ts';
 export type { Acceptance, MergedDecision, MergedReview, MergedRisk } from './merge/merged-review.ts';
+export { numbersOf } from './model/numbers.ts';
 export type * from './model/review.ts';
 export { countSeverities, reaches, severities } from './model/severity.ts';
 export { namesFingerprint, printedId, shortId } from './model/short-id.ts';

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const centraliseComplexity: Guideline = {
   number: 8,
   title: 'Centralise complexity, not data paths',
+  question: 'Is policy in one place, and off the data path?',
   items: [
     {
       id: '8.1',

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const communicationFails: Guideline = {
   number: 1,
   title: 'Assume communication will fail',
+  question: 'Does every call have a failure path, also when its outcome is unknown?',
   items: [
     {
       id: '1.1',

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const coordinationIsExpensive: Guideline = {
   number: 6,
   title: 'Coordination is expensive',
+  question: 'Do atomic or idempotent writes replace locks?',
   items: [
     {
       id: '6.1',

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const expectStale: Guideline = {
   number: 5,
   title: 'Expect stale information',
+  question: 'Is a cached or copied value checked before it is trusted?',
   items: [
     {
       id: '5.1',

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const failureIsInput: Guideline = {
   number: 9,
   title: 'Failure is a first-class design input',
+  question: 'Is a fault contained, noticed and recovered?',
   items: [
     {
       id: '9.1',

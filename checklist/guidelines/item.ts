@@ -5,6 +5,8 @@ import type { DeploymentTopic } from '../../src/system/index.ts';
 export interface Guideline {
   readonly number: number;
   readonly title: string;
+  /** What a rating of it answers. */
+  readonly question: string;
   readonly items: readonly Item[];
 }
 

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const noWallClock: Guideline = {
   number: 4,
   title: 'Never rely on the wall clock for correctness',
+  question: "Can a clock's skew, tie or value change an outcome?",
   items: [
     {
       id: '4.1',

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const remoteIsNotLocal: Guideline = {
   number: 2,
   title: 'Remote calls are not local calls',
+  question: 'Are waits and load bounded, so that a slow dependency stalls nothing else?',
   items: [
     {
       id: '2.1',

@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const retriesAreDesigned: Guideline = {
   number: 3,
   title: 'Retries are designed',
+  question: 'Are repeats bounded, spaced and safe?',
   items: [
     {
       id: '3.1',

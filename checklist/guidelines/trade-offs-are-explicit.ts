@@ -3,6 +3,7 @@ import type { Guideline } from './item.ts';
 export const tradeOffsAreExplicit: Guideline = {
   number: 10,
   title: 'Trade-offs are explicit',
+  question: 'Are the guarantees written down, and kept?',
   items: [
     {
       id: '10.1',

@@ -4,7 +4,7 @@ import type { GuidelineReview } from '../model/review.ts';
 import { rankedRisks } from '../risks/risk-order.ts';
 import { countEvidence } from '../verdicts/evidence-counts.ts';
 import { joinRepeated } from './join-repeated.ts';
-import { mergedDecisions, mergedRatings, mergedRecommendations } from './merged-conclusions.ts';
+import { mergedConclusions } from './merged-conclusions.ts';
 import type {
   Acceptance,
   Dismissal,
@@ -36,9 +36,7 @@ export function mergeReviews(stored: readonly StoredReport[], options: MergeOpti
   return {
     ...options,
     reports,
-    recommendations: mergedRecommendations(reports),
-    decisions: mergedDecisions(reports, risks, options.date),
-    ratings: mergedRatings(reports),
+    ...mergedConclusions(reports, risks, options.date),
     verdicts: reports.flatMap(verdictRows),
     risks,
     actions: joinRepeated(actions, ({ id }) => id),

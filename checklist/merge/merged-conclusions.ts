@@ -1,49 +1,58 @@
-/** The recommendations, decisions and ratings of several reports. An entry that differs between reports is listed for each version. */
-import type { Provenance } from '../model/review.ts';
+/** What the reviewers of several reports concluded. An entry that differs between reports is listed for each version. */
+import { compareText } from '../model/place.ts';
+import type { GuidelineRating, Provenance, Review, TrackedEntry } from '../model/review.ts';
 import { joinRepeated } from './join-repeated.ts';
-import type { Attributed, MergedDecision, MergedRating, MergedRecommendation, MergedReport, MergedRisk } from './merged-review.ts';
+import type { Attributed, MergedConclusions, MergedDecision, MergedReport, MergedRisk } from './merged-review.ts';
 
-export function mergedRecommendations(reports: readonly MergedReport[]): readonly MergedRecommendation[] {
-  const all = reports.flatMap((report) => {
-    const recommendation = report.review.conclusion?.recommendation;
-    return recommendation ? attributed(recommendation, report) : [];
-  });
-  return joinRepeated(all, contentOf);
-}
+type Part = Provenance & Pick<GuidelineRating, 'risks' | 'closedRisks'>;
+
+/** These depend on the report, and are not what the reviewer wrote. */
+const DERIVED: ReadonlySet<string> = new Set(['repository', 'subjects', 'citations', 'problem', 'risks', 'closedRisks', 'done', 'overdue']);
 
 /** `ranked` has the worst risk first. */
-export function mergedDecisions(reports: readonly MergedReport[], ranked: readonly MergedRisk[], date: string): readonly MergedDecision[] {
-  const all = reports.flatMap((report) =>
-    (report.review.decisions ?? []).map((one) => ({ ...attributed(one, report), overdue: one.due !== undefined && one.due < date })),
-  );
-  // Each report lists only the risks of its own part.
-  return joinRepeated(all, (one) => contentOf({ ...one, risks: [] }))
-    .map((decision) => {
-      const { id, repository, subjects } = decision;
-      const listed = all.filter((one) => one.id === id && one.subjects.some((subject) => subjects.includes(subject)));
-      const ids = new Set(listed.flatMap(({ risks }) => risks));
-      const open = ranked.filter((risk) => risk.repository.name === repository.name && ids.has(risk.id));
-      const rank = open[0] === undefined ? ranked.length : ranked.indexOf(open[0]);
-      return { rank, decision: { ...decision, risks: [...new Set(open.map((risk) => risk.id))] } };
-    })
-    .sort((a, b) => a.rank - b.rank)
-    .map(({ decision }) => decision);
+export function mergedConclusions(reports: readonly MergedReport[], ranked: readonly MergedRisk[], date: string): MergedConclusions {
+  const merge = <T extends Part>(partsOf: (review: Review) => readonly T[]): readonly (T & Attributed)[] =>
+    joinParts(
+      reports.flatMap(({ label, review }) =>
+        partsOf(review).map((part) => ({ ...part, at: part.entry, repository: review.repository, subjects: [label] })),
+      ),
+      ranked,
+    );
+  const isLate = ({ due }: TrackedEntry): boolean => due !== undefined && due < date;
+  const rankOf = ({ risks: [worst], repository }: MergedDecision): number =>
+    worst === undefined ? ranked.length : ranked.findIndex((risk) => risk.repository.name === repository.name && risk.id === worst);
+  return {
+    recommendations: merge(({ conclusion }) => (conclusion?.recommendation ? [conclusion.recommendation] : [])),
+    meetings: merge(({ conclusion }) => (conclusion?.meeting ? [conclusion.meeting] : [])),
+    decisions: merge(({ decisions = [] }) => decisions)
+      .map((decision) => ({ ...decision, overdue: isLate(decision) }))
+      .sort((a, b) => rankOf(a) - rankOf(b)),
+    plannedActions: merge(({ plannedActions = [] }) => plannedActions)
+      .map((action) => {
+        const done = action.done === true && action.risks.length === 0;
+        return { ...action, done, overdue: !done && isLate(action) };
+      })
+      .sort((a, b) => compareText(a.repository.name, b.repository.name) || (a.number ?? 0) - (b.number ?? 0)),
+    namedDependencies: merge(({ namedDependencies = [] }) => namedDependencies),
+    ratings: merge(({ guidelines }) =>
+      guidelines.flatMap(({ number, title, rating }) => (rating ? { ...rating, guideline: number, title } : [])),
+    ).toSorted((a, b) => a.guideline - b.guideline),
+  };
 }
 
-export function mergedRatings(reports: readonly MergedReport[]): readonly MergedRating[] {
-  const all = reports.flatMap((report) =>
-    report.review.guidelines.flatMap(({ number, title, rating }) =>
-      rating ? { ...attributed(rating, report), guideline: number, title } : [],
-    ),
-  );
-  return joinRepeated(all, contentOf).toSorted((a, b) => a.guideline - b.guideline);
+/** Each report lists only the risks of its own part, so a joined entry has those of all its reports. */
+function joinParts<T extends Part & Attributed>(parts: readonly T[], ranked: readonly MergedRisk[]): readonly T[] {
+  return joinRepeated(parts, contentOf).map((part) => {
+    const isOwn = ({ repository }: Attributed): boolean => repository.name === part.repository.name;
+    const content = contentOf(part);
+    const copies = parts.filter((one) => isOwn(one) && one.at.line === part.at.line && contentOf(one) === content);
+    const ids = new Set(copies.flatMap(({ risks = [] }) => risks));
+    const risks = [...new Set(ranked.filter((risk) => isOwn(risk) && ids.has(risk.id)).map(({ id }) => id))];
+    const closed = [...new Set(copies.flatMap(({ closedRisks = [] }) => closedRisks))];
+    return { ...part, ...(ids.size > 0 && { risks }), ...(closed.length > 0 && { closedRisks: closed.filter((id) => !ids.has(id)) }) };
+  });
 }
 
-function attributed<T extends Provenance>(part: T, { label, review }: MergedReport): T & Attributed {
-  return { ...part, at: part.entry, repository: review.repository, subjects: [label] };
-}
-
-/** What the reviewer wrote, without what depends on the report. */
-function contentOf(part: MergedRecommendation | MergedDecision | MergedRating): string {
-  return JSON.stringify({ ...part, repository: undefined, subjects: undefined, citations: undefined, problem: undefined });
+function contentOf(part: Part): string {
+  return JSON.stringify(Object.entries(part).filter(([key]) => !DERIVED.has(key)));
 }

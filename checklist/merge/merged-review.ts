@@ -5,7 +5,10 @@ import type {
   EvidenceCounts,
   GuidelineRating,
   ItemVerdict,
+  MeetingOutcome,
+  NamedDependency,
   Place,
+  PlannedAction,
   Repository,
   Review,
   ReviewerRisk,
@@ -48,7 +51,7 @@ export interface MergedRisk
   extends
     Attributed,
     Pick<SystemRisk, 'id' | 'severity' | 'what' | 'count'>,
-    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score' | 'proposedDismissal'>> {
+    Partial<Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'stakes' | 'score' | 'proposedDismissal' | 'coveredBy' | 'unaddressed'>> {
   /** Undefined for a risk of the analysis. */
   readonly reviewer: ReviewerRisk | undefined;
 }
@@ -56,12 +59,12 @@ export interface MergedRisk
 /** `overdue` holds for the date of the merged page. */
 export interface MergedAction extends Attributed, Action {}
 
-export interface MergedRecommendation extends Attributed, ReviewerStatement {}
+interface MergedRecommendation extends Attributed, ReviewerStatement {}
 
 /** `risks` are those of all its reports, and `overdue` holds for the date of the merged page. */
 export interface MergedDecision extends Attributed, Decision {}
 
-export interface MergedRating extends Attributed, GuidelineRating {
+interface MergedRating extends Attributed, GuidelineRating {
   readonly guideline: number;
   readonly title: string;
 }
@@ -97,14 +100,22 @@ export interface MergeOptions {
   readonly expiringWithin: number;
 }
 
-/** The content of the merged page. */
-export interface MergedReview extends MergeOptions {
-  readonly reports: readonly MergedReport[];
+/** What the reviewers concluded. */
+export interface MergedConclusions {
   readonly recommendations: readonly MergedRecommendation[];
+  readonly meetings: readonly (Attributed & MeetingOutcome)[];
   /** By the rank of their worst risk. */
   readonly decisions: readonly MergedDecision[];
+  /** By repository and number. `risks` and `overdue` are as for a decision. */
+  readonly plannedActions: readonly (Attributed & PlannedAction)[];
+  readonly namedDependencies: readonly (Attributed & NamedDependency)[];
   /** By guideline. */
   readonly ratings: readonly MergedRating[];
+}
+
+/** The content of the merged page. */
+export interface MergedReview extends MergeOptions, MergedConclusions {
+  readonly reports: readonly MergedReport[];
   readonly verdicts: readonly VerdictRow[];
   /** The worst first. */
   readonly risks: readonly MergedRisk[];

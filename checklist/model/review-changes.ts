@@ -2,7 +2,7 @@
 import type { Severity } from '../../rules/finding.ts';
 import type { Place } from './place.ts';
 import type { Outcome } from './review-answers.ts';
-import type { Rating } from './review-conclusion.ts';
+import type { MeetingVerdict, Rating } from './review-conclusion.ts';
 import type { EvidenceCounts, ItemVerdict } from './review-items.ts';
 import type { Worker } from './review-workers.ts';
 
@@ -29,7 +29,7 @@ export interface ReviewChanges {
   readonly evidence?: readonly { readonly guideline: number; readonly from: EvidenceCounts; readonly to: EvidenceCounts }[];
   /** What reviewers recorded, which `new`, `fixed` and `unchanged` leave out. Absent if there is nothing to compare. */
   readonly reviewers?: ReviewerChanges;
-  /** Absent if the recommendation, decisions and ratings are unchanged. */
+  /** Absent if none of its parts has changed. */
   readonly conclusion?: ConclusionChanges;
   /** Absent if another release made the earlier review. */
   readonly newDependencies?: readonly { readonly service: string; readonly peer: string; readonly at?: Place }[];
@@ -75,6 +75,12 @@ export interface ConclusionChanges {
   /** Decisions whose outcome was recorded or changed. `note` is the outcome. */
   readonly decided: readonly EntryChange[];
   readonly ratings: readonly RatingChange[];
+  /** Planned actions that are new, done, open again or removed, as `note` says; absent if there are none. */
+  readonly actions?: readonly EntryChange[];
+  /** Named dependencies that are new, changed or removed, as `note` says; absent if there are none. */
+  readonly dependencies?: readonly EntryChange[];
+  /** Present if the meeting's outcome has changed, or its draft was confirmed. */
+  readonly meeting?: { readonly from?: MeetingVerdict; readonly to?: MeetingVerdict; readonly proposed?: boolean };
 }
 
 /** `from` or `to` is absent if that review has no rating of the guideline. */
@@ -89,6 +95,8 @@ export interface RatingChange {
 export interface EntryChange {
   /** What `fallacies answer` takes. */
   readonly id: string;
+  /** Such as R1, D1 or A1. A removed entry has none, since another may have taken it. */
+  readonly label?: string;
   readonly what: string;
   readonly at: Place;
   readonly severity?: Severity;

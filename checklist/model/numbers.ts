@@ -1,0 +1,46 @@
+/** The numbers behind the labels R1, D1 and A1. */
+import type { Severity, Stakes } from '../../rules/finding.ts';
+import { compareStakes } from '../../rules/ranking.ts';
+import { compareText } from './place.ts';
+import { severities } from './severity.ts';
+
+export interface NumberedEntry {
+  readonly id: string;
+  readonly number?: number | undefined;
+  readonly severity?: Severity | undefined;
+  readonly stakes?: Stakes | undefined;
+  readonly on?: string | undefined;
+}
+
+/**
+ * A distinct number for each entry of one section, given in file order with the closed ones. Entries without a number take the lowest
+ * free ones, the worst first. Of two with one number, the older keeps it, and the other goes to the end.
+ */
+export function numbersOf(entries: readonly NumberedEntry[]): ReadonlyMap<string, number> {
+  const ids = new Map<number, string>();
+  const displaced: string[] = [];
+  for (const entry of entries.toSorted((a, b) => compareText(a.on ?? '', b.on ?? '') || compareText(a.id, b.id))) {
+    const number = statedNumber(entry);
+    if (number === undefined) continue;
+    if (ids.has(number)) displaced.push(entry.id);
+    else ids.set(number, entry.id);
+  }
+  let free = 1;
+  for (const { id } of entries.filter((entry) => statedNumber(entry) === undefined).sort(compareHarm)) {
+    while (ids.has(free)) free += 1;
+    ids.set(free, id);
+  }
+  const highest = Math.max(0, ...ids.keys());
+  displaced.forEach((id, index) => ids.set(highest + index + 1, id));
+  return new Map([...ids].map(([number, id]) => [id, number]));
+}
+
+/** An id such as R3 states a number too. */
+function statedNumber({ id, number }: NumberedEntry): number | undefined {
+  return number ?? (/^[rda][1-9]\d{0,5}$/i.test(id) ? Number(id.slice(1)) : undefined);
+}
+
+function compareHarm(a: NumberedEntry, b: NumberedEntry): number {
+  const bySeverity = severities.indexOf(a.severity ?? 'low') - severities.indexOf(b.severity ?? 'low');
+  return bySeverity || compareStakes({ stakes: a.stakes ?? 'work' }, { stakes: b.stakes ?? 'work' });
+}
