@@ -4,7 +4,7 @@ import type { AnswersFile } from '../../checklist/index.ts';
 import { InputError } from '../base/input-error.ts';
 import type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
 import { riskIdOf } from './ids.ts';
-import { ENTRY_KEYS } from './keys.ts';
+import { ENTRY_KEYS, keysOf } from './keys.ts';
 import { parseAnswers, parseValidAnswers } from './parse-answers.ts';
 import { releaseHotspots } from './regroup-hotspots.ts';
 import { addEntries, membersById, updateEntries, type EntryUpdate } from './section-editor.ts';
@@ -92,9 +92,9 @@ function openEditor(text: string): YamlEditor {
   return new YamlEditor([...comments, FILE_START, ''].join('\n').replaceAll('\n', lineEndingOf(text)));
 }
 
-function whyRefused(file: AnswersFile, { section, previous, replaced, values }: Change): string | undefined {
+function whyRefused(file: AnswersFile, { section, id, previous, replaced, values }: Change): string | undefined {
   if (values === undefined) return previous ? undefined : `\`${section}\` has no such entry`;
-  const keys: readonly string[] = ENTRY_KEYS[section];
+  const keys = keysOf(section, id);
   const unknown = Object.keys(values).find((key) => !keys.includes(key));
   if (unknown !== undefined) return `an entry of \`${section}\` has no key \`${unknown}\``;
   if (values.proposed && replaced.some((entry) => !entry.values.proposed)) return 'a draft cannot replace a confirmed entry';

@@ -1,9 +1,27 @@
 /** The changes that can be made to an answers file. */
-import type { DecisionEntry, HotspotAnswer, RatingEntry, RiskEntry, StatementEntry, TriageEntry } from '../../checklist/index.ts';
+import type {
+  ActionEntry,
+  DecisionEntry,
+  DependencyEntry,
+  HotspotAnswer,
+  MeetingEntry,
+  RatingEntry,
+  RiskEntry,
+  StatementEntry,
+  TriageEntry,
+} from '../../checklist/index.ts';
 
-export type Section = 'answers' | 'hotspots' | 'risks' | 'triage' | 'conclusion' | 'decisions' | 'guidelines';
+export type Section = 'answers' | 'hotspots' | 'risks' | 'triage' | 'conclusion' | 'decisions' | 'actions' | 'dependencies' | 'guidelines';
 
-type AnyEntry = HotspotAnswer & RiskEntry & TriageEntry & Omit<StatementEntry, 'id'> & DecisionEntry & RatingEntry;
+type AnyEntry = HotspotAnswer &
+  RiskEntry &
+  TriageEntry &
+  Omit<StatementEntry, 'id'> &
+  DecisionEntry &
+  ActionEntry &
+  DependencyEntry &
+  MeetingEntry &
+  RatingEntry;
 
 /** The keys of an entry. A key that its section does not have is refused. */
 export type EntryValues = Partial<Omit<AnyEntry, 'id' | 'fingerprint' | 'guideline' | 'at'>>;
@@ -16,7 +34,7 @@ export interface EntryEdit {
    */
   readonly action: 'set' | 'remove';
   readonly section: Section;
-  /** An item, a fingerprint, the id of a risk or decision, a key of `conclusion`, or a guideline as `G3`. */
+  /** An item, a fingerprint, the id of a risk, decision, action or dependency, a key of `conclusion`, or a guideline as `G3`. */
   readonly id: string;
   readonly values?: EntryValues;
 }

@@ -54,6 +54,22 @@ export class FieldReader {
     return undefined;
   }
 
+  /** Those of `keys` that have a text. */
+  texts<Key extends string>(fields: Fields, keys: readonly Key[]): Partial<Record<Key, string>> {
+    const texts: Partial<Record<Key, string>> = {};
+    for (const key of keys) {
+      const text = this.text(fields.get(key.toLowerCase()));
+      if (text !== undefined) texts[key] = text;
+    }
+    return texts;
+  }
+
+  /** The distinct elements of a list, or of a text with commas. */
+  names(field: Field | undefined): readonly string[] {
+    const texts = this.list(field);
+    return [...new Set(Array.isArray(field?.value) ? texts : texts.flatMap((text) => text.split(/\s*,\s*/).filter(Boolean)))];
+  }
+
   list(field: Field | undefined): string[] {
     if (field === undefined) return [];
     return [field.value].flat().flatMap((value) => this.text({ ...field, value: value ?? '' }) ?? []);

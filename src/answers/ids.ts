@@ -8,8 +8,10 @@ export function isFingerprint(key: string): boolean {
   return /^[\da-f]{32}$/.test(key);
 }
 
-/** The keys of `conclusion`. */
 export const STATEMENT_IDS = ['recommendation', 'system', 'scope'] as const;
+
+/** The keys of `conclusion`. */
+export const CONCLUSION_IDS = [...STATEMENT_IDS, 'meeting'] as const;
 
 export const GUIDELINE_IDS: readonly string[] = Array.from({ length: 10 }, (_, index) => `G${index + 1}`);
 
@@ -21,7 +23,7 @@ export function guidelineNumberOf(key: string): number | undefined {
 
 /** An id of the conclusion or of a guideline. Only a risk that is already in the file may have one too. */
 export function isReservedId(id: string): boolean {
-  return [...STATEMENT_IDS, ...GUIDELINE_IDS].some((reserved) => reserved.toLowerCase() === id.toLowerCase());
+  return [...CONCLUSION_IDS, ...GUIDELINE_IDS].some((reserved) => reserved.toLowerCase() === id.toLowerCase());
 }
 
 /** The id of a risk that has none: `Cursor skips rows` gives `cursor-skips-rows`. Stored reviews hold these ids, so this is frozen. */

@@ -5,17 +5,58 @@ const COMMON_KEYS = ['by', 'on', 'confirmedBy', 'proposed', 'places'] as const;
 const ANSWER_KEYS = ['answer', 'why', 'expires', 'evidence', ...ASSIGNMENT_KEYS, ...COMMON_KEYS] as const;
 
 export const OUTCOME_KEYS = ['outcome', 'why', 'expires', 'duplicateOf', 'outcomeBy', 'outcomeOn', 'outcomeProposed'] as const;
-export const DECISION_TEXT_KEYS = ['proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided'] as const;
+export const DECISION_TEXT_KEYS = ['scenario', 'proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided'] as const;
+export const STATEMENT_KEYS = ['text', ...COMMON_KEYS] as const;
+export const MEETING_KEYS = ['verdict', 'why', ...COMMON_KEYS] as const;
+
+/** The keys that hold a reviewer's text, which can cite code. A risk's first citation is its place, so `reason` precedes `fix`. */
+export const PROSE_KEYS = [
+  'title',
+  'reason',
+  'fix',
+  'text',
+  'question',
+  'action',
+  'when',
+  ...DECISION_TEXT_KEYS,
+  'role',
+  'outage',
+  'why',
+  'holds',
+  'gaps',
+  'next',
+] as const;
 
 /** The keys of an entry in each section, in the order in which they are written. */
 export const ENTRY_KEYS = {
   answers: ANSWER_KEYS,
   hotspots: [...ANSWER_KEYS, 'risk', 'also'],
-  risks: ['id', 'title', 'item', 'severity', 'stakes', 'reason', 'fix', ...OUTCOME_KEYS, ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
-  triage: ['dismissed', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
-  conclusion: ['text', ...COMMON_KEYS],
-  decisions: ['question', 'risks', ...DECISION_TEXT_KEYS, 'decidedOn', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
-  guidelines: ['rating', 'why', 'next', ...COMMON_KEYS],
+  risks: [
+    'id',
+    'number',
+    'title',
+    'item',
+    'severity',
+    'stakes',
+    'exposure',
+    'reason',
+    'fix',
+    ...OUTCOME_KEYS,
+    ...ASSIGNMENT_KEYS,
+    ...COMMON_KEYS,
+  ],
+  triage: ['dismissed', 'risk', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
+  conclusion: ['text', ...MEETING_KEYS],
+  decisions: ['number', 'question', 'risks', ...DECISION_TEXT_KEYS, 'decidedOn', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
+  actions: ['number', 'action', 'risks', 'when', 'size', 'doneWhen', 'blocks', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
+  dependencies: ['number', 'name', 'role', 'outage', 'usedBy', ...COMMON_KEYS],
+  guidelines: ['rating', 'why', 'holds', 'gaps', 'risks', 'next', ...COMMON_KEYS],
 } as const satisfies Record<Section, readonly string[]>;
+
+/** The keys of one entry: the outcome of the meeting differs from the other parts of the conclusion. */
+export function keysOf(section: Section, id: string): readonly string[] {
+  if (section !== 'conclusion') return ENTRY_KEYS[section];
+  return id === 'meeting' ? MEETING_KEYS : STATEMENT_KEYS;
+}
 
 export const FILE_KEYS = ['version', 'by', 'on', ...Object.keys(ENTRY_KEYS), '$schema'];

@@ -1,12 +1,15 @@
 import type {
+  ActionEntry,
   Answer,
   AnswersFile,
   Assignment,
   Citation,
   DecisionEntry,
+  DependencyEntry,
   FileEntry,
   HotspotAnswer,
   ItemAnswer,
+  MeetingEntry,
   RatingEntry,
   RiskEntry,
   StatementEntry,
@@ -14,8 +17,8 @@ import type {
 } from '../../checklist/index.ts';
 import { InputError } from '../base/input-error.ts';
 import { FieldReader, type Fields, type Spellings } from './field-reader.ts';
-import { guidelineNumberOf, isFingerprint, isItemId, isReservedId, riskIdOf, STATEMENT_IDS } from './ids.ts';
-import { DECISION_TEXT_KEYS, ENTRY_KEYS, FILE_KEYS } from './keys.ts';
+import { CONCLUSION_IDS, guidelineNumberOf, isFingerprint, isItemId, isReservedId, riskIdOf, STATEMENT_IDS } from './ids.ts';
+import { DECISION_TEXT_KEYS, ENTRY_KEYS, FILE_KEYS, MEETING_KEYS, STATEMENT_KEYS } from './keys.ts';
 import { parseOutcome } from './parse-outcome.ts';
 import { parsePlace, splitNote } from './places.ts';
 import { parseTextTree, type Field, type Problem, type TextTree } from './text-tree.ts';
@@ -51,6 +54,16 @@ export const RATINGS: Spellings<RatingEntry['rating']> = [
   ['not met', /^(?:not[ _-]?|un)met\.?$/i],
   ['n/a', NOT_APPLICABLE],
   ['unknown', /^unknown\.?$/i],
+];
+export const SIZES: Spellings<NonNullable<ActionEntry['size']>> = [
+  ['S', /^s(?:mall)?\.?$/i],
+  ['M', /^m(?:edium)?\.?$/i],
+  ['L', /^l(?:arge)?\.?$/i],
+];
+export const VERDICTS: Spellings<MeetingEntry['verdict']> = [
+  ['approved', /^approved?\.?$/i],
+  ['approved with conditions', /^approved?[\s,_-]+with[\s_-]+conditions?\.?$/i],
+  ['changes required', /^changes?[\s_-]+(?:required|requested)\.?$/i],
 ];
 
 type Signature = Pick<FileEntry, 'by' | 'on'>;
@@ -113,17 +126,25 @@ class AnswersReader {
   }
 
   /** Call it after the risks are read, since a decision cannot have the id of one. */
-  #conclusion(fields: Fields): Pick<AnswersFile, 'conclusion' | 'decisions' | 'guidelines'> {
-    const statements = this.#read.mapping(fields.get('conclusion'), `\`conclusion\` must have the keys ${STATEMENT_IDS.join(', ')}`);
-    this.#read.rejectUnknown(statements, STATEMENT_IDS);
-    const byId = this.#read.mapping(fields.get('decisions'), '`decisions` must have ids as keys, such as `pay-once:`', { keepCase: true });
+  #conclusion(fields: Fields): Pick<AnswersFile, 'conclusion' | 'meeting' | 'decisions' | 'actions' | 'dependencies' | 'guidelines'> {
+    const statements = this.#read.mapping(fields.get('conclusion'), `\`conclusion\` must have the keys ${CONCLUSION_IDS.join(', ')}`);
+    this.#read.rejectUnknown(statements, CONCLUSION_IDS);
+    const byId = (section: string, example: string): readonly (readonly [string, Field])[] => [
+      ...this.#read.mapping(fields.get(section), `\`${section}\` must have ids as keys, such as \`${example}:\``, { keepCase: true }),
+    ];
     const ratings = this.#read.mapping(fields.get('guidelines'), '`guidelines` must have the numbers 1 to 10 as keys');
     const conclusion = STATEMENT_IDS.flatMap((id) => this.#statement(id, statements.get(id)) ?? []);
-    const decisions = [...byId].flatMap(([id, entry]) => this.#decision(id, entry) ?? []);
+    const meeting = this.#meeting(statements.get('meeting'));
+    const decisions = byId('decisions', 'pay-once').flatMap(([id, entry]) => this.#decision(id, entry) ?? []);
+    const actions = byId('actions', 'add-a-key').flatMap(([id, entry]) => this.#action(id, entry) ?? []);
+    const dependencies = byId('dependencies', 'redis').flatMap(([id, entry]) => this.#dependency(id, entry) ?? []);
     const guidelines = [...ratings].flatMap(([key, entry]) => this.#rating(key, entry) ?? []);
     return {
       ...(conclusion.length > 0 && { conclusion }),
       ...(decisions.length > 0 && { decisions }),
+      ...(meeting && { meeting }),
+      ...(actions.length > 0 && { actions }),
+      ...(dependencies.length > 0 && { dependencies }),
       ...(guidelines.length > 0 && { guidelines }),
     };
   }
@@ -131,30 +152,70 @@ class AnswersReader {
   /** Undefined while `text` is blank. */
   #statement(id: StatementEntry['id'], entry: Field | undefined): StatementEntry | undefined {
     if (entry === undefined) return undefined;
-    const fields = this.#fieldsOrShorthand(entry, ENTRY_KEYS.conclusion);
+    const fields = this.#fieldsOrShorthand(entry, STATEMENT_KEYS);
     const text = this.#read.text(fields.get('text'));
     const common = this.#common(entry, fields);
     return text === undefined ? undefined : { id, text, ...common };
+  }
+
+  /** Undefined while `verdict` is blank. */
+  #meeting(entry: Field | undefined): MeetingEntry | undefined {
+    if (entry === undefined) return undefined;
+    const fields = this.#fieldsOrShorthand(entry, MEETING_KEYS);
+    const verdict = this.#read.choice(fields.get('verdict'), 'the outcome of the meeting', VERDICTS);
+    const rest = { ...this.#read.texts(fields, ['why']), ...this.#common(entry, fields) };
+    return verdict && { verdict, ...rest };
   }
 
   #decision(id: string, entry: Field): DecisionEntry | undefined {
     const fields = this.#fields(entry, ENTRY_KEYS.decisions);
     if ([...fields.values()].every(isBlank)) return undefined;
     if (isBlank(fields.get('question'))) this.#read.report(entry, 'this decision needs `question`');
-    if (isItemId(id) || isFingerprint(id) || isReservedId(id) || this.#risksById.has(id))
+    // Stored files can have a decision with the id `meeting`.
+    if (isItemId(id) || isFingerprint(id) || (isReservedId(id) && id.toLowerCase() !== 'meeting') || this.#risksById.has(id))
       this.#read.report(entry, `'${id}' names a risk or another kind of entry; give this decision another id`);
     const question = this.#read.text(fields.get('question'));
-    const risks = this.#read.list(fields.get('risks'));
-    const listed = Array.isArray(fields.get('risks')?.value) ? risks : risks.flatMap((text) => text.split(/\s*,\s*/).filter(Boolean));
-    const texts: Partial<Record<(typeof DECISION_TEXT_KEYS)[number], string>> = {};
-    for (const key of DECISION_TEXT_KEYS) {
-      const text = this.#read.text(fields.get(key.toLowerCase()));
-      if (text !== undefined) texts[key] = text;
-    }
+    const risks = this.#read.names(fields.get('risks'));
+    const texts = { ...this.#number(fields), ...this.#read.texts(fields, DECISION_TEXT_KEYS) };
     const decidedOn = this.#read.date(fields.get('decidedon'));
     const common = this.#common(entry, fields);
     if (question === undefined) return undefined;
-    return { id, question, risks: [...new Set(listed)], ...texts, ...(decidedOn && { decidedOn }), ...common };
+    return { id, question, risks, ...texts, ...(decidedOn && { decidedOn }), ...common };
+  }
+
+  #action(id: string, entry: Field): ActionEntry | undefined {
+    const fields = this.#fields(entry, ENTRY_KEYS.actions);
+    if ([...fields.values()].every(isBlank)) return undefined;
+    if (isBlank(fields.get('action'))) this.#read.report(entry, 'this action needs `action`');
+    const { action, ...texts } = this.#read.texts(fields, ['action', 'when', 'doneWhen']);
+    const risks = this.#read.names(fields.get('risks'));
+    const size = this.#read.choice(fields.get('size'), 'the size', SIZES);
+    const blocks = this.#isTrue(fields, 'blocks');
+    const common = { ...this.#number(fields), ...this.#common(entry, fields) };
+    return action === undefined ? undefined : { id, action, risks, ...texts, ...(size && { size }), ...(blocks && { blocks }), ...common };
+  }
+
+  /** Without `name`, its key is its name. */
+  #dependency(id: string, entry: Field): DependencyEntry | undefined {
+    const fields = this.#fields(entry, ENTRY_KEYS.dependencies);
+    if ([...fields.values()].every(isBlank)) return undefined;
+    const texts = this.#read.texts(fields, ['name', 'role', 'outage']);
+    const usedBy = this.#read.names(fields.get('usedby'));
+    return { id, name: id, ...texts, ...(usedBy.length > 0 && { usedBy }), ...this.#number(fields), ...this.#common(entry, fields) };
+  }
+
+  /** `3`, or the label `R3`. */
+  #number(fields: Fields): { readonly number?: number } {
+    const text = this.#read.text(fields.get('number'));
+    if (text === undefined) return {};
+    const number = Number(text.replace(/^[rda]/i, ''));
+    if (Number.isSafeInteger(number) && number > 0) return { number };
+    this.#read.report(fields.get('number'), `\`number\` must be a whole number from 1, not '${text}'`);
+    return {};
+  }
+
+  #isTrue(fields: Fields, key: string): boolean {
+    return this.#read.choice(fields.get(key.toLowerCase()), `\`${key}\``, BOOLEANS) === 'true';
   }
 
   /** Undefined while `rating` is blank. */
@@ -169,10 +230,10 @@ class AnswersReader {
     this.#ratingLines.set(guideline, this.#tree.lineOf(entry));
     const fields = this.#fieldsOrShorthand(entry, ENTRY_KEYS.guidelines);
     const rating = this.#read.choice(fields.get('rating'), 'the rating', RATINGS);
-    const why = this.#read.text(fields.get('why'));
-    const next = this.#read.text(fields.get('next'));
+    const texts = this.#read.texts(fields, ['why', 'holds', 'gaps', 'next']);
+    const risks = this.#read.names(fields.get('risks'));
     const common = this.#common(entry, fields);
-    return rating && { guideline, rating, ...(why && { why }), ...(next && { next }), ...common };
+    return rating && { guideline, rating, ...texts, ...(risks.length > 0 && { risks }), ...common };
   }
 
   #itemAnswer(item: string, entry: Field): ItemAnswer | undefined {
@@ -246,21 +307,24 @@ class AnswersReader {
   #risk(entry: Field): RiskEntry | undefined {
     const fields = this.#fields(entry, ENTRY_KEYS.risks);
     if ([...fields.values()].every(isBlank)) return undefined;
-    const missing = ['title', 'item', 'severity'].filter((key) => isBlank(fields.get(key)));
+    const missing = ['title', 'severity'].filter((key) => isBlank(fields.get(key)));
     if (missing.length > 0) this.#read.report(entry, `this risk needs ${missing.map((key) => `\`${key}\``).join(', ')}`);
     const title = this.#read.text(fields.get('title'));
     const item = this.#read.text(fields.get('item'));
     if (item !== undefined && !isItemId(item)) this.#read.report(fields.get('item'), `'${item}' is not an item id such as 4.6`);
     const severity = this.#read.choice(fields.get('severity'), 'the severity', SEVERITIES);
     const stakes = this.#read.choice(fields.get('stakes'), 'the stakes', STAKES);
-    const reason = this.#read.text(fields.get('reason'));
-    const fix = this.#read.text(fields.get('fix'));
-    const isOutcomeProposed = this.#read.choice(fields.get('outcomeproposed'), '`outcomeProposed`', BOOLEANS) === 'true';
-    const common = { ...parseOutcome(fields, this.#read, isOutcomeProposed), ...this.#common(entry, fields) };
-    if (title === undefined || item === undefined || severity === undefined) return undefined;
+    const exposure = this.#isTrue(fields, 'exposure');
+    const rest = {
+      ...this.#number(fields),
+      ...this.#read.texts(fields, ['reason', 'fix']),
+      ...parseOutcome(fields, this.#read, this.#isTrue(fields, 'outcomeProposed')),
+      ...this.#common(entry, fields),
+    };
+    if (title === undefined || severity === undefined) return undefined;
     const id = this.#read.text(fields.get('id')) ?? riskIdOf(title);
     this.#checkRiskId(id, entry);
-    return { id, title, item, severity, ...(stakes && { stakes }), ...(reason && { reason }), ...(fix && { fix }), ...common };
+    return { id, title, ...(item && { item }), severity, ...(stakes && { stakes }), ...(exposure && { exposure }), ...rest };
   }
 
   #checkRiskId(id: string, field: Field): void {
@@ -272,7 +336,7 @@ class AnswersReader {
     this.#risksById.set(id, field);
   }
 
-  /** Undefined while it neither dismisses nor assigns. */
+  /** Undefined while it does not dismiss, cover or assign. */
   #triage(id: string, entry: Field): TriageEntry | undefined {
     const fields = this.#fields(entry, ENTRY_KEYS.triage);
     const dismissed = this.#read.text(fields.get('dismissed'));
@@ -280,8 +344,9 @@ class AnswersReader {
       this.#read.report(fields.get('dismissed'), `\`dismissed\` takes the reason, not '${dismissed}'; leave it out to keep the risk`);
     }
     const common = this.#common(entry, fields);
-    if ((dismissed ?? common.owner ?? common.due ?? common.ticket) === undefined) return undefined;
-    return { id, ...(dismissed && { dismissed }), ...common };
+    const risk = this.#read.text(fields.get('risk'));
+    if ((dismissed ?? risk ?? common.owner ?? common.due ?? common.ticket) === undefined) return undefined;
+    return { id, ...(dismissed && { dismissed }), ...(risk && { risk }), ...common };
   }
 
   #common(entry: Field, fields: Fields): FileEntry & Assignment {
@@ -290,7 +355,7 @@ class AnswersReader {
     const ticket = this.#read.text(fields.get('ticket'));
     const confirmedBy = this.#read.list(fields.get('confirmedby')).join(', ');
     const places = this.#read.elements(fields.get('places')).flatMap((place) => this.#citation(place) ?? []);
-    const proposed = this.#read.choice(fields.get('proposed'), '`proposed`', BOOLEANS) === 'true';
+    const proposed = this.#isTrue(fields, 'proposed');
     return {
       ...this.#defaults,
       ...this.#signature(fields),
@@ -321,10 +386,9 @@ class AnswersReader {
       this.#read.report(place, citation);
       return undefined;
     }
-    this.#read.rejectUnknown(fields, ['at', 'note', 'digest']);
-    const digest = this.#read.text(fields.get('digest'));
+    this.#read.rejectUnknown(fields, ['at', 'note', 'inline', 'digest']);
     const note = [typed?.note, this.#read.text(fields.get('note'))].filter(Boolean).join('; ');
-    return { ...citation, ...(note && { note }), ...(digest && { digest }) };
+    return { ...citation, ...(note && { note }), ...this.#read.texts(fields, ['inline', 'digest']) };
   }
 
   #fields(entry: Field, keys: readonly string[]): Fields {

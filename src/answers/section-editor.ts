@@ -1,6 +1,6 @@
 /** Changes and adds many entries of a section with one parse of the file, in a form that survives a merge. */
 import type { Section } from './entry-edit.ts';
-import { guidelineNumberOf, riskIdOf, STATEMENT_IDS } from './ids.ts';
+import { CONCLUSION_IDS, guidelineNumberOf, riskIdOf } from './ids.ts';
 import { ENTRY_KEYS } from './keys.ts';
 import { addMarks, editMarked, markOf, sectionMarkOf } from './merge-marks.ts';
 import type { Content } from './stored-entries.ts';
@@ -28,7 +28,7 @@ export function membersById(source: YamlSource, section: Section): ReadonlyMap<s
 function idOf(source: YamlSource, section: Section, path: Path): string {
   const key = String(path.at(-1)).trim();
   if (section === 'guidelines') return `G${String(guidelineNumberOf(key))}`;
-  if (section !== 'risks') return section === 'triage' || section === 'decisions' ? key : key.toLowerCase();
+  if (section !== 'risks') return section === 'hotspots' || section === 'conclusion' ? key.toLowerCase() : key;
   const title = source.textOf(path, 'title');
   return source.textOf(path, 'id') ?? (title === undefined ? '' : riskIdOf(title));
 }
@@ -141,7 +141,7 @@ function compareIds(a: string, b: string): number {
 
 /** Item 4.10 follows 4.9, and the conclusion has its own order. */
 function sortKey(id: string): string {
-  const statement = STATEMENT_IDS.findIndex((one) => one === id);
+  const statement = CONCLUSION_IDS.findIndex((one) => one === id);
   if (statement !== -1) return String(statement);
   return /^(?:G\d+|\d+\.\d+)$/.test(id) ? id.replace(/\d+/g, (digits) => digits.padStart(3, '0')) : id;
 }

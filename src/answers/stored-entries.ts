@@ -18,14 +18,27 @@ export interface StoredEntry {
 }
 
 export function storedEntries(file: AnswersFile): readonly StoredEntry[] {
-  const { items, hotspots = [], risks = [], triage = [], conclusion = [], decisions = [], guidelines = [] } = file;
+  const {
+    items,
+    hotspots = [],
+    risks = [],
+    triage = [],
+    conclusion = [],
+    decisions = [],
+    actions = [],
+    dependencies = [],
+    guidelines = [],
+  } = file;
+  const meeting = file.meeting ? [{ id: 'meeting', ...file.meeting }] : [];
   return [
     ...items.map(({ item, at, ...values }) => stored('answers', item, at.line, values)),
     ...hotspots.map(({ fingerprint, at, ...values }) => stored('hotspots', fingerprint, at.line, values)),
     ...risks.map(({ id, at, ...values }) => stored('risks', id, at.line, values)),
     ...triage.map(({ id, at, ...values }) => stored('triage', id, at.line, values)),
-    ...conclusion.map(({ id, at, ...values }) => stored('conclusion', id, at.line, values)),
+    ...[...conclusion, ...meeting].map(({ id, at, ...values }) => stored('conclusion', id, at.line, values)),
     ...decisions.map(({ id, at, ...values }) => stored('decisions', id, at.line, values)),
+    ...actions.map(({ id, at, ...values }) => stored('actions', id, at.line, values)),
+    ...dependencies.map(({ id, at, ...values }) => stored('dependencies', id, at.line, values)),
     ...guidelines.map(({ guideline, at, ...values }) => stored('guidelines', `G${guideline}`, at.line, values)),
   ];
 }
@@ -41,19 +54,22 @@ export function contentOf(section: Section, id: string, values: EntryValues): Co
     places: values.places?.map(placeValue),
     evidence: values.evidence?.map((text) => text.trim()).filter((text) => text !== ''),
     risks: [...new Set(values.risks)],
+    usedBy: [...new Set(values.usedBy?.flatMap((name) => name.trim() || []))],
     also: [...new Set(values.also)].filter((other) => other !== id),
   };
   const content: Content = {};
   for (const key of ENTRY_KEYS[section]) {
     const given = all[key];
     const value = typeof given === 'string' ? given.trim() : given;
-    if (value === true || (value && value.length > 0)) content[key] = value;
+    if (value === true || typeof value === 'number' || (value && value.length > 0)) content[key] = value;
   }
   return content;
 }
 
 function placeValue(citation: Citation): Value {
   const at = formatPlace(citation);
-  const { note, digest } = citation;
-  return (note ?? digest) === undefined ? at : { at, ...(note && { note }), ...(digest && { digest }) };
+  const { note, inline, digest } = citation;
+  return (note ?? inline ?? digest) === undefined
+    ? at
+    : { at, ...(note && { note }), ...(inline && { inline }), ...(digest && { digest }) };
 }

@@ -1,6 +1,6 @@
 /** Writes values as YAML that this reader and other YAML tools read back unchanged. */
 
-export type Value = string | boolean | Value[] | { [key: string]: Value };
+export type Value = string | number | boolean | Value[] | { [key: string]: Value };
 
 const PLAIN_TEXT = /^[\p{L}\p{N}][\p{L}\p{N} _.,;:/()'@%+=?!-]*$/u;
 /** What other tools take for null, a boolean or a number. */
@@ -9,7 +9,7 @@ const INVISIBLE = /(?! )[\p{C}\p{Z}\uFFFD]/gu;
 
 /** A key or a value on one line. Inside `{}` or `[]`, more characters need quotes. */
 export function inline(value: Value, inFlow: boolean): string {
-  if (typeof value === 'boolean') return String(value);
+  if (typeof value === 'boolean' || typeof value === 'number') return String(value);
   if (typeof value === 'string') return needsQuotes(value, inFlow) ? quoted(value) : value;
   if (Array.isArray(value)) return `[${value.map((element) => inline(element, true)).join(', ')}]`;
   const pairs = Object.entries(value).map(([key, member]) => `${inline(key, true)}: ${inline(member, true)}`);

@@ -163,8 +163,8 @@ function linesOf({ path, line, endLine }: CitedLines): CitedLines {
   return { path, line, ...(endLine !== undefined && { endLine }) };
 }
 
-function noteOf({ note }: Pick<Citation, 'note'>): Pick<Citation, 'note'> {
-  return note === undefined ? {} : { note };
+function noteOf({ note, inline }: Citation): Pick<Citation, 'note' | 'inline'> {
+  return { ...(note !== undefined && { note }), ...(inline !== undefined && { inline }) };
 }
 
 function label({ path, line, endLine }: CitedLines): string {

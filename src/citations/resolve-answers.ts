@@ -21,6 +21,9 @@ export function resolveAnswers(file: AnswersFile, citations: Citations, { hotspo
     ...(file.triage && { triage: followFindings(file.triage, findings, citations).map(resolved) }),
     ...(file.conclusion && { conclusion: file.conclusion.map(resolved) }),
     ...(file.decisions && { decisions: file.decisions.map(resolved) }),
+    ...(file.actions && { actions: file.actions.map(resolved) }),
+    ...(file.dependencies && { dependencies: file.dependencies.map(resolved) }),
+    ...(file.meeting && { meeting: resolved(file.meeting) }),
     ...(file.guidelines && { guidelines: file.guidelines.map(resolved) }),
   };
 }

@@ -18,6 +18,8 @@ const SECTIONS = {
   triage: { id: hash, values: { owner: 'Same' } },
   conclusion: { id: (n: number) => ['scope', 'system', 'recommendation'][n % 3] ?? '', values: { text: 'Same' } },
   decisions: { id: (n: number) => `d${n}`, values: { question: 'Same', proposal: 'Same' } },
+  actions: { id: (n: number) => `action-${n}`, values: { number: 1, action: 'Same', size: 'S', blocks: true } },
+  dependencies: { id: (n: number) => `store-${n}`, values: { number: 1, name: 'Same', usedBy: ['API'] } },
   guidelines: { id: (n: number) => `G${n + 1}`, values: { rating: 'met', why: 'Same' } },
 } as const;
 const NAMES = Object.keys(SECTIONS) as Section[];

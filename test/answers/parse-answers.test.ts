@@ -47,7 +47,7 @@ describe('the entries of an answers file', () => {
     [`${RISK}||||||| base`, /:6: this is a conflict marker/],
     ['```', /:2: this is a Markdown code fence/],
     ['risks:\n  title: x', /:2: `risks` must be a list/],
-    ['risks:\n- title: x', /:3: this risk needs `item`, `severity`/],
+    ['risks:\n- title: x', /:3: this risk needs `severity`/],
     [`${RISK}  stakes: fame`, /:6: the stakes must be money, work, request or telemetry/],
     [`${RISK}  palces: a.ts:1`, /:6: .*did you mean 'places'/],
     [`${RISK}  places:\n  - a.ts:1:7\n  - a.ts`, /^f.yml:8: 'a.ts' is not a place/],

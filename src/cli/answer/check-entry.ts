@@ -15,7 +15,9 @@ const USAGE: Readonly<Record<Section, string>> = {
   conclusion: 'is a part of the conclusion, which takes --recommendation, --system or --scope, and --place',
   decisions:
     'is a decision, which takes --decision, --risks, --proposal, --alternative, --caution, --ask, --done-when, --decided, --owner, --due or --ticket',
-  guidelines: 'is a guideline, which takes --rating, --why and --next',
+  actions: 'is an action, which takes --action, --risks, --when, --size, --done-when, --blocks, --owner, --due or --ticket',
+  dependencies: 'is a dependency, which takes --dependency, --role, --outage and --used-by',
+  guidelines: 'is a guideline, which takes --rating, --why, --holds, --gaps, --risks and --next',
 };
 
 const ANSWER_ADVICE = {
