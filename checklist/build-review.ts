@@ -1,7 +1,8 @@
 import type { Hotspot } from '../rules/finding.ts';
 import type { Analysis } from '../src/engine/result.ts';
 import type { SystemModel } from '../src/system/index.ts';
-import { conclusionOf, decisionsOf, ratingOf } from './answers/conclusion.ts';
+import { conclusionOf, decisionsOf, namedDependenciesOf, plannedActionsOf, ratingOf } from './answers/conclusion.ts';
+import { addressFinder } from './answers/covers.ts';
 import { isDismissal } from './answers/dismissals.ts';
 import { openHotspotsOf } from './answers/hotspot-groups.ts';
 import { reviewHotspotAnswers, settleHotspots } from './answers/hotspots.ts';
@@ -50,14 +51,17 @@ export function buildReview(
   const reviewed = withDismissedHotspots(selected, ofHotspots);
   const recorded = reviewerRisks(file, reviewed);
   const { items, answers } = judgeWithAnswers(reviewed, file.items, ofHotspots, recorded);
-  const judged = guidelines.map((guideline) => judgeGuideline(guideline, items, ratingOf(guideline.number, file, reviewed)));
   const hotspotAnswers = reviewHotspotAnswers(file, reviewed);
-  const triage = reviewTriage(triaged, items, reviewed);
-  const found = systemRisks(items, reviewed).map((risk) => withTriage(risk, triaged));
+  const triage = reviewTriage(file, items, reviewed);
+  const found = systemRisks(items, reviewed, addressFinder(file, recorded, meta.date)).map((risk) => withTriage(risk, triaged));
   const ranked = rankRisks(found, recorded.open);
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
   const conclusion = conclusionOf(file);
-  const decisions = decisionsOf(file, ranked, reviewed);
+  const context = { file, reviewed, ranked, closed: recorded.closed };
+  const judged = guidelines.map((guideline) => judgeGuideline(guideline, items, ratingOf(guideline, context)));
+  const decisions = decisionsOf(context);
+  const plannedActions = plannedActionsOf(context);
+  const namedDependencies = namedDependenciesOf(context, system?.services ?? []);
   const background = backgroundWork(reviewed);
   const causes = openCauses(items, answers, reviewed);
   const workers = reviewed.contain('listing the background work', () => workerTable(reviewed));
@@ -102,11 +106,13 @@ export function buildReview(
     ...(actions.length > 0 && { actions }),
     ...(conclusion && { conclusion }),
     ...(decisions.length > 0 && { decisions }),
+    ...(plannedActions.length > 0 && { plannedActions }),
+    ...(namedDependencies.length > 0 && { namedDependencies }),
   };
 }
 
 function judgeGuideline(
-  { number, title, items: asked }: Guideline,
+  { number, title, question, items: asked }: Guideline,
   judged: readonly ItemReview[],
   rating?: GuidelineRating,
 ): GuidelineReview {
@@ -114,7 +120,7 @@ function judgeGuideline(
   const counts: Record<ItemVerdict, number> = { fail: 0, partial: 0, review: 0, accepted: 0, pass: 0, 'n/a': 0 };
   for (const { verdict } of items) counts[verdict] += 1;
   const verdict = WORST_FIRST.find((one) => counts[one] > 0) ?? 'n/a';
-  return { number, title, verdict, counts, evidence: countEvidence(items), items, ...(rating && { rating }) };
+  return { number, title, question, verdict, counts, evidence: countEvidence(items), items, ...(rating && { rating }) };
 }
 
 const WORST_FIRST = ['fail', 'partial', 'review', 'accepted', 'pass', 'n/a'] as const satisfies readonly ItemVerdict[];

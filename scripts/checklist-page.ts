@@ -16,7 +16,13 @@ export function checklistPage(guidelines: readonly Guideline[]): string {
       ({ number, title }) => `${number}. [${title}](#${number}-${title.toLowerCase().replaceAll(',', '').replaceAll(' ', '-')})`,
     ),
     '',
-    ...guidelines.flatMap(({ number, title, items }) => [`## ${number}. ${title}`, '', ...items.flatMap(itemSection)]),
+    ...guidelines.flatMap(({ number, title, question, items }) => [
+      `## ${number}. ${title}`,
+      '',
+      question,
+      '',
+      ...items.flatMap(itemSection),
+    ]),
   ].join('\n');
 }
 

@@ -6,7 +6,14 @@ import type { Reviewed } from '../scope/reviewed.ts';
 export function citationsOf({ citations, places = [] }: FileEntry): readonly ResolvedCitation[] {
   return (
     citations ??
-    places.map(({ path, line, endLine, note }) => ({ path, line, ...(endLine && { endLine }), status: 'untracked', ...(note && { note }) }))
+    places.map(({ path, line, endLine, note, inline }) => ({
+      path,
+      line,
+      ...(endLine && { endLine }),
+      status: 'untracked',
+      ...(note && { note }),
+      ...(inline && { inline }),
+    }))
   );
 }
 

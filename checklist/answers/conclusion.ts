@@ -1,114 +1,164 @@
-/** The recommendation, decisions and ratings of `design-review.yml`, as a review shows them. */
-import { riskKinds, riskOfRule } from '../guidelines/risk-kinds.ts';
+/** The statements, decisions, actions, dependencies and ratings of `design-review.yml`, as a review shows them. */
+import type { Guideline } from '../guidelines/item.ts';
+import { numberClash, numbersOf } from '../model/numbers.ts';
 import type {
+  ActionEntry,
   AnswersFile,
   Conclusion,
   Decision,
   DecisionEntry,
   FileEntry,
   GuidelineRating,
+  NamedDependency,
+  PlannedAction,
   Provenance,
-  RankedRisk,
   Review,
+  TrackedEntry,
 } from '../model/review.ts';
-import { namesFingerprint, printedId, shortId } from '../model/short-id.ts';
-import type { Reviewed } from '../scope/reviewed.ts';
-import { isAccepted } from './accepted.ts';
+import { printedId } from '../model/short-id.ts';
 import { assignmentOf } from './assignment.ts';
 import { citationsOf, isInScope, isStale, missingPlace, whyStale } from './cited-code.ts';
-import { dismissesFinding } from './dismissals.ts';
-import { fingerprintsOf } from './hotspots.ts';
-import { coverFinder } from './risk-outcome.ts';
+import { definedFields } from './defined-fields.ts';
+import { resolveRisks, type RiskContext, type RiskReferences } from './risk-references.ts';
 
-const DECISION_TEXTS = ['proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided', 'decidedOn'] as const;
+const DECISION_TEXTS = ['question', 'scenario', 'proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided', 'decidedOn'] as const;
 
 /** Undefined if the file has no part of it. */
-export function conclusionOf({ conclusion = [] }: AnswersFile): Conclusion | undefined {
-  if (conclusion.length === 0) return undefined;
-  return Object.fromEntries(
-    conclusion.map((entry) => [entry.id, { text: entry.text, ...provenanceOf(entry, `The conclusion's ${entry.id}`) }]),
-  );
+export function conclusionOf({ conclusion = [], meeting }: AnswersFile): Conclusion | undefined {
+  if (conclusion.length === 0 && meeting === undefined) return undefined;
+  return {
+    ...Object.fromEntries(
+      conclusion.map((entry) => [entry.id, { text: entry.text, ...provenanceOf(entry, `The conclusion's ${entry.id}`) }]),
+    ),
+    ...(meeting && { meeting: { ...definedFields(meeting, ['verdict', 'why']), ...provenanceOf(meeting, "The meeting's outcome") } }),
+  };
 }
 
-/** Undefined if the guideline is unrated, or the rating cites only code outside the reviewed part. */
-export function ratingOf(guideline: number, { guidelines = [] }: AnswersFile, reviewed: Reviewed): GuidelineRating | undefined {
-  const entry = guidelines.find((one) => one.guideline === guideline);
-  if (entry === undefined || !isInScope(entry, reviewed)) return undefined;
-  const { rating, why, next } = entry;
+/** Undefined if the guideline is unrated, or the rating's code and risks are outside the reviewed part. */
+export function ratingOf({ number, items }: Guideline, context: RiskContext): GuidelineRating | undefined {
+  const entry = context.file.guidelines?.find(({ guideline }) => guideline === number);
+  if (entry === undefined) return undefined;
+  const { risks = [] } = entry;
+  const named = resolveRisks(risks, context);
+  if (named.open.length === 0 && !isInScope(entry, context.reviewed)) return undefined;
+  const underItems = (listed: RiskContext['ranked' | 'closed']): readonly string[] =>
+    listed.flatMap((risk) => ('origin' in risk && items.some(({ id }) => risk.items.includes(id)) ? risk.id : []));
+  const { open, closed } = risks.length > 0 ? named : { open: underItems(context.ranked), closed: underItems(context.closed) };
   return {
-    rating,
-    ...(why !== undefined && { why }),
-    ...(next !== undefined && { next }),
-    ...provenanceOf(entry, `The rating of guideline ${guideline}`),
+    ...definedFields(entry, ['rating', 'why', 'holds', 'gaps', 'next']),
+    ...(open.length > 0 && { risks: open }),
+    ...(closed.length > 0 && { closedRisks: closed }),
+    ...provenanceOf(entry, `The rating of guideline ${number}`, [unmatchedRisks(named)]),
   };
 }
 
 /** By the rank of their worst open risk. A review of one part has only the decisions that concern it. */
-export function decisionsOf(file: AnswersFile, ranked: readonly RankedRisk[], reviewed: Reviewed): readonly Decision[] {
-  const order = [...new Set(ranked.map(({ id }) => id))];
-  const rankOf = ({ risks: [worst] }: Decision): number => (worst === undefined ? order.length : order.indexOf(worst));
-  return (file.decisions ?? [])
-    .flatMap((entry) => {
-      const named = entry.risks.map((id) => risksNamed(id, file, reviewed));
-      const open = order.filter((id) => named.some((ids) => ids?.includes(id)));
-      const concernsPart = entry.risks.length > 0 ? open.length > 0 : isInScope(entry, reviewed);
-      if (reviewed.isPartial && !concernsPart) return [];
-      // A review of one part does not see the findings of the others.
-      const unmatched = reviewed.isPartial ? [] : entry.risks.filter((_id, index) => named[index] === undefined);
-      return decisionOf(entry, open, unmatched, reviewed.date);
+export function decisionsOf(context: RiskContext): readonly Decision[] {
+  const { file, ranked, reviewed } = context;
+  const { decisions = [] } = file;
+  const numbers = numbersOf(decisions);
+  const rankOf = ({ risks: [worst] }: Decision): number =>
+    worst === undefined ? ranked.length : ranked.findIndex(({ id }) => id === worst);
+  return decisions
+    .flatMap((entry): Decision | [] => {
+      const named = resolveRisks(entry.risks, context);
+      if (!concernsReview(entry, named.open, context)) return [];
+      return { ...tracked(entry, named, numbers), ...definedFields(entry, DECISION_TEXTS), ...overdueOn(reviewed.date, entry) };
     })
-    .sort((a, b) => rankOf(a) - rankOf(b));
+    .sort((a, b) => rankOf(a) - rankOf(b) || compareNumbers(a, b));
 }
 
-/** The ids of the risks that `id` stands for, open or not. Undefined if it matches nothing. */
-function risksNamed(id: string, { risks = [], items, hotspots = [] }: AnswersFile, reviewed: Reviewed): readonly string[] | undefined {
-  if (Object.hasOwn(riskKinds, id) || risks.some((risk) => risk.id === id) || items.some(({ item }) => item === id)) return [id];
-  const isNamed = (fingerprint: string): boolean => namesFingerprint(id, fingerprint);
-  const answer = hotspots.find((given) => [...fingerprintsOf(given), ...Object.values(given.recordedIds ?? {})].some(isNamed));
-  if (answer) return [coverFinder(risks, reviewed.date)(answer)?.id ?? shortId(answer.fingerprint)];
-  const finding = reviewed.findings.find(({ fingerprint }) => isNamed(fingerprint));
-  if (finding === undefined) return undefined;
-  const risk = riskOfRule.get(finding.rule);
-  const isClosed = isAccepted(finding, reviewed.date) || reviewed.dismissals.some((entry) => dismissesFinding(entry, finding));
-  return risk === undefined || isClosed ? [] : [risk];
+/** By number. A review of one part has those with a risk there, open or closed. */
+export function plannedActionsOf(context: RiskContext): readonly PlannedAction[] {
+  const { actions = [] } = context.file;
+  const numbers = numbersOf(actions);
+  return actions
+    .flatMap((entry): PlannedAction | [] => {
+      const named = resolveRisks(entry.risks, context);
+      if (!concernsReview(entry, [...named.open, ...named.closed], context)) return [];
+      const terms = definedFields(entry, ['action', 'when', 'size', 'doneWhen', 'blocks']);
+      if (!named.areAllClosed) return { ...tracked(entry, named, numbers), ...terms, ...overdueOn(context.reviewed.date, entry) };
+      // Doing the work changes the cited code, so that needs no recheck.
+      return { ...tracked({ ...entry, citations: [] }, named, numbers), citations: citationsOf(entry), ...terms, done: true };
+    })
+    .sort(compareNumbers);
 }
 
-function decisionOf(entry: DecisionEntry, risks: readonly string[], unmatched: readonly string[], date: string): Decision {
-  const { id, question, due } = entry;
-  const subject = `The decision ${id}`;
-  const provenance = provenanceOf(entry, subject);
+/** By number, without those of other services. A name in `usedBy` that is no known service may mean the reviewed one. */
+export function namedDependenciesOf(
+  { file, reviewed }: RiskContext,
+  services: readonly { readonly name: string }[],
+): readonly NamedDependency[] {
+  const { dependencies = [] } = file;
+  const numbers = numbersOf(dependencies);
+  const shortName = (name: string): string => name.slice(name.lastIndexOf('/') + 1).toLowerCase();
+  const isAmong = (known: typeof services, user: string): boolean => known.some(({ name }) => shortName(name) === shortName(user));
+  return dependencies
+    .filter((entry) => {
+      const { usedBy = [] } = entry;
+      if (usedBy.some((user) => isAmong(reviewed.system.services, user))) return true;
+      const isOfOthers = reviewed.isPartial && usedBy.length > 0 && usedBy.every((user) => isAmong(services, user));
+      return !isOfOthers && isInScope(entry, reviewed);
+    })
+    .sort((a, b) => (numbers.get(a.id) ?? 0) - (numbers.get(b.id) ?? 0))
+    .map((entry) => ({
+      ...definedFields(entry, ['id', 'name', 'role', 'outage', 'usedBy']),
+      ...provenanceOf(entry, `The dependency ${entry.id}`),
+    }));
+}
+
+function concernsReview(entry: DecisionEntry | ActionEntry, listed: readonly string[], { reviewed }: RiskContext): boolean {
+  return !reviewed.isPartial || (entry.risks.length > 0 ? listed.length > 0 : isInScope(entry, reviewed));
+}
+
+function tracked(entry: DecisionEntry | ActionEntry, named: RiskReferences, numbers: ReadonlyMap<string, number>): TrackedEntry {
+  const [noun, letter] = 'action' in entry ? ['action', 'A'] : ['decision', 'D'];
+  const number = numbers.get(entry.id);
+  return {
+    id: entry.id,
+    ...(number !== undefined && { number }),
+    risks: named.open,
+    ...(named.closed.length > 0 && { closedRisks: named.closed }),
+    ...assignmentOf(entry),
+    ...provenanceOf(entry, `The ${noun} ${entry.id}`, [unmatchedRisks(named), numberClash(entry, number, letter)]),
+  };
+}
+
+function compareNumbers(a: TrackedEntry, b: TrackedEntry): number {
+  return (a.number ?? 0) - (b.number ?? 0);
+}
+
+function overdueOn(date: string, { due }: DecisionEntry | ActionEntry): Pick<TrackedEntry, 'overdue'> {
+  return due !== undefined && due < date ? { overdue: true } : {};
+}
+
+function unmatchedRisks({ unmatched }: RiskReferences): string | undefined {
+  if (unmatched.length === 0) return undefined;
+  return `names ${unmatched.map(printedId).join(', ')}, but no risk or finding has such an id. Correct or remove it.`;
+}
+
+/** Each of `faults` continues a sentence that starts with `subject`. */
+function provenanceOf(entry: FileEntry, subject: string, faults: readonly (string | undefined)[] = []): Provenance {
   const problems = [
-    provenance.problem,
-    unmatched.length > 0 &&
-      `${subject} names ${unmatched.map(printedId).join(', ')}, but no risk or finding has such an id. Correct or remove it.`,
+    isStale(entry) ? `${subject} needs a recheck: ${whyStale(entry) ?? ''}.` : missingPlace(entry, subject)?.problem,
+    ...faults.map((fault) => fault && `${subject} ${fault}`),
   ].filter(Boolean);
   return {
-    id,
-    question,
-    risks,
-    ...Object.fromEntries(DECISION_TEXTS.flatMap((key) => (entry[key] === undefined ? [] : [[key, entry[key]] as const]))),
-    ...assignmentOf(entry),
-    ...(due !== undefined && due < date && { overdue: true }),
-    ...provenance,
+    citations: citationsOf(entry),
+    entry: entry.at,
+    ...definedFields(entry, ['by', 'on', 'confirmedBy']),
+    ...(entry.proposed && { proposed: true }),
+    ...(isStale(entry) && { stale: true }),
     ...(problems.length > 0 && { problem: problems.join(' ') }),
   };
 }
 
-function provenanceOf(entry: FileEntry, subject: string): Provenance {
-  const { at, by, on, confirmedBy, proposed } = entry;
-  return {
-    citations: citationsOf(entry),
-    entry: at,
-    ...(by !== undefined && { by }),
-    ...(on !== undefined && { on }),
-    ...(confirmedBy !== undefined && { confirmedBy }),
-    ...(proposed && { proposed }),
-    ...(isStale(entry) ? { stale: true, problem: `${subject} needs a recheck: ${whyStale(entry) ?? ''}.` } : missingPlace(entry, subject)),
-  };
-}
-
-/** Every statement, decision and rating of a review. */
-export function conclusionParts({ conclusion = {}, decisions = [], guidelines }: Review): readonly Provenance[] {
+/** Every entry of a review's conclusion. */
+export function conclusionParts(review: Review): readonly Provenance[] {
+  const { conclusion = {}, decisions = [], plannedActions = [], namedDependencies = [], guidelines } = review;
+  const { recommendation, system, scope, meeting } = conclusion;
   const ratings = guidelines.map(({ rating }) => rating);
-  return [conclusion.recommendation, conclusion.system, conclusion.scope, ...decisions, ...ratings].filter((part) => part !== undefined);
+  return [recommendation, system, scope, meeting, ...decisions, ...plannedActions, ...namedDependencies, ...ratings].filter(
+    (part) => part !== undefined,
+  );
 }

@@ -6,6 +6,8 @@ import type { Evidence, Place, TriageEntry } from '../model/review.ts';
 import { namesFingerprint } from '../model/short-id.ts';
 import { citationsOf, isStale } from './cited-code.ts';
 
+type FailingSite = Place & Pick<Evidence, 'risk' | 'fingerprint'>;
+
 /** A draft or a stale entry dismisses nothing. */
 export function isDismissal(entry: TriageEntry): boolean {
   return entry.dismissed !== undefined && entry.proposed !== true && !isStale(entry);
@@ -27,13 +29,13 @@ export function withDismissal(site: Evidence, dismissals: readonly TriageEntry[]
 }
 
 /** The draft that would dismiss a failing site once it is confirmed. */
-export function proposedDismissalOf(
-  site: Place & Pick<Evidence, 'risk' | 'fingerprint'>,
-  triage: readonly TriageEntry[],
-): TriageEntry | undefined {
-  const { risk, fingerprint = '' } = site;
-  const drafts = triage.filter(({ proposed, dismissed }) => proposed === true && dismissed !== undefined);
-  return drafts.find((entry) => dismissesRisk(entry, risk, site) || namesFingerprint(entry.id, fingerprint));
+export function proposedDismissalOf(site: FailingSite, triage: readonly TriageEntry[]): TriageEntry | undefined {
+  return triage.find((entry) => entry.proposed === true && entry.dismissed !== undefined && namesSite(entry, site));
+}
+
+/** Whether the entry is about the site's finding, or about its risk at that place. */
+export function namesSite(entry: TriageEntry, site: FailingSite): boolean {
+  return dismissesRisk(entry, site.risk, site) || namesFingerprint(entry.id, site.fingerprint ?? '');
 }
 
 function dismissesRisk(entry: TriageEntry, risk: string | undefined, place: Place): boolean {

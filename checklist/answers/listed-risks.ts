@@ -1,9 +1,10 @@
 /** The reviewers' risks for hosts that build no review. */
 import { hash } from 'node:crypto';
 import type { Hotspot } from '../../rules/finding.ts';
+import { plainText } from '../../src/base/reviewer-text.ts';
 import type { AnswersFile, CitedLines, ListedRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
-import { assignmentOf } from './assignment.ts';
+import { definedFields } from './defined-fields.ts';
 import { reviewerRisks, type UnrankedRisk } from './reviewer-risks.ts';
 
 export interface RiskListing {
@@ -19,7 +20,7 @@ export interface RiskListing {
 
 const FINGERPRINT_LENGTH = 32;
 
-/** The open ones: the most severe first, and drafts last. */
+/** The open ones: the most severe first, then by number, and drafts last. */
 export function listRisks(file: AnswersFile, listing: RiskListing): readonly ListedRisk[] {
   const { date, hotspots, existing, includesPath, includesEntry } = listing;
   const recorded = reviewerRisks(file, { date, hotspots, isPartial: false, includesPath: () => true, servicesOf: () => [] });
@@ -31,7 +32,7 @@ export function listRisks(file: AnswersFile, listing: RiskListing): readonly Lis
       const places = [...new Set([...included, ...cited])].flatMap((place) => existing(place) ?? []);
       return [{ ...withoutReviewFields(risk), places, fingerprint: fingerprintOf(risk, file) }];
     })
-    .sort((a, b) => rankOf(a) - rankOf(b));
+    .sort((a, b) => rankOf(a) - rankOf(b) || (a.number ?? Number.MAX_VALUE) - (b.number ?? Number.MAX_VALUE));
 }
 
 function rankOf({ severity, proposed }: ListedRisk): number {
@@ -47,44 +48,21 @@ function citedLines({ at, also, entry, citations }: UnrankedRisk): readonly Cite
 }
 
 function withoutReviewFields(risk: UnrankedRisk): Omit<ListedRisk, 'places' | 'fingerprint'> {
-  const {
-    id,
-    origin,
-    what,
-    reason,
-    fix,
-    severity,
-    stakes,
-    items,
-    entry,
-    by,
-    on,
-    confirmedBy,
-    proposed,
-    proposedOutcome,
-    expiredAcceptance,
-    stale,
-    problem,
-  } = risk;
+  const { what, reason, fix, citations } = risk;
+  const withCurrentLines = (text: string): string =>
+    plainText(text, (spelling) => {
+      const cited = citations.find(({ inline }) => inline === spelling);
+      if (cited === undefined) return spelling;
+      const { path, line, endLine = line } = cited;
+      return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
+    });
   return {
-    id,
-    origin,
-    what,
-    ...(reason !== undefined && { reason }),
-    ...(fix !== undefined && { fix }),
-    severity,
-    stakes,
-    items,
-    entry,
-    ...(by !== undefined && { by }),
-    ...(on !== undefined && { on }),
-    ...(confirmedBy !== undefined && { confirmedBy }),
-    ...assignmentOf(risk),
-    ...(proposed && { proposed }),
-    ...(proposedOutcome && { proposedOutcome }),
-    ...(expiredAcceptance && { expiredAcceptance }),
-    ...(stale && { stale }),
-    ...(problem !== undefined && { problem }),
+    ...definedFields(risk, ['id', 'number', 'exposure', 'origin']),
+    what: withCurrentLines(what),
+    ...(reason !== undefined && { reason: withCurrentLines(reason) }),
+    ...(fix !== undefined && { fix: withCurrentLines(fix) }),
+    ...definedFields(risk, ['severity', 'stakes', 'items', 'entry', 'by', 'on', 'confirmedBy', 'owner', 'due', 'ticket']),
+    ...definedFields(risk, ['proposed', 'proposedOutcome', 'expiredAcceptance', 'stale', 'problem']),
   };
 }
 

@@ -3,6 +3,7 @@ import type { Hotspot, Severity, Stakes } from '../../rules/finding.ts';
 import { guidelines } from '../guidelines/index.ts';
 import { riskKinds } from '../guidelines/risk-kinds.ts';
 import type { Item } from '../guidelines/item.ts';
+import { numberClash, numbersOf } from '../model/numbers.ts';
 import { placeOf } from '../model/place.ts';
 import type {
   Answer,
@@ -32,7 +33,10 @@ type RiskScope = Pick<Reviewed, 'date' | 'isPartial' | 'includesPath' | 'service
   readonly hotspots: readonly (Hotspot & Pick<ReviewedHotspot, 'reviewerRisk'>)[];
 };
 
-type Description = Pick<ReviewerRisk, 'id' | 'origin' | 'what' | 'reason' | 'fix' | 'severity' | 'stakes' | 'items'>;
+type Description = Pick<
+  ReviewerRisk,
+  'id' | 'number' | 'exposure' | 'origin' | 'what' | 'reason' | 'fix' | 'severity' | 'stakes' | 'items'
+>;
 
 /** An answer states neither. */
 const DEFAULT_HARM = { severity: 'medium', stakes: 'work' } as const;
@@ -50,9 +54,10 @@ export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedR
   const coverOf = coverFinder(risks, reviewed.date);
   const isRisk = (given: Answer): boolean => given.answer === 'no' && !isExpired(given, reviewed.date);
   const covering = new Set(reviewed.hotspots.map(({ reviewerRisk }) => reviewerRisk));
+  const numbers = numbersOf(risks);
   const entries = risks
     .filter((entry) => isInScope(entry, reviewed) || covering.has(entry.id))
-    .map((entry) => fromEntry(entry, file, reviewed));
+    .map((entry) => fromEntry(entry, numbers.get(entry.id), file, reviewed));
   const open = [
     ...entries.filter((risk) => !('outcome' in risk)),
     ...hotspots.filter((given) => isRisk(given) && !coverOf(given)).flatMap((given) => fromHotspotAnswer(given, reviewed) ?? []),
@@ -81,11 +86,13 @@ export function riskEvidence(risk: UnrankedRisk | ClosedRisk, item: string, revi
   });
 }
 
-function fromEntry(entry: RiskEntry, file: AnswersFile, reviewed: RiskScope): UnrankedRisk | ClosedRisk {
-  const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix } = entry;
+function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFile, reviewed: RiskScope): UnrankedRisk | ClosedRisk {
+  const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix, exposure } = entry;
   const state = outcomeState(entry, file.risks ?? [], reviewed.date);
   const { stale, ...risk } = riskOf(entry, reviewed, {
     id,
+    ...(number !== undefined && { number }),
+    ...(exposure && { exposure }),
     origin: 'risk',
     what: title,
     ...(reason !== undefined && { reason }),
@@ -97,7 +104,9 @@ function fromEntry(entry: RiskEntry, file: AnswersFile, reviewed: RiskScope): Un
   // A fix changes or removes the cited code.
   if (state.outcome?.status === 'fixed') return { ...risk, ...state };
   const { expiredAcceptance, outcome } = state;
+  const clash = numberClash(entry, number, 'R');
   const problems = [
+    clash && `The risk ${id} ${clash}`,
     expiredAcceptance && `The acceptance of the risk ${id} expired on ${expiredAcceptance.expires ?? ''}, so the risk is open again.`,
     duplicateProblem(entry, file),
     problemOf(entry, `The ${outcome ? `${outcome.status} ` : ''}risk ${id}`)?.problem,

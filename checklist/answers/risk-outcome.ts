@@ -50,13 +50,19 @@ export type CoverFinder = (given: HotspotAnswer) => CoveringRisk | undefined;
 
 /** A duplicate passes its hotspots to the risk that stays. */
 export function coverFinder(risks: readonly RiskEntry[], date: string): CoverFinder {
+  const keptFor = keptRiskFinder(risks, date);
+  return ({ answer, risk }) => (answer === 'no' ? keptFor(risk) : undefined);
+}
+
+/** Finds the entry with an id or, for a duplicate, the last entry that its `duplicateOf` leads to. */
+export function keptRiskFinder(risks: readonly RiskEntry[], date: string): (id: string | undefined) => CoveringRisk | undefined {
   const byId = new Map(
     risks.map((entry): [string, CoveringRisk] => [entry.id, { id: entry.id, outcome: outcomeState(entry, risks, date).outcome }]),
   );
   const find = (id: string | undefined): CoveringRisk | undefined => (id === undefined ? undefined : byId.get(id));
-  return ({ answer, risk }) => {
+  return (id) => {
     const chain = new Set<CoveringRisk>();
-    for (let next = find(risk); next !== undefined && !chain.has(next); next = find(next.outcome?.duplicateOf)) chain.add(next);
-    return answer === 'no' ? [...chain].at(-1) : undefined;
+    for (let next = find(id); next !== undefined && !chain.has(next); next = find(next.outcome?.duplicateOf)) chain.add(next);
+    return [...chain].at(-1);
   };
 }

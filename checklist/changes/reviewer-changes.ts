@@ -61,7 +61,7 @@ export function compareReviewers(
         ...ofRisk({ ...risk, at: partners.get(risk)?.at ?? risk.at, proposed: false }, describeOutcome(risk.outcome)),
         outcome: risk.outcome.status,
       })),
-      ...closed.map((risk) => ({ ...ofRisk(risk, undefined), ...whyClosed(risk, current) })),
+      ...closed.map((risk) => ({ ...ofRisk({ ...risk, number: undefined }, undefined), ...whyClosed(risk, current) })),
     ],
     recheck: staleEntries(current),
     dismissed: newDismissals(earlier, current),
@@ -120,8 +120,20 @@ function newDismissals({ triage: before = [] }: Review, { triage: now = [] }: Re
     .map((entry) => ofTriage(entry, entry.dismissed));
 }
 
-function ofRisk({ id, what, at, severity, by, proposed }: UnrankedRisk, note: string | undefined): EntryChange {
-  return { id, what, at, severity, ...(by && { by }), ...(proposed && { proposed }), ...(note && { note }) };
+function ofRisk(
+  { id, number, what, at, severity, by, proposed }: Omit<UnrankedRisk, 'number'> & { readonly number?: number | undefined },
+  note: string | undefined,
+): EntryChange {
+  return {
+    id,
+    ...(number && { label: `R${number}` }),
+    what,
+    at,
+    severity,
+    ...(by && { by }),
+    ...(proposed && { proposed }),
+    ...(note && { note }),
+  };
 }
 
 function ofAnswer({ id, answer, why, at, by, proposed, problem }: Omit<ReviewedAnswer, 'item'> & { readonly id: string }): EntryChange {

@@ -2,7 +2,7 @@ import type { Guideline } from './item.ts';
 
 export const failureIsInput: Guideline = {
   number: 9,
-  title: 'Failure is a first-class design input',
+  title: 'Failure is a design input',
   question: 'Is a fault contained, noticed and recovered?',
   items: [
     {

@@ -8,7 +8,7 @@ const CLAIMS: Partial<Scope> = {
 
 export const safetyOverProgress: Guideline = {
   number: 7,
-  title: 'Safety over false progress',
+  title: 'Prefer safety over false progress',
   question: 'Does it stop when unsure, and does success mean that it happened?',
   items: [
     {

@@ -2,7 +2,7 @@
 import { compareHarm, compareStakes, type Priority } from '../../rules/ranking.ts';
 import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
 import { severities } from '../model/severity.ts';
-import { compareLeading, harmOf } from '../risks/rank-risks.ts';
+import { compareLeading, harmOf, inReviewersOrder } from '../risks/rank-risks.ts';
 import { priorityOf } from '../risks/risk-score.ts';
 import { tierOf } from '../risks/system-risks.ts';
 import type { MergedReport, MergedRisk } from './merged-review.ts';
@@ -12,10 +12,13 @@ export function mergedRisks(reports: readonly MergedReport[]): readonly MergedRi
   const severityOf = ({ severity }: MergedRisk): number => severities.indexOf(severity);
   const all = reports.flatMap((report) => [...ofReviewers(report), ...ofAnalysis(report)].map((risk, position) => ({ risk, position })));
   const compare = comparisonFor(all.map(({ risk }) => risk));
-  return all
+  let ranked: readonly MergedRisk[] = all
     .sort((a, b) => compare(a.risk, b.risk) || severityOf(a.risk) - severityOf(b.risk) || a.position - b.position)
     .map(({ risk }) => risk)
     .sort((a, b) => compareLeading(a.reviewer, b.reviewer));
+  for (const name of new Set(reports.map(({ review }) => review.repository.name)))
+    ranked = inReviewersOrder(ranked, ({ repository, reviewer }) => (repository.name === name ? reviewer?.number : undefined));
+  return ranked;
 }
 
 /** The services of a risk, or else its report. */

@@ -4,7 +4,7 @@ import { compareStakes } from '../../rules/ranking.ts';
 import { compareText } from './place.ts';
 import { severities } from './severity.ts';
 
-export interface NumberedEntry {
+interface NumberedEntry {
   readonly id: string;
   readonly number?: number | undefined;
   readonly severity?: Severity | undefined;
@@ -33,6 +33,13 @@ export function numbersOf(entries: readonly NumberedEntry[]): ReadonlyMap<string
   const highest = Math.max(0, ...ids.keys());
   displaced.forEach((id, index) => ids.set(highest + index + 1, id));
   return new Map([...ids].map(([number, id]) => [id, number]));
+}
+
+/** The rest of a sentence about an entry that lost its number to another. */
+export function numberClash(entry: NumberedEntry, number: number | undefined, letter: string): string | undefined {
+  const stated = statedNumber(entry);
+  if (stated === undefined || number === undefined || stated === number) return undefined;
+  return `is shown as ${letter}${number}, because another is ${letter}${stated} too. Set its \`number\` to ${number}, and check the texts that mention ${letter}${stated}.`;
 }
 
 /** An id such as R3 states a number too. */

@@ -20,7 +20,19 @@ export function rankRisks(ofAnalysis: readonly SystemRisk[], ofReviewers: readon
   );
   const selected = selectFirstPage(ordered);
   const firstPage = ordered.filter((risk) => selected.includes(risk));
-  return [...new Set([...firstPage, ...ordered])].map((risk, index) => ({ ...risk, firstPage: index < firstPage.length, rank: index + 1 }));
+  const ranked = inReviewersOrder([...new Set([...firstPage, ...ordered])], (risk) => reviewerOf(risk)?.number);
+  return ranked.map((risk, index) => ({ ...risk, firstPage: index < firstPage.length, rank: index + 1 }));
+}
+
+/** Sorts the risks that have a number by severity and number, within the positions that they hold. The others stay where they are. */
+export function inReviewersOrder<T extends Pick<SystemRisk, 'severity'>>(
+  risks: readonly T[],
+  numberOf: (risk: T) => number | undefined,
+): readonly T[] {
+  const numbered = risks
+    .filter((risk) => numberOf(risk) !== undefined)
+    .sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity) || (numberOf(a) ?? 0) - (numberOf(b) ?? 0));
+  return risks.map((risk) => (numberOf(risk) === undefined ? risk : (numbered.shift() ?? risk)));
 }
 
 /** Reviewers' high and critical risks lead, by severity and then stakes. All others tie. Undefined stands for a risk of the analysis. */

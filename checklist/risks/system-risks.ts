@@ -1,4 +1,5 @@
 /** Groups the failing evidence of all items into distinct risks, and scores them. */
+import type { AddressFinder } from '../answers/covers.ts';
 import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';
 import { comparePlaces, placeOf } from '../model/place.ts';
 import type { ItemReview, SystemRisk } from '../model/review.ts';
@@ -11,14 +12,21 @@ import { consequenceAt, fixAt, headline } from './risk-wording.ts';
 const MAX_PLACES = 20;
 
 /** In the order of `riskKinds`. */
-export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed): readonly SystemRisk[] {
+export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed, addressing: AddressFinder): readonly SystemRisk[] {
   const failing = items
     .filter(({ verdict }) => verdict === 'fail')
     .flatMap(({ id, evidence }) => evidence.filter(({ verdict }) => verdict === 'breaks').map((one) => ({ ...one, item: id })));
   const siteOf = riskSites(reviewed);
   return Object.entries<RiskKind>(riskKinds).flatMap(([id, kind]) => {
     const own = failing.filter(({ risk }) => risk === id);
-    return riskOf(id, kind, own.map(siteOf), [...new Set(own.map(({ item }) => item))]) ?? [];
+    const sites = own.map(siteOf);
+    const risk = riskOf(id, kind, sites, [...new Set(own.map(({ item }) => item))]);
+    const remaining = sites.filter(({ evidence }) => addressing(evidence).length === 0);
+    if (risk === undefined || remaining.length === sites.length) return risk ?? [];
+    const coveredBy = [...new Set(own.flatMap(addressing).flatMap((entry) => entry.coveredBy ?? []))];
+    const rest = riskOf(id, kind, remaining, []);
+    const unaddressed = rest ? { what: rest.what, severity: rest.severity, at: rest.at, count: rest.count } : null;
+    return { ...risk, ...(coveredBy.length > 0 && { coveredBy }), unaddressed };
   });
 }
 

@@ -1,9 +1,10 @@
 /** Matches the entries of `triage` to the risks and findings of the analysis. */
 import { assignmentOf } from '../answers/assignment.ts';
 import { missingPlace, whyStale } from '../answers/cited-code.ts';
+import { whyLapsed } from '../answers/covers.ts';
 import { coversPlace, proposedDismissalOf } from '../answers/dismissals.ts';
 import { placeOf } from '../model/place.ts';
-import type { Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
+import type { AnswersFile, Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
 import { namesFingerprint, printedId } from '../model/short-id.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
@@ -13,23 +14,30 @@ import { headline } from './risk-wording.ts';
 type Outcome = Pick<ReviewedTriage, 'status' | 'problem'>;
 
 /** Every entry with its target and status. */
-export function reviewTriage(entries: readonly TriageEntry[], items: readonly ItemReview[], reviewed: Reviewed): readonly ReviewedTriage[] {
+export function reviewTriage(file: AnswersFile, items: readonly ItemReview[], reviewed: Reviewed): readonly ReviewedTriage[] {
+  const { triage: entries = [], risks = [] } = file;
   if (entries.length === 0) return [];
   const failures = items.flatMap(({ evidence }) => evidence).filter(({ verdict }) => verdict === 'breaks' || verdict === 'accepted');
   const siteOf = riskSites(reviewed);
   return entries.map((entry) => {
     const ofRisk = failures.filter(({ risk }) => risk === entry.id);
     const target = findingTarget(entry, reviewed) ?? riskTarget(coveredBy(entry, ofRisk), (site) => headline(siteOf(site)));
-    if (target) return { ...entry, target, ...outcomeOf(entry) };
+    if (target) {
+      const lapse = whyLapsed(entry, risks, reviewed.date);
+      if (lapse === undefined) return { ...entry, target, ...outcomeOf(entry) };
+      const problem = `${subjectOf(entry)} has lapsed: ${lapse}.`;
+      // The owner and due date of a confirmed entry still apply.
+      return entry.proposed ? { ...entry, status: 'orphaned', problem } : { ...entry, target, ...outcomeOf(entry), problem };
+    }
     if (reviewed.isPartial) return { ...entry, status: 'out-of-scope' };
     const reason = ofRisk.length > 0 ? 'cites no place of that risk' : 'matches no risk or finding of the analysis; it may be fixed';
     return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} ${reason}.` };
   });
 }
 
-/** An owner takes the whole risk. The lines of a stale dismissal are out of date, so they select nothing. */
+/** An owner takes the whole risk. The lines of a stale dismissal or cover are out of date, so they select nothing. */
 function coveredBy(entry: TriageEntry, sites: readonly Evidence[]): readonly Evidence[] {
-  const selectsPlaces = entry.dismissed !== undefined && whyStale(entry) === undefined;
+  const selectsPlaces = (entry.dismissed ?? entry.risk) !== undefined && whyStale(entry) === undefined;
   return selectsPlaces ? sites.filter((site) => coversPlace(entry, site)) : sites;
 }
 
@@ -67,8 +75,9 @@ function outcomeOf(entry: TriageEntry): Outcome {
   return { status: 'applied', ...missingPlace(entry, subject) };
 }
 
-function subjectOf({ id, dismissed }: TriageEntry): string {
-  return dismissed === undefined ? `The entry for ${printedId(id)}` : `The dismissal of ${printedId(id)}`;
+function subjectOf({ id, dismissed, risk }: TriageEntry): string {
+  if (dismissed !== undefined) return `The dismissal of ${printedId(id)}`;
+  return risk === undefined ? `The entry for ${printedId(id)}` : `The cover of ${printedId(id)}`;
 }
 
 /** Adds the owner and a proposed dismissal. An owner outlasts a change of the code, since the risk is still there. */

@@ -1,5 +1,6 @@
 /** What a reviewer has yet to record. */
-import type { Decision, GuidelineRating, GuidelineReview, RankedRisk, Review } from '../model/review.ts';
+import { inlineCitations } from '../../src/base/reviewer-text.ts';
+import type { Decision, GuidelineRating, GuidelineReview, PlannedAction, RankedRisk, Review, TrackedEntry } from '../model/review.ts';
 import { reaches } from '../model/severity.ts';
 import { isReviewerRisk, rankedRisks } from '../risks/risk-order.ts';
 import { conclusionParts } from '../answers/conclusion.ts';
@@ -12,27 +13,31 @@ const STATEMENTS = [
 
 /** Each entry names a gap and how to close it. Drafts count as present. An empty list means that the conclusion is complete. */
 export function missingFromConclusion(review: Review): readonly string[] {
-  const { conclusion = {}, decisions = [], guidelines } = review;
-  const serious = rankedRisks(review).filter((risk) => reaches(risk.severity, 'high') && !isDismissedInDraft(risk, review));
+  const { conclusion = {}, decisions = [], plannedActions = [], guidelines } = review;
+  const serious = rankedRisks(review).filter((risk) => reaches(risk.severity, 'high') && !isAddressed(risk, review));
   const unrated = guidelines.filter(({ rating }) => rating === undefined).map(({ number }) => String(number));
-  const undecided = serious.filter((risk) => isReviewerRisk(risk) && !decisions.some(({ risks }) => risks.includes(risk.id)));
+  const undecided = serious
+    .filter(isReviewerRisk)
+    .filter(({ id }) => ![...decisions, ...plannedActions].some(({ risks }) => risks.includes(id)));
   return [
     ...STATEMENTS.map(([id, sentence]) => conclusion[id] === undefined && sentence),
     unrated.length > 0 &&
       `${unrated.length === 1 ? 'Guideline' : 'Guidelines'} ${unrated.join(', ')} ${unrated.length === 1 ? 'has' : 'have'} no rating. ` +
-        'Under `guidelines`, record met, partly, not met, n/a or unknown, with `why`.',
+        'Under `guidelines`, record met, partly, not met, n/a or unknown, with `holds` and `gaps`.',
     ...guidelines.flatMap((guideline) => (guideline.rating ? gapsInRating(guideline, guideline.rating, serious) : [])),
     ...undecided.map(
-      ({ id, severity }) => `The ${severity} risk ${id} is in no decision. Add it to the \`risks\` of an entry of \`decisions\`.`,
+      ({ id, number, severity }) =>
+        `The ${severity} risk ${id} is in no decision or action. Add ${number === undefined ? 'it' : `R${number}`} to the \`risks\` of one.`,
     ),
-    ...decisions.map(gapInDecision),
+    ...decisions.map((decision) => gapInDecision(decision, plannedActions)),
     ...conclusionParts(review).map(({ stale, problem = '' }) => stale === true && `${problem} Read the code, then record it again.`),
   ].filter((gap) => gap !== false);
 }
 
-/** Only a draft that covers every place closes the risk. */
-function isDismissedInDraft(risk: RankedRisk, { triage = [] }: Review): boolean {
+/** Whether covers and drafts leave no serious place of the risk. */
+function isAddressed(risk: RankedRisk, { triage = [] }: Review): boolean {
   if (isReviewerRisk(risk)) return risk.proposedOutcome !== undefined;
+  if (risk.unaddressed !== undefined && !reaches(risk.unaddressed?.severity ?? 'low', 'high')) return true;
   if (risk.proposedDismissal === undefined) return false;
   return (
     risk.count === 1 ||
@@ -42,24 +47,34 @@ function isDismissedInDraft(risk: RankedRisk, { triage = [] }: Review): boolean 
 
 function gapsInRating(
   { number, items }: GuidelineReview,
-  { rating, why, next }: GuidelineRating,
+  { rating, why, holds, gaps, next, risks = [], citations }: GuidelineRating,
   serious: readonly RankedRisk[],
 ): readonly (string | false)[] {
   const subject = `Guideline ${number} is rated '${rating}'`;
   const needsNoWork = rating === 'met' || rating === 'n/a';
-  const open = serious.filter((risk) => items.some(({ id }) => risk.items.includes(id))).map(({ id, severity }) => `${id} (${severity})`);
+  const open = serious
+    .filter((risk) => risks.includes(risk.id) || items.some(({ id }) => risk.items.includes(id)))
+    .map(({ id, severity }) => `${id} (${severity})`);
+  const isUncited = gaps !== undefined && inlineCitations(gaps).length === 0 && citations.every(({ inline }) => inline !== undefined);
   return [
-    why === undefined && `${subject} without a reason. Add \`why\`.`,
-    !needsNoWork && next === undefined && `${subject} without a next step. Add \`next\`.`,
+    (why ?? holds ?? gaps) === undefined && `${subject} without a reason. Add \`holds\`, \`gaps\` or \`why\`.`,
+    !needsNoWork && (gaps ?? next) === undefined && `${subject} without a gap or a next step. Add \`gaps\` or \`next\`.`,
+    (rating === 'partly' || rating === 'not met') &&
+      isUncited &&
+      `${subject}, but its \`gaps\` cites no code. Add a citation such as [src/db.ts:40]; for something absent, cite where it belongs.`,
     needsNoWork &&
       open.length > 0 &&
       `${subject} beside the open ${open.length === 1 ? 'risk' : 'risks'} ${open.join(', ')}. Change the rating, or dismiss or remove a risk that is wrong.`,
   ];
 }
 
-function gapInDecision({ id, proposal, doneWhen }: Decision): string | false {
-  const missing = [proposal === undefined && '`proposal` (what to do)', doneWhen === undefined && '`doneWhen` (an observable test)'].filter(
-    Boolean,
-  );
+function gapInDecision(decision: Decision, actions: readonly PlannedAction[]): string | false {
+  const { id, proposal, doneWhen } = decision;
+  const risksOf = ({ risks, closedRisks = [] }: TrackedEntry): readonly string[] => [...risks, ...closedRisks];
+  const hasAction = actions.flatMap(risksOf).some((risk) => risksOf(decision).includes(risk));
+  const missing = [
+    proposal === undefined && '`proposal` (what to do)',
+    doneWhen === undefined && !hasAction && '`doneWhen` (an observable test) or an action for one of its risks',
+  ].filter(Boolean);
   return missing.length > 0 && `The decision ${id} is incomplete. Add ${missing.join(' and ')}.`;
 }

@@ -47,7 +47,11 @@ const systemRisk = object(
     count: integer,
     services: list(text),
   },
-  { score: object({ total: number }) },
+  {
+    score: object({ total: number }),
+    coveredBy: list(text),
+    unaddressed: { oneOf: [{ enum: [null] }, object({ what: text, severity, at: place, count: integer })] },
+  },
 );
 
 const action = object({ id: text, what: text, at: place }, { fix: text, owner: text, due: text, ticket: text, stale: flag });
@@ -56,7 +60,7 @@ const action = object({ id: text, what: text, at: place }, { fix: text, owner: t
 const MERGEABLE = object(
   {
     repository: object({}, { files: text, package: text }),
-    guidelines: list(object({ number: integer, title: text, verdict, items: list(object({ title: text })) })),
+    guidelines: list(object({ number: integer, title: text, verdict, items: list(object({ title: text })) }, { question: text })),
     risks: list(object({ rule: text, severity, message: text, at: place, also: list(place) })),
     findings: list(object({}, { suppression: object({}, { owner: text, reason: text, until: text }) })),
     looked: object({ unknown: object({ total: integer }) }),
@@ -85,6 +89,7 @@ function contentProblem(review: Review): string | undefined {
     hotspotAnswers = [],
     actions = [],
     decisions = [],
+    plannedActions = [],
     reviewerRisks = [],
     closedRisks = [],
   } = review;
@@ -94,7 +99,7 @@ function contentProblem(review: Review): string | undefined {
   if (repository.files !== undefined && !/^https?:\/\/[\w.~%:+/-]+$/.test(repository.files)) {
     return 'report.repository.files must be a plain HTTP or HTTPS address';
   }
-  const due = [...actions, ...decisions].flatMap((one) => one.due ?? []).find(isBadDate);
+  const due = [...actions, ...decisions, ...plannedActions].flatMap((one) => one.due ?? []).find(isBadDate);
   if (due !== undefined) return `the due date ${JSON.stringify(due)} is not YYYY-MM-DD`;
   const dates = [
     ...findings.flatMap(({ suppression }) => suppression?.until ?? []),

@@ -19,7 +19,10 @@ const facts = list(object({ state: text, text }));
 const worker = object({ kind: text, name: text, at: place, driver: facts, repeats: facts }, { handler: text });
 const traits = object({ scope: text, code: text, target: text }, { reaches: text });
 const hotspot = object({ fingerprint: text, status: text, question: text, items: list(text), location }, { services: list(text) });
-const citation = object({ path: text, line: integer }, { note: text, excerpt: object({ firstLine: integer, lines: list(text) }) });
+const citation = object(
+  { path: text, line: integer },
+  { endLine: integer, note: text, inline: text, excerpt: object({ firstLine: integer, lines: list(text) }) },
+);
 const outcome = object(
   { status: { enum: ['rejected', 'accepted', 'fixed'] } },
   { why: text, expires: text, duplicateOf: text, by: text, on: text },
@@ -42,16 +45,36 @@ const reviewerRisk = (required: Fields = {}): Schema =>
       services: list(text),
       entry: place,
     },
-    { ...people, reason: text, fix: text, proposed: flag, proposedOutcome: outcome, expiredAcceptance: outcome, stale: flag },
+    {
+      ...people,
+      number: integer,
+      exposure: flag,
+      reason: text,
+      fix: text,
+      proposed: flag,
+      proposedOutcome: outcome,
+      expiredAcceptance: outcome,
+      stale: flag,
+    },
   );
 const conclusionPart = (required: Fields, optional: Fields = {}): Schema =>
   object({ ...required, citations: list(citation), entry: place }, { ...optional, ...people, proposed: flag, stale: flag });
-const rating = conclusionPart({ rating: { enum: ['met', 'partly', 'not met', 'n/a', 'unknown'] } }, { why: text, next: text });
+const rating = conclusionPart(
+  { rating: { enum: ['met', 'partly', 'not met', 'n/a', 'unknown'] } },
+  { why: text, holds: text, gaps: text, next: text, risks: list(text), closedRisks: list(text) },
+);
+const tracking = { number: integer, closedRisks: list(text), doneWhen: text };
 const decision = conclusionPart(
   { id: text, question: text, risks: list(text) },
-  { proposal: text, alternative: text, caution: text, ask: text, doneWhen: text, decided: text, decidedOn: text },
+  { ...tracking, scenario: text, proposal: text, alternative: text, caution: text, ask: text, decided: text, decidedOn: text },
 );
-const triage = object({ id: text, status: text }, { dismissed: text, by: text, target: object({ what: text, at: place }) });
+const plannedAction = conclusionPart(
+  { id: text, action: text, risks: list(text) },
+  { ...tracking, when: text, size: { enum: ['S', 'M', 'L'] }, blocks: flag, done: flag },
+);
+const namedDependency = conclusionPart({ id: text, name: text }, { role: text, outage: text, usedBy: list(text) });
+const meeting = conclusionPart({ verdict: { enum: ['approved', 'approved with conditions', 'changes required'] } }, { why: text });
+const triage = object({ id: text, status: text }, { dismissed: text, risk: text, by: text, target: object({ what: text, at: place }) });
 const answersBy = (key: string): Schema =>
   list(object({ [key]: text, answer: text, status: text, at: place }, { by: text, ticket: text, why: text, expires: text }));
 
@@ -59,7 +82,7 @@ const answersBy = (key: string): Schema =>
 const STORED_REVIEW = object(
   {
     tool: object({ version: text }),
-    repository: object({ name: text }, { commit: text }),
+    repository: object({ name: text }, { commit: text, uncommitted: list(text) }),
     date: text,
     guidelines: list(
       object({ items: list(object({ id: text, verdict, evidence: list(evidence) }, { hotspots: list(hotspot) })) }, { rating }),
@@ -83,8 +106,10 @@ const STORED_REVIEW = object(
     reviewerRisks: list(reviewerRisk()),
     closedRisks: list(reviewerRisk({ outcome })),
     triage: list(triage),
-    conclusion: object({}, { recommendation: conclusionPart({ text }) }),
+    conclusion: object({}, { recommendation: conclusionPart({ text }), meeting }),
     decisions: list(decision),
+    plannedActions: list(plannedAction),
+    namedDependencies: list(namedDependency),
     answers: answersBy('item'),
     hotspotAnswers: answersBy('fingerprint'),
   },

@@ -125,7 +125,7 @@ describe('what is missing from a conclusion', () => {
     ['nothing for drafts', { decisions: { both: { ...COMPLETE.decisions.both, proposed: true } } }, []],
     ['statements', { conclusion: {} }, ['`conclusion.recommendation`', '`conclusion.system`', '`conclusion.scope`']],
     ['ratings', { guidelines: { ...RATINGS, 2: undefined, 7: undefined } }, ['Guidelines 2, 7 have no rating']],
-    ['a reason and a next step', { guidelines: { ...RATINGS, 2: 'unknown' } }, ['Add `why`', 'Add `next`']],
+    ['a reason and a next step', { guidelines: { ...RATINGS, 2: 'unknown' } }, ['or `why`', 'or `next`']],
     ['a decision for a high risk', { decisions: { one: decision('oversell') } }, ['The high risk prices is in no decision']],
     [
       'the parts of a decision',

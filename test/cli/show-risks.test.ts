@@ -40,18 +40,18 @@ describe('formats', () => {
   it.each([
     [
       'terminal',
-      'src/sync.js:3:1  risk  critical\n  Cursor skips rows.\n  Ties are lost.\n  also lib/store.js:2:1\n  id cursor-skips-rows',
+      'src/sync.js:3:1  risk  critical\n  R1: Cursor skips rows.\n  Ties are lost.\n  also lib/store.js:2:1\n  id cursor-skips-rows',
     ],
-    ['compact', 'src/sync.js:3:1: warning: Cursor skips rows. Ties are lost. Also at lib/store.js:2. [risks, critical]\n'],
-    ['github', '::warning file=src/sync.js,line=3,endLine=3,title=fallacies/risks (critical)::src/sync.js:3: Cursor skips rows.'],
-    ['md', '| critical | `src/sync.js:3` | cursor-skips-rows | Cursor skips rows. Ties are lost. Also at lib/store.js:2. |'],
+    ['compact', 'src/sync.js:3:1: warning: R1: Cursor skips rows. Ties are lost. Also at lib/store.js:2. [risks, critical]\n'],
+    ['github', '::warning file=src/sync.js,line=3,endLine=3,title=fallacies/risks (critical)::src/sync.js:3: R1: Cursor skips rows.'],
+    ['md', '| critical | `src/sync.js:3` | cursor-skips-rows | R1: Cursor skips rows. Ties are lost. Also at lib/store.js:2. |'],
   ])('lists a risk in %s, and passes', async (format, expected) => {
     expect(await printed(await recordCursorRisk(syncService()), format)).toContain(expected);
   });
 
   it('prints one line under --quiet, and says when there is no risk', async () => {
     expect(await printed(syncService({ [ANSWERS]: risksFile({ title: 'Skips' }) }), 'terminal', '--quiet')).toBe(
-      'src/sync.js:3:1  risk  high  Skips.  id skips\n',
+      'src/sync.js:3:1  risk  high  R1: Skips.  id skips\n',
     );
     expect(await printed(syncService(), 'terminal')).toContain('No recorded risks.');
   });
@@ -76,13 +76,13 @@ describe('formats', () => {
         locations: [at('api/src/sync.js', 2, 3)],
         relatedLocations: [at('api/lib/store.js', 2), at(`api/${ANSWERS}`, 4)],
       },
-      { level: 'note', message: { text: '[proposed] Draft.' }, locations: [at(`api/${ANSWERS}`, 3)] },
+      { level: 'note', message: { text: '[proposed] R1: Draft.' }, locations: [at(`api/${ANSWERS}`, 3)] },
     ]);
     expect(run?.tool.driver.rules?.[run.results?.[0]?.ruleIndex ?? 0]?.id).toBe('risks');
     expect(await printed(root, 'github')).toContain(`::notice file=api/${ANSWERS},line=3`);
     expect(JSON.parse(await printed(root, 'gitlab'))).toMatchObject([
       { check_name: 'fallacies/risks', severity: 'major', location: { path: 'api/src/sync.js', lines: { begin: 2, end: 3 } } },
-      { description: '[proposed] Draft.', severity: 'info' },
+      { description: '[proposed] R1: Draft.', severity: 'info' },
     ]);
   });
 
@@ -116,13 +116,13 @@ describe('cited code', () => {
 
     write(root, 'lib/store.js', STORE.replace('-1', '0'));
     expect((await checkJson(root, ...SHOW)).reviewerRisks).toMatchObject([{ stale: true, fingerprint: before?.fingerprint }]);
-    expect(await printed(root, 'compact')).toContain('[recheck] Cursor skips rows.');
+    expect(await printed(root, 'compact')).toContain('[recheck] R1: Cursor skips rows.');
   });
 
   it('follows the text on standard input', async () => {
     const cwd = await recordCursorRisk(syncService());
     const argv = ['check', ...SHOW, '--format', 'compact', '--stdin-filename', 'src/sync.js'];
-    expect((await runCli(argv, { cwd, analyse, stdin: `\n\n${SYNC}` })).stdout).toMatch(/^src\/sync\.js:5:1: warning: Cursor/);
+    expect((await runCli(argv, { cwd, analyse, stdin: `\n\n${SYNC}` })).stdout).toMatch(/^src\/sync\.js:5:1: warning: R1: Cursor/);
   });
 
   it('shows no place that does not exist or lies outside the repository', async () => {
@@ -131,7 +131,9 @@ describe('cited code', () => {
     symlinkSync(path.join(scratch({ 'outside.js': SYNC }), 'outside.js'), path.join(root, 'link.js'));
     expect(await listed(root)).toEqual(['gone', 'link', 'short src/sync.js:4']);
     expect(await listed(commitAll(root), '--changed', 'HEAD')).toEqual(['gone', 'link']);
-    expect(await printed(root, 'compact')).toContain(`${ANSWERS}:3:1: warning: gone. The risk gone cites a.js:1, which does not exist.`);
+    expect(await printed(root, 'compact')).toContain(
+      `${ANSWERS}:3:1: warning: R1: gone. The risk gone cites a.js:1, which does not exist.`,
+    );
   });
 
   it('lists the same answers of no as the review, and keeps their fingerprints through a rename', async () => {

@@ -13,7 +13,7 @@ const { default: plugin } = (await import(path.resolve(import.meta.dirname, '../
 const { FlatESLint } = createRequire(import.meta.url)('eslint8/use-at-your-own-risk') as { FlatESLint: typeof ESLint };
 
 const ANSWERS = 'design-review.yml';
-const CURSOR = 'Cursor skips rows. Ties are lost. (critical risk cursor-skips-rows)';
+const CURSOR = 'R1: Cursor skips rows. Ties are lost. (critical risk cursor-skips-rows)';
 
 describe.each([
   ['8', FlatESLint],
@@ -35,8 +35,10 @@ describe.each([
     const root = await recordCursorRisk(syncService());
     expect(await lint(root, 'lib/store.js', STORE)).toEqual([`2:3 ${CURSOR}`]);
     expect(await lint(root, 'src/sync.js', `\n\n${SYNC}`)).toEqual([`5:3 ${CURSOR}`]);
-    expect(await lint(root, 'src/sync.js', SYNC.replace('> cursor', '>= cursor'))).toEqual([expect.stringContaining(' [recheck] Cursor')]);
-    expect(await lint(root, 'src/sync.js', '')).toEqual([expect.stringContaining('1:1 [recheck] Cursor')]);
+    expect(await lint(root, 'src/sync.js', SYNC.replace('> cursor', '>= cursor'))).toEqual([
+      expect.stringContaining(' [recheck] R1: Cursor'),
+    ]);
+    expect(await lint(root, 'src/sync.js', '')).toEqual([expect.stringContaining('1:1 [recheck] R1: Cursor')]);
     expect(await lint(root, 'src/copy.js', SYNC)).toEqual([]);
   });
 
@@ -53,15 +55,17 @@ describe.each([
     expect(await lint(root, 'src/sync.js', SYNC)).toEqual([]);
     write(root, ANSWERS, risksFile({ id: 'x', title: '{{label}} $& \u001b[2J\n::error::y', proposed: true }));
     expect(await lint(root, 'src/sync.js', `// Unsaved.\n${SYNC}`)).toEqual([
-      String.raw`4:3 [proposed] {{label}} $& \x1b[2J \u003a:error::y. (high risk x)`,
+      String.raw`4:3 [proposed] R1: {{label}} $& \x1b[2J \u003a:error::y. (high risk x)`,
     ]);
     rmSync(path.join(root, ANSWERS));
     expect(await lint(root, 'src/sync.js', SYNC)).toEqual([]);
   });
 
   it('leaves out a closed risk, and shows a ticket', async () => {
-    const root = syncService({ [ANSWERS]: risksFile({ title: 'Old', outcome: 'fixed' }, { title: 'Skips', ticket: 'PAY-1' }) });
-    expect(await lint(root, 'src/sync.js', SYNC)).toEqual(['3:3 Skips. Ticket: PAY-1 (high risk skips)']);
+    const root = syncService({
+      [ANSWERS]: risksFile({ title: 'Old', outcome: 'fixed', places: ['lib/store.js:2'] }, { title: 'Skips', ticket: 'PAY-1' }),
+    });
+    expect(await lint(root, 'src/sync.js', SYNC)).toEqual(['3:3 R2: Skips. Ticket: PAY-1 (high risk skips)']);
   });
 
   it('warns once about a broken file', async () => {

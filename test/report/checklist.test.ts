@@ -88,7 +88,7 @@ describe.each(Object.entries(FORMATS))('the checklist in %s', (_format, render) 
     const text = await render(review);
     expect(text).toMatch(/Disputed pass: 7\.4 [^]+?\[\w+\] Risk kept-lock: A crash keeps the lock\./);
     expect(text).toContain('Disputed n/a: 2.3 ');
-    expect(text).toContain('G7 Safety over false progress (1 disputed)');
+    expect(text).toContain('G7 Prefer safety over false progress (1 disputed)');
     expect(text).not.toContain('The long reason.');
   });
 });

@@ -24,7 +24,7 @@ export function changedSince(ref: string, root: string, env: Io['env']): (file: 
 }
 
 /** Object ids by path from `directory`, those in submodules too; undefined when the commit cannot be listed. */
-function listBlobs(directory: string, commit: string, env: Io['env']): ReadonlyMap<string, string> | undefined {
+export function listBlobs(directory: string, commit: string, env: Io['env']): ReadonlyMap<string, string> | undefined {
   const { ok, stdout } = git(directory, ['ls-tree', '-r', '-z', commit], env);
   if (!ok) return undefined;
   const blobs = new Map<string, string>();

@@ -43,9 +43,11 @@ function validNumbers(wanted: string): string {
   return `guideline ${guideline.number} has ${guideline.items.map(({ id }) => id).join(', ')}`;
 }
 
-function describeGuideline({ number, title, items }: Guideline): readonly string[] {
+function describeGuideline({ number, title, question, items }: Guideline): readonly string[] {
   return [
     `Guideline ${number}: ${title}`,
+    '',
+    question,
     '',
     ...items.flatMap((item) => [`${item.id} ${item.title}`, `    ${item.question}`]),
     '',

@@ -1,7 +1,7 @@
 /** The risks of `design-review.yml` that cite a file, followed through unsaved edits. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { listRisks, type Citation, type FileEntry, type ListedRisk, type ResolvedCitation } from '../../../checklist/index.ts';
+import { listRisks, numbersOf, type Citation, type FileEntry, type ListedRisk, type ResolvedCitation } from '../../../checklist/index.ts';
 import { citationsIn, openCitations } from '../../api/citations.ts';
 import { citedHost, existingLines } from '../../api/cited-host.ts';
 import type { Citations } from '../../citations/index.ts';
@@ -30,7 +30,10 @@ export function risksInFile(question: Question, text: string): readonly ListedRi
     warned.add(answers);
     process.emitWarning(`${visible(answers.problem)} (its risks are left out)`, 'FallaciesWarning');
   }
-  const { risks = [], items, hotspots = [] } = answers.file;
+  const { risks: recorded = [], items, hotspots = [] } = answers.file;
+  // A number depends on the risks of other files too.
+  const numbers = numbersOf(recorded);
+  const risks = recorded.map((entry) => ({ ...entry, number: numbers.get(entry.id) ?? 0 }));
   const renamed = renameFinder(question);
   const citesFile = ({ places = [] }: FileEntry): boolean => places.some((place) => (renamed(place) ?? place).path === linted);
   const own = {
@@ -48,7 +51,11 @@ export function risksInFile(question: Question, text: string): readonly ListedRi
     if (found) return found.path === linted ? citations.resolve({ ...place, path: linted }) : found;
     if (place.digest !== undefined || place.path !== linted || saved === text) return citations.resolve(place);
     // A place without a digest means a line of the saved text.
-    return citations.resolve({ path: linted, line: relocateLine(saved, text, place.line) ?? place.line });
+    return citations.resolve({
+      path: linted,
+      line: relocateLine(saved, text, place.line) ?? place.line,
+      ...(place.inline && { inline: place.inline }),
+    });
   }
   const resolved = <Entry extends FileEntry>(entry: Entry): Entry => ({ ...entry, citations: entry.places?.map(resolve) });
   // A risk that cites another file may cover a hotspot of this one.

@@ -19,8 +19,8 @@ export function riskLevel({ severity, proposed }: ListedRisk): 'warning' | 'note
 
 /** The marked title, then the details, each on one line. Not escaped. */
 export function riskSentences(risk: ListedRisk): readonly string[] {
-  const { what, reason, fix, problem } = risk;
-  const title = [...marksOf(risk).map((mark) => `[${mark}]`), what].join(' ');
+  const { number, what, reason, fix, problem } = risk;
+  const title = [...marksOf(risk).map((mark) => `[${mark}]`), number === undefined ? what : `R${number}: ${what}`].join(' ');
   return [title, reason, fix && `Fix: ${fix}`, outcomeProposal(risk), problem].flatMap((text) => (text ? asSentence(text) : []));
 }
 
