@@ -1,4 +1,6 @@
 /** The ids of entries. */
+import { riskKinds } from '../../checklist/index.ts';
+import { parseLabel } from './labels.ts';
 
 export function isItemId(key: string): boolean {
   return /^\d+\.\d+$/.test(key);
@@ -44,20 +46,13 @@ const CONNECTIVES = new Set(
   ),
 );
 
-interface TitledRisk {
-  readonly id: string;
-  readonly title?: string | undefined;
-}
-
-/** The id of the risk with this title, or else an unused one from its first words: `sync-cursor-skips-rows-2`. */
-export function idForTitle(title: string, risks: readonly TitledRisk[]): string {
+/** An id from the first words of a title, which names nothing else: `sync-cursor-skips-rows-2`. */
+export function unusedId(title: string, taken: ReadonlySet<string>): string {
   const slug = riskIdOf(title);
-  const existing = risks.find((risk) => risk.title !== undefined && riskIdOf(risk.title) === slug);
-  if (existing) return existing.id;
   const stem = slug.split('-').length > ID_WORDS ? firstWords(title) : slug;
-  const taken = new Set(risks.map(({ id }) => id));
   let id = stem;
-  for (let suffix = 2; taken.has(id) || isReservedId(id); suffix++) id = `${stem}-${suffix}`;
+  for (let suffix = 2; taken.has(id) || isReservedId(id) || Object.hasOwn(riskKinds, id) || parseLabel(id); suffix++)
+    id = `${stem}-${suffix}`;
   return id;
 }
 

@@ -1,9 +1,21 @@
 export { editAnswers, editInSteps } from './edit-answers.ts';
-export { parseValidAnswers, RATINGS } from './parse-answers.ts';
+export { parseValidAnswers, RATINGS, SIZES, VERDICTS } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
 export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
-export { GUIDELINE_IDS, guidelineNumberOf, idForTitle, isFingerprint, isItemId, isReservedId, riskIdOf, STATEMENT_IDS } from './ids.ts';
-export { DECISION_TEXT_KEYS, ENTRY_KEYS, OUTCOME_KEYS } from './keys.ts';
+export {
+  CONCLUSION_IDS,
+  GUIDELINE_IDS,
+  guidelineNumberOf,
+  isFingerprint,
+  isItemId,
+  isReservedId,
+  riskIdOf,
+  STATEMENT_IDS,
+  unusedId,
+} from './ids.ts';
+export { DECISION_TEXT_KEYS, ENTRY_KEYS, keysOf, OUTCOME_KEYS } from './keys.ts';
+export { formatLabel, parseLabel, TITLED_SECTIONS, type TitledSection } from './labels.ts';
+export { citedSpellings, explicitPlaces, mapRiskIds, resolveReferences } from './references.ts';
 export { storedEntries } from './stored-entries.ts';
 export { formatPlace, parsePlace, splitNote } from './places.ts';
 export { outcomeProblems } from './parse-outcome.ts';

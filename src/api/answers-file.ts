@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { AnswersFile, Review } from '../../checklist/index.ts';
-import { parseValidAnswers } from '../answers/index.ts';
+import { parseValidAnswers, resolveReferences } from '../answers/index.ts';
 import { decodeText, DISK, parseLimitedYaml, type FileSystem } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';
 
@@ -20,7 +20,7 @@ export function findAnswersFile(root: string, fileSystem = DISK): string | undef
 export function readAnswers(root: string, fileSystem = DISK): AnswersFile | undefined {
   const name = findAnswersFile(root, fileSystem);
   if (name === undefined) return undefined;
-  return parseValidAnswers(name, readAnswersText(root, name, fileSystem));
+  return resolveReferences(parseValidAnswers(name, readAnswersText(root, name, fileSystem)));
 }
 
 /** Notes on answers files in a service's or a reviewed directory, where they have no effect. */

@@ -40,9 +40,19 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     ],
     edits: [
       ...['Added', 'Other', 'Zone'].map((title) => riskFlags(title)),
+      ...['Draft', 'Eighth'].map((title) => ['R8', ...riskFlags(title), ...DRAFT]),
       ...each(
         ['one', 'two', 'draft', 'rejected'],
-        [...ANY_ENTRY, ...ASSIGN, ...OUTCOMES, ...OUTCOMES.map((flags) => [...flags, ...DRAFT]), ['--reopen'], ['--severity', 'critical']],
+        [
+          ...ANY_ENTRY,
+          ...ASSIGN,
+          ...OUTCOMES,
+          ...OUTCOMES.map((flags) => [...flags, ...DRAFT]),
+          ['--reopen'],
+          ['--severity', 'critical'],
+          ['--exposure'],
+          ['--fix', 'Page [src/sync.js:1].'],
+        ],
       ),
     ],
   },
@@ -54,15 +64,52 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     base: [['page', '--decision', 'Do we page by id?', '--risks', 'one', ...DRAFT]],
     edits: [
       ['lock', '--decision', 'Do we lock?', '--risks', 'two'],
-      ...each(['page'], [...ANY_ENTRY, ...ASSIGN, ['--decided', 'Yes.'], ['--risks', 'one,two']]),
+      ...each(
+        ['page'],
+        [...ANY_ENTRY, ...ASSIGN, ['--decided', 'Yes.'], ['--scenario', '1. Save.\n2. Skip [src/sync.js:2].'], ['--risks', 'one,two']],
+      ),
     ],
+  },
+  actions: {
+    base: [['--action', 'Add the id', '--risks', 'R2', '--blocks', ...DRAFT]],
+    edits: [
+      ...['Alert', 'Replay'].map((action) => ['A2', '--action', action, '--risks', 'R1']),
+      ...each(['A1'], [...ANY_ENTRY, ...ASSIGN, ['--no-blocks'], ['--size', 'L'], ['--when', 'Today'], ['--risks', 'R1,R2']]),
+    ],
+  },
+  dependencies: {
+    base: [['--dependency', 'Redis', '--used-by', 'API', ...DRAFT]],
+    edits: [
+      ...['Kafka', 'Stripe'].map((name) => ['--dependency', name]),
+      ...each(['redis'], [...ANY_ENTRY, ['--role', 'Locks'], ['--outage', 'No sync.'], ['--used-by', 'Worker']]),
+    ],
+  },
+  covers: {
+    base: [['no-timeout', '--covered-by', 'R3', ...DRAFT]],
+    edits: each(['no-timeout'], [...ANY_ENTRY, ...ASSIGN, ['--covered-by', 'R1'], ['--duplicate-of', 'R2'], ['--dismiss', 'A proxy.']]),
   },
   guidelines: {
     base: [['G4', '--rating', 'partly', '--why', 'One cursor.', ...DRAFT]],
-    edits: each(['G3', 'G4'], [...ANY_ENTRY, ['--rating', 'not met', '--why', 'Rows are lost.'], ['--next', 'Page by id.']]),
+    edits: each(
+      ['G3', 'G4'],
+      [
+        ...ANY_ENTRY,
+        ['--rating', 'not met', '--why', 'Rows are lost.'],
+        ['--next', 'Page by id.'],
+        ['--holds', 'Ids.'],
+        ['--gaps', 'Ties [src/sync.js:2].'],
+        ['--risks', 'R2'],
+      ],
+    ),
   },
   conclusion: {
     base: [['--recommendation', 'Wait.', ...DRAFT]],
-    edits: [['--recommendation', 'Release.'], ['--scope', 'One service.'], ...each(['recommendation'], ANY_ENTRY)],
+    edits: [
+      ['--recommendation', 'Release.'],
+      ['--scope', 'One service.'],
+      ['--meeting', 'approved'],
+      ['--meeting', 'changes required', '--why', 'Rows are lost.'],
+      ...each(['recommendation'], ANY_ENTRY),
+    ],
   },
 };

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseValidAnswers, storedEntries } from '../../src/answers/index.ts';
 import { answersText, riskFlags, SIGNED, SYNC } from '../support/answer-project.ts';
-import { commitAll, git, write } from '../support/git-repository.ts';
+import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { isSampled } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { KINDS, type Command } from './branch-commands.ts';
 
 const FILE = 'design-review.yml';
-const FILES = { 'package.json': '{}', 'src/sync.js': SYNC, [FILE]: SIGNED };
+const FILES = { 'package.json': '{}', 'src/sync.js': SYNC, 'src/orders.js': fetching('orders'), [FILE]: SIGNED };
 const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 3 : 30));
 let baseText: string | undefined;
 
@@ -77,6 +77,7 @@ describe('`answer` on two branches', () => {
   it.each([
     ['draft --confirm', 'draft --ticket T-1', 'clean'],
     ['rejected --reopen', 'rejected --ticket T-1', 'conflict'],
+    ['A2 --action Abort', 'A2 --action Replay', 'clean'],
     ['two --remove', 'two --owner Bo', 'conflict'],
   ])(
     'merges `%s` and `%s` with the result: %s',

@@ -166,7 +166,6 @@ describe("a risk's outcome", () => {
     for (const [args, advice] of [
       [['no-timeout', '--fixed'], 'leaves the review by itself'],
       [[hotspot, '--fixed'], '--answer yes'],
-      [[hotspot, '--duplicate-of', 'one'], '--covered-by'],
       [[hotspot, '--covered-by', 'onne'], "no reviewer's risk has the id 'onne'"],
       [['one', '--accept', 'Rare.'], '--expires'],
       [['one', '--fixed', '--dismiss', 'No.'], 'only one of'],

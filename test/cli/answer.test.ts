@@ -57,7 +57,7 @@ describe('answer', () => {
     [['4.6', '--remove', ...YES], '--remove cannot be used'],
     [['4.6', '--list'], 'use only one'],
     [['--stdin'], 'is not JSON'],
-    [['--risk', 'Vague'], 'add --item, --severity, --reason'],
+    [['--risk', 'Vague'], 'add --severity, --reason'],
     [['--drafts', '--confirm'], 'use only one'],
     [['--confirm-drafts', 'all', '--proposed'], 'cannot be used with --proposed'],
     [[...riskFlags(), '--item', '4.99'], "no item '4.99'"],
@@ -155,7 +155,7 @@ describe("a reviewer's risk", () => {
     const root = commitAll(answerProject());
     rmSync(path.join(root, 'design-review.yml'));
     const result = await fallacies(path.join(root, 'src'), 'answer', ...riskFlags(undefined, 'sync.js:2'), '--place', 'src/a.js:2');
-    expect(result).toMatchObject({ asked: undefined, stdout: `Recorded ${RISK}, citing src/sync.js:2, src/a.js:2.\n` });
+    expect(result).toMatchObject({ asked: undefined, stdout: `Recorded ${RISK} (R1), citing src/sync.js:2, src/a.js:2.\n` });
     expect((await fallacies(root, 'answer', ...riskFlags())).stderr).toContain(`the risk ${RISK} exists`);
     await answer(root, RISK, '--remove');
     expect(readAnswers(root)?.risks).toEqual([]);
@@ -187,7 +187,7 @@ describe("a reviewer's risk", () => {
     ['The flag stays on', 'the-flag-stays-on'],
     ['The old debug flag stays on', 'old-debug-flag-stays-on'],
   ])('cuts the id of "%s" at a word', async (title, id) => {
-    expect(await answer(answerProject(), ...riskFlags(title))).toContain(`Recorded ${id},`);
+    expect(await answer(answerProject(), ...riskFlags(title))).toContain(`Recorded ${id} (R1),`);
   });
 
   it('keeps the id that 0.2.0 gave it, and is not recorded twice', async () => {

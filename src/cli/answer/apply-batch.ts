@@ -4,9 +4,10 @@ import { InputError } from '../../base/input-error.ts';
 import { applyRequest, type Change, type Context } from './apply-request.ts';
 import { citeTyped } from './cited-places.ts';
 import { keyOf, type Entry } from './entries.ts';
+import { Numbering } from './numbering.ts';
 import { mapEntries, type Malformed, type Request } from './request.ts';
 import { RiskLinks } from './risk-links.ts';
-import { printedId, titledSubject } from './subjects.ts';
+import { printedId } from './subjects.ts';
 
 const NEAREST_IDS = 3;
 
@@ -15,7 +16,9 @@ interface Applied {
   readonly changes: readonly Change[];
 }
 
-export function applyBatch(before: readonly Entry[], requests: readonly (Request | Malformed)[], context: Context): Applied {
+export function applyBatch(before: readonly Entry[], typed: readonly (Request | Malformed)[], context: Context): Applied {
+  const numbering = new Numbering(before, typed);
+  const { requests } = numbering;
   const riskIds = knownRiskIds(before, requests, context);
   const entries = new Map(before.map((entry) => [keyOf(entry), entry]));
   const steps = mapEntries(requests, (request) => {
@@ -30,8 +33,14 @@ export function applyBatch(before: readonly Entry[], requests: readonly (Request
     return { request, changes: applied.changes };
   });
   const links = new RiskLinks(before, [...entries.values()], context);
-  const changes = mapEntries(steps, (step) => step.changes.map((change) => ({ ...change, notes: links.follow(change, step.request) })));
-  return { entries: links.entries, changes: changes.flat() };
+  const changes = mapEntries(steps, (step) =>
+    step.changes.map((change) => ({
+      ...change,
+      label: numbering.labelOf(change.entry),
+      notes: [...(change.notes ?? []), ...links.follow(change, step.request)],
+    })),
+  );
+  return { entries: numbering.numbered(links.entries), changes: changes.flat() };
 }
 
 /** A wrong place or risk does not hide the other faults of its request. */
@@ -55,16 +64,11 @@ function applyWhole(entries: readonly Entry[], request: Request, riskIds: readon
   return applied;
 }
 
-/** The risks that a decision can name. One that a decision already has stays valid after it is fixed. */
+/** The risks that an entry can name. One that an entry already has stays valid after it is fixed. */
 function knownRiskIds(before: readonly Entry[], requests: readonly (Request | Malformed)[], { review }: Context): readonly string[] {
-  const entries = [...before];
-  for (const request of requests) {
-    if ('error' in request || request.title === undefined) continue;
-    entries.push({ section: 'risks', id: titledSubject(request, entries).ids[0], values: { title: request.title } });
-  }
   return [
-    ...entries.flatMap(({ section, id, values }) => (section === 'risks' ? id : (values.risks ?? []))),
-    ...requests.flatMap((request) => ('error' in request ? request.ids : [])),
+    ...before.flatMap(({ section, id, values }) => (section === 'risks' ? id : (values.risks ?? []))),
+    ...requests.flatMap((request) => ('error' in request ? request.ids : request.title === undefined ? [] : (request.target ?? []))),
     ...[...(review?.reviewerRisks ?? []), ...(review?.systemRisks ?? [])].map(({ id }) => id),
   ];
 }

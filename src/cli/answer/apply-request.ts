@@ -1,14 +1,15 @@
 /** What one request does to the entries of the file. Nothing is written here. */
 import { isDeepStrictEqual } from 'node:util';
 import { namesFingerprint, type Citation } from '../../../checklist/index.ts';
-import { formatPlace, isFingerprint } from '../../answers/index.ts';
+import { explicitPlaces, formatPlace, isFingerprint } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { checkComplete, checkRequest } from './check-entry.ts';
 import { addPlaces, citeAgain, citeSubject, citeTyped, removePlaces, type ReviewedCode } from './cited-places.ts';
-import { changedKeys, type Request } from './request.ts';
+import { citeInlineAgain, withInlinePlaces } from './inline-places.ts';
+import { changedKeys, isWholeDraft, titledSectionOf, type Request } from './request.ts';
 import { currentId, recordedIds, entryOf, type Entry } from './entries.ts';
 import { asOutcome, checkNotClosed, concernsOutcome, withOutcome, withoutOutcome } from './risk-outcome.ts';
-import { isSystemRisk, ownPlaces, printedId, subjectsOf, type Subject } from './subjects.ts';
+import { hasChosenId, isSystemRisk, ownPlaces, printedId, subjectsOf, type Subject } from './subjects.ts';
 
 export interface Context extends ReviewedCode {
   readonly author: string | undefined;
@@ -18,6 +19,7 @@ export interface Context extends ReviewedCode {
 export interface Change {
   readonly action: 'recorded' | 'updated' | 'confirmed' | 'removed';
   readonly entry: Entry;
+  readonly label?: string | undefined;
   /** What it means for other entries. */
   readonly notes?: readonly string[];
 }
@@ -32,21 +34,49 @@ export function applyRequest(
   for (const subject of subjectsOf(typed, before, context.review)) {
     // Several ids can name one group.
     if (changes.some(({ entry }) => isAbout(entry, subject, context))) continue;
-    const request = subject.section === 'risks' ? asOutcome(typed) : typed;
+    const request = subject.section === 'risks' ? asOutcome(typed) : asCover(typed, subject);
     checkRequest(request, subject);
     checkNotClosed(request, subject.ids[0], entries);
     const existing = entries.filter((entry) => isAbout(entry, subject, context));
     checkOverwrite(request, subject, existing);
-    const change = changeOf(request, subject, withoutPlaces(existing[0], request, context), context);
+    const changed = changeOf(request, subject, withoutPlaces(existing[0], request, context), context);
+    const change = withInlinePlaces(changed, existing[0], request, context);
     const remainders = change.action === 'recorded' ? existing.flatMap((entry) => restOfGroup(entry, subject, context) ?? []) : [];
     entries = [...entries.filter((entry) => !existing.includes(entry)), ...remainders];
     if (change.action !== 'removed') {
       checkComplete(change.entry, change.action === 'recorded', context.date);
       entries = [...entries, change.entry];
     }
-    changes.push(change);
+    changes.push({ ...change, notes: lossNotes(typed, existing[0], change.entry) });
   }
   return { entries, changes };
+}
+
+/** On what the analysis reports, `--duplicate-of` means `--covered-by`, which answers a hotspot with no. */
+function asCover(request: Request, { section }: Subject): Request {
+  const { duplicateOf, risk = duplicateOf, why, ...rest } = request;
+  if (risk === undefined || (section !== 'hotspots' && section !== 'triage')) return request;
+  if ((duplicateOf ?? risk) !== risk || rest.dismissed !== undefined)
+    throw new InputError('use only one of --covered-by, --duplicate-of and --dismiss');
+  return section === 'hotspots' ? { answer: 'no', ...rest, ...(why && { why }), risk } : { ...rest, risk };
+}
+
+/** What the request or the earlier entry said, and the saved entry does not. */
+function lossNotes(request: Request, earlier: Entry | undefined, { section, values }: Entry): readonly string[] {
+  const before = earlier?.values ?? {};
+  const titleKey = isWholeDraft(request) ? titledSectionOf(request)?.titleKey : undefined;
+  const title = titleKey && before[titleKey] !== values[titleKey] ? before[titleKey] : undefined;
+  const dropped = titleKey ? Object.keys(before).filter((key) => key !== 'number' && !(key in values)) : [];
+  const isCover = section === 'triage' && values.risk !== undefined;
+  return [
+    title !== undefined && `It replaces the draft "${title}".`,
+    dropped.length > 0 && `A whole draft replaces the earlier one, which also had: ${dropped.join(', ')}.`,
+    isCover && request.why !== undefined && 'A cover stores no --why; its risk gives the reason.',
+    isCover &&
+      before.risk !== undefined &&
+      before.risk !== values.risk &&
+      `It replaces the cover by ${before.risk}. To use both, cover its findings one by one.`,
+  ].filter((note) => note !== false);
 }
 
 function isAbout(entry: Entry, subject: Subject, context: Context): boolean {
@@ -60,26 +90,18 @@ function includesId({ ids }: Subject, recorded: string, { review }: Context): bo
 
 function checkOverwrite(request: Request, { section }: Subject, existing: readonly Entry[]): void {
   for (const { id, values } of existing) {
-    if (request.shown && !isDeepStrictEqual(values, request.shown.values))
+    // A change to another entry can write this one's number.
+    if (request.shown && !isDeepStrictEqual({ ...values, number: 0 }, { ...request.shown.values, number: 0 }))
       throw new InputError(`${printedId(id)} has changed since it was shown; open it again`);
     const onlyOutcome = section === 'risks' && concernsOutcome(request, undefined) && changedKeys(withoutOutcome(request)).length === 0;
     if (request.proposed && !values.proposed && !onlyOutcome)
-      throw new InputError(`${printedId(id)} has a confirmed entry, which a draft cannot change`);
-    if (request.ids.length > 0 || redrafts(request)) continue;
-    const [noun, text] = section === 'risks' ? ['risk', 'title'] : ['decision', 'question'];
-    throw new InputError(`the ${noun} ${id} exists; name that id to change it, or choose another ${text}`);
+      throw new InputError(
+        `${printedId(id)} has a confirmed entry, which a draft cannot change${isWholeDraft(request) && request.ids.length > 0 ? '; a new entry needs an unused id or number' : ''}`,
+      );
+    const titled = titledSectionOf(request);
+    if (titled === undefined || request.ids.length > 0 || request.proposed || section === 'dependencies') continue;
+    throw new InputError(`the ${titled.noun} ${id} exists; name that id to change it, or choose another ${titled.titleKey}`);
   }
-}
-
-/** A whole risk or decision replaces its draft, so that a reader can correct itself. Fewer keys change only those. */
-function redrafts({ proposed, title, item, severity, reason, question, risks }: Request): boolean {
-  return (
-    proposed === true &&
-    [
-      [title, item, severity, reason],
-      [question, risks],
-    ].some((keys) => keys.every((key) => key !== undefined))
-  );
 }
 
 function withoutPlaces(entry: Entry | undefined, request: Request, context: Context): Entry | undefined {
@@ -89,21 +111,26 @@ function withoutPlaces(entry: Entry | undefined, request: Request, context: Cont
   const { section, id, values } = entry;
   const places = removePlaces(values.places ?? [], request.removePlaces, context);
   // Without places, the entry would hold whatever happens to the code.
-  if (places.length === 0 && !request.places && (section === 'hotspots' || values.dismissed !== undefined))
+  if (places.length === 0 && !request.places && (section === 'hotspots' || (values.dismissed ?? values.risk) !== undefined))
     throw new InputError(`${printedId(id)} needs a place; --remove the entry instead`);
   return entryOf(section, id, { ...values, places });
 }
 
 function replacesEntry(request: Request): boolean {
-  return redrafts(request) || (request.answer ?? request.dismissed ?? request.rating ?? request.text) !== undefined;
+  const { answer, dismissed, risk, rating, text, verdict, why, holds, gaps } = request;
+  // A draft's rating can be corrected without repeating both of its cells.
+  const isPartOfRating = why === undefined && (request.section === undefined || (holds ?? gaps) === undefined);
+  if (rating !== undefined) return !(request.proposed && isPartOfRating);
+  return isWholeDraft(request) || (answer ?? dismissed ?? risk ?? text ?? verdict) !== undefined;
 }
 
 /** The other keys of the request are applied first. Its `--by` signs the outcome, not the risk. */
 function outcomeChange(request: Request, subject: Subject, existing: Entry | undefined, context: Context): Change {
   const { confirm, ...rest } = withoutOutcome(request);
   const base = existing && confirm && rest.places ? entryOf('risks', existing.id, { ...existing.values, places: [] }) : existing;
-  const { action, entry } =
-    base && changedKeys(rest).length === 0 ? { action: 'updated' as const, entry: base } : changeOf(rest, subject, base, context);
+  const changed: Change =
+    base && changedKeys(rest).length === 0 ? { action: 'updated', entry: base } : changeOf(rest, subject, base, context);
+  const { action, entry } = withInlinePlaces(changed, existing, rest, context);
   const decided = withOutcome(entry, request, context);
   if (!confirm) return { action, entry: decided };
   return { action: 'confirmed', entry: request.reopen ? confirmed(decided, withoutOutcome(request), context) : decided };
@@ -125,7 +152,9 @@ function changeOf(request: Request, subject: Subject, existing: Entry | undefine
     return { action: existing.values.proposed && !entry.values.proposed ? 'confirmed' : 'updated', entry };
   }
   // The action stays while there is work to do.
-  const keepsAction = redrafts(request) || (!existing.values.proposed && (request.answer === 'no' || request.answer === 'accepted'));
+  const keepsAction =
+    isWholeDraft(request) ||
+    (!existing.values.proposed && (request.risk !== undefined || request.answer === 'no' || request.answer === 'accepted'));
   const { owner, due, ticket } = keepsAction ? existing.values : request;
   return {
     action: 'recorded',
@@ -141,12 +170,15 @@ function newEntry(request: Request, subject: Subject, context: Context): Entry {
 
 /** Keeps the author, the date and the digests: a new owner does not vouch for changed code. */
 function updated(entry: Entry, request: Request, context: Context): Entry {
-  const isDraftDismissal = entry.values.proposed === true && entry.values.dismissed !== undefined;
-  if (isDraftDismissal && !request.proposed && (request.owner ?? request.due ?? request.ticket) !== undefined) {
-    throw new InputError(`${printedId(entry.id)} has a proposed dismissal; --confirm or --remove it before you assign it`);
+  const { proposed, dismissed, risk } = entry.values;
+  const isDraftTriage = proposed === true && entry.section === 'triage' && (dismissed ?? risk) !== undefined;
+  if (isDraftTriage && !request.proposed && (request.owner ?? request.due ?? request.ticket) !== undefined) {
+    throw new InputError(
+      `${printedId(entry.id)} has a proposed ${dismissed ? 'dismissal' : 'cover'}; --confirm or --remove it before you assign it`,
+    );
   }
   const added = (request.places ?? []).map((place) => citeTyped(place, context));
-  const places = addPlaces(entry.values.places ?? [], added);
+  const places = addPlaces(explicitPlaces(entry.values.places), added);
   // What the team has decided is no draft.
   const confirms = entry.values.proposed === true && !request.proposed && request.decided !== undefined;
   return entryOf(entry.section, entry.id, {
@@ -159,9 +191,9 @@ function updated(entry: Entry, request: Request, context: Context): Entry {
   });
 }
 
-/** `--by` alone corrects the author of a risk or decision. With another change it only says who makes it, but whoever decides signs. */
+/** `--by` alone corrects the author of a titled entry. With another change it only says who makes it, but whoever decides signs. */
 function authorAfterUpdate({ section, values }: Entry, request: Request): string | undefined {
-  const keepsAuthor = (section === 'risks' || section === 'decisions') && request.decided === undefined && changedKeys(request).length > 0;
+  const keepsAuthor = hasChosenId({ section }) && request.decided === undefined && changedKeys(request).length > 0;
   return keepsAuthor ? (values.by ?? request.by) : (request.by ?? values.by);
 }
 
@@ -171,20 +203,33 @@ function confirmed(entry: Entry, request: Request, context: Context): Entry {
   const ids = recordedIds(entry).map((one) => currentId(one, context.review));
   const [id = entry.id, ...also] = ids.filter((one) => ownPlaces(section, one, context.review).length > 0);
   const subject: Subject = { section, ids: [id, ...also] };
-  const places =
+  const explicit =
     request.places || !values.places
       ? freshPlaces({ ...values, places: [], ...request }, subject, context)
-      : citeAgain(subject, values.places, context);
+      : citeAgain(subject, explicitPlaces(values.places), context);
+  const places = [...explicit, ...citeInlineAgain(entry, request, context)];
   const signer = request.by ?? context.author;
   const by = section === 'risks' ? (values.by ?? signer) : (signer ?? values.by);
   // A new answer is no longer the no that a risk covered.
-  const risk = request.answer === undefined ? values.risk : request.risk;
-  return entryOf(section, id, { ...values, on: context.date, ...request, by, confirmedBy: signer, risk, also, places, proposed: false });
+  const risk = (request.answer ?? request.dismissed) === undefined ? values.risk : request.risk;
+  const dismissed = request.risk === undefined ? values.dismissed : undefined;
+  return entryOf(section, id, {
+    ...values,
+    dismissed,
+    on: context.date,
+    ...request,
+    by,
+    confirmedBy: signer,
+    risk,
+    also,
+    places,
+    proposed: false,
+  });
 }
 
 /** An owner takes a whole risk wherever it occurs, so an assignment does not cite the risk's code. */
-function freshPlaces({ places = [], dismissed }: Request, subject: Subject, context: Context): readonly Citation[] {
-  const assignsRisk = isSystemRisk(subject) && dismissed === undefined;
+function freshPlaces({ places = [], dismissed, risk }: Request, subject: Subject, context: Context): readonly Citation[] {
+  const assignsRisk = isSystemRisk(subject) && (dismissed ?? risk) === undefined;
   return assignsRisk ? places.map((place) => citeTyped(place, context)) : citeSubject(subject, places, context);
 }
 

@@ -1,20 +1,20 @@
 /** Refuses requests that do not fit their subject, and entries that would not count. */
-import { ENTRY_KEYS, type EntryValues, type Section } from '../../answers/index.ts';
+import { keysOf, type EntryValues, type Section } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import { changedKeys, FLAG_NAMES, type Request } from './request.ts';
 import type { Entry } from './entries.ts';
-import { ITEMS, printedId, type Subject } from './subjects.ts';
+import { hasChosenId, ITEMS, printedId, type Subject } from './subjects.ts';
 
 const USAGE: Readonly<Record<Section, string>> = {
   answers: 'is a checklist item, which takes --answer and --why',
   hotspots: 'is a hotspot, which takes --answer and --why, or --covered-by',
   risks:
     "is a reviewer's risk, which takes --confirm, --dismiss, --duplicate-of, --accept, --fixed, --reopen, --severity, --reason, --fix, --owner, --due, --ticket or --remove",
-  triage: 'is a risk or finding of the analysis, which takes --dismiss, --owner, --due or --ticket',
-  conclusion: 'is a part of the conclusion, which takes --recommendation, --system or --scope, and --place',
+  triage: 'is a risk or finding of the analysis, which takes --dismiss, --covered-by, --owner, --due or --ticket',
+  conclusion: 'is a part of the conclusion, which takes --recommendation, --system, --scope or --meeting, and --place',
   decisions:
-    'is a decision, which takes --decision, --risks, --proposal, --alternative, --caution, --ask, --done-when, --decided, --owner, --due or --ticket',
+    'is a decision, which takes --decision, --risks, --scenario, --proposal, --alternative, --caution, --ask, --done-when, --decided, --owner, --due or --ticket',
   actions: 'is an action, which takes --action, --risks, --when, --size, --done-when, --blocks, --owner, --due or --ticket',
   dependencies: 'is a dependency, which takes --dependency, --role, --outage and --used-by',
   guidelines: 'is a guideline, which takes --rating, --why, --holds, --gaps, --risks and --next',
@@ -29,12 +29,11 @@ const ANSWER_ADVICE = {
 /** What to do instead, by the key that a section does not take. */
 const ADVICE: Readonly<Partial<Record<Section, Readonly<Record<string, string>>>>> = {
   answers: { ...ANSWER_ADVICE, duplicateOf: 'If a risk says the same, --remove this answer', risk: 'A risk fails its own --item' },
-  hotspots: { ...ANSWER_ADVICE, duplicateOf: "If a reviewer's risk says the same, use --covered-by RISK" },
+  hotspots: ANSWER_ADVICE,
   risks: { risk: 'If another risk says the same, use --duplicate-of RISK' },
   triage: {
     outcome: 'It leaves the review by itself once the code is fixed',
     answer: 'To put it off, use --owner NAME --due DATE; to accept its checklist item, ITEM --accept REASON --expires DATE',
-    duplicateOf: 'Use --dismiss REASON, and name the other risk in the reason',
     reopen: 'To undo a dismissal, --remove it',
   },
 };
@@ -51,7 +50,7 @@ export function checkRequest(request: Request, { section, ids: [id] }: Subject):
     if (confirm || given.length > 0) throw new InputError('--remove cannot be used with another change');
     return;
   }
-  const allowed: readonly string[] = [...ENTRY_KEYS[section], 'removePlaces', ...(section === 'risks' ? ['reopen'] : [])];
+  const allowed: readonly string[] = [...keysOf(section, id), 'removePlaces', ...(section === 'risks' ? ['reopen'] : [])];
   const foreign = given.filter((key) => !allowed.includes(key));
   if (foreign.length > 0) {
     const advice = foreign.flatMap((key) => ADVICE[section]?.[key] ?? []).slice(0, 1);
@@ -69,9 +68,10 @@ function typedKey(key: string, { outcome, answer }: Request): string {
 }
 
 export function checkComplete({ section, id, values }: Entry, isNew: boolean, date: string): void {
-  const missing = requiredKeys(section, values, isNew).filter((key) => values[key] === undefined);
+  const missing = requiredKeys(section, id, values, isNew).filter((key) => values[key] === undefined);
   const flags = section === 'conclusion' ? `--${id}` : flagsOf(missing);
-  if (missing.length > 0) throw new InputError(`${printedId(id)} would be incomplete; add ${flags}`);
+  const others = section === 'guidelines' && missing.includes('why') ? ' (or --holds or --gaps)' : '';
+  if (missing.length > 0) throw new InputError(`${printedId(id)} would be incomplete; add ${flags}${others}`);
   const { expires, item } = values;
   // A risk whose acceptance has expired is open, and can be changed like any other.
   if (section !== 'risks' && expires !== undefined && expires < date)
@@ -82,15 +82,16 @@ export function checkComplete({ section, id, values }: Entry, isNew: boolean, da
 
 function requiredKeys(
   section: Section,
-  { answer, dismissed, owner, due, ticket }: EntryValues,
+  id: string,
+  { answer, dismissed, risk, holds, gaps, owner, due, ticket }: EntryValues,
   isNew: boolean,
 ): readonly (keyof EntryValues)[] {
   // A risk that was typed into the file may say less, and can still be given an owner.
-  if (section === 'risks') return isNew ? ['item', 'severity', 'reason'] : [];
-  if (section === 'conclusion') return ['text'];
-  if (section === 'decisions') return ['question'];
-  if (section === 'guidelines') return isNew ? ['rating', 'why'] : [];
-  if (section === 'triage') return dismissed === undefined && (owner ?? due ?? ticket) !== undefined ? [] : ['dismissed', 'by'];
+  if (section === 'risks') return isNew ? ['severity', 'reason'] : [];
+  if (section === 'conclusion') return [id === 'meeting' ? 'verdict' : 'text'];
+  if (hasChosenId({ section })) return [];
+  if (section === 'guidelines') return isNew && (holds ?? gaps) === undefined ? ['rating', 'why'] : ['rating'];
+  if (section === 'triage') return dismissed === undefined && (risk ?? owner ?? due ?? ticket) !== undefined ? [] : ['dismissed', 'by'];
   if (answer === undefined || answer === 'no') return ['answer'];
   return answer === 'accepted' ? ['why', 'by', 'expires'] : ['why', 'by'];
 }

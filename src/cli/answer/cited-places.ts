@@ -50,6 +50,8 @@ export function removePlaces(places: readonly Citation[], typed: readonly string
     const listed = (matches ?? places).map((place) => formatPlace(today(place))).join(', ');
     if (matches === undefined) throw new InputError(`the entry does not cite ${formatPlace(wanted)}; it cites ${listed || 'no place'}`);
     if (distinctPlaces(matches).length > 1) throw new InputError(`${formatPlace(wanted)} is ambiguous; use one of ${listed}`);
+    const inline = matches.every((place) => place.inline !== undefined) ? matches[0]?.inline : undefined;
+    if (inline !== undefined) throw new InputError(`a text of the entry cites [${inline}]; change that text to remove the place`);
     return matches;
   });
   return places.filter((place) => !removed.includes(place));

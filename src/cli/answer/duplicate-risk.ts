@@ -3,12 +3,13 @@ import { reaches, type Assignment, type SystemRisk } from '../../../checklist/in
 import type { EntryValues } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 
-/** The values of `kept` that change: the higher severity, both risks' owners, the earlier date, and a ticket that it lacks. */
-export function inheritedValues(duplicate: EntryValues, kept: Assignment & Pick<EntryValues, 'severity'>): EntryValues {
-  const { severity, stakes, due, ticket } = duplicate;
+/** The values of `kept` that change: the higher severity, both risks' owners, the earlier date, and a ticket or exposure that it lacks. */
+export function inheritedValues(duplicate: EntryValues, kept: Assignment & Pick<EntryValues, 'severity' | 'exposure'>): EntryValues {
+  const { severity, stakes, exposure, due, ticket } = duplicate;
   const owner = [...new Set([kept.owner, duplicate.owner].flatMap((names) => names?.split(', ') ?? []))].join(', ');
   return {
     ...(severity && !reaches(kept.severity ?? 'low', severity) && { severity, ...(stakes && { stakes }) }),
+    ...(exposure && !kept.exposure && { exposure }),
     ...(owner !== (kept.owner ?? '') && { owner }),
     ...(due !== undefined && (kept.due === undefined || due < kept.due) && { due }),
     ...(ticket !== undefined && kept.ticket === undefined && { ticket }),
@@ -16,9 +17,9 @@ export function inheritedValues(duplicate: EntryValues, kept: Assignment & Pick<
 }
 
 /** `severity critical, owner payments` */
-export function describeInherited({ severity, stakes, owner, due, ticket }: EntryValues): string {
-  return Object.entries({ severity, stakes, owner, due, ticket })
-    .flatMap(([key, value]) => (value === undefined ? [] : `${key} ${value}`))
+export function describeInherited({ severity, stakes, exposure, owner, due, ticket }: EntryValues): string {
+  return Object.entries({ severity, stakes, exposure, owner, due, ticket })
+    .flatMap(([key, value]) => (value === undefined ? [] : `${key} ${String(value)}`))
     .join(', ');
 }
 

@@ -9,7 +9,7 @@ import {
   type Review,
   type ReviewerRisk,
 } from '../../../checklist/index.ts';
-import { DECISION_TEXT_KEYS, formatPlace, STATEMENT_IDS, type EntryValues, type Section } from '../../answers/index.ts';
+import { CONCLUSION_IDS, DECISION_TEXT_KEYS, formatLabel, formatPlace, type EntryValues, type Section } from '../../answers/index.ts';
 import { distinctPlaces } from './cited-places.ts';
 import { currentId, type Entry } from './entries.ts';
 import { risksById } from './risk-links.ts';
@@ -46,7 +46,8 @@ export function openEntries(review: Review, stored: readonly Entry[]): readonly 
   return [
     ...['draft', 'stale', 'invalid'].flatMap((kind) => recorded.filter((entry) => entry.kind === kind)),
     ...hotspotEntries(review, listed),
-    ...[...riskEntries(review), ...itemEntries(review)].filter(({ ids }) => !ids.some((id) => listed.has(id))),
+    ...riskEntries(review, new Set(recorded.flatMap(({ section, ids }) => (section === 'triage' ? ids : [])))),
+    ...itemEntries(review).filter(({ ids }) => !ids.some((id) => listed.has(id))),
   ].map((entry) => ({ ...entry, items: entry.ids.flatMap((id) => itemsById.get(id) ?? []) }));
 }
 
@@ -58,7 +59,15 @@ export function confirmedRisks({ reviewerRisks = [] }: Review, stored: readonly 
     if (risk.origin !== 'risk' || kindOf(recorded) !== undefined) return [];
     const { id, what, citations } = risk;
     return [
-      { kind: 'risk', section: 'risks', ids: [id], title: what, details: detailsOf(recorded), places: citations, stored: byId.get(id) },
+      {
+        kind: 'risk',
+        section: 'risks',
+        ids: [id],
+        title: what,
+        details: detailsOf('risks', recorded),
+        places: citations,
+        stored: byId.get(id),
+      },
     ];
   });
 }
@@ -80,7 +89,7 @@ function indexItems(review: Review): ReadonlyMap<string, readonly string[]> {
   }
   for (const { id, items } of [...(review.reviewerRisks ?? []), ...(review.closedRisks ?? []), ...(review.systemRisks ?? [])])
     add(id, items);
-  for (const { id, risks } of review.decisions ?? [])
+  for (const { id, risks } of [...(review.decisions ?? []), ...(review.plannedActions ?? [])])
     add(
       id,
       risks.flatMap((risk) => index.get(printedId(risk)) ?? []),
@@ -100,7 +109,12 @@ interface Recorded extends Omit<EntryValues, 'also' | 'citations'> {
   readonly citations?: readonly ResolvedCitation[];
 }
 
-const STATEMENT_TITLES = { recommendation: 'The recommendation', system: 'The system and its main flow', scope: 'What was not read' };
+const STATEMENT_TITLES = {
+  recommendation: 'The recommendation',
+  system: 'The system and its main flow',
+  scope: 'What was not read',
+  meeting: 'The outcome of the meeting',
+};
 
 function recordedEntries(review: Review, entries: readonly Entry[]): readonly OpenEntry[] {
   const { reviewerRisks = [], closedRisks = [], triage = [], hotspotAnswers = [], answers = [] } = review;
@@ -111,9 +125,9 @@ function recordedEntries(review: Review, entries: readonly Entry[]): readonly Op
     const cited = (entry.citations ?? []).toSorted((a, b) => Number(b.status === 'stale') - Number(a.status === 'stale'));
     const places = cited.length > 0 ? cited : ids.flatMap((id) => ownPlaces(section, id, review));
     const stored = byId.get(`${section} ${ids[0] ?? ''}`);
-    return [
-      { kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details: detailsOf(entry), places, stored },
-    ];
+    // The review lists only the risks that are still open.
+    const details = detailsOf(section, { ...entry, risks: stored?.values.risks ?? [] });
+    return [{ kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details, places, stored }];
   };
   return [
     ...[...reviewerRisks, ...closedRisks]
@@ -125,17 +139,13 @@ function recordedEntries(review: Review, entries: readonly Entry[]): readonly Op
       return pending('hotspots', ids, ids.flatMap((id) => findHotspot(id, review) ?? [])[0]?.question, entry);
     }),
     ...answers.flatMap((entry) => pending('answers', [entry.item], ITEMS.find(({ id }) => id === entry.item)?.question, entry)),
-    ...STATEMENT_IDS.flatMap((id) => {
+    ...CONCLUSION_IDS.flatMap((id) => {
       const statement = review.conclusion?.[id];
       return statement ? pending('conclusion', [id], STATEMENT_TITLES[id], statement) : [];
     }),
-    ...(review.decisions ?? []).flatMap((decision) =>
-      // The review lists only the risks that are still open.
-      pending('decisions', [decision.id], decision.question, {
-        ...decision,
-        risks: byId.get(`decisions ${decision.id}`)?.values.risks ?? [],
-      }),
-    ),
+    ...(review.decisions ?? []).flatMap((entry) => pending('decisions', [entry.id], entry.question, entry)),
+    ...(review.plannedActions ?? []).flatMap((entry) => pending('actions', [entry.id], entry.action, entry)),
+    ...(review.namedDependencies ?? []).flatMap((entry) => pending('dependencies', [entry.id], entry.name, entry)),
     ...review.guidelines.flatMap(({ number, title, rating }) => (rating ? pending('guidelines', [`G${number}`], title, rating) : [])),
   ];
 }
@@ -161,12 +171,22 @@ const SHOWN_KEYS = [
   'decidedOn',
   'answer',
   'rating',
+  'verdict',
   'why',
+  'holds',
+  'gaps',
+  'when',
+  'size',
+  'blocks',
+  'role',
+  'outage',
+  'usedBy',
   'next',
   'dismissed',
   'item',
   'severity',
   'stakes',
+  'exposure',
   'reason',
   'fix',
   'owner',
@@ -178,8 +198,10 @@ const SHOWN_KEYS = [
   'confirmedBy',
 ] as const;
 
-function detailsOf(entry: Recorded): readonly string[] {
-  const fields = SHOWN_KEYS.flatMap((key) => (entry[key] === undefined ? [] : [`${key}: ${entry[key]}`]));
+function detailsOf(section: Section, entry: Recorded): readonly string[] {
+  const fields = SHOWN_KEYS.flatMap((key) => (entry[key] ? `${key}: ${[entry[key]].flat().join(', ')}`.split(/[\r\n]+/).join(' ') : []));
+  const label = formatLabel(section, entry.number);
+  if (label !== undefined) fields.push(`label: ${label}`);
   if (entry.outcome !== undefined) {
     const signature = entry.outcomeBy === undefined ? '' : `, by ${entry.outcomeBy}`;
     fields.unshift(`${entry.outcomeProposed ? 'proposed outcome' : 'outcome'}: ${outcomeText(entry)}${signature}`);
@@ -241,10 +263,12 @@ function itemDetails({ verdict, because, open, hotspots = [] }: ItemReview): rea
   ];
 }
 
-/** A failing item appears as its risks. */
-function riskEntries(review: Review): readonly OpenEntry[] {
+/** A failing item appears as its risks. One that is partly covered stays, and so does an assigned one that the document would name. */
+function riskEntries(review: Review, listed: ReadonlySet<string>): readonly OpenEntry[] {
   return (review.systemRisks ?? [])
-    .filter(({ owner, due, ticket }) => (owner ?? due ?? ticket) === undefined)
+    .filter(({ id, unaddressed }) => (unaddressed === undefined ? !listed.has(id) : unaddressed !== null))
+    .filter(({ owner, due, ticket }) => review.conclusion !== undefined || (owner ?? due ?? ticket) === undefined)
+    .map((risk) => ({ ...risk, ...risk.unaddressed }))
     .map(({ id, what, severity, consequence, fix, at }) => ({
       kind: 'risk',
       section: 'triage',
@@ -257,7 +281,11 @@ function riskEntries(review: Review): readonly OpenEntry[] {
 }
 
 function unassignedFindings(riskId: string, { guidelines, triage = [] }: Review): readonly Member[] {
-  const assigned = new Set(triage.filter(({ status }) => status === 'applied').map(({ target }) => target?.fingerprint));
+  const assigned = new Set(
+    triage
+      .filter(({ status, risk }) => status === 'applied' || (status === 'proposed' && risk !== undefined))
+      .map(({ target }) => target?.fingerprint),
+  );
   const sites = guidelines.flatMap(({ items }) => items.flatMap(({ evidence }) => evidence));
   const findings = new Map<string, Member>();
   for (const { risk, verdict, fingerprint, note, path, line } of sites) {

@@ -6,12 +6,13 @@ import type { Drafts } from './drafts.ts';
 import { describeMember, type OpenEntry } from './open-entries.ts';
 import type { Outcome } from './recorder.ts';
 
+/** In the order of the list. A reviewer's own drafts can be many, so they follow what the analysis found. */
 const HEADINGS: Readonly<Record<OpenEntry['kind'], readonly [title: string, flags: string]>> = {
-  draft: ['Drafts', '--drafts, ID --confirm, or ID --remove; a risk also takes --dismiss REASON'],
   stale: ['Entries whose code has changed', 'ID --confirm, or --remove'],
   invalid: ['Entries with a problem', 'ID with new values, or --remove'],
-  hotspot: ['Hotspots', 'ID... --answer yes|no|n/a|accepted --why TEXT'],
-  risk: ['Risks without an owner', 'ID --owner NAME --due DATE, or --dismiss REASON'],
+  risk: ['Risks of the analysis', 'ID --covered-by RISK, --dismiss REASON, or --owner NAME --due DATE'],
+  hotspot: ['Hotspots', 'ID... --answer yes|no|n/a|accepted --why TEXT, or --covered-by RISK'],
+  draft: ['Drafts', '--drafts, ID --confirm, or ID --remove; a risk also takes --dismiss REASON'],
   item: ['Checklist items', 'ID --answer yes|no|n/a|accepted --why TEXT'],
 };
 
@@ -101,11 +102,20 @@ export function asJson(content: object): string {
 const VERBS = { recorded: 'Recorded', updated: 'Updated', confirmed: 'Confirmed', removed: 'Removed' } as const;
 
 /** `Recorded 4.6 as a draft, citing src/ship.ts:40.` */
-export function describeOutcome({ action, ids, proposed, places, outcome }: Outcome): string {
-  const done = `${VERBS[action]} ${ids.join(', ')}`;
+export function describeOutcome({ action, ids, label, proposed, places, outcome }: Outcome): string {
+  const done = `${VERBS[action]} ${ids.join(', ')}${label && action === 'recorded' ? ` (${label})` : ''}`;
   if (action === 'removed') return `${done}.`;
   if (outcome !== undefined) return `${done}: ${proposed ? 'proposed to be ' : ''}${outcome}.`;
   return `${done}${proposed ? ' as a draft' : ''}${places.length > 0 ? `, citing ${firstFew(places)}` : ''}.`;
+}
+
+/** One warning, however many exposures were recorded. */
+export function exposureWarnings(outcomes: readonly Outcome[]): readonly string[] {
+  const exposed = outcomes.flatMap(({ exposure, label, ids }) => (exposure ? (label ?? ids) : []));
+  if (exposed.length === 0) return [];
+  return [
+    `The answers file now describes an exposure (${exposed.join(', ')}). Warn the team before it or the review is committed to a public repository, and never record a secret's value.`,
+  ];
 }
 
 function firstFew(places: readonly string[]): string {

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { missingFromConclusion, type AnswersFile, type Review } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
-import { formatPlace, storedEntries } from '../../answers/index.ts';
+import { formatPlace, resolveReferences, storedEntries } from '../../answers/index.ts';
 import { readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { writeAnswers } from '../../api/write-answers.ts';
@@ -28,6 +28,10 @@ import { needsAnalysis, printedId } from './subjects.ts';
 export interface Outcome {
   readonly action: Change['action'];
   readonly ids: readonly string[];
+  /** Such as R1. */
+  readonly label?: string;
+  /** A risk was recorded or marked as an exposure. */
+  readonly exposure?: boolean;
   readonly proposed: boolean;
   readonly places: readonly string[];
   /** Of a reviewer's risk: `fixed`, `accepted until 2027-01-31`, `rejected` or `rejected as a duplicate of ID`. */
@@ -100,8 +104,10 @@ export class Recorder {
 
   /** What the conclusion lacks. Undefined while nobody is reviewing: the file has no part of one, and `hasDrafts` is false. */
   async missing(hasDrafts: boolean): Promise<readonly string[] | undefined> {
-    const { conclusion, decisions, guidelines } = this.file();
-    return hasDrafts || (conclusion ?? decisions ?? guidelines) !== undefined ? missingFromConclusion(await this.review()) : undefined;
+    const { conclusion, decisions, actions, dependencies, guidelines } = this.file();
+    return hasDrafts || (conclusion ?? decisions ?? actions ?? dependencies ?? guidelines) !== undefined
+      ? missingFromConclusion(await this.review())
+      : undefined;
   }
 
   context(): Context {
@@ -117,13 +123,14 @@ export class Recorder {
     let changes: readonly Change[] = [];
     // The edits are planned under the lock, since another run may have changed the file during the analysis.
     await writeAnswers(this.code.root, (current) => {
-      const before = storedEntries(current);
+      const before = storedEntries(resolveReferences(current));
       const applied = applyBatch(before, requests, context);
       changes = applied.changes;
       return editsBetween(before, applied.entries);
     });
     const reviewed = changes.some(canBeContradicted) ? await this.review() : undefined;
-    return changes.map((change) => outcomeOf(change, reviewed));
+    const marksExposure = requests.some((request) => 'exposure' in request);
+    return changes.map((change) => outcomeOf(change, reviewed, marksExposure));
   }
 }
 
@@ -131,13 +138,15 @@ function canBeContradicted({ action, entry: { section, values } }: Change): bool
   return action !== 'removed' && section === 'answers' && values.answer !== 'no' && !values.proposed;
 }
 
-function outcomeOf(change: Change, review: Review | undefined): Outcome {
-  const { action, entry, notes = [] } = change;
-  const { outcome, places = [] } = entry.values;
+function outcomeOf(change: Change, review: Review | undefined, marksExposure: boolean): Outcome {
+  const { action, entry, label, notes = [] } = change;
+  const { outcome, exposure, places = [] } = entry.values;
   const problem = canBeContradicted(change) ? review?.answers?.find(({ item }) => item === entry.id)?.problem : undefined;
   return {
     action,
     ids: recordedIds(entry).map(printedId),
+    ...(label && { label }),
+    ...(exposure && marksExposure && { exposure }),
     proposed: isDraft(entry.values),
     places: places.map(formatPlace),
     ...(outcome && { outcome: outcomeText(entry.values) }),

@@ -1,13 +1,26 @@
 /** What the user asks to record. Flags, JSON and prompts all produce a `Request`. */
 import { severities } from '../../../checklist/index.ts';
-import { DECISION_TEXT_KEYS, guidelineNumberOf, RATINGS, STATEMENT_IDS, type EntryValues, type Section } from '../../answers/index.ts';
+import {
+  DECISION_TEXT_KEYS,
+  guidelineNumberOf,
+  RATINGS,
+  SIZES,
+  STATEMENT_IDS,
+  TITLED_SECTIONS,
+  VERDICTS,
+  type EntryValues,
+  type Section,
+  type TitledSection,
+} from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { violations, type Schema } from '../../settings/index.ts';
 import type { Entry as StoredEntry } from './entries.ts';
 
 export interface Request extends Omit<EntryValues, 'places' | 'also'> {
-  /** Empty for a new risk or decision that takes its id from its title or question. */
+  /** Empty for a new entry that takes its id from its title. */
   readonly ids: readonly string[];
+  /** Of a request with a title: the id of the entry that it adds or changes. */
+  readonly target?: string;
   /** Set where a key such as `scope` or `guideline` gave the id. */
   readonly section?: Section;
   /** As typed: `src/db.ts:40`, or `src/db.ts:40 sets no timeout`. */
@@ -34,6 +47,9 @@ export const FLAG_NAMES: Readonly<Record<string, string>> = {
   dismissed: 'dismiss',
   places: 'place',
   question: 'decision',
+  name: 'dependency',
+  verdict: 'meeting',
+  usedBy: 'used-by',
   doneWhen: 'done-when',
   decidedOn: 'decided-on',
   duplicateOf: 'duplicate-of',
@@ -61,12 +77,18 @@ const TEXT_KEYS = [
   'risk',
   'text',
   'question',
-  'next',
+  'action',
+  'name',
   ...STATEMENT_IDS,
-  ...DECISION_TEXT_KEYS,
+  'decided',
   ...DATE_KEYS,
 ];
-const LIST_KEYS = ['also', 'places', 'removePlaces', 'evidence', 'risks'];
+/** An empty text clears these. */
+const OPTIONAL_TEXT_KEYS = [...DECISION_TEXT_KEYS.filter((key) => key !== 'decided'), 'next', 'holds', 'gaps', 'when', 'role', 'outage'];
+const CHOICES = new Map<string, readonly (readonly [string, RegExp])[]>(
+  Object.entries({ rating: RATINGS, size: SIZES, verdict: VERDICTS }),
+);
+const LIST_KEYS = ['usedBy', 'also', 'places', 'removePlaces', 'evidence', 'risks'];
 const TEXT: Schema = { type: 'string', minLength: 1 };
 
 const ENTRY: Schema = {
@@ -79,7 +101,10 @@ const ENTRY: Schema = {
     severity: { enum: severities },
     stakes: { enum: STAKES },
     guideline: TEXT,
-    rating: { enum: RATINGS.map(([rating]) => rating) },
+    ...Object.fromEntries(OPTIONAL_TEXT_KEYS.map((key): [string, Schema] => [key, { type: 'string' }])),
+    ...Object.fromEntries([...CHOICES].map(([key, spellings]) => [key, { enum: spellings.map(([value]) => value) }])),
+    exposure: { type: 'boolean' },
+    blocks: { type: 'boolean' },
     proposed: { type: 'boolean' },
     outcome: { enum: ['rejected', 'accepted', 'fixed'] },
     fixed: { type: 'boolean' },
@@ -116,16 +141,17 @@ export function toRequest(entry: object): Request {
   const statements = Object.entries({ recommendation, system, scope }).flatMap(([key, text]): Request[] =>
     text === undefined ? [] : [{ section: 'conclusion', ids: [key], text }],
   );
+  if (values.verdict !== undefined) statements.push({ section: 'conclusion', ids: ['meeting'] });
   const [named, ...others] = [...statements, ...(guideline === undefined ? [] : [ratingOf(guideline)])];
   if (named === undefined) return { ...values, ids };
   const key = named.section === 'guidelines' ? 'guideline' : named.ids.join();
-  if (others.length > 0 || values.text !== undefined || (values.title ?? values.question) !== undefined)
+  if (others.length > 0 || values.text !== undefined || titledSectionOf(values) !== undefined)
     throw new InputError(`'${key}' needs an entry of its own${values.title === undefined ? '' : "; a risk takes 'item', such as 4.6"}`);
   if (ids.some((one) => !named.ids.includes(one))) throw new InputError(`'${key}' takes no id`);
   return { ...values, ...named };
 }
 
-/** Spells `--accept`, `--fixed` and `--covered-by` as the keys that they stand for. */
+/** Spells `--accept` and `--fixed` as the keys that they stand for. */
 function expanded({ accept, fixed, reopen, ...values }: Shorthand): Omit<Request, 'ids'> {
   const { answer, why, outcome, risk } = values;
   if (accept !== undefined && (why !== undefined || (answer ?? 'accepted') !== 'accepted'))
@@ -136,7 +162,6 @@ function expanded({ accept, fixed, reopen, ...values }: Shorthand): Omit<Request
   return {
     ...values,
     ...(accept !== undefined && { answer: 'accepted', why: accept }),
-    ...(risk !== undefined && { answer: 'no' }),
     ...(fixed && { outcome: 'fixed' }),
     ...(reopen && { reopen }),
   };
@@ -148,17 +173,28 @@ function ratingOf(guideline: string): Request {
   return { section: 'guidelines', ids: [`G${number}`] };
 }
 
+/** The section whose title the request gives. */
+export function titledSectionOf(request: Omit<Request, 'ids'>): TitledSection | undefined {
+  return TITLED_SECTIONS.find(({ titleKey }) => request[titleKey] !== undefined);
+}
+
+/** A whole draft replaces the earlier one, so that a reader can correct itself. Fewer keys change only those. */
+export function isWholeDraft(request: Request): boolean {
+  return request.proposed === true && titledSectionOf(request)?.wholeKeys.every((key) => request[key] !== undefined) === true;
+}
+
 /** The keys of an entry that a request sets, apart from its author and its draft mark. */
 export function changedKeys(request: Request): readonly string[] {
-  return Object.keys(request).filter((key) => !['ids', 'section', 'shown', 'confirm', 'remove', 'by', 'proposed'].includes(key));
+  return Object.keys(request).filter((key) => !['ids', 'target', 'section', 'shown', 'confirm', 'remove', 'by', 'proposed'].includes(key));
 }
 
 /** As in the file, text is trimmed and one value can stand for a list. */
 function normalised(key: string, value: unknown): unknown {
   if (membersOf(value).flatMap(membersOf).flatMap(membersOf).length > 0) throw new InputError(`${key} is nested too deeply`);
-  if (key === 'risks' && typeof value === 'string') return value.split(',').flatMap((id) => id.trim() || []);
+  if ((key === 'risks' || key === 'usedBy') && typeof value === 'string') return value.split(',').flatMap((id) => id.trim() || []);
   if (key === 'guideline' && typeof value === 'number') return String(value);
-  if (key === 'rating' && typeof value === 'string') return RATINGS.find(([, pattern]) => pattern.test(value.trim()))?.[0] ?? value;
+  const spellings = CHOICES.get(key);
+  if (spellings && typeof value === 'string') return spellings.find(([, pattern]) => pattern.test(value.trim()))?.[0] ?? value;
   if (LIST_KEYS.includes(key)) return [value].flat();
   return typeof value === 'string' ? value.trim() : value;
 }

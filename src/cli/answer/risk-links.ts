@@ -1,10 +1,10 @@
 /** Keeps the entries that name a risk in step with it. This runs after a whole batch, so the order of its entries does not matter. */
 import type { Citation } from '../../../checklist/index.ts';
-import { formatPlace, type EntryValues } from '../../answers/index.ts';
+import { explicitPlaces, formatPlace, isFingerprint, mapRiskIds, type EntryValues } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import type { Change, Context } from './apply-request.ts';
-import { isLost } from './cited-places.ts';
+import { distinctPlaces, isLost } from './cited-places.ts';
 import { checkNothingLost, describeInherited, inheritedValues } from './duplicate-risk.ts';
 import { entryOf, isDraft, recordedIds, type Entry } from './entries.ts';
 import type { Request } from './request.ts';
@@ -55,8 +55,8 @@ export class RiskLinks {
   /** Updates the entries that the change affects, and returns what the user should know about it. */
   follow({ action, entry }: Change, request: Request): readonly string[] {
     const { section, id, values } = entry;
-    if (request.risk !== undefined) {
-      const covering = findRisk(request.risk, this.#after);
+    if (values.risk !== undefined && (request.risk ?? request.duplicateOf) !== undefined) {
+      const covering = findRisk(values.risk, this.#after);
       return isClosed(covering.values, this.#context.date) ? [`The risk ${covering.id} ${describeClosed(covering.values)}.`] : [];
     }
     if (section !== 'risks') return [];
@@ -88,53 +88,67 @@ export class RiskLinks {
     const duplicate = risks.get(id)?.values ?? {};
     const { places = [], duplicateOf: other } = duplicate;
     if (other === undefined) return [];
+    const renamedIn = (entry: Entry): EntryValues => mapRiskIds(entry.values, (one) => (one === id ? other : one));
+    const renameNotes = (entries: readonly Entry[]): readonly string[] =>
+      entries.length > 0 ? [`These entries now name ${other} instead of ${id}: ${idsOf(entries)}.`] : [];
     const kept = risks.get(other);
     if (kept === undefined) {
       checkDuplicate(id, other, risks, this.#context);
-      return [`${other} is a risk of the analysis, which keeps its own places.`];
+      const naming = this.#update((entry) => (entry.values.risks?.includes(id) ? renamedIn(entry) : undefined));
+      return [
+        `${other} is a risk of the analysis, which keeps its own places.`,
+        ...renameNotes(naming),
+        ...this.#uncover(id).map(uncoverNote),
+      ];
     }
     if (kept.values.duplicateOf === id && hasConfirmedOutcome(kept.values))
       throw new InputError(`${id} and ${other} cannot be duplicates of each other`);
     const today = (place: Citation): string => formatPlace(this.#context.citations.estimate(place));
     const own = kept.values.places ?? [];
-    const gained = places.filter((place) => !own.some((one) => today(one) === today(place)));
+    const given = explicitPlaces(places);
+    const cited = distinctPlaces(places.filter((place) => !given.some((one) => today(one) === today(place))));
+    const gained = [...given, ...cited.map(asExplicit)].filter((place) => !own.some((one) => today(one) === today(place)));
     const noted = own.map((place) => {
       const note = place.note ?? places.find((one) => today(one) === today(place))?.note;
       return { ...place, ...(note && { note }) };
     });
     const renamed = this.#update((entry) => {
-      if (entry === kept) return undefined;
-      if (entry.values.risk === id) return { ...entry.values, risk: other };
-      if (entry.values.duplicateOf === id) return { ...entry.values, duplicateOf: other };
-      const { risks: ids = [] } = entry.values;
-      return ids.includes(id) ? { ...entry.values, risks: [...new Set(ids.map((one) => (one === id ? other : one)))] } : undefined;
+      const { risk, duplicateOf, risks: ids = [] } = entry.values;
+      return entry !== kept && [risk, duplicateOf, ...ids].includes(id) ? renamedIn(entry) : undefined;
     });
+    // Explicit places come first, and the first place is where the risk is shown.
+    const leading = gained.length > 0 && noted[0]?.inline !== undefined ? [asExplicit(noted[0])] : explicitPlaces(noted);
+    const merged = [...leading, ...gained, ...noted.filter(({ inline }) => inline !== undefined)];
     const inherited = inheritedValues(duplicate, kept.values);
     const confirmedBy = duplicate.confirmedBy ?? duplicate.outcomeBy;
     const confirmation =
       this.#confirmed.has(id) && kept.values.proposed ? { proposed: false, ...(confirmedBy && { confirmedBy }) } : undefined;
     if (this.#confirmed.has(id)) this.#confirmed.add(other);
-    this.#update((entry) =>
-      entry === kept ? { ...entry.values, ...inherited, ...confirmation, places: [...noted, ...gained] } : undefined,
-    );
+    this.#update((entry) => (entry === kept ? { ...entry.values, ...inherited, ...confirmation, places: merged } : undefined));
     return [
       ...(Object.keys(inherited).length > 0 ? [`${other} now has ${describeInherited(inherited)}.`] : []),
       ...(confirmation ? [`${other} is now confirmed, as ${id} was.`] : []),
       ...(gained.length > 0 ? [`${other} gained ${gained.map(today).join(', ')}.`] : []),
-      ...(renamed.length > 0 ? [`These entries now name ${other} instead of ${id}: ${idsOf(renamed)}.`] : []),
+      ...renameNotes(renamed),
     ];
   }
 
   #release(id: string, { proposed }: Request): readonly string[] {
+    const covers = this.#uncover(id);
+    const naming = this.#update(({ values }) =>
+      values.risks?.includes(id) ? { ...values, risks: values.risks.filter((one) => one !== id) } : undefined,
+    );
     const hotspots = this.#update(({ values: { risk, ...rest } }) => (risk === id ? rest : undefined));
     const duplicates = this.#update(({ values: { duplicateOf, ...rest } }) => {
       if (duplicateOf !== id) return undefined;
       return rest.outcomeProposed ? withoutOutcome(rest) : { ...rest, why: rest.why ?? `A duplicate of ${id}, which was removed.` };
     });
-    const confirmed = [...hotspots, ...duplicates].filter(({ values }) => !isDraft(values));
+    const confirmed = [...covers, ...naming, ...hotspots, ...duplicates].filter(({ values }) => !isDraft(values));
     if (proposed && confirmed.length > 0)
       throw new InputError(`${id} is named by confirmed entries (${idsOf(confirmed)}), which a draft cannot change`);
     return [
+      ...covers.map(uncoverNote),
+      ...(naming.length > 0 ? [`These entries no longer name it: ${idsOf(naming)}.`] : []),
       ...hotspots.map((entry) => `The answer no to ${idsOf([entry])} stays, and is now a risk of its own.`),
       ...duplicates.map((entry) =>
         entry.values.outcomeProposed
@@ -142,6 +156,19 @@ export class RiskLinks {
           : `Its duplicate ${entry.id} stays rejected; \`fallacies answer ${entry.id} --reopen\` opens it.`,
       ),
     ];
+  }
+
+  /** Takes back the covers by a risk, and returns them. An assignment stays, without the covered places. */
+  #uncover(id: string): readonly Entry[] {
+    const covers = this.entries.filter(({ section, values }) => section === 'triage' && values.risk === id);
+    this.entries = this.entries.flatMap((entry) => {
+      if (!covers.includes(entry)) return entry;
+      const { dismissed, owner, due, ticket, places } = entry.values;
+      if ((dismissed ?? owner ?? due ?? ticket) === undefined) return [];
+      const keepsPlaces = dismissed !== undefined || isFingerprint(entry.id);
+      return entryOf('triage', entry.id, { ...entry.values, risk: undefined, places: keepsPlaces ? places : [] });
+    });
+    return covers;
   }
 
   /** Returns the entries that were changed, as they were before. */
@@ -158,7 +185,9 @@ export class RiskLinks {
 
   #lostPlaces({ id, values }: Entry): readonly string[] {
     if (values.outcome === 'fixed' || values.outcomeProposed) return [];
-    const lost = (values.places ?? []).filter((place) => isLost(this.#context.citations.resolve(place))).map(formatPlace);
+    const lost = explicitPlaces(values.places)
+      .filter((place) => isLost(this.#context.citations.resolve(place)))
+      .map(formatPlace);
     return lost.map((place) => `The code at ${place} was not found; \`fallacies answer ${id} --remove-place ${place}\` drops that place.`);
   }
 
@@ -188,6 +217,14 @@ export class RiskLinks {
     }
     return (this.#placesByPath = byPath);
   }
+}
+
+function asExplicit({ path, line, endLine, digest, note }: Citation): Citation {
+  return { path, line, ...(endLine !== undefined && { endLine }), ...(digest && { digest }), ...(note && { note }) };
+}
+
+function uncoverNote({ id }: Entry): string {
+  return `${printedId(id)} is no longer covered.`;
 }
 
 function idsOf(entries: readonly Entry[]): string {

@@ -91,9 +91,9 @@ export function outcomeText({ outcome, duplicateOf, expires }: EntryValues): str
 
 /** A new risk may not take the place of a closed one, and a draft may not raise a rejected one again. */
 export function checkNotClosed(request: Request, id: string, entries: readonly Entry[]): void {
-  const { ids, title, item, severity, reason, proposed } = request;
+  const { ids, title, severity, reason, proposed } = request;
   if (title === undefined) return;
-  const isNewRisk = proposed === true || ids.length === 0 || [item, severity, reason].every((key) => key !== undefined);
+  const isNewRisk = proposed === true || ids.length === 0 || [severity, reason].every((key) => key !== undefined);
   const repeats = ({ id: other, values }: Entry): boolean =>
     other === id ? isNewRisk : proposed === true && values.outcome === 'rejected' && riskIdOf(values.title ?? '') === riskIdOf(title);
   const closed = entries.find((entry) => hasConfirmedOutcome(entry.values) && repeats(entry));

@@ -9,7 +9,17 @@ import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { confirmationOf, readDrafts } from './drafts.ts';
 import { hazardFilter } from './hazards.ts';
-import { asJson, describeExcluded, describeOutcome, draftsAsJson, draftsAsText, listAsJson, listAsText, missingAsText } from './output.ts';
+import {
+  asJson,
+  describeExcluded,
+  describeOutcome,
+  draftsAsJson,
+  draftsAsText,
+  exposureWarnings,
+  listAsJson,
+  listAsText,
+  missingAsText,
+} from './output.ts';
 import { Recorder, type Outcome } from './recorder.ts';
 import { requestsFromJson, toRequest } from './request.ts';
 import { warnOfUnionMerge } from './union-merge.ts';
@@ -51,6 +61,19 @@ const ENTRY_FLAGS = [
   'guideline',
   'rating',
   'next',
+  'holds',
+  'gaps',
+  'exposure',
+  'scenario',
+  'action',
+  'when',
+  'size',
+  'blocks',
+  'dependency',
+  'role',
+  'outage',
+  'usedBy',
+  'meeting',
   'confirm',
   'remove',
 ] as const;
@@ -134,6 +157,7 @@ async function printOutcomes(recorder: Recorder, outcomes: readonly Outcome[], f
   const text = lines.map((line) => `${visible(line)}\n`).join('');
   // The analysis can take long, and the entries are already saved.
   if (format === 'text') await io.stdout.write(text);
+  for (const warning of exposureWarnings(outcomes)) await io.stderr.write(`warning: ${visible(warning)}\n`);
   const missing = await missingAfter(recorder, outcomes, io);
   await io.stdout.write(format === 'json' ? asJson({ entries: outcomes, missing }) : missingAsText(missing, terminalWidth(io)));
   await io.stderr.write(outcomes.map(({ problem }) => (problem ? `warning: ${visible(problem)} It does not count.\n` : '')).join(''));

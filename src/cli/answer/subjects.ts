@@ -4,23 +4,26 @@ import {
   namesFingerprint,
   placesToDismiss,
   printedId,
+  riskKinds,
   type Citation,
   type Review,
   type ReviewedHotspot,
 } from '../../../checklist/index.ts';
 import {
-  ENTRY_KEYS,
+  CONCLUSION_IDS,
   GUIDELINE_IDS,
-  idForTitle,
   isFingerprint,
   isItemId,
   isReservedId,
-  STATEMENT_IDS,
+  keysOf,
+  parseLabel,
+  TITLED_SECTIONS,
   type Section,
+  type TitledSection,
 } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
-import { changedKeys, type Request } from './request.ts';
+import { changedKeys, titledSectionOf, type Request } from './request.ts';
 import { currentId, recordedIds, type Entry } from './entries.ts';
 
 /** What one entry is about. Only hotspots have several ids. */
@@ -41,49 +44,41 @@ export function isSystemRisk({ section, ids: [id] }: Subject): boolean {
 /** Items, guidelines and what reviewers wrote are known without an analysis. */
 export function needsAnalysis({ ids, title, question, risks, dismissed, duplicateOf }: Request, entries: readonly Entry[]): boolean {
   if (title !== undefined) return false;
-  const isOwn = (id: string): boolean => entries.some((entry) => hasChosenId(entry) && entry.id === id);
+  const isOwn = (id: string): boolean => parseLabel(id) !== undefined || entries.some((entry) => hasChosenId(entry) && entry.id === id);
   if (duplicateOf !== undefined && !isOwn(duplicateOf)) return true;
   return (dismissed ?? question ?? risks) !== undefined || ids.some((id) => !isItemId(id) && !isReservedId(id) && !isOwn(id));
 }
 
-/** Risks and decisions take their ids from the reviewer, and share them with nothing else. */
-function hasChosenId({ section }: Entry): boolean {
-  return section === 'risks' || section === 'decisions';
+/** These entries take their ids from the reviewer, and share them with nothing else. */
+export function hasChosenId({ section }: Pick<Entry, 'section'>): boolean {
+  return TITLED_SECTIONS.some((one) => one.section === section);
 }
 
-/** The risk or decision that has this title or question, or the one that it adds. */
-export function titledSubject({ ids, title, question = '' }: Request, entries: readonly Entry[]): Subject {
-  const section = title === undefined ? 'decisions' : 'risks';
-  const taken = entries.filter(hasChosenId).map(({ id, values }) => ({ id, title: section === 'risks' ? values.title : values.question }));
-  return { section, ids: [ids[0] ?? idForTitle(title ?? question, taken)] };
-}
-
-function checkChosenId({ section, ids: [id] }: Subject, entries: readonly Entry[], review: Review | undefined): void {
-  const owners = entries.filter((entry) => hasChosenId(entry) && entry.id === id);
+function checkChosenId({ section, noun }: TitledSection, id: string, entries: readonly Entry[]): void {
+  const owners = entries.filter((entry) => entry.id === id && hasChosenId(entry));
   if (owners.some((entry) => entry.section === section)) return;
-  const namesOurs =
-    section === 'decisions' && (isItemId(id) || isFingerprint(id) || review?.systemRisks?.some((risk) => risk.id === id) === true);
-  if (owners.length > 0 || isReservedId(id) || namesOurs)
-    throw new InputError(`the id '${id}' names something else; give this ${section === 'risks' ? 'risk' : 'decision'} another`);
+  const refusal = `the id '${id}' names something else; give this ${noun} another`;
+  if (Object.hasOwn(riskKinds, id)) throw new InputError(`${refusal}. It is a risk of the analysis, which takes --covered-by RISK`);
+  const namesOurs = section !== 'risks' && (isItemId(id) || isFingerprint(id));
+  if (owners.length > 0 || isReservedId(id) || parseLabel(id) || namesOurs) throw new InputError(refusal);
 }
 
 /** A new answer to several hotspots has one subject, their group. */
 export function subjectsOf(request: Request, entries: readonly Entry[], review: Review | undefined): readonly Subject[] {
-  const { ids, title, question, answer, shown } = request;
+  const { ids, target, answer, risk, duplicateOf, shown } = request;
   // An id can have entries in two sections.
   if (shown) return [{ section: shown.section, ids: [currentId(shown.id, review)] }];
-  if ((title ?? question) !== undefined) {
-    const [noun, text] = title === undefined ? ['decision', 'question'] : ['risk', 'title'];
-    if (ids.length > 1) throw new InputError(`a ${noun} takes at most one id; put quotes around its ${text}`);
-    const subject = titledSubject(request, entries);
-    checkChosenId(subject, entries, review);
-    return [subject];
+  const titled = titledSectionOf(request);
+  if (titled && target !== undefined) {
+    if (ids.length > 1) throw new InputError(`the ${titled.noun} takes at most one id; put quotes around its ${titled.titleKey}`);
+    checkChosenId(titled, target, entries);
+    return [{ section: titled.section, ids: [target] }];
   }
   if (ids.length === 0) throw new InputError('name an id from `fallacies answer --list`, or give a new risk its title (--risk)');
   const known = knownSubjects(entries, review).filter(({ section }) => section === (request.section ?? section));
   const subjects = [...new Set(ids.map((id) => findSubject(id, request, known, entries)))];
   const [first, ...others] = subjects.filter(({ section }) => section === 'hotspots').flatMap((subject) => subject.ids);
-  if (answer === undefined || first === undefined) return subjects;
+  if ((answer ?? risk ?? duplicateOf) === undefined || first === undefined) return subjects;
   return [{ section: 'hotspots', ids: [first, ...others] }, ...subjects.filter(({ section }) => section !== 'hotspots')];
 }
 
@@ -108,7 +103,7 @@ function knownSubjects(entries: readonly Entry[], review: Review | undefined): r
   return [
     ...entries.flatMap((entry) => recordedIds(entry).map((id) => subject(entry.section, currentId(id, review)))),
     ...ITEMS.map(({ id }) => subject('answers', id)),
-    ...STATEMENT_IDS.map((id) => subject('conclusion', id)),
+    ...CONCLUSION_IDS.map((id) => subject('conclusion', id)),
     ...GUIDELINE_IDS.map((id) => subject('guidelines', id)),
     ...hotspotsOf(review).map(({ fingerprint }) => subject('hotspots', fingerprint)),
     ...(review?.systemRisks ?? []).map(({ id }) => subject('triage', id)),
@@ -118,11 +113,14 @@ function knownSubjects(entries: readonly Entry[], review: Review | undefined): r
 
 function findSubject(typed: string, request: Request, known: readonly Subject[], entries: readonly Entry[]): Subject {
   const named = known.filter((subject) => isNamedBy(typed, subject));
-  const matches = isReservedId(typed) ? amongReserved(typed, request, named, entries) : named;
+  const matches = isReservedId(typed) || named.filter(hasChosenId).length > 1 ? amongSections(typed, request, named, entries) : named;
   const fingerprints = [...new Set(matches.map(({ ids: [id] }) => id).filter(isFingerprint))];
   if (fingerprints.length > 1) throw new InputError(`the id '${typed}' is ambiguous; use one of ${fingerprints.join(', ')}`);
   // A hotspot and a finding can share a fingerprint, and a reviewer's risk can have the id of one of ours.
-  const fits = ({ section }: Subject): boolean => (section === 'triage' ? request.answer === undefined : request.dismissed === undefined);
+  const fits = ({ section }: Subject): boolean =>
+    section === 'triage'
+      ? request.answer === undefined
+      : request.dismissed === undefined && (section === 'hotspots' || request.risk === undefined);
   const found = matches.find(fits) ?? matches[0];
   if (found) return found;
   const hint = didYouMean(
@@ -138,9 +136,9 @@ function isNamedBy(typed: string, { section, ids: [id] }: Subject): boolean {
   return section === 'guidelines' ? id === typed.toUpperCase() : isFingerprint(id) && namesFingerprint(typed, id);
 }
 
-/** A risk from before these ids were reserved can have one. The flags say which is meant, or else the spelling or the section. */
-function amongReserved(typed: string, request: Request, named: readonly Subject[], entries: readonly Entry[]): readonly Subject[] {
-  const fitting = named.filter(({ section }) => changedKeys(request).every((key) => ENTRY_KEYS[section].some((own) => own === key)));
+/** An older risk can have a reserved id, and a merge can repeat one. The flags say which is meant, or else the spelling or the section. */
+function amongSections(typed: string, request: Request, named: readonly Subject[], entries: readonly Entry[]): readonly Subject[] {
+  const fitting = named.filter(({ section }) => changedKeys(request).every((key) => keysOf(section, typed).includes(key)));
   const recorded = entries.filter((entry) => entry.id === typed && fitting.some(({ section }) => section === entry.section));
   if (recorded.length > 1)
     throw new InputError(`the id '${typed}' is ambiguous; use one of ${recorded.map(({ section }) => `${section}/${typed}`).join(', ')}`);

@@ -19,6 +19,7 @@ Examples:
     --place src/sync.ts:88 --reason "Rows share a timestamp" --fix "Add the id to the cursor"
   fallacies answer page-by-id --decision "Do we page by id?" --risks the-cursor-skips-rows
   fallacies answer page-by-id --decided "Yes" --owner sync --due 2027-01-31
+  fallacies answer --action "Page by id" --risks R1 --when "This week" --size S --blocks
   fallacies answer G4 --rating partly --why "Only the cursor trusts a clock"
 
 If any entry is refused, nothing is written and the exit code is 2.`;
@@ -29,8 +30,8 @@ const collect = (value: string, earlier: readonly string[] = []): readonly strin
 export function addAnswer(program: Command, session: Session): void {
   program
     .command('answer')
-    .description('record answers, risks, decisions, ratings and owners in design-review.yml')
-    .argument('[id...]', 'items, hotspots, risks, findings or decisions, as the review and --list print them')
+    .description('record answers, risks, decisions, actions, ratings and owners in design-review.yml')
+    .argument('[id...]', 'items, hotspots, risks, findings or other entries, by id or by a label such as R1')
     .option('--list', 'print what is open, with ids, and write nothing')
     .option('--service <name>', 'with --list, only what concerns this service')
     .option('--hazard <hazard>', 'with --list, only locks, clocks, repeats or timeouts')
@@ -44,6 +45,8 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--item <id>', 'the checklist item of that risk, such as 4.6')
     .option('--severity <severity>', 'critical, high, medium or low')
     .option('--stakes <stakes>', 'money, work (the default), request or telemetry')
+    .option('--exposure', 'that risk is an exposed secret or a missing access check')
+    .option('--no-exposure', 'it is not')
     .option('--reason <text>', 'how that risk causes harm')
     .option('--fix <text>', 'what to change')
     .option('--dismiss <reason>', "reject a reviewer's risk, or dismiss a risk or finding of the analysis")
@@ -51,12 +54,15 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--accept <reason>', "accept a reviewer's risk, an item or a hotspot until --expires")
     .option('--fixed', "close a reviewer's risk as fixed")
     .option('--reopen', "discard the outcome of a reviewer's risk")
-    .option('--covered-by <id>', "answer hotspots with the reviewer's risk that covers them")
+    .option('--covered-by <id>', "the reviewer's risk that covers a hotspot, risk or finding")
     .option('--recommendation <text>', 'what you recommend, in a few sentences')
     .option('--system <text>', 'the system and its main flow')
     .option('--scope <text>', 'what you did not read or check')
     .option('--decision <question>', 'record what the team must decide')
-    .option('--risks <ids>', 'the risks of that decision, with commas; repeatable', (ids, earlier?: string) => [earlier, ids].join())
+    .option('--risks <ids>', 'the risks of a decision, action or rating, with commas; repeatable', (ids, earlier?: string) =>
+      [earlier, ids].join(),
+    )
+    .option('--scenario <text>', 'one sequence of events that shows the harm')
     .option('--proposal <text>', 'what you propose')
     .option('--alternative <text>', 'another option, and its cost')
     .option('--caution <text>', 'a fix that does harm alone or out of order')
@@ -64,8 +70,20 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--done-when <text>', 'an observable test')
     .option('--decided <text>', 'what the team decided; confirms a draft')
     .option('--decided-on <date>', 'when it decided, YYYY-MM-DD; by default today', parseDate)
+    .option('--action <text>', 'record something to do')
+    .option('--when <text>', 'its timing in words, such as "Before launch"')
+    .option('--size <size>', 'S (two days), M (a week) or L')
+    .option('--blocks', 'it is a condition of approval')
+    .option('--no-blocks', 'it is not')
+    .option('--dependency <name>', 'record a dependency, by the name that the team uses')
+    .option('--role <text>', 'what it is used for')
+    .option('--outage <text>', 'what users get while it is slow or down')
+    .option('--used-by <name>', 'a process that uses it; repeatable', collect)
+    .option('--meeting <outcome>', 'approved, "approved with conditions" or "changes required"')
     .option('--guideline <number>', 'the guideline to rate, 1 to 10; or give its id, such as G3')
     .option('--rating <rating>', 'met, partly, "not met", n/a or unknown')
+    .option('--holds <text>', 'what holds of that guideline')
+    .option('--gaps <text>', 'what does not')
     .option('--next <text>', 'the next step for that guideline')
     .option('--owner <name>', 'who acts on it')
     .option('--due <date>', 'by when, YYYY-MM-DD', parseDate)

@@ -57,7 +57,7 @@ function decisionsFor({ kind, section, places, members = [], stored }: OpenEntry
     if (kind === 'invalid' && stored?.values.expires !== undefined) return [...RISK_DECISIONS, 'reopen'];
     return ['confirm', 'relocate', 'outcome', stored?.values.outcome === undefined ? 'remove' : 'reopen'];
   }
-  if (kind === 'risk') return [...split, 'assign', 'ticket', 'dismiss'];
+  if (kind === 'risk') return [...split, 'assign', 'ticket', 'dismiss', 'covered'];
   if (kind === 'hotspot') return [...split, ...ANSWERS, 'covered'];
   if (kind === 'item') return ANSWERS;
   return section === 'answers' || section === 'hotspots' ? ['confirm', 'relocate', 'change', 'remove'] : ['confirm', 'relocate', 'remove'];

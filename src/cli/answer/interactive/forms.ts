@@ -1,6 +1,6 @@
 /** The questions that follow a decision. Each value is checked as it is typed, so that a mistake costs no other value. */
 import { severities, type Answer, type Assignment } from '../../../../checklist/index.ts';
-import { idForTitle } from '../../../answers/index.ts';
+import { riskIdOf } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import { citeTyped } from '../cited-places.ts';
 import type { Recorder } from '../recorder.ts';
@@ -69,13 +69,20 @@ export class Forms {
   async risk(): Promise<Fields & { readonly title: string }> {
     const title = await this.#dialog.text('Title of the risk', { check: (text) => this.#titleProblem(text) });
     const places = await this.places({ optional: true });
-    const item = await this.#dialog.search(
-      'Checklist item',
-      ITEMS.map((one) => ({ value: one.id, label: `${one.id} ${one.title}` })),
-    );
+    const item = await this.#dialog.search('Checklist item', [
+      { value: 'none', label: 'None' },
+      ...ITEMS.map((one) => ({ value: one.id, label: `${one.id} ${one.title}` })),
+    ]);
     const severity = await this.#dialog.choose('Severity', choicesOf(severities));
     const stakes = await this.#dialog.choose('What is at stake?', choicesOf(STAKES));
-    return { title, ...places, item, severity, stakes, reason: await this.#dialog.text('How does it cause harm?') };
+    return {
+      title,
+      ...places,
+      ...(item !== 'none' && { item }),
+      severity,
+      stakes,
+      reason: await this.#dialog.text('How does it cause harm?'),
+    };
   }
 
   async fix(): Promise<Fields> {
@@ -93,8 +100,7 @@ export class Forms {
 
   #titleProblem(title: string): string | undefined {
     const { risks = [] } = this.#recorder.file();
-    const wanted = idForTitle(title, risks);
-    return risks.some(({ id }) => id === wanted) ? 'A risk with this title exists.' : undefined;
+    return risks.some((risk) => riskIdOf(risk.title) === riskIdOf(title)) ? 'A risk with this title exists.' : undefined;
   }
 
   #dateProblem(text: string): string | undefined {

@@ -1,6 +1,6 @@
 /** The interactive session. It keeps no state of its own: each decision is saved at once, and the next run starts from the file. */
 import type { Answer } from '../../../../checklist/index.ts';
-import { idForTitle, storedEntries } from '../../../answers/index.ts';
+import { storedEntries } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import type { Terminal } from '../../io.ts';
 import { confirmationOf, readDrafts } from '../drafts.ts';
@@ -182,7 +182,7 @@ class Walkthrough {
       case 'duplicate':
       case 'covered': {
         const other = await this.#forms.otherRisk(entry.ids);
-        return other !== undefined && save(decision === 'covered' ? { answer: 'no', risk: other } : { duplicateOf: other });
+        return other !== undefined && save(decision === 'covered' ? { risk: other } : { duplicateOf: other });
       }
       case 'dismiss':
         return this.#save(entry.ids, await this.#forms.dismissal());
@@ -209,7 +209,7 @@ class Walkthrough {
   async #addRisk(): Promise<void> {
     const risk = await this.#forms.risk();
     if (!(await this.#save([], risk))) return;
-    const ids = [idForTitle(risk.title, this.#recorder.file().risks ?? [])];
+    const ids = (this.#recorder.file().risks ?? []).filter(({ title }) => title === risk.title).map(({ id }) => id);
     await this.#save(ids, await this.#forms.fix());
     await this.#save(ids, await this.#forms.assignment({ optional: true }));
   }

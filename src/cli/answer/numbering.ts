@@ -1,0 +1,162 @@
+/** Gives the titled requests of a batch their ids and numbers before any is applied, so that a label means one entry throughout. */
+import { numbersOf } from '../../../checklist/index.ts';
+import { formatLabel, mapRiskIds, parseLabel, riskIdOf, TITLED_SECTIONS, unusedId, type TitledSection } from '../../answers/index.ts';
+import { InputError } from '../../base/input-error.ts';
+import { keyOf, type Entry } from './entries.ts';
+import { isWholeDraft, titledSectionOf, type Malformed, type Request } from './request.ts';
+
+/** A stored or new entry, with the number that it has after the batch. */
+interface Slot extends Pick<Entry, 'section' | 'id'> {
+  readonly stored?: Entry;
+  slug: string;
+  number: number;
+}
+
+export class Numbering {
+  /** In file order, then in the order of the batch. */
+  readonly #slots: Slot[] = [];
+  readonly #targets = new Map<Request, Slot | InputError>();
+  /** Drafts whose number went to another draft, and which the batch does not repeat. */
+  readonly #replaced = new Set<Slot>();
+  readonly #byKey: ReadonlyMap<string, Slot>;
+  /** With ids in place of labels, followed by the removals of replaced drafts. */
+  readonly requests: readonly (Request | Malformed)[];
+
+  constructor(before: readonly Entry[], requests: readonly (Request | Malformed)[]) {
+    for (const { section, titleKey } of TITLED_SECTIONS) {
+      const entries = before.filter((entry) => entry.section === section);
+      const numbers = numbersIn(entries);
+      for (const stored of entries) {
+        const { id, values } = stored;
+        this.#slots.push({ section, id, stored, slug: riskIdOf(values[titleKey] ?? ''), number: numbers.get(id) ?? 0 });
+      }
+    }
+    const valid = requests.flatMap((request) => ('error' in request ? [] : request));
+    const chosenIds = valid.flatMap((request) => (titledSectionOf(request) ? request.ids : []));
+    for (const titled of TITLED_SECTIONS) {
+      const own = valid.filter((request) => titledSectionOf(request) === titled);
+      this.#plan(titled, own, chosenIds);
+    }
+    this.#byKey = new Map(this.#slots.map((slot) => [keyOf(slot), slot]));
+    this.requests = [
+      ...requests.map((request) => ('error' in request ? request : this.#resolve(request))),
+      ...[...this.#replaced].map(({ section, id }) => ({ section, ids: [id], remove: true, proposed: true })),
+    ];
+  }
+
+  labelOf(entry: Entry): string | undefined {
+    return formatLabel(entry.section, this.#byKey.get(keyOf(entry))?.number);
+  }
+
+  /** Writes the numbers of new entries, and of those whose label would otherwise shift. */
+  numbered(entries: readonly Entry[]): readonly Entry[] {
+    const result = new Map(entries.map((entry) => [keyOf(entry), entry]));
+    const entryAt = (slot: Slot): Entry | undefined => result.get(keyOf(slot));
+    for (const { section } of TITLED_SECTIONS) {
+      const slots = this.#slots.filter((slot) => slot.section === section && entryAt(slot));
+      const isChanged = (slot: Slot): boolean => entryAt(slot) !== slot.stored;
+      let pending = slots.filter((slot) => isChanged(slot) && (slot.stored === undefined || slot.stored.values.number !== undefined));
+      do {
+        for (const slot of pending)
+          result.set(keyOf(slot), { section, id: slot.id, values: { ...entryAt(slot)?.values, number: slot.number } });
+        const numbers = numbersIn(slots.flatMap((slot) => entryAt(slot) ?? []));
+        const shifted = slots.filter((slot) => numbers.get(slot.id) !== slot.number && entryAt(slot)?.values.number !== slot.number);
+        pending = shifted.some(isChanged) ? shifted.filter(isChanged) : shifted;
+      } while (pending.length > 0);
+    }
+    return [...result.values()];
+  }
+
+  #plan(titled: TitledSection, requests: readonly Request[], chosenIds: readonly string[]): void {
+    const { section, titleKey, noun } = titled;
+    const slots = this.#slots.filter((slot) => slot.section === section);
+    const taken = new Set([...this.#slots.map(({ id }) => id), ...chosenIds]);
+    const labelled = new Map<Request, number>();
+    for (const request of requests) {
+      const label = parseLabel(request.ids[0] ?? '');
+      if (label?.section === section && !slots.some(({ id }) => id === request.ids[0])) labelled.set(request, label.number);
+    }
+    this.#renumber(titled, labelled, slots);
+    const reserved = new Set(labelled.values());
+    const seen = new Set<Slot>();
+    for (const request of requests) {
+      const title = request[titleKey] ?? '';
+      const slug = riskIdOf(title);
+      const number = labelled.get(request);
+      const id = number === undefined ? request.ids[0] : undefined;
+      const current = slots.filter((one) => !this.#replaced.has(one));
+      const namesake = current.find((one) => one.slug === slug);
+      let slot = request.ids.length === 0 ? namesake : current.find((one) => one.id === id || one.number === number);
+      const repeatsLabel = slot && number !== undefined && seen.has(slot) && slot.slug !== slug;
+      if (repeatsLabel) {
+        this.#targets.set(
+          request,
+          new InputError(`an earlier ${noun} of this batch is ${request.ids.join()} too; give each its own number`),
+        );
+        continue;
+      }
+      if (slot === undefined) {
+        let next = Math.max(0, ...slots.map((one) => one.number)) + 1;
+        while (reserved.has(next)) next++;
+        slot = { section, id: id ?? unusedId(title, taken), slug, number: number ?? next };
+        taken.add(slot.id);
+        slots.push(slot);
+        this.#slots.push(slot);
+      }
+      slot.slug = slug;
+      seen.add(slot);
+      this.#targets.set(request, slot);
+    }
+  }
+
+  /** A draft that comes again under another label keeps its id, so that what names it still means the same. */
+  #renumber({ titleKey }: TitledSection, labelled: ReadonlyMap<Request, number>, slots: readonly Slot[]): void {
+    const holders = new Map(slots.map((slot) => [slot.number, slot]));
+    const isMovable = ({ id, stored }: Slot): boolean => stored?.values.proposed === true && parseLabel(id) === undefined;
+    const wanted = [...labelled].map(([request, number]) => ({
+      request,
+      number,
+      slug: riskIdOf(request[titleKey] ?? ''),
+      holder: holders.get(number),
+    }));
+    const settled = new Set(wanted.flatMap(({ holder, slug }) => (holder?.slug === slug ? holder : [])));
+    for (const { request, number, slug, holder } of wanted) {
+      if (!isWholeDraft(request) || holder?.slug === slug || (holder && !isMovable(holder))) continue;
+      const moved = slots.find((slot) => slot.slug === slug && isMovable(slot) && !settled.has(slot));
+      if (moved === undefined || [...settled].some((slot) => slot.number === number)) continue;
+      moved.number = number;
+      settled.add(moved);
+      if (holder) this.#replaced.add(holder);
+    }
+    for (const slot of settled) this.#replaced.delete(slot);
+  }
+
+  #resolve(typed: Request): Request | Malformed {
+    const request = mapRiskIds(typed, (id) => {
+      const slot = this.#labelled(id);
+      return slot?.section === 'risks' ? slot.id : id;
+    });
+    const target = this.#targets.get(typed);
+    if (target instanceof InputError) return { error: target, ids: [] };
+    if (target) return { ...request, target: target.id };
+    const ids = request.ids.map((id) => {
+      const slot = this.#labelled(id);
+      return slot ? `${slot.section}/${slot.id}` : id;
+    });
+    return { ...request, ids };
+  }
+
+  /** A stored id that looks like a label still names its own entry. */
+  #labelled(typed: string): Slot | undefined {
+    const label = parseLabel(typed);
+    if (label === undefined) return undefined;
+    const slots = this.#slots.filter((slot) => slot.section !== 'dependencies' && !this.#replaced.has(slot));
+    return (
+      slots.find(({ id }) => id === typed) ?? slots.find(({ section, number }) => section === label.section && number === label.number)
+    );
+  }
+}
+
+function numbersIn(entries: readonly Entry[]): ReadonlyMap<string, number> {
+  return numbersOf(entries.map(({ id, values }) => ({ id, ...values })));
+}
