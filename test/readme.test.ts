@@ -35,6 +35,6 @@ it('its command for a clone shows the lock bug, the clock bug and an action of t
   const { stdout, stderr } = await fallacies(DEMO, 'review', '--format', 'summary', '--date', DEMO_DATE);
   expect(stdout).toContain('payments/src/credit.ts:8');
   expect(stdout).toContain('decides what is newer by changed_at');
-  expect(stdout).toMatch(/id charge-without-order\s+Owner: checkout team\s+Due: 2036-11-02\n/);
+  expect(stdout).toMatch(/Risks: R\d.*\s+Owner: checkout team\s+Due: 2036-11-02\n/);
   expect(stderr).toBe('');
 });

@@ -50,7 +50,7 @@ describe('a risk with an outcome', () => {
     expect(missingFromConclusion(review).join()).not.toContain('in no decision');
     expect((await checkJson(root, '--show', 'risks')).reviewerRisks).toEqual([]);
     for (const format of ['md', 'html']) {
-      const report = await printed(root, format);
+      const report = await printed(root, format, '--evidence');
       expect(report).toContain('3 recorded risks are closed: 1 rejected, 1 accepted, 1 fixed.');
       expect(report).toContain('Rejected by bo: Ids are unique.');
     }

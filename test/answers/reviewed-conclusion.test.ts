@@ -225,14 +225,14 @@ describe('merge', () => {
     };
     for (const service of ['cart', 'stock']) await store(root, `${service}.json`, entries, '--service', service);
     const { stdout } = await fallacies(root, 'merge', 'stock.json', 'cart.json', '--date', '2026-04-02');
-    expect(rows(stdout, 'Recommendations')).toEqual([expect.stringMatching(/cart<br>stock.*proposed.*Fix first.*By Ada/)]);
+    expect(rows(stdout, 'Recommendations')).toEqual([expect.stringMatching(/cart<br>stock.*Fix first.*draft.*By Ada/)]);
     expect(rows(stdout, 'Decisions')).toEqual([
-      expect.stringMatching(/cart<br>stock.*Risks: oversell, prices.*Lock it.*Bo.*2026-04-01.*overdue/),
-      expect.stringMatching(/^\| cart \|.*Risks: prices<br>.*open/),
+      expect.stringMatching(/cart<br>stock.*\| R1, R2 \|.*Lock it.*Bo.*2026-04-01.*overdue/),
+      expect.stringMatching(/^\| cart \|.*\| R2 \| open/),
     ]);
     expect(rows(stdout, "Reviewers' ratings")).toEqual([
-      expect.stringMatching(/G1 .*cart<br>stock.*partly.*Some calls do.*Next: Do the rest/),
-      expect.stringMatching(/G2 .*\| cart \|.*not met.*cart\/main\.js:4.*the call/),
+      expect.stringMatching(/cart<br>stock \| G1 .*partly.*Some calls do.*\| Do the rest/),
+      expect.stringMatching(/\| cart \| G2 .*not met.*cart\/main\.js:4.*the call/),
     ]);
   });
 

@@ -102,8 +102,8 @@ describe('merge', () => {
     write(root, 'stock.json', JSON.stringify(await reviewOf(root, '--service', 'stock')));
     const { stdout } = await fallacies(root, 'merge', 'before.json', 'stock.json', '--date', '2030-02-01');
     const rows = section(stdout, 'Worst').trim().split('\n').slice(4);
-    expect(rows[0]).toMatch(/proposed.*A draft/);
-    expect(rows[1]).toMatch(/\| cart \|.*Prices go stale.*<code>res\.json\(await fetch.*Expire them.*By Ada.*cart\/main\.js:4/);
+    expect(rows[0]).toMatch(/A draft.*\[draft\]/);
+    expect(rows[1]).toMatch(/\| cart \|.*Prices go stale.*`res\.json\(await fetch.*Expire them.*By Ada.*cart\/main\.js:4/);
     expect(rows.filter((row) => row.includes('No fallback'))).toEqual([expect.stringMatching(/cart<br>stock|stock<br>cart/)]);
     expect(rows.join()).not.toContain('no timeout');
     expect(section(stdout, 'Actions')).toMatch(/Prices go stale.*Bo.*2030-01-31.*overdue/);

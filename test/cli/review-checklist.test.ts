@@ -10,7 +10,7 @@ it("prints ten guidelines, one line for each item, then the actions and the revi
   const [checklist = '', actions] = (await report('checklist')).split('\n## Actions\n');
   expect(checklist.match(/^## G\d+ /gm)).toHaveLength(10);
   expect(checklist.match(/^- /gm)).toHaveLength(61);
-  expect(actions).toContain('id `early-ack` | shipping team | 2027-02-01 |');
+  expect(actions).toContain('| early-ack | shipping team | 2027-02-01 |');
   for (const title of RISK_TITLES) expect(actions).toContain(title);
 });
 

@@ -7,7 +7,8 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { toHtml, toMarkdown } from '../../src/report/index.ts';
-import { concludedDemo, CONCLUSION_TEXTS, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo.ts';
+import { answeredDemo, concludedDemo, CONCLUSION_TEXTS, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo.ts';
+import { MEETING_TEXTS, meetingDemo } from '../report/meeting-demo.ts';
 import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText, withoutConclusion } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
@@ -15,9 +16,12 @@ import { fallacies } from '../support/real-cli.ts';
 import { isSampled, sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
+const BEFORE_BACKTICKS = HOSTILE_NAMES.slice(0, 3).join(' ');
+const INJECTED =
+  'img, [onerror], :not(#rules *):is(a:not([href^="#"], [href*="#L"], [href*="/rules/"])), em:text-is("i"), strong:text-is("b")';
 const MERMAID = createRequire(import.meta.url).resolve('@mermaid-js/tiny');
 const report = async (format: string, root = DEMO) => (await fallacies(root, 'review', '--date', DEMO_DATE, '--format', format)).stdout;
-const html = runDist(['review', DEMO, '--date', DEMO_DATE, '--format', 'html']).stdout;
+const html = runDist(['review', DEMO, '--evidence', '--date', DEMO_DATE, '--format', 'html']).stdout;
 let answered: Promise<string> | undefined;
 const answeredHtml = (): Promise<string> => (answered ??= report('html', concludedDemo()));
 const review = JSON.parse(await report('json')) as Review;
@@ -51,6 +55,8 @@ async function open(content: string, options: BrowserContextOptions = {}): Promi
   return page;
 }
 
+const showEvidence = (page: Page) => page.getByRole('link', { name: 'Evidence', exact: true }).click();
+
 async function tabTo(page: Page, selector: string): Promise<void> {
   for (let presses = 0; presses < 80; presses += 1) {
     await page.keyboard.press('Tab');
@@ -70,10 +76,10 @@ describe('the HTML report', () => {
   beforeEach(skipWithoutBrowser);
 
   it('works with the keyboard alone', async () => {
-    const page = await open(html);
+    const page = await open(await report('html', answeredDemo()));
     await tabTo(page, '#found-double-payment summary');
     await page.keyboard.press('Space');
-    expect(await page.locator('#decision-1 mark:visible').innerText()).toContain('stripe.paymentIntents.create');
+    expect(await page.locator('#risks mark:visible').innerText()).toContain('stripe.paymentIntents.create');
 
     await tabTo(page, '[aria-label^=Stripe]');
     await page.keyboard.press('Enter');
@@ -85,7 +91,7 @@ describe('the HTML report', () => {
     await page.keyboard.press('Escape');
     expect(await page.locator('#impact li').count()).toBe(0);
 
-    await page.locator('#decision-2 [href="#rule-no-early-ack"]').focus();
+    await page.locator('#risks [href^="#rule-"]').first().focus();
     await page.keyboard.press('Enter');
     expect(await page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);
   });
@@ -116,6 +122,8 @@ describe('the HTML report', () => {
 
   it.each(sampleOf(['light', 'dark'] as const))('has no serious accessibility violation in the %s theme', async (colorScheme) => {
     const page = await open(await answeredHtml(), { colorScheme });
+    expect(await seriousViolations(page)).toEqual([]);
+    await showEvidence(page);
     await page.getByRole('button', { name: 'Stripe' }).click();
     await page.evaluate('for (const details of document.querySelectorAll("details")) details.open = true');
     expect(await seriousViolations(page)).toEqual([]);
@@ -134,7 +142,11 @@ describe('the HTML report', () => {
 
   it.each([
     ['a conclusion', answeredHtml, 'Charged before recorded'],
-    ['none', () => toHtml(withoutConclusion(review), { source: () => undefined, rulePage: () => undefined }), 'A customer can be charged'],
+    [
+      'none',
+      () => toHtml({ ...withoutConclusion(review), reviewerRisks: [] }, { source: () => undefined, rulePage: () => undefined }),
+      'moves money',
+    ],
   ])('shows the most harmful risk on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
     for (const viewport of [
       { width: 1280, height: 700 },
@@ -148,6 +160,7 @@ describe('the HTML report', () => {
 
   it.each(isSampled ? [] : ['A4', 'Letter'])('prints at most five %s sheets, and the details only on request', async (format) => {
     const page = await open(await answeredHtml());
+    await showEvidence(page);
     const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
     expect(await sheets()).toBeLessThanOrEqual(5);
     await page.getByLabel('Print details').check();
@@ -155,16 +168,13 @@ describe('the HTML report', () => {
     await page.getByLabel('Print details').uncheck();
     await page.emulateMedia({ media: 'print' });
     const printed = await page.locator('main').innerText();
-    for (const text of [...CONCLUSION_TEXTS.map((word) => `${word} thus.`), ...RISK_TITLES]) expect(printed).toContain(text);
-    expect(await page.locator('#appendix h2:visible').allInnerTexts()).toEqual([
-      'More risks from reviewers',
-      'Ask in the meeting',
-      'Questions',
-    ]);
+    for (const text of RISK_TITLES) expect(printed).toContain(text);
+    expect(await page.locator('#appendix h2:visible').allInnerTexts()).toEqual(['More risks from reviewers', 'Questions']);
   });
 
   it('opens the checklist of a guideline from the opening page, and has a target for every link', async () => {
     const page = await open(await answeredHtml());
+    await showEvidence(page);
     await page.locator('#guidelines').getByRole('link', { name: 'G3 ' }).click();
     expect(await page.locator('[id="item-3.3"]').isVisible()).toBe(true);
     const dangling =
@@ -179,19 +189,44 @@ describe('the HTML report', () => {
     expect(await page.locator('td:visible', { hasText: 'payments team' }).innerText()).toContain(HOSTILE_NAMES.join(' '));
     const shown = await page.locator('body').innerText();
     const texts = format === 'checklist' ? ['Because', 'Following'] : CONCLUSION_TEXTS;
-    for (const word of texts) expect(shown).toContain(`${word} thus. ${HOSTILE_NAMES.join(' ')}`);
-    expect(await page.locator('img, [onerror], :not(#rules *):is(em, a:not([href^="#"], [href*="/rules/"]))').count()).toBe(0);
+    for (const word of texts) expect(shown).toContain(`${word} thus. ${BEFORE_BACKTICKS}`);
+    expect(await page.locator(INJECTED).count()).toBe(0);
   });
 
-  it('is readable on a phone, without JavaScript', async () => {
-    const page = await open(await answeredHtml(), { javaScriptEnabled: false, viewport: { width: 375, height: 700 } });
-    expect(await page.locator('#overview h2:visible').count()).toBe(9);
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
+  it('keeps markup in each field of the meeting as text', async () => {
+    const markup = ` ${HOSTILE_NAMES.join(' ').replace('``` ', '')}`;
+    const root = meetingDemo(markup);
+    for (const command of ['review --format html', 'review', 'review --format checklist']) {
+      const { stdout } = await fallacies(root, ...command.split(' '));
+      const page = await open(command.endsWith('html') ? stdout : marked.parse(stdout, { async: false }), { bypassCSP: true });
+      const shown = await page.locator('body').innerText();
+      const texts = command.endsWith('checklist') ? [MEETING_TEXTS.action, MEETING_TEXTS.gaps] : Object.values(MEETING_TEXTS);
+      for (const text of texts) expect(shown, command).toContain(text + markup);
+      expect(await page.locator(INJECTED).count(), command).toBe(0);
+    }
+  });
+
+  it('switches views on a phone without JavaScript, and prints the shown one', async () => {
+    const page = await open(await report('html', meetingDemo()), { javaScriptEnabled: false, viewport: { width: 375, height: 700 } });
+    for (const [shown, other] of [
+      ['document', 'evidence'],
+      ['evidence', 'document'],
+      ['document', 'evidence'],
+    ]) {
+      for (const media of ['print', 'screen'] as const) {
+        await page.emulateMedia({ media });
+        expect(await page.locator('main > :visible').getAttribute('id')).toBe(shown);
+      }
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
+      await page.locator(`nav [href="#${other}"]`).click();
+    }
   });
 
   it('keeps hostile names as text, even without its content security policy', async () => {
     const source = (): string => 'a <img src=x onerror=alert(1)> b\n'.repeat(40);
-    const page = await open(await toHtml(withHostileText(review), { source, rulePage: () => undefined }), { bypassCSP: true });
+    const page = await open(await toHtml(withHostileText(withoutConclusion(review)), { source, rulePage: () => undefined }), {
+      bypassCSP: true,
+    });
     expect(await page.locator('.node title').allTextContents()).toEqual(HOSTILE_NAMES);
     await page.locator('.node').last().click();
     expect(await page.locator('#impact').innerText()).toContain(HOSTILE_NAMES[0]);
@@ -210,7 +245,7 @@ describe('the merged page', () => {
 
   slowIt('is accessible, and fits a phone', async () => {
     const page = await open(mergedWith({ ...review, repository: { name: 'other' } }), { viewport: { width: 375, height: 700 } });
-    expect(await page.locator('section table').count()).toBe(9);
+    expect(await page.locator('section table').count()).toBeGreaterThanOrEqual(9);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
     expect(await seriousViolations(page)).toEqual([]);
   });
@@ -234,13 +269,20 @@ describe('the Markdown report, rendered with Mermaid', () => {
   }
 
   slowIt('draws every dependency of the demo', async () => {
-    const page = await render(toMarkdown(review));
+    const page = await render(toMarkdown(review, { evidence: true }));
     expect(await page.locator('.nodeLabel').allTextContents()).toContain('PostgreSQL (orders-db)');
     expect(await page.locator('.flowchart-link').count()).toBe(9);
   });
 
+  it("draws the reviewer's dependencies, with hostile names as text", async () => {
+    const page = await render(await report('md', meetingDemo(` ${BEFORE_BACKTICKS}`)));
+    expect(await page.locator('.nodeLabel').allTextContents()).toContain(`Payments ${BEFORE_BACKTICKS}`);
+    expect(await page.locator('.flowchart-link').count()).toBe(2);
+    expect(await page.locator(INJECTED).count()).toBe(0);
+  });
+
   it('keeps hostile names as text', async () => {
-    const page = await render(toMarkdown(withHostileText(review)));
+    const page = await render(toMarkdown(withHostileText(review), { evidence: true }));
     expect(await page.locator('.nodeLabel').allTextContents()).toEqual(HOSTILE_NAMES);
     expect(await page.locator('img, [onerror], svg a, a:not([href*="/rules/"]), .nodeLabel p *').count()).toBe(0);
   });

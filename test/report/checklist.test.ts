@@ -106,7 +106,7 @@ it("gives a guideline's rating and its reason in the format checklist", () => {
   } as const;
   const guidelines = review.guidelines.map((one) => (one.number === 1 ? { ...one, rating } : one));
   const text = toChecklist({ ...review, guidelines });
-  expect(text).toMatch(/## G1 .+\n\n\*\*\\\[\w+\\\] Rated partly by Ada\.\*\* One .+ hangs\. Next: Add a timeout\./);
+  expect(text).toMatch(/## G1 .+\n\n.+\?\n\n\*\*Rated partly by Ada\.\*\* \[draft\]<br>Why: One .+hangs.*<br>Next step: Add a timeout/);
   expect(text).not.toContain('<b>');
 });
 

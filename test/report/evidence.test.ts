@@ -26,7 +26,9 @@ describe('the evidence of a guideline', () => {
     const root = shop();
     const review = JSON.parse(await run(root, 'review', '--format', 'json')) as Review;
     expect(review.guidelines[0]?.evidence).toEqual({ total: 8, holds: 6, breaks: 2, accepted: 0, unknown: 0, questions: 2 });
-    expect(await run(root, 'review')).toMatch(/^\| G1 Assume communication will fail \| \*\*\[problem\]\*\* \| .+ no timeout.+ \| 2 \|$/m);
+    expect(await run(root, 'review')).toMatch(
+      /^\| G1 Assume communication will fail<br>.+\? \| \*\*\[problem\]\*\* \| .+ no timeout.+ \| 2 \|$/m,
+    );
     expect(await run(root, 'review', '--format', 'summary')).toMatch(/G1 [^]+?Open findings: 2\n +G2 /);
     expect(await run(root, 'review', '--format', 'html')).toMatch(/href="#g1">.+<td>2<\/td><\/tr>/);
   });

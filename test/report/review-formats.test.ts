@@ -21,7 +21,7 @@ async function report(root: string, format: string, ...more: readonly string[]):
 
 let demo: Review;
 beforeAll(async () => {
-  demo = JSON.parse(await report(DEMO, 'json')) as Review;
+  demo = withoutConclusion(JSON.parse(await report(DEMO, 'json')) as Review);
 });
 
 describe('the demo', () => {
@@ -61,7 +61,7 @@ describe('the demo', () => {
 describe('the opening page', () => {
   it('stays within 1,200 words without a conclusion, for 80 services, 60 peers and 300 blind spots', async () => {
     const blindSpots = numbered('kind', 300).map((kind) => ({ kind, path: `${kind}.yaml`, reason: 'Broken.', blocks: [] }));
-    const large = { ...withSystem(withoutConclusion(demo), numbered('service', 80), numbered('peer', 60)), blindSpots };
+    const large = { ...withSystem(demo, numbered('service', 80), numbered('peer', 60)), blindSpots, reviewerRisks: [], actions: [] };
     const [opening = ''] = toMarkdown(large).split('\n---\n');
     const limit = 1200;
     expect(wordsOf(opening)).toBeLessThanOrEqual(limit);
@@ -100,9 +100,7 @@ describe('the opening page', () => {
 
   it('does not deny the risks that rank too low for it', () => {
     const minor = (demo.systemRisks ?? []).map((risk) => ({ ...risk, severity: 'low' as const, firstPage: false }));
-    expect(toMarkdown({ ...withoutConclusion(demo), systemRisks: minor, reviewerRisks: [] })).toMatch(
-      /Top risks\s+The appendix has 15 minor risks/,
-    );
+    expect(toMarkdown({ ...demo, systemRisks: minor, reviewerRisks: [] })).toMatch(/Top risks\s+The appendix has 15 minor risks/);
   });
 
   it('gives a service only its own members of a group', () => {

@@ -33,7 +33,7 @@ describe.each(Object.entries(RENDERERS))('the format %s', (_format, render) => {
       for (const part of [title, `By author-${index}`, `risk-${index}`]) expect(text).toContain(part);
     }
     expect(text).toContain('await bookParcel(String(message.key));');
-    expect(text).toContain('A crash in between loses the record.');
+    expect(text).toMatch(/A crash in between(?:<br>|\n +)loses the record\./);
     expect(text).toMatch(/\[proposed\\?\] Drafted fault|Drafted fault.+\bdraft\b/);
     expect(text).toMatch(/\[recheck\\?\] Outdated fault|Outdated fault.+\brecheck\b/);
   });

@@ -50,6 +50,6 @@ export function withHostileText(review: Review): Review {
 
 /** The review as it is before a reviewer concludes. */
 export function withoutConclusion(review: Review): Review {
-  const concluded = new Set(['conclusion', 'decisions', 'rating']);
+  const concluded = new Set(['conclusion', 'decisions', 'rating', 'plannedActions', 'namedDependencies']);
   return JSON.parse(JSON.stringify(review, (key, value: unknown) => (concluded.has(key) ? undefined : value))) as Review;
 }

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import type { Review } from '../../../checklist/index.ts';
 import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
@@ -12,24 +13,31 @@ interface RenderOptions {
   readonly format: ReviewFormat;
   readonly root: string;
   readonly output: string | undefined;
+  readonly evidence?: boolean | undefined;
   /** Files that hold real secrets, and so get no excerpt. */
   readonly withheld?: readonly string[];
 }
 
 /** Renders a review, giving each format what it needs from the machine. */
-export async function renderReview(review: Review, { format, root, output, withheld = [] }: RenderOptions, io: Io): Promise<string> {
+export async function renderReview(review: Review, options: RenderOptions, io: Io): Promise<string> {
+  const { format, root, output, evidence, withheld = [] } = options;
+  const folder = output === undefined ? root : path.dirname(path.resolve(io.cwd, output));
+  const page = { evidence, base: path.relative(folder, root).replaceAll(path.sep, '/') };
   switch (format) {
     case 'json':
       return toJson(review);
     case 'md':
-      return toMarkdown(review);
+      return toMarkdown(review, page);
     case 'checklist':
-      return toMarkdownChecklist(review);
+      return toMarkdownChecklist(review, page);
     case 'html': {
       const read = sourceReader(root);
-      return toHtml(review, { source: (path) => (withheld.includes(path) ? undefined : read(path)), rulePage });
+      return toHtml(review, { source: (file) => (withheld.includes(file) ? undefined : read(file)), rulePage }, page);
     }
     case 'summary':
-      return toSummary(review, output === undefined ? { colours: wantsColours(io), width: terminalWidth(io) } : { colours: false });
+      return toSummary(
+        review,
+        output === undefined ? { evidence, colours: wantsColours(io), width: terminalWidth(io) } : { evidence, colours: false },
+      );
   }
 }

@@ -18,6 +18,10 @@ export function ownerCell(
   return [markup.text(oneLine(owner ?? fallback)), ticket && `(${markup.ticket(ticket)})`].filter(Boolean).join(' ');
 }
 
+export function dueCell({ due = '', overdue }: Pick<Decision, 'due' | 'overdue'>, { text, badge }: Markup): string {
+  return text(due) + (overdue ? ` ${badge('overdue', 'fail')}` : '');
+}
+
 /** `agent (confirmed by Ada)`, as plain text. `fallback` stands for a missing author. */
 export function authorOf({ by, confirmedBy }: Pick<FileEntry, 'by' | 'confirmedBy'>, fallback = 'an unnamed reviewer'): string {
   return oneLine(`${by ?? fallback}${confirmedBy === undefined ? '' : ` (confirmed by ${confirmedBy})`}`);

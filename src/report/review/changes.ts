@@ -3,7 +3,8 @@ import type { Change, ConclusionChanges, EntryChange, Review, ReviewChanges } fr
 import { count } from '../markdown-text.ts';
 import { OUTCOMES } from './closed-risks.ts';
 import { limitedTable, type Markup, type Row, type Section } from './markup.ts';
-import { oneLine, placeLabel } from './phrases.ts';
+import { asSentence, countEach, oneLine, placeLabel } from './phrases.ts';
+import { prose, stacked } from './prose.ts';
 
 /** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged. 1 dismissed.` */
 export function changeCounts(changes: ReviewChanges): string {
@@ -14,9 +15,8 @@ export function changeCounts(changes: ReviewChanges): string {
   const drafts = recorded.filter((entry) => entry.proposed === true && entry.reopened !== true).length;
   const confirmed = recorded.filter((entry) => entry.confirmed === true).length;
   const closed = reviewers?.closed ?? [];
-  const outcomes = [...OUTCOMES, 'removed']
-    .flatMap((status) => ifAny(closed.filter(({ outcome }) => outcome === status).length, status))
-    .join(', ');
+  const endings = closed.map(({ outcome }) => outcome);
+  const outcomes = countEach([...OUTCOMES, 'removed'], endings);
   const origins = [
     ...ifAny(recorded.length - drafts - reopened - confirmed, 'from reviewers'),
     ...ifAny(confirmed, 'confirmed'),
@@ -42,7 +42,7 @@ export function changeCounts(changes: ReviewChanges): string {
 
 function conclusionCounts({ conclusion }: ReviewChanges): string {
   if (conclusion === undefined) return '';
-  const { recommendation, newDecisions, removedDecisions, decided, ratings } = conclusion;
+  const { recommendation, newDecisions, removedDecisions, decided, ratings, actions = [], dependencies = [], meeting } = conclusion;
   const counted = (all: readonly unknown[], noun: string): readonly string[] => (all.length > 0 ? [count(all.length, noun)] : []);
   const parts = [
     ...(recommendation
@@ -52,6 +52,9 @@ function conclusionCounts({ conclusion }: ReviewChanges): string {
     ...counted(removedDecisions, 'removed decision'),
     ...ifAny(decided.length, 'decided'),
     ...counted(ratings, 'changed rating'),
+    ...counted(actions, 'changed action'),
+    ...ifAny(dependencies.length, dependencies.length === 1 ? 'changed dependency' : 'changed dependencies'),
+    ...(meeting ? ["the meeting's outcome changed"] : []),
   ];
   return `Conclusion: ${parts.join(', ')}`;
 }
@@ -61,7 +64,7 @@ function ifAny(total: number | undefined, label: string): readonly string[] {
 }
 
 /** `[proposed] The cursor skips rows` */
-export function entryHeadline({ what, proposed, confirmed, reopened, outcome }: EntryChange): string {
+function entryHeadline({ what, proposed, confirmed, reopened, outcome }: EntryChange): string {
   const marks = [outcome, confirmed && 'confirmed', reopened && 'reopened', proposed && 'proposed'].flatMap((mark) =>
     mark ? `[${mark}]` : [],
   );
@@ -69,7 +72,7 @@ export function entryHeadline({ what, proposed, confirmed, reopened, outcome }: 
 }
 
 /** What has changed in the conclusion, then the limits of the comparison. The texts are untrusted. */
-export function changeNotes({ conclusion, notCompared, notes }: ReviewChanges): readonly string[] {
+function changeNotes({ conclusion, notCompared, notes }: ReviewChanges): readonly string[] {
   return [
     ...(conclusion ? conclusionNotes(conclusion) : []),
     ...notCompared.map((part) => `${part.count} in the ${part.in} review not compared. ${part.reason}`),
@@ -78,9 +81,10 @@ export function changeNotes({ conclusion, notCompared, notes }: ReviewChanges): 
 }
 
 /** The opening page shows the current recommendation, so only the earlier one is quoted. */
-function conclusionNotes({ recommendation, newDecisions, removedDecisions, decided, ratings }: ConclusionChanges): readonly string[] {
+function conclusionNotes(changes: ConclusionChanges): readonly string[] {
+  const { recommendation, newDecisions, removedDecisions, decided, ratings, actions = [], dependencies = [], meeting } = changes;
   const describe = (label: string, entry: EntryChange): string =>
-    oneLine(`${label} ${entry.id}: ${entryHeadline(entry)} ${entry.note ?? ''}`);
+    oneLine(`${label} ${entry.label ?? entry.id}: ${entryHeadline(entry)} ${entry.note ?? ''}`);
   const rated = ratings.map(
     ({ guideline, from = 'unrated', to = 'unrated', proposed }) => `G${guideline} ${from} → ${proposed ? '[proposed] ' : ''}${to}`,
   );
@@ -89,6 +93,11 @@ function conclusionNotes({ recommendation, newDecisions, removedDecisions, decid
     ...newDecisions.map((entry) => describe('New decision', entry)),
     ...decided.map((entry) => describe('Decided', entry)),
     ...removedDecisions.map((entry) => describe('Removed decision', entry)),
+    ...actions.map((entry) => describe('Action', { ...entry, what: asSentence(entry.what) })),
+    ...dependencies.map((entry) => `Dependency ${entryHeadline(entry)}: ${entry.note ?? ''}`),
+    ...(meeting
+      ? [`Meeting: ${meeting.from ?? 'no outcome'} → ${meeting.proposed ? '[proposed] ' : ''}${meeting.to ?? 'no outcome'}.`]
+      : []),
     ...(rated.length > 0 ? [`Ratings: ${rated.join(', ')}.`] : []),
   ];
 }
@@ -114,13 +123,13 @@ export function changeSections({ changes }: Review, markup: Markup): readonly Se
     cells: [code(name), text(kind), place(at)],
   }));
   const blocks = [
-    ...changeNotes(changes).map((note) => markup.paragraph(text(note))),
+    ...changeNotes(changes).map((note) => markup.paragraph(prose(note, {}, markup))),
     ...reviewerTables(changes, markup),
     ...limitedTable(markup, ['New', 'Where', 'Severity', 'Item'], added),
     ...limitedTable(markup, ['Fixed', 'Where it was', 'Severity', 'Item'], fixed),
     ...limitedTable(markup, ['New dependency', 'Where'], dependencies),
     ...limitedTable(markup, ['New worker', 'Kind', 'Where'], workers),
-    markup.table(['Item', 'Earlier verdict', 'Verdict now'], verdicts),
+    ...limitedTable(markup, ['Item', 'Earlier verdict', 'Verdict now'], verdicts),
   ];
   return [{ id: 'changes', title: `Changes since ${changes.since.date}`, blocks }];
 }
@@ -131,8 +140,8 @@ function reviewerTables({ reviewers }: ReviewChanges, markup: Markup): readonly 
   const rows = (entries: readonly EntryChange[], where: Markup['place']): readonly Row[] =>
     entries.map((entry) => {
       const { id, at, note, severity = '–', by = '–' } = entry;
-      const lines = note === undefined ? [entryHeadline(entry)] : [entryHeadline(entry), oneLine(note)];
-      return { cells: [lines.map(text).join('<br>'), where(at), severity, text(oneLine(by)), text(id)] };
+      const lines = [entryHeadline(entry), note].map((words) => prose(words, {}, markup));
+      return { cells: [stacked(markup, ...lines), where(at), severity, text(oneLine(by)), text(entry.label ?? id)] };
     });
   const columns = ['Severity', 'By', 'Id'];
   const closed = rows(reviewers.closed, (at) => code(placeLabel(at)));

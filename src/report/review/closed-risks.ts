@@ -3,7 +3,8 @@ import type { ClosedRisk, Outcome, Review } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
 import { assignmentLine } from './assignment.ts';
 import type { Markup, Row, Section } from './markup.ts';
-import { asSentence, oneLine, placeLabel } from './phrases.ts';
+import { countEach, placeLabel } from './phrases.ts';
+import { marks, prose, spaced, titleOf } from './prose.ts';
 import { outcomeSentence, recordedBy } from './risks.ts';
 
 export const OUTCOMES: readonly Outcome[] = ['rejected', 'accepted', 'fixed'];
@@ -11,13 +12,10 @@ export const OUTCOMES: readonly Outcome[] = ['rejected', 'accepted', 'fixed'];
 /** Tells a reader of the opening page how many risks were taken off it. */
 export function closedRiskNotes({ closedRisks = [] }: Review): readonly string[] {
   if (closedRisks.length === 0) return [];
-  const totals = OUTCOMES.flatMap((status) => {
-    const total = closedRisks.filter(({ outcome }) => outcome.status === status).length;
-    return total > 0 ? `${total} ${status}` : [];
-  });
+  const outcomes = closedRisks.map(({ outcome }) => outcome.status);
   const changed = closedRisks.filter(({ stale }) => stale).length;
   return [
-    `${count(closedRisks.length, 'recorded risk is', 'recorded risks are')} closed: ${totals.join(', ')}.`,
+    `${count(closedRisks.length, 'recorded risk is', 'recorded risks are')} closed: ${countEach(OUTCOMES, outcomes)}.`,
     ...(changed > 0 ? [`Recheck ${count(changed, 'closed risk')} whose code has changed.`] : []),
   ];
 }
@@ -28,14 +26,14 @@ export function closedRiskSection({ closedRisks = [] }: Review, markup: Markup):
 }
 
 function closedRiskRow(risk: ClosedRisk, markup: Markup): Row {
-  const { text, code, strong, place } = markup;
-  const { id, what, reason = '', at, also, outcome, stale, problem = '', services } = risk;
+  const { text, code, bold, place } = markup;
+  const { id, reason, at, also, outcome, problem = '', services } = risk;
   // A fix may have removed these lines, so they get no link.
   const places = [at, ...also].map((one) => (outcome.status === 'fixed' ? code(placeLabel(one)) : place(one)));
   const cells = [
-    [strong(`${stale ? '[recheck] ' : ''}${asSentence(what)}`), text(oneLine(reason)), text(recordedBy(risk))],
+    [spaced(bold(titleOf(risk, markup)), marks(risk, markup)), prose(reason, risk, markup), text(recordedBy(risk))],
     [...places, `id ${code(id)}`],
-    [text(outcomeSentence(outcome)), assignmentLine(risk, markup), text(problem)],
+    [prose(outcomeSentence(outcome), risk, markup), assignmentLine(risk, markup), text(problem)],
   ];
   return { services, cells: cells.map((lines) => lines.filter(Boolean).join('<br>')) };
 }

@@ -1,17 +1,21 @@
 /** What a report says of itself, as plain text. */
 import type { Review } from '../../../checklist/index.ts';
 import { answerNotes } from './appendix/answers.ts';
-import { closedRiskNotes } from './closed-risks.ts';
 import { hotspotNotes } from './appendix/hotspots.ts';
 import { dismissalNotes } from './appendix/triage.ts';
+import { closedRiskNotes } from './closed-risks.ts';
 
 export function subjectOf({ repository, service }: Review): string {
   return service === undefined ? repository.name : `${repository.name}, service ${service}`;
 }
 
-export function bylineOf({ repository, tool, date }: Review): string {
-  const commit = repository.commit === undefined ? '' : `, commit ${repository.commit.slice(0, 12)}`;
-  return `${date}${commit}, by ${tool.name} ${tool.version}.`;
+/** Empty outside git. */
+export function commitOf({ repository: { commit, uncommitted } }: Review): string {
+  return commit === undefined ? '' : `commit ${commit.slice(0, 12)}${uncommitted ? ' with uncommitted changes' : ''}`;
+}
+
+export function bylineOf(review: Review): string {
+  return [review.date, commitOf(review), `by ${review.tool.name} ${review.tool.version}.`].filter(Boolean).join(', ');
 }
 
 /** Sentences on what the verdicts rest on, besides the rules. */

@@ -1,4 +1,5 @@
 import type { Review } from '../../../checklist/index.ts';
+import type { PageOptions } from './markup.ts';
 
 /** What the HTML report shows beyond the review's JSON. */
 export interface HtmlSources {
@@ -9,7 +10,7 @@ export interface HtmlSources {
 }
 
 /** The design review as one self-contained HTML file. Its libraries load on first use, so other commands skip them. */
-export async function toHtml(review: Review, sources: HtmlSources): Promise<string> {
+export async function toHtml(review: Review, sources: HtmlSources, options: PageOptions = {}): Promise<string> {
   const { htmlDocument } = await import('./html/document.ts');
-  return htmlDocument(review, sources);
+  return htmlDocument(review, sources, options);
 }

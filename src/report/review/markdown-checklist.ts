@@ -1,50 +1,48 @@
-import type { GuidelineRating, GuidelineReview, Review } from '../../../checklist/index.ts';
-import { markdownMarkup } from './markdown-markup.ts';
-import { section, text } from '../markdown-text.ts';
-import { actionBlocks } from './actions.ts';
+import type { GuidelineRating, Review } from '../../../checklist/index.ts';
+import { actionTable } from './actions.ts';
+import { itemEntry } from './appendix/checklist.ts';
+import { groupBlocks, guidelineTitle } from './appendix/item-groups.ts';
 import { authorOf } from './assignment.ts';
 import { changeCounts } from './changes.ts';
-import { itemEntry } from './appendix/checklist.ts';
+import { RATING_COLUMNS, ratingCells } from './conclusion.ts';
 import { bylineOf, subjectOf, verdictNotes } from './heading.ts';
-import { groupBlocks, guidelineTitle } from './appendix/item-groups.ts';
-import type { Markup } from './markup.ts';
-import { asSentence, oneLine, VERDICT_LEGEND } from './phrases.ts';
-import { marksOf, REVIEWER_RISKS, reviewerRiskList } from './risks.ts';
+import { riskLabels } from './labels.ts';
+import { markdownMarkup, markdownPage } from './markdown-markup.ts';
+import { withContent, type Markup, type PageOptions } from './markup.ts';
+import { VERDICT_LEGEND } from './phrases.ts';
+import { marks, spaced, stacked } from './prose.ts';
+import { riskItem } from './risk-items.ts';
 
 /** Markdown for a pull request or design document: one line for each item, then the actions and the reviewers' risks. */
-export function toMarkdownChecklist(review: Review): string {
-  const markup = markdownMarkup(review);
-  const reviewerRisks = reviewerRiskList(review, markup);
-  const report = section(
-    `# Design review checklist: ${text(subjectOf(review))}`,
-    text(`${bylineOf(review)} ${review.statement}`),
-    review.changes === undefined ? '' : markup.strong(changeCounts(review.changes)),
-    text(verdictNotes(review).join(' ')),
-    ...review.guidelines.map((guideline) => guidelineBlock(guideline, review, markup)),
-    VERDICT_LEGEND,
-    section('## Actions', ...actionBlocks(review, markup)),
-    reviewerRisks === '' ? '' : section(`## ${REVIEWER_RISKS}`, reviewerRisks),
-  );
-  return `${report}\n`;
+export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions = {}): string {
+  const markup = markdownMarkup(review, base);
+  const { text, strong, list } = markup;
+  const { changes, guidelines, reviewerRisks = [] } = review;
+  const sections = withContent([
+    { id: 'notes', title: '', blocks: [changes ? strong(changeCounts(changes)) : '', text(verdictNotes(review).join(' '))] },
+    ...guidelines.map((guideline) => ({
+      id: `g${guideline.number}`,
+      title: `${guidelineTitle(guideline)}: ${markup.verdict(guideline.verdict)}`,
+      blocks: [
+        text(guideline.question ?? ''),
+        guideline.rating ? ratingLines(guideline.rating, review, markup) : '',
+        ...groupBlocks(guideline.items, review, markup, (group) => group.map((item) => itemEntry(item, review, markup))),
+      ],
+    })),
+    { id: 'legend', title: '', blocks: [VERDICT_LEGEND] },
+    { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup) || 'No action is recorded.'] },
+    { id: 'risks', title: 'Risks from reviewers', blocks: [list(reviewerRisks.map((risk) => riskItem(risk, markup)))] },
+  ]);
+  return markdownPage({
+    title: `Design review checklist: ${subjectOf(review)}`,
+    byline: `${bylineOf(review)} ${review.statement}`,
+    sections,
+  });
 }
 
-function guidelineBlock(guideline: GuidelineReview, review: Review, markup: Markup): string {
-  const { verdict, rating, items } = guideline;
-  return section(
-    `## ${text(guidelineTitle(guideline))}: ${markup.verdict(verdict)}`,
-    rating === undefined ? '' : ratingLine(rating, markup),
-    ...groupBlocks(items, review, markup, (group) => group.map((item) => itemEntry(item, review, markup))),
-  );
-}
-
-function ratingLine(given: GuidelineRating, { strong, place }: Markup): string {
-  const { rating, by, why, next, citations } = given;
-  return [
-    strong([...marksOf(given).map((mark) => `[${mark}]`), `Rated ${rating}${by === undefined ? '' : ` by ${authorOf(given)}`}.`].join(' ')),
-    why && text(asSentence(why)),
-    citations.map((cited) => place(cited) + (cited.note === undefined ? '' : ` (${text(oneLine(cited.note))})`)).join(', '),
-    next && `Next: ${text(asSentence(next))}`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+function ratingLines(given: GuidelineRating, review: Review, markup: Markup): string {
+  const rated = markup.strong(`Rated ${given.rating}${given.by === undefined ? '' : ` by ${authorOf(given)}`}.`);
+  const reasons = ratingCells(given, markup).map((cell, index) => cell && `${RATING_COLUMNS[index] ?? ''}: ${cell}`);
+  const risks = markup.text(riskLabels(given, review));
+  return stacked(markup, spaced(rated, marks(given, markup)), ...reasons, risks && `Risks: ${risks}`);
 }

@@ -1,8 +1,10 @@
 import type { ItemVerdict, Review } from '../../../checklist/index.ts';
-import { code, table, text } from '../markdown-text.ts';
+import { code, section, table, text } from '../markdown-text.ts';
 import { ticketUrl } from './assignment.ts';
-import { forgeUrl, type ListItem, type Markup } from './markup.ts';
+import { placeUrl } from './links.ts';
+import type { ListItem, Markup, Page } from './markup.ts';
 import { placeLabel } from './phrases.ts';
+import { citedLine } from './risks.ts';
 
 const SYMBOLS: Readonly<Record<ItemVerdict, string>> = {
   fail: '❌',
@@ -14,7 +16,7 @@ const SYMBOLS: Readonly<Record<ItemVerdict, string>> = {
 };
 
 /** Writes the parts of a review as GitHub-flavoured Markdown. */
-export function markdownMarkup({ repository }: Pick<Review, 'repository'>): Markup {
+export function markdownMarkup({ repository }: Pick<Review, 'repository'>, base?: string): Markup {
   const link = (label: string, url: string | undefined): string => (url === undefined ? label : `[${label}](${url})`);
   return {
     concise: true,
@@ -22,7 +24,19 @@ export function markdownMarkup({ repository }: Pick<Review, 'repository'>): Mark
     text,
     code,
     strong: (words) => `**${text(words.trim())}**`,
-    place: (place) => link(code(placeLabel(place)), forgeUrl(repository, place)),
+    place: (place) => link(code(placeLabel(place)), placeUrl(repository, place, repository.files && base)),
+    bold: (content) => `**${content}**`,
+    italic: (content) => `*${content}*`,
+    muted: (content) => content,
+    lineBreak: '<br>',
+    badge: (label, tone) => (tone === 'fail' ? `**[${text(label)}]**` : `[${text(label)}]`),
+    link: (content) => content,
+    source: (cited) => {
+      const line = cited.note === undefined ? citedLine(cited) : undefined;
+      return line === undefined ? '' : `: ${code(line)}`;
+    },
+    references: () => [],
+    heading: (content) => `### ${content}`,
     ticket: (ticket) => link(text(ticket), ticketUrl(ticket)),
     rule: code,
     verdict: (verdict) => `${SYMBOLS[verdict]} ${verdict}`,
@@ -31,14 +45,17 @@ export function markdownMarkup({ repository }: Pick<Review, 'repository'>): Mark
     paragraph: (content) => content,
     fold: (title, block) => `<details>\n<summary>${text(title)}</summary>\n\n${block}\n\n</details>`,
     list: (items, ordered = false) => listLines(items, ordered).join('\n'),
-    table: (head, rows) =>
-      rows.length === 0
-        ? ''
-        : table(
-            head,
-            rows.map(({ cells }) => cells),
-          ),
+    table: (head, rows) => {
+      const cells = rows.map((row) => row.cells);
+      return rows.length === 0 ? '' : table(head, cells);
+    },
   };
+}
+
+/** The page, followed by further blocks. */
+export function markdownPage({ title, byline, sections }: Page, ...further: readonly string[]): string {
+  const blocks = sections.flatMap((part) => [part.title && `## ${text(part.title)}`, ...part.blocks]);
+  return `${section(`# ${text(title)}`, text(byline), ...blocks, ...further)}\n`;
 }
 
 function listLines(items: readonly ListItem[], ordered: boolean): readonly string[] {

@@ -1,6 +1,6 @@
-/** The interface through which Markdown and HTML share the questions and details of a review. */
-import type { EvidenceCounts, ItemVerdict, Place, Repository } from '../../../checklist/index.ts';
-import { toUri } from '../sarif-location.ts';
+/** The interface through which Markdown, HTML and the terminal share every page of a review. */
+import type { CitedLines, EvidenceCounts, ItemVerdict, Place, RankedRisk } from '../../../checklist/index.ts';
+import type { RiskPlace } from './risks.ts';
 
 /** What the HTML report can link to and filter by. Markdown ignores it. */
 export interface Tags {
@@ -18,7 +18,7 @@ export interface ListItem extends Tags {
   readonly children?: readonly ListItem[];
 }
 
-/** A collapsible part of the details. The title is plain text, the blocks are markup. */
+/** The title is plain text, and may be empty. The blocks are markup. */
 export interface Section {
   readonly id: string;
   readonly title: string;
@@ -26,8 +26,26 @@ export interface Section {
   readonly blocks: readonly string[];
 }
 
-/** Inline functions escape their argument. Block functions take markup, in which `<br>` breaks a line. */
+/** The title and the byline are plain text. */
+export interface Page {
+  readonly title: string;
+  readonly byline: string;
+  readonly sections: readonly Section[];
+}
+
+export interface PageOptions {
+  /** Gives the evidence even if the review has a conclusion. */
+  readonly evidence?: boolean | undefined;
+  /** The path from the report's folder to the repository, for relative links. */
+  readonly base?: string;
+}
+
+/** `content`, blocks, items and cells are markup. Every other argument is escaped. */
 export interface Markup {
+  /** The page says that it is a draft, so only confirmed entries are marked. */
+  readonly isDraft?: boolean;
+  /** The format has no links to set a citation apart, and does not print the title of a table's first column. */
+  readonly isPlain?: boolean;
   /** The format is read from top to bottom, without links or filters, so its details leave out what it has stated. */
   readonly concise: boolean;
   /** The length at which lists and tables are cut. */
@@ -35,7 +53,19 @@ export interface Markup {
   readonly text: (text: string) => string;
   readonly code: (text: string) => string;
   readonly strong: (text: string) => string;
-  readonly place: (place: Pick<Place, 'path' | 'line'>) => string;
+  readonly bold: (content: string) => string;
+  readonly italic: (content: string) => string;
+  readonly muted: (content: string) => string;
+  readonly lineBreak: string;
+  /** A short label in the colour of a verdict. */
+  readonly badge: (label: string, tone: ItemVerdict) => string;
+  /** Links to an element of the report, where the format can. */
+  readonly link: (content: string, id: string) => string;
+  readonly place: (place: CitedLines) => string;
+  /** Follows a place of a risk: its code, as far as the format shows any. */
+  readonly source: (place: RiskPlace, risk: RankedRisk) => string;
+  /** Links to a risk's item and rule, where the format can. */
+  readonly references: (risk: RankedRisk) => readonly string[];
   /** A link if the ticket is an HTTP or HTTPS address. */
   readonly ticket: (ticket: string) => string;
   readonly rule: (id: string) => string;
@@ -44,10 +74,12 @@ export interface Markup {
   readonly bar: (counts: EvidenceCounts) => string;
   /** Empty where the format or the file has no excerpts. */
   readonly excerpt: (place: Place) => string;
-  readonly paragraph: (content: string) => string;
+  /** Within a section. */
+  readonly heading: (content: string, id: string) => string;
   /** A block that is collapsed under a title of plain text. */
   readonly fold: (title: string, block: string) => string;
-  /** Lists and tables with no entries are empty strings. */
+  /** Paragraphs, lists and tables with no content are empty strings. */
+  readonly paragraph: (content: string) => string;
   readonly list: (items: readonly ListItem[], ordered?: boolean) => string;
   readonly table: (head: readonly string[], rows: readonly Row[]) => string;
 }
@@ -57,12 +89,18 @@ export function limitedTable(markup: Markup, head: readonly string[], rows: read
   if (rows.length === 0) return [];
   const omitted = rows.length - markup.limits.rows;
   const table = markup.table(head, rows.slice(0, markup.limits.rows));
-  return omitted > 0 ? [table, markup.paragraph(`${omitted} more in the JSON review.`)] : [table];
+  const title = markup.isPlain ? [markup.paragraph(markup.bold(head[0] ?? ''))] : [];
+  return [...title, table, ...(omitted > 0 ? [markup.paragraph(`${omitted} more in the JSON review.`)] : [])];
 }
 
-/** The address of a line on the forge at the reviewed commit, if that is known. */
-export function forgeUrl({ files }: Repository, { path, line }: Pick<Place, 'path' | 'line'>): string | undefined {
-  if (files === undefined || path === '.') return undefined;
-  // A parenthesis would end a Markdown link.
-  return `${files}${toUri(path)}#L${line}`.replaceAll('(', '%28').replaceAll(')', '%29');
+/** A table without its empty columns, except for the `blanks`, which leave room to write in. */
+export function filledTable({ table }: Markup, head: readonly string[], rows: readonly Row[], blanks: readonly string[] = []): string {
+  const columns = head.flatMap((title, index) => (blanks.includes(title) || rows.some(({ cells }) => cells[index]) ? index : []));
+  const pick = (cells: readonly string[]): readonly string[] => columns.map((index) => cells[index] ?? '');
+  const picked = rows.map((row) => ({ ...row, cells: pick(row.cells) }));
+  return table(pick(head), picked);
+}
+
+export function withContent(sections: readonly Section[]): readonly Section[] {
+  return sections.map((section) => ({ ...section, blocks: section.blocks.filter(Boolean) })).filter(({ blocks }) => blocks.length > 0);
 }

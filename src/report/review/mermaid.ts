@@ -1,5 +1,5 @@
-import type { MapEdge, MapNode, ServiceMap } from './service-map.ts';
 import { visible } from '../visible.ts';
+import type { MapEdge, MapNode, ServiceMap } from './service-map.ts';
 
 const SHAPES: Readonly<Record<MapNode['kind'], readonly [open: string, close: string]>> = {
   service: ['[', ']'],

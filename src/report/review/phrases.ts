@@ -1,8 +1,10 @@
 /** Plain-text phrases that every format of the review uses. */
 import type { CitedLines, ItemVerdict, Service, SystemRisk } from '../../../checklist/index.ts';
+import type { Severity } from '../../../rules/finding.ts';
 
 /** From worst to best. */
 export const VERDICTS: readonly ItemVerdict[] = ['fail', 'partial', 'review', 'accepted', 'pass', 'n/a'];
+export const SEVERITIES: readonly Severity[] = ['critical', 'high', 'medium', 'low'];
 
 export const VERDICT_LEGEND =
   'Fail: at least one place fails. Partial: none fails, but some are unknown. Review: this tool cannot decide. ' +
@@ -84,4 +86,13 @@ export function asSentence(text: string): string {
 /** The start of a fingerprint, which `fallacies answer` accepts for the whole. */
 export function printedId(fingerprint: string): string {
   return fingerprint.slice(0, 8);
+}
+
+export function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** `1 critical, 2 high`, in the given order and without zeros. */
+export function countEach(order: readonly string[], values: readonly (string | undefined)[]): string {
+  return order.flatMap((name) => (values.includes(name) ? `${values.filter((value) => value === name).length} ${name}` : [])).join(', ');
 }

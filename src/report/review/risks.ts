@@ -1,12 +1,10 @@
 /** The risks of the analysis and of reviewers, as every format words them. */
 import type { ClosedRisk, RankedRisk, ResolvedCitation, Review, ReviewerRisk, RiskOutcome, SystemRisk } from '../../../checklist/index.ts';
-import { assignmentLine, authorOf } from './assignment.ts';
-import type { ListItem, Markup } from './markup.ts';
+import { authorOf } from './assignment.ts';
 import { asSentence, oneLine, truncate } from './phrases.ts';
 
 const MAX_CODE_COLUMNS = 100;
 
-export const REVIEWER_RISKS = 'Risks from reviewers';
 export const NO_RISKS = 'No open risk was found. That is no proof that there is none: see the blind spots.';
 export const DISMISSAL_MARK = 'dismissal proposed';
 export const OUTCOME_MARKS = { rejected: 'rejection proposed', accepted: 'acceptance proposed', fixed: 'proposed as fixed' } as const;
@@ -32,7 +30,7 @@ export function guidelinesOf({ items }: RankedRisk): readonly number[] {
 /** Why the risk matters, if the headline does not say. That of an answer is the reviewer's reason, and its `reason` only the question. */
 export function reasonOf(risk: RankedRisk): string {
   if (!isFromReviewer(risk)) return risk.consequence;
-  return risk.origin === 'risk' ? oneLine(risk.reason ?? '') : '';
+  return risk.origin === 'risk' ? (risk.reason ?? '') : '';
 }
 
 /** The warnings on a draft, and on an entry whose code has changed. */
@@ -66,16 +64,6 @@ export function outcomeProposal({ proposedOutcome }: Pick<ReviewerRisk, 'propose
   return proposedOutcome === undefined ? '' : `Proposed outcome: ${outcomeSentence(proposedOutcome)}`;
 }
 
-/** `[proposed] The cursor skips rows.` */
-export function headlineOf(risk: RankedRisk): string {
-  return [...riskMarks(risk).map((mark) => `[${mark}]`), isFromReviewer(risk) ? asSentence(risk.what) : risk.what].join(' ');
-}
-
-export function riskMarks(risk: RankedRisk): readonly string[] {
-  if (isFromReviewer(risk)) return marksOf(risk);
-  return risk.proposedDismissal === undefined ? [] : [DISMISSAL_MARK];
-}
-
 /** Empty unless a draft would dismiss the risk. */
 export function dismissalReason({ proposedDismissal }: Pick<SystemRisk, 'proposedDismissal'>): string {
   return proposedDismissal === undefined ? '' : `Reason to dismiss: ${asSentence(proposedDismissal)}`;
@@ -86,11 +74,6 @@ export function placePrefix(risk: RankedRisk): string {
   return isFromReviewer(risk) && risk.citations.length === 0 && risk.at.path === risk.entry.path ? 'Recorded in ' : '';
 }
 
-/** Who reported a risk and what people decided about it, as markup. */
-export function peopleOf(risk: ReviewerRisk, markup: Markup): string {
-  return [markup.text(recordedBy(risk)), markup.text(outcomeProposal(risk)), assignmentLine(risk, markup)].filter(Boolean).join(' ');
-}
-
 /** `By Ada on 2027-01-31: high, item 4.6.` */
 export function recordedBy(risk: ReviewerRisk | ClosedRisk): string {
   const { on, severity, items } = risk;
@@ -99,7 +82,7 @@ export function recordedBy(risk: ReviewerRisk | ClosedRisk): string {
   return oneLine(`By ${authorOf(risk)}${date}: ${severity}${item}.`);
 }
 
-export type RiskPlace = Pick<ResolvedCitation, 'path' | 'line' | 'endLine' | 'note' | 'excerpt'>;
+export type RiskPlace = Pick<ResolvedCitation, 'path' | 'line' | 'endLine' | 'note' | 'inline' | 'excerpt'>;
 
 /** The places that a risk cites, and those that it has from its hotspots or its entry. */
 export function placesOf({ citations, at, also }: ReviewerRisk): readonly RiskPlace[] {
@@ -111,24 +94,4 @@ export function placesOf({ citations, at, also }: ReviewerRisk): readonly RiskPl
 export function citedLine({ line, excerpt }: RiskPlace): string | undefined {
   const found = excerpt?.lines.slice(Math.max(0, line - excerpt.firstLine)).find((text) => /\w/.test(text));
   return found === undefined ? undefined : truncate(oneLine(found), MAX_CODE_COLUMNS);
-}
-
-/** Every reviewer's risk in full, with a line of code for each place; empty if there are none. */
-export function reviewerRiskList({ reviewerRisks = [] }: Review, markup: Markup): string {
-  return markup.list(reviewerRisks.map((risk) => reviewerRiskItem(risk, markup)));
-}
-
-function reviewerRiskItem(risk: ReviewerRisk, markup: Markup): ListItem {
-  const { text, code, strong, place } = markup;
-  const lines = [
-    `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`,
-    risk.fix && `Fix: ${text(oneLine(risk.fix))}`,
-    `${peopleOf(risk, markup)} Id: ${code(risk.id)}`,
-    risk.problem && text(risk.problem),
-  ];
-  const children = placesOf(risk).map((cited) => {
-    const line = citedLine(cited);
-    return { content: line === undefined ? placePrefix(risk) + place(cited) : `${place(cited)}: ${code(line)}` };
-  });
-  return { content: lines.filter(Boolean).join('<br>'), children };
 }

@@ -3,7 +3,8 @@ import type { Review, ReviewedAnswer } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { assignmentLine, authorOf } from '../assignment.ts';
 import type { Markup, Row, Section } from '../markup.ts';
-import { oneLine, printedId } from '../phrases.ts';
+import { printedId } from '../phrases.ts';
+import { prose } from '../prose.ts';
 import { marksOf } from '../risks.ts';
 
 /** Tells a reader of the opening page that not every verdict comes from evidence. */
@@ -40,7 +41,9 @@ function answerRow(given: ReviewedAnswer, markup: Markup): Row {
   return {
     cells: [
       `${strong(`${item}: ${answer}`)}<br>${place(at)}`,
-      [text(oneLine(why)), assignmentLine(given, markup), ...citations.map(place), ...evidence.map(code)].filter(Boolean).join('<br>'),
+      [prose(why, given, markup), assignmentLine(given, markup), ...citations.map(place), ...evidence.map(code)]
+        .filter(Boolean)
+        .join('<br>'),
       ...[authorOf(given, '–'), on, expires].map(text),
       problem === undefined ? status : `${strong(status)}<br>${text(problem)}`,
     ],

@@ -1,15 +1,15 @@
 /** The ten guidelines, each item with its evidence. */
 import type { Evidence, ItemReview, Review } from '../../../../checklist/index.ts';
-import { conciseItems } from './concise-items.ts';
 import { groupBy } from '../../group-by.ts';
+import type { ListItem, Markup, Section } from '../markup.ts';
+import { firstOf } from '../phrases.ts';
+import { conciseItems } from './concise-items.ts';
 import { listHotspots } from './hotspots.ts';
 import { failureLabel, idOf, itemEvidence } from './item-evidence.ts';
 import { groupBlocks, guidelineTitle, verdictLabel } from './item-groups.ts';
 import { reasonOfVerdict } from './item-question.ts';
 import { itemRemarks } from './item-remarks.ts';
-import type { ListItem, Markup, Section } from '../markup.ts';
 import { causeSection } from './open-causes.ts';
-import { firstOf } from '../phrases.ts';
 
 const EXCERPTS_PER_ITEM = 25;
 const PASSING_EXAMPLES = 3;
@@ -22,8 +22,7 @@ export function guidelineSections(review: Review, markup: Markup): readonly Sect
   const sections = review.guidelines.map((guideline) => ({
     id: `g${guideline.number}`,
     title: guidelineTitle(guideline),
-    // The opening page gives a rated guideline its one judgement.
-    ...(guideline.rating === undefined && { verdict: guideline.verdict }),
+    verdict: guideline.verdict,
     blocks: groupBlocks(guideline.items, review, markup, describe),
   }));
   return [...sections, causeSection(review, markup)];

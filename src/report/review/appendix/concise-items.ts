@@ -1,11 +1,11 @@
 /** The items of the checklist for a report that states each finding and hotspot once, and refers to it afterwards. */
 import type { ItemReview, Review } from '../../../../checklist/index.ts';
+import type { ListItem, Markup } from '../markup.ts';
+import { firstOf } from '../phrases.ts';
 import { verdictLabel } from './item-groups.ts';
 import { isOpen, questionOf, reasonOfVerdict, startingPoint } from './item-question.ts';
 import { itemRemarks } from './item-remarks.ts';
 import { statementsOf } from './item-statements.ts';
-import type { ListItem, Markup } from '../markup.ts';
-import { firstOf } from '../phrases.ts';
 import { EXAMPLES, StatementPrinter } from './statement-printer.ts';
 
 interface Description {

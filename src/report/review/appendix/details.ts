@@ -1,13 +1,13 @@
 /** What follows the opening page, in order. */
 import type { Review } from '../../../../checklist/index.ts';
-import { answerSection } from './answers.ts';
 import { changeSections } from '../changes.ts';
-import { guidelineSections } from './checklist.ts';
 import { closedRiskSection } from '../closed-risks.ts';
+import { withContent, type ListItem, type Markup, type Section } from '../markup.ts';
+import { firstOf, printedId } from '../phrases.ts';
+import { answerSection } from './answers.ts';
+import { guidelineSections } from './checklist.ts';
 import { blindSpotSection, coverageSection } from './coverage.ts';
 import { lockSection } from './locks.ts';
-import type { ListItem, Markup, Section } from '../markup.ts';
-import { firstOf, printedId } from '../phrases.ts';
 import { dependencySection, entrySection, flowSection, serviceSection } from './tables.ts';
 import { triageSection } from './triage.ts';
 
@@ -38,7 +38,7 @@ export function detailSections(review: Review, markup: Markup, otherRisks: reado
     blindSpotSection,
     coverageSection,
   ];
-  return builders.flatMap((build) => build(review, markup)).filter(({ blocks }) => blocks.some((block) => block !== ''));
+  return withContent(builders.flatMap((build) => build(review, markup)));
 }
 
 function fallacySection({ fallacies }: Review, { text, table }: Markup): Section {

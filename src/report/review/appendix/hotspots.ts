@@ -1,7 +1,7 @@
 /** The hotspots of a review. */
 import type { ItemReview, Review, ReviewedHotspot } from '../../../../checklist/index.ts';
-import { count } from '../../markdown-text.ts';
 import { groupBy } from '../../group-by.ts';
+import { count } from '../../markdown-text.ts';
 import type { ListItem, Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
 

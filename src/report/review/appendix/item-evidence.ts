@@ -1,11 +1,12 @@
 /** The one piece of evidence that the line of an item shows. */
 import type { Evidence, ItemReview, ItemVerdict, Place, Review, ReviewerRisk } from '../../../../checklist/index.ts';
 import { authorOf } from '../assignment.ts';
-import { isOpen, questionOf, reasonOfVerdict, startingPoint } from './item-question.ts';
-import { answerSentence } from './item-remarks.ts';
 import type { Markup } from '../markup.ts';
 import { asSentence, firstSentence, printedId, shorten } from '../phrases.ts';
+import { prose, type Entry } from '../prose.ts';
 import { DISMISSAL_MARK, risksByRank } from '../risks.ts';
+import { isOpen, questionOf, reasonOfVerdict, startingPoint } from './item-question.ts';
+import { answerSentence } from './item-remarks.ts';
 
 const MAX_NOTE = 260;
 
@@ -21,6 +22,8 @@ interface Grounds {
   readonly note: string;
   readonly at?: Pick<Place, 'path' | 'line'>;
   readonly id?: string | undefined;
+  /** Present if the note has a reviewer's words. */
+  readonly entry?: Entry;
 }
 
 /** The question of an open item, and what the verdict rests on, as one line of markup. */
@@ -28,10 +31,11 @@ export function itemEvidence(item: ItemReview, review: Review, markup: Markup): 
   const { text, code, strong, place } = markup;
   const answer = appliedAnswer(item, review);
   const hotspot = openHotspot(item);
-  const { note, at, id } = answer ?? hotspot ?? decidingSite(item, review) ?? withoutSite(item, review);
+  const { note, at, id, entry } = answer ?? hotspot ?? decidingSite(item, review) ?? withoutSite(item, review);
+  const words = note && ((answer ?? hotspot) ? note : shorten(asSentence(note), MAX_NOTE));
   return [
     isOpen(item) && hotspot === undefined && text(questionOf(item, review)),
-    note !== '' && text((answer ?? hotspot) ? note : shorten(asSentence(note), MAX_NOTE)),
+    entry ? prose(words, entry, markup) : text(words),
     at === undefined ? startingPoint(item, markup) : at.path !== '.' && place(at),
     id !== undefined && `(id ${code(id)})`,
     item.evidence.some((site) => hasProposedDismissal(site, review)) && strong(`[${DISMISSAL_MARK}]`),
@@ -78,7 +82,7 @@ export function reviewerRiskAt(
 function appliedAnswer({ id, verdict }: ItemReview, { answers = [] }: Review): Grounds | undefined {
   const given = answers.find(({ item, status }) => item === id && status === 'applied');
   if (given === undefined || (verdict === 'fail' && given.answer !== 'no')) return undefined;
-  return { note: answerSentence(given), at: given.citations?.[0] ?? given.at };
+  return { note: answerSentence(given), at: given.citations?.[0] ?? given.at, entry: given };
 }
 
 function decidingSite(item: ItemReview, review: Review): Grounds | undefined {
@@ -87,9 +91,10 @@ function decidingSite(item: ItemReview, review: Review): Grounds | undefined {
   const site = siteOfWorstRisk(inServices(sites, review), review) ?? sites[0];
   if (site === undefined) return undefined;
   const dismissal = review.triage?.find(({ id }) => id === site.dismissedBy);
-  if (dismissal?.dismissed !== undefined) return { note: `Dismissed: ${dismissal.dismissed}`, at: site, id: dismissal.id };
+  if (dismissal?.dismissed !== undefined)
+    return { note: `Dismissed: ${dismissal.dismissed}`, at: site, id: dismissal.id, entry: dismissal };
   const answered = site.reviewerRisk === undefined ? reviewerRiskAt(site, item, review) : undefined;
-  if (answered) return { note: `Answered no by ${authorOf(answered)}: ${answered.what}`, at: site, id: answered.id };
+  if (answered) return { note: `Answered no by ${authorOf(answered)}: ${answered.what}`, at: site, id: answered.id, entry: answered };
   if (site.verdict === 'breaks')
     return { note: site.reviewerRisk === undefined ? firstSentence(site.note) : site.note, at: site, id: idOf(site) };
   // A rule gives its reason as a clause: `the owner is checked atomically`.

@@ -1,7 +1,7 @@
 /** The groups into which every format sorts the items of a guideline. */
 import type { ItemReview, ItemVerdict, Review } from '../../../../checklist/index.ts';
-import { draftRisksOf } from './item-remarks.ts';
 import type { ListItem, Markup } from '../markup.ts';
+import { draftRisksOf } from './item-remarks.ts';
 
 const PROBLEMS = 'Problems';
 

@@ -2,6 +2,7 @@
 import type { ItemReview, Review, ReviewedAnswer, ReviewedHotspotAnswer, ReviewerRisk } from '../../../../checklist/index.ts';
 import type { ListItem, Markup } from '../markup.ts';
 import { asSentence, printedId } from '../phrases.ts';
+import { prose, titleOf } from '../prose.ts';
 import { marksOf } from '../risks.ts';
 
 export function draftRisksOf({ id }: ItemReview, { reviewerRisks = [] }: Review): readonly ReviewerRisk[] {
@@ -15,13 +16,14 @@ export function answerSentence({ answer, by, why }: Pick<ReviewedAnswer, 'answer
 }
 
 /** The item's draft and stale risks by title, then its answers that are not applied. */
-export function itemRemarks(item: ItemReview, review: Review, { text, code, strong, place }: Markup): readonly ListItem[] {
+export function itemRemarks(item: ItemReview, review: Review, markup: Markup): readonly ListItem[] {
+  const { code, strong, place } = markup;
   const { answers = [], hotspotAnswers = [], reviewerRisks = [] } = review;
   const marks = (entry: Pick<ReviewerRisk, 'proposed' | 'stale'>): readonly string[] => marksOf(entry).map((mark) => strong(`[${mark}]`));
   const risks = reviewerRisks.filter((risk) => risk.origin === 'risk' && risk.items.includes(item.id) && marksOf(risk).length > 0);
   const remark = (given: ReviewedAnswer | ReviewedHotspotAnswer, subject: readonly string[]): readonly string[] => [
     ...marks(given),
-    text(answerSentence(given)),
+    prose(answerSentence(given), given, markup),
     ...subject,
     ...(given.problem === undefined || marksOf(given).length > 0 ? [] : [strong(given.problem)]),
   ];
@@ -33,7 +35,7 @@ export function itemRemarks(item: ItemReview, review: Review, { text, code, stro
     return [remark(given, [place({ path, line: start.line }), `(id ${code(printedId(given.fingerprint))})`])];
   };
   return [
-    ...risks.map((risk) => [...marks(risk), `Risk ${code(risk.id)}:`, text(asSentence(risk.what))]),
+    ...risks.map((risk) => [...marks(risk), `Risk ${code(risk.id)}:`, titleOf(risk, markup)]),
     ...answers
       .filter((given) => given.item === item.id && given.status !== 'applied')
       .map((given) => remark(given, (given.citations ?? []).slice(0, 1).map(place))),

@@ -1,9 +1,9 @@
 /** What a checklist item says about places in the code. */
 import type { Evidence, ItemReview, Place, Review, ReviewedHotspot } from '../../../../checklist/index.ts';
-import { byCause } from './hotspots.ts';
-import { failureLabel, idOf, reviewerRiskAt } from './item-evidence.ts';
 import type { Markup } from '../markup.ts';
 import { placeLabel, printedId } from '../phrases.ts';
+import { byCause } from './hotspots.ts';
+import { failureLabel, idOf, reviewerRiskAt } from './item-evidence.ts';
 
 /** What is said about one place. */
 export interface Statement {

@@ -1,9 +1,9 @@
 /** Prints statements without repeating one, or the explanation of the line above. */
 import { sentencesOf } from '../../check/sentences.ts';
 import { groupBy } from '../../group-by.ts';
-import type { Statement } from './item-statements.ts';
 import type { Markup } from '../markup.ts';
 import { firstOf, placeLabel } from '../phrases.ts';
+import type { Statement } from './item-statements.ts';
 
 /** How many places are listed where they are only examples. */
 export const EXAMPLES = 3;

@@ -1,7 +1,7 @@
 /** The tables that describe the system: services, dependencies, topics and entry points. */
 import type { Dependency, Place, Retry, Review, ServiceDependency } from '../../../../checklist/index.ts';
-import { count } from '../../markdown-text.ts';
 import { groupBy } from '../../group-by.ts';
+import { count } from '../../markdown-text.ts';
 import { limitedTable, type Markup, type Row, type Section } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
 import { blastRadius } from '../service-map.ts';

@@ -3,7 +3,7 @@ import type { Review, ReviewedTriage } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { assignmentLine, authorOf } from '../assignment.ts';
 import type { Markup, Row, Section } from '../markup.ts';
-import { oneLine } from '../phrases.ts';
+import { prose } from '../prose.ts';
 
 const isDismissed = ({ dismissed, status }: ReviewedTriage): boolean => dismissed !== undefined && status === 'applied';
 
@@ -25,11 +25,11 @@ function triageRow(entry: ReviewedTriage, markup: Markup): Row {
   const { id, target, dismissed, on = '–', status, problem, at } = entry;
   const subject = target === undefined ? [] : [text(target.what), `${place(target.at)} (${count(target.count, 'place')})`];
   const unapplied = status === 'proposed' ? 'Dismissal proposed:' : 'Dismissal not applied:';
-  const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : unapplied)} ${text(oneLine(dismissed))}`;
+  const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : unapplied)} ${prose(dismissed, entry, markup)}`;
   return {
     cells: [
       [...subject, `id ${code(id)}`].join('<br>'),
-      [dismissal, assignmentLine(entry, markup), place(at)].filter(Boolean).join('<br>'),
+      [dismissal, entry.risk && `Covered by ${code(entry.risk)}.`, assignmentLine(entry, markup), place(at)].filter(Boolean).join('<br>'),
       text(authorOf(entry, '–')),
       text(on),
       problem === undefined ? text(status) : `${strong(status)}<br>${text(problem)}`,

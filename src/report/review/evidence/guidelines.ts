@@ -1,14 +1,13 @@
-/** The ten guidelines, each with a reviewer's rating or else with what the evidence says. */
-import type { GuidelineRating, GuidelineReview, ItemReview, ItemVerdict, RankedRisk, Rating, Review } from '../../../../checklist/index.ts';
+/** The ten guidelines, each with its question and what the evidence says. */
+import type { GuidelineReview, ItemReview, ItemVerdict, RankedRisk, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
-import { asSentence, firstOf, oneLine } from '../phrases.ts';
+import type { Markup, Section } from '../markup.ts';
+import { firstOf } from '../phrases.ts';
+import { stacked, titleOf } from '../prose.ts';
+import { riskBadges } from '../risk-items.ts';
 import { guidelinesOf, isFromReviewer, placePrefix } from '../risks.ts';
-import type { PageWriter, PagePart } from './page-markup.ts';
-import { conclusionBadges, withCitations } from './provenance.ts';
-import { riskBadges } from './risk-items.ts';
 
 const MAX_HELD = 3;
-const TONES: Readonly<Record<Rating, ItemVerdict>> = { met: 'pass', partly: 'partial', 'not met': 'fail', 'n/a': 'n/a', unknown: 'review' };
 
 /** Both are markup. */
 interface Assessment {
@@ -16,39 +15,24 @@ interface Assessment {
   readonly sentence: string;
 }
 
-export function guidelinePart(review: Review, ranked: readonly RankedRisk[], markup: PageWriter): PagePart {
-  const { text, link, badge, table, lineBreak } = markup;
-  const hasRatings = review.guidelines.some(({ rating }) => rating !== undefined);
-  const hasSteps = review.guidelines.some(({ rating }) => rating?.next !== undefined);
+export function guidelinePart(review: Review, ranked: readonly RankedRisk[], markup: Markup): Section {
+  const { text, link, muted, table } = markup;
   const rows = review.guidelines.map((guideline) => {
-    const { number, title, rating } = guideline;
-    const { label, sentence } = rating ? ofRating(rating, markup) : ofEvidence(guideline, ranked, markup);
-    return {
-      cells: [
-        link(text(`G${number} ${title}`), `g${number}`),
-        hasRatings && !rating ? badge('not rated', 'n/a') + lineBreak + label : label,
-        sentence,
-        ...(hasSteps ? [text(oneLine(rating?.next ?? ''))] : []),
-        [openFindings(guideline, review), ...draftCount(number, ranked)].join(lineBreak),
-      ],
-    };
+    const { number, title, question } = guideline;
+    const { label, sentence } = ofEvidence(guideline, ranked, markup);
+    const name = stacked(markup, link(text(`G${number} ${title}`), `g${number}`), question && muted(text(question)));
+    return { cells: [name, label, sentence, stacked(markup, openFindings(guideline, review), ...draftCount(number, ranked))] };
   });
-  const head = ['Guideline', hasRatings ? 'Rating' : 'Evidence', 'Why', ...(hasSteps ? ['Next step'] : []), 'Open findings'];
-  return { id: 'guidelines', title: 'The ten guidelines', blocks: [table(head, rows)] };
+  return { id: 'guidelines', title: 'The ten guidelines', blocks: [table(['Guideline', 'Evidence', 'Why', 'Open findings'], rows)] };
 }
 
-function ofRating(given: GuidelineRating, markup: PageWriter): Assessment {
-  const label = [markup.badge(given.rating, TONES[given.rating]), ...conclusionBadges(given, markup)].join(' ');
-  return { label, sentence: withCitations(given.why, given, markup) };
-}
-
-/** The worst failure, or else what was checked and held, or else the main question. */
-function ofEvidence({ number, items }: GuidelineReview, ranked: readonly RankedRisk[], markup: PageWriter): Assessment {
+/** The worst failure, or else what was checked and held. */
+function ofEvidence({ number, items }: GuidelineReview, ranked: readonly RankedRisk[], markup: Markup): Assessment {
   const { text, place, badge } = markup;
   const having = (...verdicts: readonly ItemVerdict[]): readonly ItemReview[] => items.filter(({ verdict }) => verdicts.includes(verdict));
   const worst = ranked.find((risk) => guidelinesOf(risk).includes(number));
   if (worst !== undefined) {
-    const sentence = `${text(asSentence(worst.what))} ${riskBadges(worst, markup)} ${placePrefix(worst)}${place(worst.at)}`;
+    const sentence = `${titleOf(worst, markup)} ${riskBadges(worst, markup)} ${placePrefix(worst)}${place(worst.at)}`;
     return { label: badge('problem', 'fail'), sentence };
   }
   const [failed] = [...having('fail'), ...having('accepted')];
@@ -62,9 +46,11 @@ function ofEvidence({ number, items }: GuidelineReview, ranked: readonly RankedR
     const rest = open.length > 0 ? ` ${count(open.length, 'question is', 'questions are')} open.` : '';
     return { label: badge('nothing found', 'pass'), sentence: text(`Checked, and held: ${firstOf(held, MAX_HELD, '; ')}.${rest}`) };
   }
-  const [main] = open;
-  if (main === undefined) return { label: badge('n/a', 'n/a'), sentence: 'No code was found that it concerns.' };
-  return { label: badge('question', 'review'), sentence: text(main.open?.question ?? main.question) };
+  if (open.length === 0) return { label: badge('n/a', 'n/a'), sentence: 'No code was found that it concerns.' };
+  return {
+    label: badge('question', 'review'),
+    sentence: `The rules cannot answer it. ${count(open.length, 'item is', 'items are')} open.`,
+  };
 }
 
 /** The lines that fail an item of the guideline: `25`, or `25 (+2)` after a comparison. */

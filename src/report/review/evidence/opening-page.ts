@@ -1,72 +1,58 @@
-/** The parts of the opening page, in order, for every format. */
-import type { Review } from '../../../../checklist/index.ts';
+/** The opening page of the evidence, for every format. */
+import type { RankedRisk, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
-import type { ListItem } from '../markup.ts';
-import { isFromReviewer } from '../risks.ts';
-import { actionPart } from './actions.ts';
-import { agendaPart } from './agenda.ts';
-import { commonMarks } from './common-marks.ts';
-import { decisionParts } from './decisions.ts';
+import { actionTable } from '../actions.ts';
+import { bylineOf, subjectOf } from '../heading.ts';
+import { withContent, type ListItem, type Markup, type Page, type Section } from '../markup.ts';
+import { riskItem } from '../risk-items.ts';
+import { isFromReviewer, isSerious, risksByRank } from '../risks.ts';
+import { summaryPart } from './counts.ts';
 import { guidelinePart } from './guidelines.ts';
-import { meetingPart } from './meeting.ts';
 import { outageBlocks } from './outages.ts';
-import type { PageMarkup, PagePart, PageWriter } from './page-markup.ts';
-import { placeRisks, type PlacedRisks } from './place-risks.ts';
-import { recommendationPart } from './recommendation.ts';
-import { riskItem } from './risk-items.ts';
+import { meetingPart } from './questions.ts';
 import { scopePart } from './scope.ts';
 
-export interface OpeningPage {
-  readonly parts: readonly PagePart[];
-  /** The start of the appendix: the reviewers' other risks, and the questions that decisions displace. */
-  readonly overflow: readonly PagePart[];
+interface OpeningPage extends Page {
+  /** The start of the appendix: the reviewers' other risks. */
+  readonly overflow: readonly Section[];
   /** The risks of the analysis that are stated nowhere above. */
   readonly otherFound: readonly ListItem[];
 }
 
-/** `map` is the format's drawing of the service map. Empty parts are left out. */
-export function openingPage(review: Review, format: PageMarkup, map: readonly string[]): OpeningPage {
-  const markup = { ...format, common: commonMarks(review) };
-  const placed = placeRisks(review);
-  const hasDecisions = placed.decisions.length > 0;
-  const hasRatings = review.guidelines.some(({ rating }) => rating !== undefined);
-  const meeting = meetingPart(review, markup);
-  const recorded = placed.appendix.filter(isFromReviewer).map((risk) => riskItem(risk, markup));
-  const otherFound = placed.appendix.filter((risk) => !isFromReviewer(risk)).map((risk) => riskItem(risk, markup));
-  const parts = [
-    recommendationPart(review, placed, markup),
-    agendaPart(placed.decisions, hasRatings, markup),
-    ...decisionParts(placed, markup),
-    topRiskPart(placed, markup),
-    ...(hasDecisions ? [] : [meeting]),
-    guidelinePart(review, placed.ranked, markup),
-    { id: 'services', title: 'The map, and what fails with each dependency', blocks: mapBlocks(review, map, markup) },
-    actionPart(review, placed, markup),
-    scopePart(review, markup),
-  ];
-  const overflow = [
-    { id: 'reviewer-risks', title: 'More risks from reviewers', blocks: [markup.list(recorded)] },
-    ...(hasDecisions ? [meeting] : []),
-  ];
-  return { parts: withContent(parts), overflow: withContent(overflow), otherFound };
-}
-
-function mapBlocks(review: Review, map: readonly string[], markup: PageMarkup): readonly string[] {
-  const blocks = [...map, ...outageBlocks(review, markup)].filter(Boolean);
-  const caveat = 'The tool traced these from the source. It misses what runs through libraries that it does not know.';
-  return blocks.length > 0 ? [...blocks, markup.paragraph(markup.muted(caveat))] : [];
-}
-
-function topRiskPart({ top, appendix, decisions }: PlacedRisks, markup: PageWriter): PagePart {
-  const items = top.map((risk) => riskItem(risk, markup));
-  const rest = `The appendix has ${count(appendix.length, items.length + decisions.length > 0 ? 'more risk' : 'minor risk')}.`;
+/** `map` is the format's drawing of the service map. */
+export function openingPage(review: Review, markup: Markup, map: readonly string[]): OpeningPage {
+  const { list, link, paragraph } = markup;
+  const items = (risks: readonly RankedRisk[]): readonly ListItem[] => risks.map((risk) => riskItem(risk, markup));
+  const ranked = risksByRank(review);
+  const top = ranked.filter(mustLead);
+  const rest = ranked.filter((risk) => !mustLead(risk));
+  const more = link(`The appendix has ${count(rest.length, top.length > 0 ? 'more risk' : 'minor risk')}.`, 'appendix');
   return {
-    id: 'risks',
-    title: decisions.length > 0 ? 'Other top risks' : 'Top risks',
-    blocks: [markup.list(items, true), appendix.length > 0 ? markup.paragraph(markup.link(rest, 'appendix')) : ''],
+    title: `Design review: ${subjectOf(review)}`,
+    byline: bylineOf(review),
+    sections: withContent([
+      summaryPart(review, ranked, markup),
+      { id: 'risks', title: 'Top risks', blocks: [list(items(top), true), rest.length > 0 ? paragraph(more) : ''] },
+      meetingPart(review, markup),
+      guidelinePart(review, ranked, markup),
+      { id: 'services', title: 'The map, and what fails with each dependency', blocks: mapBlocks(review, map, markup) },
+      { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup)] },
+      scopePart(review, markup),
+    ]),
+    overflow: withContent([
+      { id: 'reviewer-risks', title: 'More risks from reviewers', blocks: [list(items(rest.filter(isFromReviewer)))] },
+    ]),
+    otherFound: items(rest.filter((risk) => !isFromReviewer(risk))),
   };
 }
 
-function withContent(parts: readonly PagePart[]): readonly PagePart[] {
-  return parts.map((part) => ({ ...part, blocks: part.blocks.filter(Boolean) })).filter(({ blocks }) => blocks.length > 0);
+/** The reviewers' risks can fill the five ranks of `firstPage`, which must not hide a critical finding. */
+function mustLead(risk: RankedRisk): boolean {
+  return risk.firstPage === true || (isFromReviewer(risk) ? isSerious(risk) : risk.severity === 'critical');
+}
+
+function mapBlocks(review: Review, map: readonly string[], markup: Markup): readonly string[] {
+  const blocks = [...map, ...outageBlocks(review, markup)].filter(Boolean);
+  const caveat = 'The tool traced these from the source. It misses what runs through libraries that it does not know.';
+  return blocks.length > 0 ? [...blocks, markup.paragraph(markup.muted(caveat))] : [];
 }

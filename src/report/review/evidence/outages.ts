@@ -1,15 +1,15 @@
 /** What fails with each dependency: the entry points that were traced to it. */
 import type { Review, ServiceDependency } from '../../../../checklist/index.ts';
-import { count } from '../../markdown-text.ts';
 import { groupBy } from '../../group-by.ts';
+import { count } from '../../markdown-text.ts';
+import type { Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
-import type { PageMarkup } from './page-markup.ts';
 
 const MAX_ROWS = 8;
 const MAX_EXAMPLES = 3;
 
 /** The most needed dependencies first. Those with no traced entry point share a sentence. */
-export function outageBlocks(review: Review, { text, code, strong, table, paragraph }: PageMarkup): readonly string[] {
+export function outageBlocks(review: Review, { text, code, strong, table, paragraph }: Markup): readonly string[] {
   const peers = [...groupBy(review.serviceDependencies ?? [], ({ peer }) => peer)]
     .map(([peer, uses]) => ({ peer, uses, failing: failingEntryPoints(uses, review) }))
     .sort((a, b) => b.failing.length - a.failing.length);

@@ -1,19 +1,18 @@
-/** What the reviewer and the analysis did not read. */
+/** What the analysis did not read. */
 import type { Review, Service } from '../../../../checklist/index.ts';
-import { count } from '../../markdown-text.ts';
 import { groupBy } from '../../group-by.ts';
+import { count } from '../../markdown-text.ts';
 import { verdictNotes } from '../heading.ts';
+import type { Markup, Section } from '../markup.ts';
 import { andMore, firstOf } from '../phrases.ts';
-import { labelled, type PageWriter, type PagePart } from './page-markup.ts';
-import { statementText } from './provenance.ts';
 
 const MAX_SERVICES = 14;
 const MAX_EXAMPLES = 3;
 const MAX_BLIND_SPOTS = 4;
 
-export function scopePart(review: Review, markup: PageWriter): PagePart {
+export function scopePart(review: Review, markup: Markup): Section {
   const { text, code, list, muted, paragraph } = markup;
-  const { conclusion, services = [], blindSpots = [], statement } = review;
+  const { services = [], blindSpots = [], statement } = review;
   const blockingFirst = blindSpots.toSorted((a, b) => b.blocks.length - a.blocks.length);
   const kinds = [...groupBy(blockingFirst, ({ kind }) => kind)].map(([kind, spots]) => ({
     content: `${text(kind)}: ${code(spots[0].path || '.')}${andMore(spots.length)}`,
@@ -24,8 +23,7 @@ export function scopePart(review: Review, markup: PageWriter): PagePart {
     id: 'scope',
     title: 'Scope and blind spots',
     blocks: [
-      labelled('The reviewer.', statementText(conclusion?.scope, markup), markup),
-      labelled('The analysis.', text([...sentences, ...(kinds.length > 0 ? ['Blind spots:'] : [])].join(' ')), markup),
+      paragraph(text([...sentences, ...(kinds.length > 0 ? ['Blind spots:'] : [])].join(' '))),
       list(kinds.slice(0, MAX_BLIND_SPOTS)),
       paragraph(muted(text(statement))),
     ],

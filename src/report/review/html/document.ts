@@ -1,17 +1,17 @@
-import type { Review } from '../../../../checklist/index.ts';
-import type { HtmlSources } from '../html.ts';
-import { openingPage } from '../evidence/opening-page.ts';
-import type { PagePart } from '../evidence/page-markup.ts';
+import type { CitedLines, Review } from '../../../../checklist/index.ts';
 import { backgroundSection } from '../appendix/background.ts';
 import { detailSections, questionList } from '../appendix/details.ts';
-import { bylineOf, subjectOf } from '../heading.ts';
-import type { Markup, Section } from '../markup.ts';
-import { VERDICT_LEGEND, VERDICTS } from '../phrases.ts';
+import { hasConclusion } from '../conclusion.ts';
+import { openingPage } from '../evidence/opening-page.ts';
+import type { HtmlSources } from '../html.ts';
+import { placeUrl, withShortLabels } from '../links.ts';
+import type { Markup, PageOptions, Section } from '../markup.ts';
+import { meetingDocument } from '../meeting/document.ts';
+import { placeLabel, VERDICT_LEGEND, VERDICTS } from '../phrases.ts';
 import { dropDown, element, escapeHtml } from './element.ts';
 import { excerptRenderer } from './excerpts.ts';
-import { mapFigure } from './map.ts';
-import { htmlMarkup } from './markup.ts';
-import { htmlPageMarkup } from './page-markup.ts';
+import { mapFigure, mapSketch } from './map.ts';
+import { htmlMarkup, htmlSection } from './markup.ts';
 import { htmlPage } from './page.ts';
 import { ruleExplanations } from './rule-pages.ts';
 import { SCRIPT } from './script.ts';
@@ -22,19 +22,16 @@ const REDACTION_NOTE = 'Code excerpts show … in place of comments and of value
 /** The style sheet reads this box, so the choice works without the script. */
 const PRINT_CHOICE = '<label><input type="checkbox" id="print-details" autocomplete="off"> Print details</label>';
 
-const NAVIGATION = {
-  'decision-1': 'Decisions',
-  guidelines: 'Guidelines',
-  services: 'Map',
-  actions: 'Actions',
-  details: 'Checklist',
-};
+/** The style sheet shows the view that holds the target of the address. */
+const VIEWS = '<a href="#document">Meeting document</a><a href="#evidence">Evidence</a>';
+const NAVIGATION = { guidelines: 'Guidelines', services: 'Map', actions: 'Actions', details: 'Checklist' };
+const THEMES = Object.entries({ light: 'Light', dark: 'Dark' });
 
 /** Assembles the HTML report. All of its content is readable without the script. */
-export function htmlDocument(review: Review, { source, rulePage }: HtmlSources): string {
+export function htmlDocument(review: Review, { source, rulePage }: HtmlSources, { evidence = false, base = '' }: PageOptions): string {
   const explanations = ruleExplanations(review, rulePage);
-  const markup = htmlMarkup(review, new Set(explanations.keys()), excerptRenderer(source));
-  const page = openingPage(review, htmlPageMarkup(markup), [mapFigure(review)]);
+  const markup = htmlMarkup(review, new Set(explanations.keys()), excerptRenderer(source), base);
+  const page = openingPage(review, markup, [mapFigure(review)]);
   const details =
     element('p', { class: 'muted' }, `${VERDICT_LEGEND} ${REDACTION_NOTE}`) +
     filterBar(review) +
@@ -49,29 +46,26 @@ export function htmlDocument(review: Review, { source, rulePage }: HtmlSources):
     { id: 'details', title: 'Checklist and details', blocks: [details] },
     { id: 'rules', title: 'Rules', blocks: [collapsed(rules, markup)] },
   ].filter(({ blocks }) => blocks.some(Boolean));
-  const ids = new Set([...page.parts, ...appendix].map(({ id }) => id));
+  const ids = new Set([...page.sections, ...appendix].map(({ id }) => id));
   const links = Object.entries(NAVIGATION).flatMap(([id, label]) => (ids.has(id) ? [element('a', { href: `#${id}` }, label)] : []));
+  const cite = (label: string, place: CitedLines): string =>
+    element('a', { class: 'cite', href: placeUrl(review.repository, place, base), title: placeLabel(place) }, escapeHtml(label));
+  const meeting =
+    hasConclusion(review) && !evidence && withShortLabels(markup, (linked) => meetingDocument(review, linked, mapSketch), cite);
+  const evidenceView = element(
+    'div',
+    { id: 'evidence' },
+    meeting ? markup.paragraph(markup.muted(`Evidence of ${escapeHtml(page.byline)}`)) : '',
+    element('div', { id: 'overview' }, ...page.sections.map(htmlSection)),
+    element('div', { id: 'appendix' }, element('p', { class: 'divider' }, 'Appendix'), ...appendix.map(htmlSection)),
+  );
   return htmlPage({
-    title: `Design review: ${subjectOf(review)}`,
-    byline: bylineOf(review),
-    navigation:
-      links.join('') +
-      PRINT_CHOICE +
-      dropDown('theme', 'Theme', 'System', [
-        ['light', 'Light'],
-        ['dark', 'Dark'],
-      ]),
-    main: [
-      element('div', { id: 'overview' }, ...page.parts.map(titled)),
-      element('div', { id: 'appendix' }, element('p', { class: 'divider' }, 'Appendix'), ...appendix.map(titled)),
-    ].join('\n'),
+    ...(meeting || page),
+    navigation: (meeting ? VIEWS : '') + element('span', {}, ...links, PRINT_CHOICE) + dropDown('theme', 'Theme', 'System', THEMES),
+    main: (meeting ? element('div', { id: 'document' }, ...meeting.sections.map(htmlSection)) : '') + evidenceView,
     style: STYLE,
     script: SCRIPT,
   });
-}
-
-function titled({ id, title, blocks }: PagePart): string {
-  return element('section', { id }, element('h2', {}, escapeHtml(title)), ...blocks);
 }
 
 function filterBar({ services = [] }: Review): string {

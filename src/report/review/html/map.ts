@@ -1,10 +1,10 @@
 /** The service map as inline SVG, with the panel that shows what fails with a dependency. */
 import type { Review, Service, ServiceDependency } from '../../../../checklist/index.ts';
-import { count } from '../../markdown-text.ts';
 import { groupBy } from '../../group-by.ts';
+import { count } from '../../markdown-text.ts';
+import { visible } from '../../visible.ts';
 import { firstOf, PLATFORMS, truncate } from '../phrases.ts';
 import { serviceMap, type MapEdge, type MapNode, type ServiceMap } from '../service-map.ts';
-import { visible } from '../../visible.ts';
 import { dropDown, element, escapeHtml, type Attributes } from './element.ts';
 import { layOut, type Box, type Point } from './map-layout.ts';
 import { mapMatrix } from './map-matrix.ts';
@@ -103,29 +103,25 @@ export function mapFigure(review: Review): string {
   );
 }
 
+/** The map of the meeting document, in which nothing can be selected. It has its own arrowhead, since a hidden one is not drawn. */
+export function mapSketch(map: ServiceMap): string {
+  const nameOf = ({ label }: MapNode): string => truncate(visible(label), MAX_CHARACTERS * 2);
+  const longest = Math.max(14, ...map.nodes.map(nameOf).map(widthOf));
+  const { top, width, height, boxes, routes } = layOut(map, { width: Math.round(longest * CHARACTER_WIDTH) + 20, height: 30 });
+  const nodes = [...boxes].map(([node, box]) => drawNode(node, box, [nameOf(node), ''], { class: `node ${node.kind}` }));
+  const edges = [...routes].map(([edge, points]) => drawEdge(edge, points, undefined, 'doc-arrow'));
+  const label = map.edges.map(({ service, peer }) => `${service.label} uses ${peer.label}.`).join(' ');
+  const canvas = { viewBox: `0 ${top} ${width} ${height}`, width, role: 'img', 'aria-label': `Map. ${label}` };
+  return element('svg', canvas, arrowhead('doc-arrow'), ...edges, ...nodes);
+}
+
 function legend({ edges, listed }: ServiceMap): string {
-  const entry = (style: string, label: string, shown: boolean): string => (shown ? element('span', { class: style }, label) : '');
-  return element(
-    'p',
-    { class: 'legend' },
-    entry('call', 'call', edges.length > 0),
-    entry(
-      'async',
-      'asynchronous',
-      edges.some(({ async }) => async),
-    ),
-    entry(
-      'inferred',
-      'inferred from a name',
-      edges.some(({ inferred }) => inferred),
-    ),
-    entry(
-      'unbounded',
-      'missing timeout',
-      edges.some(({ unbounded }) => unbounded),
-    ),
-    listed.length > 0 ? '<i>● uses it</i><i class="unbounded">▲ missing timeout</i>' : '',
-  );
+  const labels = { call: 'call', async: 'asynchronous', inferred: 'inferred from a name', unbounded: 'missing timeout' };
+  const entries = (['call', 'async', 'inferred', 'unbounded'] as const)
+    .filter((style) => edges.some((edge) => style === 'call' || edge[style]))
+    .map((style) => element('span', { class: style }, labels[style]));
+  const ofMatrix = listed.length > 0 ? '<i>● uses it</i><i class="unbounded">▲ missing timeout</i>' : '';
+  return element('p', { class: 'legend' }, ...entries, ofMatrix);
 }
 
 function embeddedData(all: readonly Service[], outages: readonly Outage[]): string {
@@ -174,13 +170,13 @@ function drawNode({ kind, names }: MapNode, { x, y, width, height }: Box, [name,
     { ...button, transform: `translate(${x} ${y})`, 'aria-label': `${name} ${detail}` },
     element('title', {}, escapeHtml(names.join(', '))),
     element('rect', { x: -width / 2, y: -height / 2, width, height, rx: radius }),
-    element('text', { y: -2 }, escapeHtml(name)),
+    element('text', { y: detail === '' ? 4 : -2 }, escapeHtml(name)),
     ' ',
     element('text', { y: 13, class: 'detail' }, escapeHtml(detail)),
   );
 }
 
-function drawEdge(edge: MapEdge, points: readonly Point[], outage: number): string {
+function drawEdge(edge: MapEdge, points: readonly Point[], outage: number | undefined, arrow = 'arrow'): string {
   const { service, peer, direction, async, unbounded, inferred, dependencies } = edge;
   const styles = ['edge', async && 'async', inferred && 'inferred', unbounded && 'unbounded'].filter((style) => style !== false);
   const notes = [...dependencies.flatMap(({ via }) => via ?? []), inferred && 'inferred', unbounded && 'missing timeout'].filter(
@@ -195,7 +191,7 @@ function drawEdge(edge: MapEdge, points: readonly Point[], outage: number): stri
       return `C${at(middle, previous.y)} ${at(middle, y)} ${at(x, y)}`;
     })
     .join('');
-  const marker = unbounded ? 'url(#arrow-unbounded)' : 'url(#arrow)';
+  const marker = unbounded ? 'url(#arrow-unbounded)' : `url(#${arrow})`;
   const markers = { 'marker-start': direction === 'out' ? undefined : marker, 'marker-end': direction === 'in' ? undefined : marker };
   return element(
     'g',

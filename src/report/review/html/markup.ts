@@ -1,19 +1,25 @@
-import type { Review } from '../../../../checklist/index.ts';
+import type { RankedRisk, Review } from '../../../../checklist/index.ts';
 import { ticketUrl } from '../assignment.ts';
-import { forgeUrl, type ListItem, type Markup, type Row, type Tags } from '../markup.ts';
+import { placeUrl } from '../links.ts';
+import type { ListItem, Markup, Row, Section, Tags } from '../markup.ts';
 import { placeLabel } from '../phrases.ts';
+import { isFromReviewer, type RiskPlace } from '../risks.ts';
 import { element, escapeHtml, type Attributes } from './element.ts';
 import { evidenceBar } from './evidence.ts';
+import { collapsedCode } from './excerpts.ts';
 
 /** Writes the parts of a review as HTML. Only the `explained` rules are linked. */
 export function htmlMarkup(
   { repository, services = [] }: Pick<Review, 'repository' | 'services'>,
   explained: ReadonlySet<string>,
   excerpt: Markup['excerpt'],
+  base?: string,
 ): Markup {
   const serviceIndex = new Map(services.map(({ name }, index) => [name, index]));
   const code = (text: string): string => element('code', {}, escapeHtml(text));
   const link = (label: string, href: string | undefined): string => (href === undefined ? label : element('a', { href }, label));
+  const rule = (id: string): string => link(escapeHtml(id), explained.has(id) ? `#rule-${id}` : undefined);
+  const badge: Markup['badge'] = (label, tone) => element('span', { class: 'badge', 'data-tone': tone }, escapeHtml(label));
 
   function attributesOf({ id, verdict, services: names = [] }: Tags): Attributes {
     const indexes = names.flatMap((name) => serviceIndex.get(name) ?? []);
@@ -40,15 +46,38 @@ export function htmlMarkup(
     text: escapeHtml,
     code,
     strong: (text) => element('strong', {}, escapeHtml(text)),
-    place: (place) => link(code(placeLabel(place)), forgeUrl(repository, place)),
+    place: (place) => link(code(placeLabel(place)), placeUrl(repository, place, repository.files && base)),
+    bold: (content) => element('strong', {}, content),
+    italic: (content) => element('i', {}, content),
+    muted: (content) => element('span', { class: 'muted' }, content),
+    lineBreak: '<br>',
+    badge,
+    link: (content, id) => link(content, `#${id}`),
+    source: (cited, risk) => sourceOf(cited, risk, excerpt),
+    references: (risk) => [
+      ...risk.items.map((item) => link(`item ${escapeHtml(item)}`, `#item-${item}`)),
+      ...(isFromReviewer(risk) || risk.rule === undefined ? [] : [rule(risk.rule)]),
+    ],
+    heading: (content, id) => element('h3', { id }, content),
     ticket: (ticket) => link(escapeHtml(ticket), ticketUrl(ticket)),
-    rule: (id) => link(escapeHtml(id), explained.has(id) ? `#rule-${id}` : undefined),
-    verdict: (verdict) => element('span', { class: 'badge', 'data-tone': verdict }, verdict),
+    rule,
+    verdict: (verdict) => badge(verdict, verdict),
     bar: evidenceBar,
     excerpt,
-    paragraph: (content) => element('p', {}, content),
+    paragraph: (content) => content && element('p', {}, content),
     fold: (title, block) => element('details', { class: 'fold' }, element('summary', {}, escapeHtml(title)), block),
     list,
     table,
   };
+}
+
+export function htmlSection({ id, title, blocks }: Section): string {
+  return element('section', { id }, title && element('h2', {}, escapeHtml(title)), ...blocks);
+}
+
+/** Only a place that the analysis found is read from its file. One that a person typed brings its own excerpt, or has none. */
+function sourceOf({ path, line, excerpt }: RiskPlace, risk: RankedRisk, read: Markup['excerpt']): string {
+  if (excerpt !== undefined) return collapsedCode(excerpt, line);
+  const isFound = !isFromReviewer(risk) || (risk.origin === 'hotspot' && risk.citations.length === 0);
+  return isFound ? read({ path, line, column: 1 }) : '';
 }

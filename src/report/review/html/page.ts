@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { element, escapeHtml } from './element.ts';
 
 /** The title and byline are plain text; the other parts are inserted as they are. */
-interface Page {
+interface HtmlPage {
   readonly title: string;
   readonly byline: string;
   readonly navigation?: string;
@@ -12,7 +12,7 @@ interface Page {
 }
 
 /** A self-contained HTML file. */
-export function htmlPage({ title, byline, navigation, main, style, script }: Page): string {
+export function htmlPage({ title, byline, navigation, main, style, script }: HtmlPage): string {
   return `<!doctype html>
 <html lang="en">
 <head>

@@ -1,7 +1,7 @@
 import { Marked } from 'marked';
 import type { Review } from '../../../../checklist/index.ts';
-import type { HtmlSources } from '../html.ts';
 import { helpAsMarkdown } from '../../rule-help.ts';
+import type { HtmlSources } from '../html.ts';
 import { element, escapeHtml } from './element.ts';
 
 const markdown = new Marked({ renderer: { heading: ({ text }) => element('h3', {}, escapeHtml(text)) } });

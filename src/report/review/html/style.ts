@@ -80,7 +80,7 @@ summary, [data-outage] { cursor: pointer; }
 .edge.unaffected { opacity: .25; }
 .edge .target { stroke: transparent; stroke-width: 10; stroke-dasharray: none; }
 [data-outage]:hover, [data-outage].affected { stroke-width: 2.2; }
-#arrow { fill: var(--edge); }
+#arrow, #doc-arrow { fill: var(--edge); }
 #arrow-unbounded { fill: var(--fail); }
 .legend { display: flex; flex-wrap: wrap; justify-content: center; gap: 0 1.4rem; margin: 0; color: var(--muted); font-size: .8rem; }
 .legend span::before { content: ""; display: inline-block; width: 1.5rem; margin-right: .4rem; border-top: 2px solid var(--edge); vertical-align: middle; }
@@ -97,29 +97,37 @@ summary, [data-outage] { cursor: pointer; }
   background: color-mix(in srgb, var(--tone) 9%, var(--card)); font-size: .72rem; line-height: 1.2;
 }
 
-/* Opening page */
-#overview { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); gap: 0 2rem; }
-#overview > section { grid-column: 1 / -1; }
-#overview:has(#agenda) > :is(#recommendation, #agenda) { grid-column: auto; }
+/* The two views */
+nav > span { display: contents; }
+#document, #evidence { scroll-margin-top: 100vh; }
+body:has(#evidence:target, #evidence :target) #document,
+body:has(#document):not(:has(#evidence:target, #evidence :target)) :is(#evidence, nav > span) { display: none; }
+
+/* Meeting document */
+#document :is(p, ul, ol) { max-width: 58rem; margin: .6rem 0; }
+#document li { margin: .35rem 0; }
+#document h2 { margin-top: 1.8rem; padding-bottom: .2rem; border-bottom: 1px solid var(--line); font-size: 1.3rem; }
+#document h3 { margin-top: 1.4rem; font-size: 1.1rem; }
+#document svg { display: block; max-width: 100%; margin: .8rem 0; }
+#document td { min-width: 4.5rem; overflow-wrap: break-word; }
+#document :is(th, td) + * { border-left: 1px solid var(--line); }
+#doc-opening > p:first-child { font-size: 1.15rem; }
+.cite { font-size: .87em; overflow-wrap: anywhere; }
+
+/* Opening page of the evidence */
 #overview > section > p { max-width: 62rem; }
-#recommendation > p { margin: .6rem 0; }
-#recommendation > h2 + p { font-size: 1.1rem; }
-#overview .badge, #reviewer-risks .badge, #other-risks .badge { min-width: 0; }
-#overview td:first-child a, #agenda a { color: inherit; }
-#overview .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
-#overview tr:last-child td { border-bottom: 0; }
-#agenda td:first-child, #guidelines td:last-child { min-width: 0; white-space: nowrap; }
+#document .badge, #overview .badge, #reviewer-risks .badge, #other-risks .badge { min-width: 0; }
+#overview td:first-child a { color: inherit; }
+:is(#document, #overview) .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
+:is(#document, #overview) tr:last-child td { border-bottom: 0; }
+#guidelines td:last-child { min-width: 0; white-space: nowrap; }
 #guidelines td:first-child { min-width: 11rem; font-weight: 600; }
 #guidelines td:nth-child(3) { width: 48%; }
-#overview td .muted { font-size: inherit; }
-[id^=decision-] { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); align-items: start; gap: 0 1.5rem; }
-[id^=decision-] > :is(h2, p) { grid-column: 1 / -1; margin-bottom: .2rem; }
-[id^=decision-] > div { margin: .5rem 0; padding: .1rem 1rem; border-left: 3px solid var(--accent); }
-[id^=decision-] > div p { margin: .6rem 0; }
-:is([id^=decision-], #risks, #reviewer-risks, #meeting) > :is(ul, ol) {
+#overview td .muted { font-size: inherit; font-weight: 400; }
+:is(#risks, #reviewer-risks, #meeting) > :is(ul, ol) {
   margin: .5rem 0; padding: 0 1rem 0 2.2rem; border: 1px solid var(--line); border-radius: 10px; background: var(--card);
 }
-:is([id^=decision-], #risks, #reviewer-risks, #meeting, #other-risks) > * > li { margin: .7rem 0; }
+:is(#risks, #reviewer-risks, #meeting, #other-risks) > * > li { margin: .7rem 0; }
 :is([id^=recorded-], [id^=found-]) > ul { margin: .2rem 0; padding: 0; font-size: .87rem; list-style: none; }
 :is([id^=recorded-], [id^=found-]) .excerpt:not([open]) { display: inline-block; margin-left: .6rem; }
 #scope { font-size: .9rem; }
@@ -163,7 +171,7 @@ td code { font-size: .75rem; }
 td:has(code) { min-width: 12rem; }
 
 @media screen and (max-width: 60rem) {
-  .map, #overview, [id^=decision-] { display: block; }
+  .map { display: block; }
   .canvas svg { min-width: 36rem; }
   .panel { border-top: 1px solid var(--line); border-left: 0; }
 }
@@ -176,7 +184,7 @@ td:has(code) { min-width: 12rem; }
   #rules:not(:has([open])), #rules .section:not([open]) { display: none; }
   body:not(:has(#print-details:checked)) :is(#background, #details, #rules) { display: none; }
   #appendix { break-before: page; }
-  #overview { display: block; }
+  #document svg { max-height: 56mm; }
   #questions ol { columns: 2; column-gap: 3rem; font-size: .9rem; }
   #questions li { margin-top: 0; }
   #details { break-before: page; }
@@ -188,7 +196,7 @@ td:has(code) { min-width: 12rem; }
   #overview :is(th, td) { padding: .2rem .4rem; }
   .scroll { overflow: visible; }
   td, td:has(code) { min-width: 6.4rem; }
-  tr, pre, .map, [id^=recorded-], [id^=found-], .card > li, li li, .guideline > ul > li:not(:has([open])), #questions li { break-inside: avoid; }
-  h2, [id^=decision-] > p, summary, .guideline > p { break-after: avoid; }
+  tr, pre, #document li, .map, [id^=recorded-], [id^=found-], .card > li, li li, .guideline > ul > li:not(:has([open])), #questions li { break-inside: avoid; }
+  h2, h3, #document p:has(+ :is(ol, .scroll)), summary, .guideline > p { break-after: avoid; }
 }
 `;

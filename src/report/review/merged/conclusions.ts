@@ -1,79 +1,71 @@
-/** The recommendations, decisions and ratings of the merged page. Each section is left out if it is empty. */
-import type { MergedDecision, MergedReview, Provenance } from '../../../../checklist/index.ts';
-import { authorOf, ownerCell, teamDecision } from '../assignment.ts';
-import type { Markup, Row, Section } from '../markup.ts';
-import { oneLine } from '../phrases.ts';
-import { subjectsCell, type MarkupFor } from './subjects.ts';
+/** What the reviewers concluded, for the merged page. */
+import type { MergedDecision, MergedReview, Provenance, Repository, Review } from '../../../../checklist/index.ts';
+import { ACTION_COLUMNS, actionCells, isReplaced } from '../actions.ts';
+import { authorOf, dueCell, ownerCell, teamDecision } from '../assignment.ts';
+import { decidedCell, DECISION_FIELDS, DEPENDENCY_COLUMNS, dependencyCells, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
+import { labelOf, riskLabels, type RecordedRisks } from '../labels.ts';
+import type { Markup, Section } from '../markup.ts';
+import { marks, prose, spaced, stacked } from '../prose.ts';
+import { serviceTable, type MarkupFor } from './subjects.ts';
 
-export function recommendationSections({ recommendations }: MergedReview, markup: Markup, markupFor: MarkupFor): readonly Section[] {
-  const rows = recommendations.map((one) => ({
-    cells: [subjectsCell(one, markup), lines(markup.text(marked(one.text, one)), ...sources(one, markupFor(one.repository)))],
-  }));
-  return tableSection('recommendations', 'Recommendations', ['Service', 'Recommendation'], rows, markup);
+export function conclusionSections(merged: MergedReview, markupFor: MarkupFor): readonly Section[] {
+  const labels = (one: MergedDecision | MergedReview['ratings'][number]): string => riskLabels(one, risksIn(merged, one.repository));
+  const recommendations = serviceTable(['Recommendation'], merged.recommendations, markupFor, (one, markup) => [
+    signed(one.text, one, markup),
+  ]);
+  const meetings = serviceTable(['Outcome of the meeting', 'Why'], merged.meetings, markupFor, (one, markup) => [
+    signed(one.verdict, one, markup),
+    prose(one.why, one, markup),
+  ]);
+  const decisions = serviceTable(['Decision', 'Risks', 'Decided', 'Owner', 'Due'], merged.decisions, markupFor, (one, markup) => [
+    decisionCell(one, markup),
+    markup.text(labels(one)),
+    stacked(markup, teamDecision(one) === undefined && 'open', decidedCell(one, markup)),
+    ownerCell(one, 'no owner', markup),
+    dueCell(one, markup) || 'no date',
+  ]);
+  const work = [
+    ...merged.plannedActions,
+    ...merged.actions.filter((one) => !isReplaced(one, ofRepository(merged.plannedActions, one.repository))),
+  ];
+  const actions = serviceTable(ACTION_COLUMNS, work, markupFor, (one, markup) => actionCells(one, risksIn(merged, one.repository), markup));
+  const ratings = serviceTable(['Guideline', 'Rating', ...RATING_COLUMNS, 'Risks'], merged.ratings, markupFor, (one, markup) => [
+    markup.text(`G${one.guideline} ${one.title}`),
+    stacked(markup, spaced(markup.strong(one.rating), marks(one, markup)), signature(one, markup)),
+    ...ratingCells(one, markup),
+    markup.text(labels(one)),
+  ]);
+  const dependencies = serviceTable(DEPENDENCY_COLUMNS, merged.namedDependencies, markupFor, dependencyCells);
+  return [
+    { id: 'recommendations', title: 'Recommendations', blocks: [recommendations, meetings] },
+    { id: 'merged-decisions', title: 'Decisions', blocks: [decisions] },
+    { id: 'ratings', title: "Reviewers' ratings", blocks: [ratings] },
+    { id: 'merged-actions', title: 'Actions', blocks: [actions] },
+    { id: 'named-dependencies', title: 'Dependencies, as reviewers describe them', blocks: [dependencies] },
+  ];
 }
 
-export function decisionSections({ decisions }: MergedReview, markup: Markup, markupFor: MarkupFor): readonly Section[] {
-  const { text, strong } = markup;
-  const rows = decisions.map((one) => ({
-    cells: [
-      subjectsCell(one, markup),
-      decisionCell(one, markupFor(one.repository)),
-      teamDecision(one) === undefined ? 'open' : lines(text(oneLine(one.decided ?? '')), text(one.decidedOn ?? '')),
-      ownerCell(one, 'no owner', markup),
-      lines(text(one.due ?? 'no date'), one.overdue ? strong('overdue') : ''),
-    ],
-  }));
-  return tableSection('merged-decisions', 'Decisions', ['Service', 'Decision', 'Decided', 'Owner', 'Due'], rows, markup);
+function ofRepository<T extends Pick<Review, 'repository'>>(all: readonly T[], wanted: Repository): readonly T[] {
+  return all.filter(({ repository }) => repository.name === wanted.name && repository.package === wanted.package);
+}
+
+/** A label such as R1 holds within one repository. */
+function risksIn({ reports }: MergedReview, repository: Repository): RecordedRisks {
+  const reviews = reports.flatMap(({ review }) => ofRepository([review], repository));
+  return { reviewerRisks: reviews.flatMap((one) => one.reviewerRisks ?? []), closedRisks: reviews.flatMap((one) => one.closedRisks ?? []) };
 }
 
 function decisionCell(decision: MergedDecision, markup: Markup): string {
-  const { id, question, risks, proposal, alternative, caution, ask, doneWhen } = decision;
-  return lines(
-    markup.strong(marked(question, decision)),
-    labelled('Risks', risks.join(', '), markup),
-    labelled('Proposal', proposal, markup),
-    labelled('Alternative', alternative, markup),
-    labelled('Caution', caution, markup),
-    labelled('Ask the room', ask, markup),
-    labelled('Done when', doneWhen, markup),
-    ...sources(decision, markup),
-    labelled('Id', id, markup),
-  );
+  const title = markup.bold(`${markup.text(labelOf('D', decision))}. ${prose(decision.question, decision, markup)}`);
+  const fields = [['scenario', 'Scenario'], ...DECISION_FIELDS, ['doneWhen', 'Done when']] as const;
+  const lines = fields.map(([key, name]) => decision[key] && `${name}: ${prose(decision[key], decision, markup)}`);
+  return stacked(markup, spaced(title, tailOf(decision, markup)), ...lines, signature(decision, markup));
 }
 
-export function ratingSections({ ratings }: MergedReview, markup: Markup, markupFor: MarkupFor): readonly Section[] {
-  const { text, strong } = markup;
-  const rows = ratings.map((one) => ({
-    cells: [
-      text(`G${one.guideline} ${one.title}`),
-      subjectsCell(one, markup),
-      strong(marked(one.rating, one)),
-      lines(text(oneLine(one.why ?? '')), labelled('Next', one.next, markup), ...sources(one, markupFor(one.repository))),
-    ],
-  }));
-  return tableSection('ratings', "Reviewers' ratings", ['Guideline', 'Service', 'Rating', 'Reason'], rows, markup);
+function signed(words: string, entry: Provenance, markup: Markup): string {
+  return stacked(markup, spaced(prose(words, entry, markup), tailOf(entry, markup)), signature(entry, markup));
 }
 
-function tableSection(id: string, title: string, head: readonly string[], rows: readonly Row[], { table }: Markup): readonly Section[] {
-  return rows.length === 0 ? [] : [{ id, title, blocks: [table(head, rows)] }];
-}
-
-/** Plain text. */
-function marked(words: string, { proposed, stale }: Provenance): string {
-  return `${proposed ? '[proposed] ' : ''}${stale ? '[recheck] ' : ''}${oneLine(words)}`;
-}
-
-/** One line for each cited place, then one for the author. */
-function sources(entry: Provenance, { text, place }: Markup): readonly string[] {
-  const { citations, by, on } = entry;
-  const cited = citations.map((one) => (one.note === undefined ? place(one) : `${place(one)} ${text(oneLine(one.note))}`));
-  return by === undefined ? cited : [...cited, text(oneLine(`By ${authorOf(entry)}${on === undefined ? '' : ` on ${on}`}.`))];
-}
-
-function labelled(label: string, words: string | undefined, { text }: Markup): string {
-  return words ? `${label}: ${text(oneLine(words))}` : '';
-}
-
-function lines(...parts: readonly string[]): string {
-  return parts.filter(Boolean).join('<br>');
+function signature(entry: Provenance, { text }: Markup): string {
+  return entry.by === undefined ? '' : text(`By ${authorOf(entry)}${entry.on === undefined ? '' : ` on ${entry.on}`}.`);
 }

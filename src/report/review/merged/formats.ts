@@ -1,11 +1,9 @@
 import type { MergedReview } from '../../../../checklist/index.ts';
-import { element, escapeHtml } from '../html/element.ts';
-import { htmlMarkup } from '../html/markup.ts';
+import { htmlMarkup, htmlSection } from '../html/markup.ts';
 import { htmlPage } from '../html/page.ts';
 import { STYLE } from '../html/style.ts';
-import { markdownMarkup } from '../markdown-markup.ts';
-import { section, text } from '../../markdown-text.ts';
-import { MERGED_TITLE, mergedByline, mergedSections } from './sections.ts';
+import { markdownMarkup, markdownPage } from '../markdown-markup.ts';
+import { mergedPage } from './sections.ts';
 
 const MERGED_STYLE = `${STYLE}
 .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
@@ -13,7 +11,7 @@ section > p { color: var(--muted); font-size: .87rem; }
 tr:last-child td { border-bottom: 0; }
 #by-service th + th { width: 8%; font-size: .75rem; }
 #by-service :is(th + th, td + td) { min-width: 0; padding-inline: .3rem; text-align: center; }
-#merged-decisions td:nth-child(2), #ratings td:last-child { width: 54%; min-width: 20rem; }
+#merged-decisions td:nth-child(2) { width: 54%; min-width: 20rem; }
 #worst-risks td:first-child { white-space: nowrap; }
 #worst-risks td:nth-child(2) { width: 16%; }
 #worst-risks td:nth-child(3) { width: 54%; min-width: 20rem; }
@@ -21,14 +19,11 @@ tr:last-child td { border-bottom: 0; }
 
 /** The merged page as GitHub-flavoured Markdown. */
 export function toMergedMarkdown(merged: MergedReview): string {
-  const sections = mergedSections(merged, (repository) => markdownMarkup({ repository }));
-  const parts = sections.map(({ title, blocks }) => section(`## ${text(title)}`, ...blocks));
-  return `${section(`# ${MERGED_TITLE}`, text(mergedByline(merged)), ...parts)}\n`;
+  return markdownPage(mergedPage(merged, (repository) => markdownMarkup({ repository })));
 }
 
 /** The merged page as one HTML file, with no script. */
 export function toMergedHtml(merged: MergedReview): string {
-  const sections = mergedSections(merged, (repository) => htmlMarkup({ repository }, new Set(), () => ''));
-  const main = sections.map(({ id, title, blocks }) => element('section', { id }, element('h2', {}, escapeHtml(title)), ...blocks));
-  return htmlPage({ title: MERGED_TITLE, byline: mergedByline(merged), main: main.join('\n'), style: MERGED_STYLE });
+  const page = mergedPage(merged, (repository) => htmlMarkup({ repository }, new Set(), () => ''));
+  return htmlPage({ ...page, main: page.sections.map(htmlSection).join('\n'), style: MERGED_STYLE });
 }

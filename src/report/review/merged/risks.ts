@@ -1,20 +1,21 @@
-/** The risks of the merged page, and what reviewers decided to do about them. */
+/** The risks of the merged page. */
 import type { MergedReview, MergedRisk, ReviewerRisk } from '../../../../checklist/index.ts';
-import { actionRow } from '../actions.ts';
+import { assignmentLine } from '../assignment.ts';
 import type { Markup, Section } from '../markup.ts';
 import { andMore, IMPACTS, oneLine } from '../phrases.ts';
+import { marks, prose, spaced, stacked, titleOf } from '../prose.ts';
 import {
   citedLine,
   DISMISSAL_MARK,
   dismissalReason,
-  headlineOf,
   NO_RISKS,
-  peopleOf,
+  outcomeProposal,
   placePrefix,
   placesOf,
   reasonOf,
+  recordedBy,
 } from '../risks.ts';
-import { subjectsCell, type MarkupFor } from './subjects.ts';
+import { serviceTable, subjectsCell, type MarkupFor } from './subjects.ts';
 
 const MAX_RISKS = 15;
 
@@ -26,7 +27,7 @@ export function riskSection({ risks }: MergedReview, markup: Markup, markupFor: 
     cells: [
       impactCell(risk),
       subjectsCell(risk, markup),
-      risk.reviewer === undefined ? analysisCell(risk, markup) : reviewerCell(risk.reviewer, markup),
+      risk.reviewer === undefined ? analysisCell(risk, markup) : reviewerCell(risk.reviewer, markupFor(risk.repository)),
       (risk.reviewer ? placePrefix(risk.reviewer) : '') + markupFor(risk.repository).place(risk.at) + andMore(risk.count),
     ],
   }));
@@ -46,43 +47,33 @@ function analysisCell(risk: MergedRisk, { text, strong }: Markup): string {
   if (fix === undefined) return text(what);
   const dismissal = dismissalReason(risk);
   const headline = dismissal === '' ? what : `[${DISMISSAL_MARK}] ${what}`;
-  return [`${strong(headline)} ${text(consequence)}`, `Fix: ${text(fix)}`, text(dismissal)].filter(Boolean).join('<br>');
-}
-
-function reviewerCell(risk: ReviewerRisk, markup: Markup): string {
-  const { text, strong } = markup;
-  const [code] = placesOf(risk).map(citedLine);
   return [
-    `${strong(headlineOf(risk))} ${text(reasonOf(risk))}`,
-    // In a Markdown table, `\|` can end a cell even between backticks.
-    code && `<code>${text(code)}</code>`,
-    risk.fix && `Fix: ${text(oneLine(risk.fix))}`,
-    peopleOf(risk, markup),
+    `${strong(headline)} ${text(consequence)}`,
+    `Fix: ${text(fix)}`,
+    text(dismissal),
+    risk.coveredBy && text(`Covered by ${risk.coveredBy.join(', ')}.`),
   ]
     .filter(Boolean)
     .join('<br>');
 }
 
-/** No section if there is no action. */
-export function actionSections({ actions }: MergedReview, markup: Markup, markupFor: MarkupFor): readonly Section[] {
-  if (actions.length === 0) return [];
-  const rows = actions.map((action) => ({
-    cells: [subjectsCell(action, markup), ...actionRow(action, markupFor(action.repository)).cells],
-  }));
-  return [{ id: 'merged-actions', title: 'Actions', blocks: [markup.table(['Service', 'Action', 'Where', 'Owner', 'Due'], rows)] }];
+function reviewerCell(risk: ReviewerRisk, markup: Markup): string {
+  const headline = spaced(
+    risk.number !== undefined && markup.strong(`R${risk.number}.`),
+    markup.bold(titleOf(risk, markup)),
+    marks(risk, markup),
+  );
+  const [line] = placesOf(risk).map(citedLine);
+  const fix = risk.fix && `Fix: ${prose(risk.fix, risk, markup)}`;
+  const people = spaced(markup.text(recordedBy(risk)), prose(outcomeProposal(risk), risk, markup), assignmentLine(risk, markup));
+  return stacked(markup, spaced(headline, prose(reasonOf(risk), risk, markup)), line && markup.code(line), fix, people);
 }
 
-/** No section if nothing was dismissed. */
-export function dismissalSections({ dismissed }: MergedReview, markup: Markup, markupFor: MarkupFor): readonly Section[] {
-  if (dismissed.length === 0) return [];
-  const { text, table } = markup;
-  const rows = dismissed.map((entry) => ({
-    cells: [
-      subjectsCell(entry, markup),
-      `${text(entry.what)}<br>${markupFor(entry.repository).place(entry.at)}`,
-      text(oneLine(entry.by ?? '–')),
-      text(oneLine(entry.reason)),
-    ],
-  }));
-  return [{ id: 'dismissed', title: 'Dismissed', blocks: [table(['Service', 'Risk', 'By', 'Reason'], rows)] }];
+export function dismissalSection({ dismissed }: MergedReview, markupFor: MarkupFor): Section {
+  const table = serviceTable(['Risk', 'By', 'Reason'], dismissed, markupFor, ({ what, at, by = '–', reason }, markup) => [
+    stacked(markup, markup.text(what), markup.place(at)),
+    markup.text(oneLine(by)),
+    prose(reason, {}, markup),
+  ]);
+  return { id: 'dismissed', title: 'Dismissed', blocks: [table] };
 }

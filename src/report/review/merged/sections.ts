@@ -1,39 +1,32 @@
 /** The content of the merged page, written once for Markdown and HTML. */
 import type { Acceptance, MergedReview, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
-import { ownerCell } from '../assignment.ts';
-import { describeCounts } from './counts.ts';
-import type { Markup, Section } from '../markup.ts';
-import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../phrases.ts';
 import { policyCells } from '../appendix/tables.ts';
-import { decisionSections, ratingSections, recommendationSections } from './conclusions.ts';
-import { actionSections, dismissalSections, riskSection } from './risks.ts';
+import { ownerCell } from '../assignment.ts';
+import { withContent, type Markup, type Page, type Section } from '../markup.ts';
+import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../phrases.ts';
+import { prose } from '../prose.ts';
+import { conclusionSections } from './conclusions.ts';
+import { describeCounts } from './counts.ts';
+import { dismissalSection, riskSection } from './risks.ts';
 import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
 
-/** The title of the page. */
-export const MERGED_TITLE = 'Merged design review';
-
-/** The line below the title, in plain text. */
-export function mergedByline({ date, reports }: MergedReview): string {
-  const repositories = new Set(reports.map(({ review }) => review.repository.name));
-  return `${date}, from ${count(reports.length, 'report')} of ${firstOf([...repositories], MAX_SUBJECTS)}.`;
-}
-
-/** The sections of the page, in order. */
-export function mergedSections(merged: MergedReview, markupFor: MarkupFor): readonly Section[] {
+export function mergedPage(merged: MergedReview, markupFor: MarkupFor): Page {
+  const { date, reports } = merged;
   const markup = markupFor({ name: '' });
-  return [
-    ...recommendationSections(merged, markup, markupFor),
-    ...decisionSections(merged, markup, markupFor),
-    verdictSection(merged, markup),
-    riskSection(merged, markup, markupFor),
-    ...ratingSections(merged, markup, markupFor),
-    ...actionSections(merged, markup, markupFor),
-    sharedSection(merged, markup, markupFor),
-    expirySection(merged, markup, markupFor),
-    ...dismissalSections(merged, markup, markupFor),
-    reportSection(merged, markup),
-  ];
+  const repositories = new Set(reports.map(({ review }) => review.repository.name));
+  return {
+    title: 'Merged design review',
+    byline: `${date}, from ${count(reports.length, 'report')} of ${firstOf([...repositories], MAX_SUBJECTS)}.`,
+    sections: withContent([
+      // The verdicts and risks follow the recommendations and decisions.
+      ...conclusionSections(merged, markupFor).toSpliced(2, 0, verdictSection(merged, markup), riskSection(merged, markup, markupFor)),
+      sharedSection(merged, markup, markupFor),
+      expirySection(merged, markup, markupFor),
+      dismissalSection(merged, markupFor),
+      reportSection(merged, markup),
+    ]),
+  };
 }
 
 function verdictSection({ reports, verdicts }: MergedReview, { text, strong, verdict, bar, table, paragraph }: Markup): Section {
@@ -83,7 +76,7 @@ function expirySection({ expiring, expiringWithin }: MergedReview, markup: Marku
       subjectsCell(accepted, markup),
       `${text(accepted.what)}<br>${markupFor(accepted.repository).place(accepted.at)}`,
       ownerCell(accepted, '–', markup),
-      text(accepted.reason?.replace(/\s+/g, ' ') ?? '–'),
+      prose(accepted.reason ?? '–', {}, markup),
     ],
   }));
   const blocks = [table(['Expires', 'Service', 'Accepted', 'Owner', 'Reason'], rows) || paragraph('None.')];

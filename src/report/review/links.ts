@@ -1,0 +1,37 @@
+/** Where a place links to, and its short label. */
+import type { CitedLines, Repository } from '../../../checklist/index.ts';
+import { toUri } from '../sarif-location.ts';
+import type { Markup } from './markup.ts';
+import { placeLabel } from './phrases.ts';
+
+/** Names that say nothing without their folder. */
+const GENERIC_NAME = /^(?:index|route|page)\.[^/]+$/;
+
+/** The lines on the forge. Where it lacks them, the link starts at `base`: the path from the report's folder to the repository. */
+export function placeUrl(
+  { files, uncommitted }: Repository,
+  { path, line, endLine = line }: CitedLines,
+  base?: string,
+): string | undefined {
+  const start = files === undefined || uncommitted?.includes(path) ? base && `${toUri(base)}/` : files;
+  if (start === undefined || /^\.$|^\/|(?:^|\/)\.\.\//.test(path)) return undefined;
+  // A parenthesis would end a Markdown link.
+  return `${start}${toUri(path)}#L${line}${endLine > line ? `-L${endLine}` : ''}`.replaceAll('(', '%28').replaceAll(')', '%29');
+}
+
+/** Runs `write` twice: to learn which files it cites, and then with the shortest labels that tell those apart. */
+export function withShortLabels<T>(markup: Markup, write: (markup: Markup) => T, link: (label: string, place: CitedLines) => string): T {
+  const paths = new Set<string>();
+  const collect = ({ path }: CitedLines): string => {
+    paths.add(path);
+    return path;
+  };
+  write({ ...markup, place: collect });
+  return write({ ...markup, place: (place) => link(placeLabel({ ...place, path: shortPath(place.path, [...paths]) }), place) });
+}
+
+function shortPath(path: string, paths: readonly string[]): string {
+  const endings = path.split('/').map((_, index, parts) => parts.slice(index).join('/'));
+  const isShared = (ending: string): boolean => paths.some((other) => other !== path && `/${other}`.endsWith(`/${ending}`));
+  return endings.findLast((ending) => !GENERIC_NAME.test(ending) && !isShared(ending)) ?? path;
+}

@@ -1,0 +1,53 @@
+/** The meeting document, for every format: the reviewer's entries, in the reviewer's words and order. */
+import type { Provenance, Review, ReviewerStatement } from '../../../../checklist/index.ts';
+import { changeSections } from '../changes.ts';
+import { concludedEntries, DEPENDENCY_COLUMNS, dependencyCells, tailOf } from '../conclusion.ts';
+import { commitOf, subjectOf } from '../heading.ts';
+import { filledTable, withContent, type Markup, type Page } from '../markup.ts';
+import { proseBlocks } from '../prose.ts';
+import type { ServiceMap } from '../service-map.ts';
+import { agendaBlocks } from './agenda.ts';
+import { namedMap } from './named-map.ts';
+import { openingBlocks } from './opening.ts';
+import { planOf } from './plan.ts';
+import { checklistBlocks, recordBlocks } from './record.ts';
+import { backlogBlocks, closedRiskList, decisionBlocks, decisionFixes, ruleBlocks, statedRisk } from './risks.ts';
+
+export function meetingDocument(review: Review, format: Markup, draw: (map: ServiceMap) => string): Page {
+  const { conclusion = {}, namedDependencies = [], reviewerRisks = [] } = review;
+  const { isDraft, status } = draftStatus([...concludedEntries(review), ...reviewerRisks]);
+  const markup = { ...format, isDraft };
+  const plan = planOf(review);
+  const statement = (entry: ReviewerStatement | undefined): readonly string[] =>
+    entry ? proseBlocks(entry.text, entry, markup, '', tailOf(entry, markup)) : [];
+  const peers = namedDependencies.map((peer) => ({ cells: dependencyCells(peer, markup) }));
+  const dependencies = peers.length > 0 ? [draw(namedMap(review)), filledTable(markup, DEPENDENCY_COLUMNS, peers)] : [];
+  const sections = withContent([
+    { id: 'opening', title: '', blocks: openingBlocks(plan, markup) },
+    { id: 'agenda', title: 'Agenda', blocks: agendaBlocks(plan, markup) },
+    { id: 'system', title: 'The system', blocks: [...statement(conclusion.system), ...dependencies] },
+    { id: 'fixes', title: 'Fixes that need no debate', blocks: [markup.list(plan.fixes.map((risk) => statedRisk(risk, true, markup)))] },
+    { id: 'decisions', title: 'Decisions', blocks: plan.decisions.flatMap((decision) => decisionBlocks(decision, plan, markup)) },
+    { id: 'checklist', title: 'Checklist', blocks: checklistBlocks(plan, markup) },
+    { id: 'record', title: 'Decision record', blocks: recordBlocks(plan, markup) },
+    { id: 'scope', title: 'Scope', blocks: statement(conclusion.scope) },
+    ...changeSections(review, markup),
+    { id: 'backlog', title: 'Appendix: backlog', blocks: backlogBlocks(plan, markup) },
+    { id: 'decision-fixes', title: "Appendix: fixes for the decisions' risks", blocks: [decisionFixes(plan, markup)] },
+    { id: 'closed', title: 'Appendix: closed risks', blocks: [closedRiskList(plan, markup)] },
+    { id: 'rules', title: 'From static analysis', blocks: ruleBlocks(plan, markup) },
+  ]);
+  return {
+    title: `Design review: ${subjectOf(review)}`,
+    byline: ['Against the ten guidelines', review.date, commitOf(review), status].filter(Boolean).join(' · '),
+    sections: sections.map((section) => ({ ...section, id: `doc-${section.id}` })),
+  };
+}
+
+/** The byline states what holds for most entries, so that only the others need a mark. */
+function draftStatus(entries: readonly Provenance[]): { readonly isDraft: boolean; readonly status: string } {
+  const drafts = entries.filter(({ proposed }) => proposed).length;
+  const isDraft = drafts > entries.length / 2;
+  const exceptions = drafts > 0 && drafts < entries.length ? ', except where marked' : '';
+  return { isDraft, status: (isDraft ? 'a draft until the team confirms it' : 'confirmed') + exceptions };
+}

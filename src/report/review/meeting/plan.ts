@@ -1,0 +1,31 @@
+/** Gives each risk its one place in the meeting document. */
+import type { Decision, RankedRisk, Review, ReviewerRisk, SystemRisk } from '../../../../checklist/index.ts';
+import { decisionsOf } from '../labels.ts';
+import { SEVERITIES } from '../phrases.ts';
+import { isSerious } from '../risks.ts';
+
+export interface Plan {
+  readonly review: Review;
+  readonly decisions: readonly Decision[];
+  /** The reviewers' risks by severity and number, then those of the rules that a decision or an action names. */
+  readonly risks: readonly RankedRisk[];
+  /** The high and critical ones that no decision names. */
+  readonly fixes: readonly RankedRisk[];
+  readonly backlog: readonly RankedRisk[];
+  /** What is left of the other risks of the rules, after covers and proposed dismissals. */
+  readonly unaddressed: readonly SystemRisk[];
+}
+
+export function planOf(review: Review): Plan {
+  const { reviewerRisks = [], systemRisks = [], plannedActions = [] } = review;
+  const decisions = decisionsOf(review);
+  const named = new Set([...decisions, ...plannedActions].flatMap((entry) => entry.risks));
+  const bySeverity = (a: RankedRisk, b: RankedRisk): number => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+  const position = ({ number = Number.MAX_SAFE_INTEGER }: ReviewerRisk): number => number;
+  const own = reviewerRisks.toSorted((a, b) => bySeverity(a, b) || position(a) - position(b));
+  const risks = [...own, ...systemRisks.filter(({ id }) => named.has(id)).sort(bySeverity)];
+  const rest = risks.filter(({ id }) => !decisions.some((decision) => decision.risks.includes(id))).sort(bySeverity);
+  const left = systemRisks.filter((risk) => !named.has(risk.id) && risk.unaddressed !== null);
+  const unaddressed = left.map((risk) => ({ ...risk, ...risk.unaddressed })).sort(bySeverity);
+  return { review, decisions, risks, fixes: rest.filter(isSerious), backlog: rest.filter((risk) => !isSerious(risk)), unaddressed };
+}

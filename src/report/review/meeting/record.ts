@@ -1,0 +1,66 @@
+/** What the meeting fills in: the checklist and the decision record. What is recorded already replaces the blanks. */
+import type { Action, MeetingOutcome, MeetingVerdict } from '../../../../checklist/index.ts';
+import { actionTable, isAssigned } from '../actions.ts';
+import { decidedCell, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
+import { labelOf, labelsNaming, riskLabels } from '../labels.ts';
+import { filledTable, type Markup } from '../markup.ts';
+import { capitalised } from '../phrases.ts';
+import { marks, prose, proseBlocks, spaced } from '../prose.ts';
+import type { Plan } from './plan.ts';
+
+const BLANK = '________';
+const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
+const SIZES = 'Sizes are estimates: S is up to two days, M about a week, L more.';
+
+export function checklistBlocks({ review }: Plan, markup: Markup): readonly string[] {
+  const { text, strong, paragraph } = markup;
+  if (!review.guidelines.some(({ rating }) => rating)) return [];
+  const rows = review.guidelines.map(({ number, title, question = '', rating }) => {
+    const guideline = spaced(markup.bold(`${number}. ${text(title)}.`), text(question));
+    if (rating === undefined) return { cells: ['☐', guideline, 'Not rated'] };
+    const see = [riskLabels(rating, review), labelsNaming('A', review.plannedActions, rating.risks ?? [])].filter(Boolean).join('; ');
+    const verdict = spaced(strong(capitalised(rating.rating)), marks(rating, markup));
+    return { cells: [rating.proposed || rating.stale ? '☐' : '☑', guideline, verdict, ...ratingCells(rating, markup), text(see)] };
+  });
+  const legend =
+    `${strong('Met:')} holds on the paths that were read. ${strong('Partly:')} a deliberate mechanism has gaps. ` +
+    `${strong('Not met:')} there is none, or a main path does the opposite.`;
+  return [paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Rating', ...RATING_COLUMNS, 'See'], rows)];
+}
+
+export function recordBlocks(plan: Plan, markup: Markup): readonly string[] {
+  const { strong, paragraph } = markup;
+  const { conclusion: { meeting } = {}, plannedActions = [] } = plan.review;
+  const rows = plan.decisions.map((one) => ({
+    cells: [`${strong(`${labelOf('D', one)}.`)} ${prose(one.question, one, markup)}`, decidedCell(one, markup)],
+  }));
+  const head = ['Decision', 'Accept, amend or defer', 'Reason, and who accepts the remaining risk'];
+  const blocking = plannedActions.filter(({ blocks }) => blocks).map((action) => spaced(labelOf('A', action), action.done && '(done)'));
+  const condition = `${meeting && !meeting.proposed ? 'Condition' : 'Proposed condition'} for approval: ${blocking.join(', ') || 'none'}.`;
+  return [
+    ...outcomeBlocks(meeting, markup),
+    filledTable(markup, head, rows, plan.decisions.some(({ decided, proposed }) => decided === undefined || proposed) ? head : []),
+    paragraph(spaced(plannedActions.length > 0 && strong(condition), plannedActions.some(({ size }) => size) && SIZES)),
+    actionTable(plan.review, markup, otherActions(plan)),
+  ];
+}
+
+function outcomeBlocks(meeting: MeetingOutcome | undefined, markup: Markup): readonly string[] {
+  const [date = BLANK, chair = BLANK] = (meeting?.proposed ? [] : [meeting?.on, meeting?.by]).map((value) => value && markup.text(value));
+  const boxes = OUTCOMES.map((verdict) => `${verdict === meeting?.verdict ? '☑' : '☐'} ${capitalised(verdict)}`);
+  const line = `Date: ${date} Chair: ${chair} ${meeting?.proposed ? 'Proposed outcome' : 'Outcome'}:`;
+  return [
+    markup.paragraph(spaced(line, ...boxes, meeting && tailOf(meeting, markup))),
+    ...proseBlocks(meeting?.why, meeting ?? {}, markup),
+  ];
+}
+
+/** The fixes, which need an owner, and whatever has one outside the backlog. The document states the fixes of its risks elsewhere. */
+function otherActions({ review: { actions = [] }, risks, fixes, backlog }: Plan): readonly Action[] {
+  const stated = risks.filter((risk) => fixes.includes(risk) || (isAssigned(risk) && !backlog.includes(risk)));
+  const isOverdue = (id: string): boolean => actions.some((action) => action.id === id && action.overdue);
+  return [
+    ...stated.map((risk): Action => ({ ...risk, kind: 'risk', fix: '', overdue: isOverdue(risk.id) })),
+    ...actions.filter((action) => !risks.some(({ id }) => id === action.id)),
+  ];
+}

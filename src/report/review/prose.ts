@@ -1,0 +1,78 @@
+/** A reviewer's text as markup, with its citations at today's lines. */
+import type { ResolvedCitation, ReviewerRisk } from '../../../checklist/index.ts';
+import { parseReviewerText, type TextSpan } from '../../base/reviewer-text.ts';
+import type { Markup } from './markup.ts';
+import { oneLine, placeLabel } from './phrases.ts';
+import { OUTCOME_MARKS, type RiskPlace } from './risks.ts';
+
+/** The entry that a text belongs to. */
+export type Entry = Partial<Pick<ReviewerRisk, 'id' | 'citations' | 'proposed' | 'proposedOutcome' | 'stale'>>;
+
+function lineOf(spans: readonly TextSpan[], { citations = [] }: Entry, markup: Markup): string {
+  const written = spans.map(({ kind, value }, index) => {
+    if (kind === 'text') return markup.text(value);
+    // The backticks of two touching spans would pair up differently in Markdown.
+    const gap = index > 0 && spans[index - 1]?.kind !== 'text' ? ' ' : '';
+    if (kind === 'code') return gap + markup.code(value);
+    const cited = citations.find(({ inline }) => inline === value);
+    if (cited === undefined) return gap + markup.text(`[${value}]`);
+    return gap + (markup.isPlain ? `[${linkTo(cited, markup)}]` : linkTo(cited, markup));
+  });
+  return written.join('');
+}
+
+function linkTo(cited: RiskPlace & Partial<ResolvedCitation>, { code, place }: Markup): string {
+  return cited.status === 'missing' ? code(placeLabel(cited)) : place(cited);
+}
+
+/** For a table cell or a list item, where each item of a list becomes a line. */
+export function prose(words: string | undefined, entry: Entry, markup: Markup): string {
+  const written = parseReviewerText(words ?? '').flatMap(({ kind, lines }) =>
+    lines.map((line, index) => markup.text({ paragraph: '', bullets: '• ', steps: `${index + 1}. ` }[kind]) + lineOf(line, entry, markup)),
+  );
+  return written.join(markup.lineBreak);
+}
+
+/** The title of a risk, as a sentence. */
+export function titleOf(risk: Entry & { readonly what: string }, markup: Markup): string {
+  return prose(risk.what.trim().replace(/(?<![.?!…])$/, '.'), risk, markup);
+}
+
+/** Paragraphs and lists. `lead` and `tail` are markup, and join the first and the last paragraph. */
+export function proseBlocks(words: string | undefined, entry: Entry, markup: Markup, lead = '', tail = ''): readonly string[] {
+  return parseReviewerText(words ?? '').flatMap(({ kind, lines }, index, all) => {
+    const [before, after] = [index === 0 ? lead : '', index === all.length - 1 ? tail : ''];
+    const written = lines.map((line) => lineOf(line, entry, markup));
+    if (kind === 'paragraph') return markup.paragraph(spaced(before, written.join(markup.lineBreak), after));
+    const items = written.map((content) => ({ content }));
+    return [markup.paragraph(before), markup.list(items, kind === 'steps'), markup.paragraph(after)];
+  });
+}
+
+/** `src/db.ts:40 sets no timeout` */
+export function citedPlace(cited: RiskPlace, markup: Markup): string {
+  return spaced(linkTo(cited, markup), prose(oneLine(cited.note ?? ''), {}, markup));
+}
+
+/** The places that no text of the entry shows, in parentheses. */
+export function otherPlaces(places: readonly RiskPlace[], markup: Markup): string {
+  const listed = places.filter(({ inline, note }) => inline === undefined || note !== undefined).map((cited) => citedPlace(cited, markup));
+  return listed.length > 0 ? `(${listed.join('; ')})` : '';
+}
+
+/** The badges of an entry: `draft` or `confirmed` where it differs from the page, a proposed outcome, and `recheck`. */
+export function marks({ proposed = false, proposedOutcome, stale }: Entry, { badge, isDraft = false }: Markup): string {
+  return spaced(
+    proposed !== isDraft && (proposed ? badge('draft', 'review') : badge('confirmed', 'pass')),
+    proposedOutcome && badge(OUTCOME_MARKS[proposedOutcome.status], 'review'),
+    stale && badge('recheck', 'partial'),
+  );
+}
+
+export function spaced(...parts: readonly (string | false | undefined)[]): string {
+  return parts.filter(Boolean).join(' ');
+}
+
+export function stacked({ lineBreak }: Markup, ...lines: readonly (string | false | undefined)[]): string {
+  return lines.filter(Boolean).join(lineBreak);
+}
