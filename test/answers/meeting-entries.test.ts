@@ -15,7 +15,7 @@ const RATINGS = Object.fromEntries(Array.from({ length: 10 }, (_, index) => [ind
 const COMPLETE = {
   risks: [PRICES, STOCK],
   conclusion: { recommendation: 'Fix first.', system: 'A shop.', scope: 'All of it.', meeting: { verdict: 'changes required' } },
-  decisions: { cache: { question: 'Do we cache?', scenario: 'Ann pays the old price.', proposal: 'No.', risks: ['prices'] } },
+  decisions: { cache: { question: 'Do we cache?', scenario: 'Ann pays the old price.', proposal: 'No.', risks: ['R2'] } },
   actions: {
     both: { number: 2, action: 'Add versions', risks: ['prices', 'stock'], due: '2026-03-09', size: 'M', blocks: true },
     cart: { number: 1, action: 'Drop the cache', risks: ['prices'], due: '2026-03-09' },
@@ -202,3 +202,25 @@ it("lists a risk in check with its label, and with today's lines in its text", a
   expect(await check('sarif')).toContain('R2: Prices go stale. A call waits [cart/main.js:6].');
   expect(violations('findings', JSON.parse(await check('json')))).toEqual([]);
 });
+
+it.each(['md', 'html'])(
+  'shows actions, dependencies and the outcome of the meeting in %s, with --service, --since and merge',
+  async (format) => {
+    const root = shop();
+    const printed = async (...argv: readonly string[]) =>
+      (await fallacies(root, ...argv, '--format', format, '--date', '2026-03-10')).stdout;
+    for (const name of ['cart', 'stock']) write(root, `${name}.json`, JSON.stringify(await reviewWith(root, COMPLETE, '--service', name)));
+    const merged = await printed('merge', 'cart.json', 'stock.json');
+    for (const text of [/Add versions/g, /Drop the cache/g, /Carts hang/g, /changes required/gi])
+      expect(merged.match(text)).toHaveLength(1);
+    expect(merged).toContain(RATING.holds);
+
+    const stock = await printed('review', '--service', 'stock');
+    expect(stock).toContain('Add versions');
+    expect(stock).not.toMatch(/Drop the cache|Carts hang/);
+
+    await reviewWith(root, { risks: COMPLETE.risks, conclusion: { ...COMPLETE.conclusion, meeting: { verdict: 'approved' } } });
+    const since = await printed('review', '--since', 'cart.json');
+    for (const text of [/Drop the cache/, /Price feed/, /changes required.{1,30}approved/]) expect(since).toMatch(text);
+  },
+);
