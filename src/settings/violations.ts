@@ -31,7 +31,7 @@ function isSeverity({ enum: values, oneOf = [] }: Schema): boolean {
 /** The alternative that is of the value's own kind speaks for all. */
 function ofAlternatives(alternatives: readonly Schema[], value: unknown, keys: Keys): readonly Violation[] {
   const fitting = alternatives.find(({ type, enum: values }) =>
-    values === undefined ? type !== undefined && isOfType(value, type) : typeof value === 'string',
+    values === undefined ? type !== undefined && isOfType(value, type) : typeof value === 'string' || values.includes(value),
   );
   if (fitting !== undefined) return violations(fitting, value, keys);
   return [{ keys, message: `${nameOf(keys)} cannot be ${show(value)}` }];

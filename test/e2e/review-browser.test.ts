@@ -193,10 +193,11 @@ describe('the HTML report', () => {
     expect(await page.locator(INJECTED).count()).toBe(0);
   });
 
-  it('keeps markup in each field of the meeting as text', async () => {
+  it('keeps markup in each field of the meeting as text, in the reports and the merged pages', async () => {
     const markup = ` ${HOSTILE_NAMES.join(' ').replace('``` ', '')}`;
     const root = meetingDemo(markup);
-    for (const command of ['review --format html', 'review', 'review --format checklist']) {
+    await fallacies(root, 'review', '--json', '--output', 'a.json');
+    for (const command of ['review --format html', 'review', 'merge a.json --format html', 'merge a.json', 'review --format checklist']) {
       const { stdout } = await fallacies(root, ...command.split(' '));
       const page = await open(command.endsWith('html') ? stdout : marked.parse(stdout, { async: false }), { bypassCSP: true });
       const shown = await page.locator('body').innerText();
