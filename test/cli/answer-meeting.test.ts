@@ -137,6 +137,13 @@ describe('numbers', () => {
     expect(stored?.sort()).toEqual(order.split(' ').map((title, index) => `R${index + 1} ${title}`));
   });
 
+  it('refuses a batch of other drafts that starts at R1 again', async () => {
+    const root = await drafted([risk('A', { id: 'R1' })]);
+    const { code, stderr } = await answerBatch(root, [risk('Other', { id: 'R1' })], '--proposed');
+    expect([code, fileOf(root).risks?.[0]?.title]).toEqual([2, 'A']);
+    expect(stderr).toContain('number new ones from R2');
+  });
+
   it('keeps every label through any commands, with missing and repeated numbers', { timeout: 60_000 }, async () => {
     const root = answerProject();
     const severity = fc.constantFrom('critical', 'high', 'low');

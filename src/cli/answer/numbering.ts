@@ -79,6 +79,8 @@ export class Numbering {
     this.#renumber(titled, labelled, slots);
     const reserved = new Set(labelled.values());
     const seen = new Set<Slot>();
+    // A batch that repeats no stored title is no correction: its author started at 1 again, as for the next service.
+    const isCorrection = requests.some((request) => slots.some(({ slug }) => slug === riskIdOf(request[titleKey] ?? '')));
     for (const request of requests) {
       const title = request[titleKey] ?? '';
       const slug = riskIdOf(title);
@@ -95,8 +97,13 @@ export class Numbering {
         );
         continue;
       }
+      let next = Math.max(0, ...slots.map((one) => one.number)) + 1;
+      if (slot?.stored && number !== undefined && !isCorrection && isWholeDraft(request)) {
+        const advice = `number new ones from ${formatLabel(section, next) ?? ''}, or name that id to replace it`;
+        this.#targets.set(request, new InputError(`${request.ids.join()} is already the ${noun} ${slot.id}; ${advice}`));
+        continue;
+      }
       if (slot === undefined) {
-        let next = Math.max(0, ...slots.map((one) => one.number)) + 1;
         while (reserved.has(next)) next++;
         slot = { section, id: id ?? unusedId(title, taken), slug, number: number ?? next };
         taken.add(slot.id);
