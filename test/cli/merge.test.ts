@@ -47,7 +47,7 @@ it('joins services, in any order', async () => {
 
 it('joins repositories, one of them reviewed by the first release', async () => {
   const page = await merge([released, { ...whole, repository: { name: 'shop', files: 'https://forge.example/shop/' } }]);
-  expect(rows(page, 'Worst')[0]).toMatch(/Lost money.*shop: orders.*By checkout team/);
+  expect(rows(page, 'Worst')[0]).toMatch(/Lost money.*shop: payments.*By checkout team/);
   expect(rows(page, 'Worst').find((row) => !row.includes('<br>By '))).toMatch(
     /Lost money.*shop: payments.*\(https:\/\/forge\.example\/shop\/payments\/src/,
   );

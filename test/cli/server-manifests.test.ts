@@ -37,5 +37,5 @@ it('does not call communication not applicable in a function that only uses Netl
     "import { getStore } from '@netlify/blobs';\nexport default async () => new Response(await getStore('notes').get('latest'));\n";
   const { stdout } = await fallacies(scratch({ ...FRONT_END, 'netlify/functions/notes.ts': code }), 'review', '--format', 'summary');
   expect(stdout).toContain('Netlify Blobs');
-  expect(stdout).toMatch(/Assume communication will fail\s+Evidence: \[question\]/);
+  expect(stdout).toMatch(/Assume communication will fail\n.+\s+Evidence: \[question\]/);
 });

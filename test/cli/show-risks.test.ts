@@ -99,7 +99,7 @@ describe('formats', () => {
       expect(output).not.toMatch(/^\s*::error|##\[/m);
     }
     expect(await printed(root, 'github')).toContain('100%250A');
-    expect(await printed(root, 'md')).toContain(String.raw`d\](https&#58;//x.example) {0} &#60;img&#62; &#124;`);
+    expect(await printed(root, 'md')).toContain(String.raw`d\](https&#58;//x.example) {0} &#60;img> &#124;`);
     const { runs } = JSON.parse(await printed(root, 'sarif')) as Log;
     expect(runs[0]?.results?.[0]?.message.text).toContain(String.raw`\[b \[c\] d\](https://x.example) {{0}}`);
   });

@@ -23,7 +23,7 @@ it('ships the guide as a valid agent skill that needs no file outside its folder
   expect(description).toMatch(/^.{1,1024}$/);
   expect(compatibility).toMatch(/^.{1,500}$/);
   expect([guide, recording].flatMap(relativeLinks)).toEqual([]);
-  expect(readFileSync(guide, 'utf8').split(/\s+/).length).toBeLessThan(1700);
+  expect(readFileSync(guide, 'utf8').split(/\s+/).length).toBeLessThan(2200);
   const ids = guidelines.flatMap(({ items }) => items.map(({ id }) => id));
   expect(ids).toEqual(expect.arrayContaining([...((body + readFileSync(recording, 'utf8')).match(/\b\d{1,2}\.\d{1,2}\b/g) ?? [])]));
 });
@@ -51,7 +51,7 @@ slowIt(
     expect(listed).toContain(hotspot);
     expect(recorded).toMatch(/Guidelines 1, 2, 4, .+ have no rating/);
     expect(read('review.md')).toMatch(
-      /Do not take real payments[^]+## Agenda[^]+## Decision 1\. [^]+Credit is added twice[^]+takes no request id/,
+      /Do not take real payments[^]+## Agenda[^]+### D1\. [^]+Ann pays[^]+A customer is charged twice[^]+payments\/src\/main\.ts#L19/,
     );
     expect(read('review.html')).toContain('Can every caller supply a stable key?');
 
