@@ -58,6 +58,9 @@ function gapsInRating(
   const isUncited = gaps !== undefined && inlineCitations(gaps).length === 0 && citations.every(({ inline }) => inline !== undefined);
   return [
     (why ?? holds ?? gaps) === undefined && `${subject} without a reason. Add \`holds\`, \`gaps\` or \`why\`.`,
+    gaps !== undefined &&
+      (holds ?? why) === undefined &&
+      `${subject} without \`holds\`. Say what is worth keeping, or that you saw nothing.`,
     !needsNoWork && (gaps ?? next) === undefined && `${subject} without a gap or a next step. Add \`gaps\` or \`next\`.`,
     (rating === 'partly' || rating === 'not met') &&
       isUncited &&

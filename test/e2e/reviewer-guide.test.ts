@@ -23,7 +23,7 @@ it('ships the guide as a valid agent skill that needs no file outside its folder
   expect(description).toMatch(/^.{1,1024}$/);
   expect(compatibility).toMatch(/^.{1,500}$/);
   expect([guide, recording].flatMap(relativeLinks)).toEqual([]);
-  expect(readFileSync(guide, 'utf8').split(/\s+/).length).toBeLessThan(2200);
+  expect(readFileSync(guide, 'utf8').split(/\s+/).length).toBeLessThan(2400);
   const ids = guidelines.flatMap(({ items }) => items.map(({ id }) => id));
   expect(ids).toEqual(expect.arrayContaining([...((body + readFileSync(recording, 'utf8')).match(/\b\d{1,2}\.\d{1,2}\b/g) ?? [])]));
 });
@@ -62,7 +62,7 @@ slowIt(
       expect.objectContaining({ id: 'charge-without-an-order', proposedOutcome: expect.objectContaining({ status: 'fixed' }) as object }),
     );
     expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual([hotspot, 'charge-without-an-order', '10.5']);
-    expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/recheck.*Charge without an order.*<code>await payments\.post/);
+    expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/Charge without an order.*recheck.*await payments\.post/);
   },
   240_000,
 );

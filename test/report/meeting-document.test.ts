@@ -63,6 +63,17 @@ it("opens with the design faults in the reviewer's order, and lists exposures ap
   );
 });
 
+it('does not call the code uncommitted for a new answers file', () => {
+  expect(toMarkdown({ ...draft, repository: { name: 'demo', commit: 'abc', uncommitted: ['design-review.yml'] } })).toContain(
+    'commit abc ·',
+  );
+});
+
+it("ends a decision with its actions' tests, and labels the map's arrows", () => {
+  expect(section(draft, 'Decisions')).toMatch(/\*\*Done when\.\*\* .+ \(A1\)/);
+  expect(section(draft, 'The system')).toMatch(/-->\|"\w.*"\|/);
+});
+
 it('marks only the entries that differ from the byline', () => {
   expect(toMarkdown(draft)).not.toMatch(/\[(?:draft|confirmed)\]/);
   expect(toMarkdown({ ...draft, plannedActions: confirmed.plannedActions ?? [] }).match(/\[(?:draft|confirmed)\]/g)).toEqual([

@@ -9,9 +9,10 @@ export function subjectOf({ repository, service }: Review): string {
   return service === undefined ? repository.name : `${repository.name}, service ${service}`;
 }
 
-/** Empty outside git. */
+/** Empty outside git. The answers file is no part of the reviewed code. */
 export function commitOf({ repository: { commit, uncommitted } }: Review): string {
-  return commit === undefined ? '' : `commit ${commit.slice(0, 12)}${uncommitted ? ' with uncommitted changes' : ''}`;
+  const isEdited = uncommitted?.some((path) => !/^design-review\.ya?ml$/.test(path));
+  return commit === undefined ? '' : `commit ${commit.slice(0, 12)}${isEdited ? ' with uncommitted changes' : ''}`;
 }
 
 export function bylineOf(review: Review): string {

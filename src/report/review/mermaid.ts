@@ -23,8 +23,9 @@ export function toMermaid({ nodes, edges }: ServiceMap): string {
   ].join('\n  ');
 }
 
-function link({ service, peer, direction, async, inferred }: MapEdge): string {
-  const arrow = `${direction === 'both' ? '<' : ''}${async ? '-.->' : '-->'}${inferred ? '|inferred|' : ''}`;
+function link({ service, peer, direction, async, inferred, label }: MapEdge): string {
+  const caption = inferred ? '|inferred|' : label ? `|"${escapeLabel(label)}"|` : '';
+  const arrow = `${direction === 'both' ? '<' : ''}${async ? '-.->' : '-->'}${caption}`;
   return direction === 'in' ? `${peer.id}${arrow}${service.id}` : `${service.id}${arrow}${peer.id}`;
 }
 

@@ -31,6 +31,8 @@ export interface MapEdge {
   readonly unbounded: boolean;
   /** It rests on a name alone. */
   readonly inferred: boolean;
+  /** What the peer is used for, in a reviewer's words. */
+  readonly label?: string;
   readonly dependencies: readonly ServiceDependency[];
 }
 

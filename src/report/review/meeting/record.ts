@@ -12,20 +12,30 @@ const BLANK = '________';
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
 const SIZES = 'Sizes are estimates: S is up to two days, M about a week, L more.';
 
-export function checklistBlocks({ review }: Plan, markup: Markup): readonly string[] {
+export function checklistBlocks({ review, decisions }: Plan, markup: Markup): readonly string[] {
   const { text, strong, paragraph } = markup;
   if (!review.guidelines.some(({ rating }) => rating)) return [];
   const rows = review.guidelines.map(({ number, title, question = '', rating }) => {
     const guideline = spaced(markup.bold(`${number}. ${text(title)}.`), text(question));
     if (rating === undefined) return { cells: ['☐', guideline, 'Not rated'] };
-    const see = [riskLabels(rating, review), labelsNaming('A', review.plannedActions, rating.risks ?? [])].filter(Boolean).join('; ');
+    const { risks = [] } = rating;
+    const work = labelsNaming('D', decisions, risks) || labelsNaming('A', review.plannedActions, risks);
+    const see = text([riskLabels(rating, review), work].filter(Boolean).join('; '));
+    const cells = ratingCells(rating, markup);
     const verdict = spaced(strong(capitalised(rating.rating)), marks(rating, markup));
-    return { cells: [rating.proposed || rating.stale ? '☐' : '☑', guideline, verdict, ...ratingCells(rating, markup), text(see)] };
+    return {
+      cells: [
+        rating.proposed || rating.stale ? '☐' : '☑',
+        guideline,
+        verdict,
+        ...cells.with(-1, spaced(cells.at(-1), see && `See ${see}.`)),
+      ],
+    };
   });
   const legend =
     `${strong('Met:')} holds on the paths that were read. ${strong('Partly:')} a deliberate mechanism has gaps. ` +
     `${strong('Not met:')} there is none, or a main path does the opposite.`;
-  return [paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Rating', ...RATING_COLUMNS, 'See'], rows)];
+  return [paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Rating', ...RATING_COLUMNS], rows)];
 }
 
 export function recordBlocks(plan: Plan, markup: Markup): readonly string[] {

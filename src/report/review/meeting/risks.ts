@@ -44,6 +44,9 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
     return { content: `${strong(`${labelOf('R', risk)}.`)} ${titleOf(risk, markup)} See ${link(labelOf('D', first), anchorOf(risk))}.` };
   });
   const closed = riskLabels({ ...decision, risks: [] }, plan.review);
+  const tests = (plan.review.plannedActions ?? [])
+    .filter(({ doneWhen, risks }) => doneWhen !== undefined && risks.some((id) => decision.risks.includes(id)))
+    .map((action) => `${prose(action.doneWhen, action, markup)} (${text(labelOf('A', action))})`);
   return [
     heading(`${label}. ${prose(decision.question, decision, markup)}`, `doc-${label}`),
     ...field('Scenario', decision.scenario),
@@ -51,6 +54,7 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
     list(items),
     paragraph(spaced(closed && text(`No longer open: ${closed}.`), tailOf(decision, markup))),
     ...DECISION_FIELDS.flatMap(([key, name]) => field(name, decision[key])),
+    paragraph(tests.length > 0 ? spaced(strong('Done when.'), ...tests) : ''),
     ...field(decision.proposed ? 'Proposed outcome' : 'Decided', decision.decided),
   ];
 }
