@@ -78,7 +78,7 @@ it('says in the terminal how many changes it leaves out, and which new risks wer
   const entries = Array.from({ length: 7 }, (_, index) => ({ id: `r${index}`, what: 'It repeats', at, confirmed: index > 0 }));
   const reviewers = { new: entries, closed: [], recheck: [], dismissed: [], unchanged: 0 };
   const changes = { since: { date: DEMO_DATE }, new: [], fixed: [], unchanged: 0, notCompared: [], verdicts: [], notes: [], reviewers };
-  const text = FORMATS.summary({ ...demo, changes } as unknown as Review);
+  const text = FORMATS.summary({ ...demo, changes });
   expect(text).toContain('7 new (1 from reviewers, 6 confirmed)');
   expect(text).toMatch(/\[confirmed\] It repeats\n[^]+ 2 more /);
 });
