@@ -31,6 +31,10 @@ export interface ResolvedCitation extends CitedLines {
   readonly inline?: string;
   /** The fingerprint of the group member whose own code this is. A change here does not reopen the other members. */
   readonly hotspot?: string;
+  /** Of a stale place: the cited lines were not found again. Its path and lines are the recorded ones, which may now hold other code. */
+  readonly lost?: boolean;
+  /** Of a stale place that was found: whether the cited lines changed, or only the code around them. Absent if the digest cannot tell. */
+  readonly change?: 'lines' | 'surroundings';
   /** The place as recorded, if the code has moved. */
   readonly movedFrom?: CitedLines;
   /** Why it is stale, unverifiable or missing, as a clause: `the code at src/db.ts:40 has changed`. */

@@ -20,6 +20,8 @@ export interface Provenance {
 
 export interface ReviewerStatement extends Provenance {
   readonly text: string;
+  /** Of the recommendation: the commit that its reviewer read. */
+  readonly commit?: string;
 }
 
 /** It concerns the whole repository, also in the review of one service. */
