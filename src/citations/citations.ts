@@ -122,10 +122,10 @@ export class Citations {
   /** Points into the edited function where its name still finds it, since the recorded line may show other code. */
   #stale(place: CitedLines, digest: Digest, fallback: Fallback): ResolvedCitation {
     const { path } = place;
-    if (this.#files.text(path) === undefined) return { ...place, status: 'stale', problem: this.#whyUnread(place) };
+    if (this.#files.text(path) === undefined) return { ...place, status: 'stale', lost: true, problem: this.#whyUnread(place) };
     const outline = this.#files.outline(path);
     const edited = findEdited(outline, digest);
-    if (!edited) return { ...place, status: 'stale', problem: `the code at ${label(place)} has changed or was deleted` };
+    if (!edited) return { ...place, status: 'stale', lost: true, problem: `the code at ${label(place)} has changed or was deleted` };
     const line = lineInEdited(outline, edited, digest, fallback);
     const today = line === place.line && this.#whyMissing(place) === undefined ? place : { path, line };
     return { ...this.#moved(place, today), status: 'stale', problem: `the code at ${label(today)} has changed` };
