@@ -14,7 +14,7 @@ export interface TitledSection {
 export const TITLED_SECTIONS: readonly TitledSection[] = [
   { section: 'risks', noun: 'risk', titleKey: 'title', letter: 'R', wholeKeys: ['severity', 'reason'] },
   { section: 'decisions', noun: 'decision', titleKey: 'question', letter: 'D', wholeKeys: ['risks'] },
-  { section: 'actions', noun: 'action', titleKey: 'action', letter: 'A', wholeKeys: ['risks'] },
+  { section: 'actions', noun: 'action', titleKey: 'action', letter: 'A', wholeKeys: ['risks', 'when', 'size', 'doneWhen'] },
   { section: 'dependencies', noun: 'dependency', titleKey: 'name', wholeKeys: ['role', 'outage'] },
 ];
 

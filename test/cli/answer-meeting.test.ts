@@ -137,6 +137,12 @@ describe('numbers', () => {
     expect(stored?.sort()).toEqual(order.split(' ').map((title, index) => `R${index + 1} ${title}`));
   });
 
+  it('keeps the timing and test of an action that gets new words and risks', async () => {
+    const root = await drafted(BATCH);
+    await record(root, [{ id: 'A1', action: 'Page by key', risks: ['R2'] }], '--proposed');
+    expect(fileOf(root).actions).toMatchObject([{ action: 'Page by key', when: 'Today', blocks: true, doneWhen: 'No row is lost.' }]);
+  });
+
   it('refuses a batch of other drafts that starts at R1 again', async () => {
     const root = await drafted([risk('A', { id: 'R1' })]);
     const { code, stderr } = await answerBatch(root, [risk('Other', { id: 'R1' })], '--proposed');
