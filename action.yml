@@ -24,7 +24,7 @@ inputs:
     description: A git ref. Annotate and fail only for findings that the merge base with it does not have.
     default: ''
   show-risks:
-    description: Whether to annotate and upload the open risks of design-review.yml too. They never fail the step.
+    description: Whether to annotate and upload the open risks of design-review.yml too. With new-since, only those that the change adds or touches are annotated, and the job summary lists those that it closes. They never fail the step.
     default: 'false'
   upload-sarif:
     description: Whether to upload the findings to code scanning, which needs write access to security-events.

@@ -1,7 +1,7 @@
 export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';
 export { fingerprintsOf, pendingHotspots } from './answers/hotspots.ts';
-export { listRisks, type RiskListing } from './answers/listed-risks.ts';
+export { closedSince, listRisks, type RiskListing } from './answers/listed-risks.ts';
 export { placesToDismiss } from './answers/triage-places.ts';
 export { buildReview } from './build-review.ts';
 export { compareReviews, scopeOf } from './changes/compare-reviews.ts';

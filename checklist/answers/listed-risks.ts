@@ -2,10 +2,10 @@
 import { hash } from 'node:crypto';
 import type { Hotspot } from '../../rules/finding.ts';
 import { plainText } from '../../src/base/reviewer-text.ts';
-import type { AnswersFile, CitedLines, ListedRisk } from '../model/review.ts';
+import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk, ResolvedCitation } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
 import { definedFields } from './defined-fields.ts';
-import { reviewerRisks, type UnrankedRisk } from './reviewer-risks.ts';
+import { reviewerRisks, type RecordedRisks, type UnrankedRisk } from './reviewer-risks.ts';
 
 export interface RiskListing {
   readonly date: string;
@@ -22,28 +22,58 @@ const FINGERPRINT_LENGTH = 32;
 
 /** The open ones: the most severe first, then by number, and drafts last. */
 export function listRisks(file: AnswersFile, listing: RiskListing): readonly ListedRisk[] {
-  const { date, hotspots, existing, includesPath, includesEntry } = listing;
-  const recorded = reviewerRisks(file, { date, hotspots, isPartial: false, includesPath: () => true, servicesOf: () => [] });
-  return recorded.open
-    .flatMap((risk): readonly ListedRisk[] => {
-      const cited = citedLines(risk);
+  const { hotspots, existing, includesPath, includesEntry } = listing;
+  return allRisks(file, listing)
+    .open.flatMap((risk): readonly ListedRisk[] => {
+      const found = foundLines(risk, hotspots);
+      const lostPlaces = risk.citations.filter(isLost).map((cited) => definedFields(cited, ['path', 'line', 'endLine']));
+      const cited = [...found, ...lostPlaces];
       const included = cited.filter(({ path }) => includesPath(path));
       if (cited.length === 0 ? !includesEntry(risk.entry.path) : included.length === 0) return [];
-      const places = [...new Set([...included, ...cited])].flatMap((place) => existing(place) ?? []);
-      return [{ ...withoutReviewFields(risk), places, fingerprint: fingerprintOf(risk, file) }];
+      const first = found.filter((place) => included.includes(place));
+      const places = [...new Set([...first, ...found])].flatMap((place) => existing(place) ?? []);
+      return [
+        { ...withoutReviewFields(risk), places, ...(lostPlaces.length > 0 && { lostPlaces }), fingerprint: fingerprintOf(risk, file) },
+      ];
     })
     .sort((a, b) => rankOf(a) - rankOf(b) || (a.number ?? Number.MAX_VALUE) - (b.number ?? Number.MAX_VALUE));
+}
+
+/** Those of the `earlier` risks that are not open in this file. */
+export function closedSince(earlier: readonly ListedRisk[], file: AnswersFile, listing: RiskListing): readonly NewlyClosedRisk[] {
+  const { open, closed } = allRisks(file, listing);
+  const stillOpen = new Set(open.map((risk) => fingerprintOf(risk, file)));
+  return earlier
+    .filter(({ fingerprint }) => !stillOpen.has(fingerprint))
+    .map((before) => {
+      const now = closed.find(({ id, origin }) => id === before.id && origin === before.origin);
+      return {
+        ...definedFields(now ? withoutReviewFields(now) : before, ['id', 'number', 'origin', 'what', 'severity']),
+        fingerprint: before.fingerprint,
+        ...(now && { outcome: now.outcome }),
+      };
+    });
+}
+
+function allRisks(file: AnswersFile, { date, hotspots }: RiskListing): RecordedRisks {
+  return reviewerRisks(file, { date, hotspots, isPartial: false, includesPath: () => true, servicesOf: () => [] });
 }
 
 function rankOf({ severity, proposed }: ListedRisk): number {
   return severities.indexOf(severity) + (proposed ? severities.length : 0);
 }
 
-function citedLines({ at, also, entry, citations }: UnrankedRisk): readonly CitedLines[] {
+function isLost({ lost = false, status }: ResolvedCitation): boolean {
+  return lost || status === 'missing';
+}
+
+function foundLines({ origin, at, also, entry, citations }: UnrankedRisk, hotspots: readonly Hotspot[]): readonly CitedLines[] {
   if (at === entry) return [];
-  return [at, ...also].map(({ path, line }) => {
-    const endLine = citations.find((cited) => cited.path === path && cited.line === line)?.endLine;
-    return { path, line, ...(endLine !== undefined && { endLine }) };
+  return [at, ...also].flatMap(({ path, line }) => {
+    const found = citations.find((cited) => cited.path === path && cited.line === line && !isLost(cited));
+    if (found) return definedFields(found, ['path', 'line', 'endLine']);
+    const isHotspot = origin === 'hotspot' && hotspots.some(({ location }) => location.path === path && location.start.line === line);
+    return isHotspot ? { path, line } : [];
   });
 }
 
@@ -54,6 +84,7 @@ function withoutReviewFields(risk: UnrankedRisk): Omit<ListedRisk, 'places' | 'f
       const cited = citations.find(({ inline }) => inline === spelling);
       if (cited === undefined) return spelling;
       const { path, line, endLine = line } = cited;
+      if (isLost(cited)) return `${path}, place lost`;
       return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
     });
   return {

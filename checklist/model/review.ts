@@ -13,7 +13,7 @@ import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, Looked
 import type { UnseenWork } from './review-unseen-work.ts';
 import type { Worker } from './review-workers.ts';
 
-export type { ListedRisk } from './listed-risk.ts';
+export type { ListedRisk, NewlyClosedRisk } from './listed-risk.ts';
 export type { Place } from './place.ts';
 export type * from './review-answers.ts';
 export type * from './review-changes.ts';

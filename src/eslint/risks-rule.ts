@@ -8,6 +8,8 @@ import { lintedFile } from './linted-file.ts';
 import { pageUrl } from './page-url.ts';
 import { risksInFile } from './project/risks.ts';
 
+const FILE_START = { line: 1, column: 0 } as const;
+
 /** `fallacies/risks`. No config enables it. */
 export const risksRule: RuleModule = {
   meta: {
@@ -25,6 +27,8 @@ export const risksRule: RuleModule = {
         const file = lintedFile(context);
         for (const risk of risksInFile({ file, setup: setupOf({}, context.settings) }, text)) {
           const data = { text: escaped(riskText(risk)), label: escaped(labelOf(risk)) };
+          // Its places in this file are lost, so the report is about the file and underlines no code.
+          if (risk.places.length === 0) context.report({ messageId: 'risk', data, loc: { start: FILE_START, end: FILE_START } });
           // Only the first line of a range is marked, so that a long one does not hide other reports.
           for (const line of new Set(risk.places.map((place) => place.line))) {
             const code = lines[line - 1] ?? '';

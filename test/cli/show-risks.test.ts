@@ -12,6 +12,7 @@ import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
 const SHOW = ['--show', 'risks'];
+const TEXT_FORMATS = ['terminal', 'compact', 'sarif', 'github', 'gitlab', 'md'];
 const ANSWERS = 'design-review.yml';
 
 /** `id place…` of each listed risk. The count of a run without the flag must agree. */
@@ -129,7 +130,7 @@ describe('cited code', () => {
     const cite = (title: string, place: string): object => ({ title, places: [place] });
     const root = syncService({ [ANSWERS]: risksFile(cite('gone', 'a.js:1'), cite('link', 'link.js:1'), cite('short', 'src/sync.js:90')) });
     symlinkSync(path.join(scratch({ 'outside.js': SYNC }), 'outside.js'), path.join(root, 'link.js'));
-    expect(await listed(root)).toEqual(['gone', 'link', 'short src/sync.js:4']);
+    expect(await listed(root)).toEqual(['gone', 'link', 'short']);
     expect(await listed(commitAll(root), '--changed', 'HEAD')).toEqual(['gone', 'link']);
     expect(await printed(root, 'compact')).toContain(
       `${ANSWERS}:3:1: warning: R1: gone. The risk gone cites a.js:1, which does not exist.`,
@@ -186,6 +187,93 @@ describe('selection', () => {
     expect(await listed(root, '--staged')).toHaveLength(RISKS.length);
     expect(await listed(root, '--staged-only')).toEqual(['both lib/store.js:2 src/sync.js:3']);
   });
+});
+
+describe('--new-since', () => {
+  const SINCE = ['--new-since', 'HEAD'];
+  const ID = 'cursor-skips-rows';
+  const withCall = (name: string): string => STORE.replace('{\n', `{\n  ${name}();\n`);
+  const rename = (root: string, text: string): void => {
+    rmSync(path.join(root, 'lib/store.js'));
+    write(root, 'lib/state.js', text);
+  };
+  async function reviewed(text = STORE): Promise<string> {
+    const root = await recordCursorRisk(syncService());
+    write(root, 'lib/store.js', text);
+    return commitAll(root);
+  }
+  async function answer(root: string, ...args: readonly string[]): Promise<void> {
+    const { code, stderr } = await fallacies(root, 'answer', ...args, '--by', 'bo');
+    expect(code, stderr).toBe(0);
+  }
+
+  it.each([
+    ['current', STORE],
+    ['stale', withCall('log')],
+    ['rewritten', STORE.replace(/state\.cursor.*/, 'persist(page);')],
+  ])('lists a risk with a %s place only if its function is edited or deleted', async (_, text) => {
+    const root = await reviewed(text);
+    const touched = async () => (await checkJson(root, ...SHOW, ...SINCE)).reviewerRisks?.map((risk) => risk.touched);
+    write(root, 'lib/store.js', `export const other = 1;\n${text.replace('{\n', '{\n// Comment.\n')}`);
+    expect(await touched()).toEqual([]);
+    const edited = text.replace('{\n', '{\n  trace();\n');
+    write(root, 'lib/store.js', edited);
+    expect(await touched()).toEqual([true]);
+    rename(root, text);
+    expect(await touched()).toEqual([]);
+    write(root, 'lib/state.js', edited);
+    expect(await touched()).toEqual([true]);
+    rmSync(path.join(root, 'lib/state.js'));
+    expect(await touched()).toEqual([true]);
+  });
+
+  it('lists a confirmed risk only if the change also edits its code, at the edited place', async () => {
+    const root = await reviewed(withCall('log'));
+    await answer(root, ID, '--confirm');
+    expect(await listed(root, ...SINCE)).toEqual([]);
+    write(root, 'lib/store.js', withCall('trace'));
+    await answer(root, ID, '--confirm');
+    expect(await listed(root, ...SINCE)).toEqual([`${ID} lib/store.js:3 src/sync.js:3`]);
+    expect(await listed(root, ...SINCE, '--staged')).toEqual([]);
+  });
+
+  it('advises --fixed in every format, and then lists the risk as closed', async () => {
+    const root = await reviewed();
+    write(root, 'lib/store.js', withCall('log'));
+    for (const format of TEXT_FORMATS) expect(await printed(root, format, ...SINCE)).toContain(`fallacies answer ${ID} --fixed`);
+    await answer(root, ID, '--fixed');
+    expect(await listed(root, ...SINCE)).toEqual([]);
+    for (const format of ['terminal', 'github', 'md']) {
+      expect(await printed(root, format, ...SINCE, '--changed', 'HEAD')).toMatch(
+        /change closes.*R1: Cursor skips rows.*Closed as fixed by bo/s,
+      );
+    }
+    expect(await checkJson(root, ...SHOW, ...SINCE, 'package.json')).not.toHaveProperty('closedRisks');
+    rmSync(path.join(root, ANSWERS));
+    expect(await printed(root, 'md', ...SINCE)).toContain('Removed without an outcome.');
+  });
+
+  it('advises a new answer for an item whose place has no digest', async () => {
+    const root = commitAll(syncService({ [ANSWERS]: 'version: 1\nanswers:\n  "2.5": { answer: no, places: ["lib/store.js:2"] }\n' }));
+    write(root, 'lib/store.js', STORE.replace('-1', '0'));
+    expect(await printed(root, 'compact', ...SINCE)).toContain('answer 2.5 --answer yes --why REASON --place FILE:LINE');
+    await answer(root, '2.5', '--answer', 'yes', '--why', 'Mended', '--place', 'lib/store.js:2');
+    expect(await checkJson(root, ...SHOW, ...SINCE)).toMatchObject({ reviewerRisks: [], closedRisks: [{ id: '2.5' }] });
+  });
+});
+
+it('shows a risk whose only place is lost at its entry, in every format', async () => {
+  const root = syncService();
+  await fallacies(root, 'answer', '--risk', 'Skips', '--reason', 'See [src/sync.js:3]', '--severity', 'high', '--by', 'bo');
+  write(root, 'src/sync.js', STORE);
+  expect(await listed(root, 'src')).toEqual(['skips']);
+  for (const format of TEXT_FORMATS) {
+    const output = await printed(root, format);
+    expect(output).toContain('src/sync.js, place lost');
+    expect(output).toContain('was line 3');
+    expect(output).toContain(ANSWERS);
+    expect(output).not.toMatch(/(?:^|[="`])src\/sync\.js/m);
+  }
 });
 
 it.each([[[]], [SHOW], [[...SHOW, '--quiet']]])('warns about a broken file with %j, and passes', async (flags) => {

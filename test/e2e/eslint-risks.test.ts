@@ -42,6 +42,14 @@ describe.each([
     expect(await lint(root, 'src/copy.js', SYNC)).toEqual([]);
   });
 
+  it('reports a lost place at the start of its file, with or without a digest', async () => {
+    for (const root of [await recordCursorRisk(syncService()), syncService({ [ANSWERS]: risksFile({ title: 'Skips' }) })]) {
+      expect(await lint(root, 'src/sync.js', 'let a;\nlet b;\nlet c;\n')).toEqual([
+        expect.stringMatching(/^1:1 .*Lost place: src.sync.js/),
+      ]);
+    }
+  });
+
   it('follows a file that is renamed, and renamed again', async () => {
     const root = await recordCursorRisk(syncService());
     renameSync(path.join(root, 'src/sync.js'), path.join(root, 'src/paging.js'));

@@ -1,12 +1,22 @@
 /** The risks of `design-review.yml` for `check`. They are read after the analysis, so the result cache never holds them. */
-import { listRisks, type AnswersFile, type ListedRisk, type RiskListing } from '../../../checklist/index.ts';
+import {
+  closedSince,
+  listRisks,
+  type AnswersFile,
+  type ListedRisk,
+  type NewlyClosedRisk,
+  type RiskListing,
+} from '../../../checklist/index.ts';
 import { ANSWERS_FILE, readAnswers } from '../../api/answers-file.ts';
 import { citedHost, existingLines } from '../../api/cited-host.ts';
 import { InputError } from '../../base/input-error.ts';
-import { isSelected, type DiskHost, type FileSystem } from '../../discover/index.ts';
+import { isSelected, type DiskHost } from '../../discover/index.ts';
 import type { Warning } from '../../report/index.ts';
+import type { Snapshot } from '../git/snapshot.ts';
 import type { Io } from '../io.ts';
 import { reviewDate } from '../review/review-date.ts';
+import { openTree, type CitedTree } from './edited-places.ts';
+import { newOrTouched, openInAll, risksAt } from './risks-since.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
 
 export interface RiskRequest {
@@ -19,11 +29,12 @@ export interface RiskRequest {
   /** `--staged-only`. */
   readonly stagedFiles: readonly string[] | undefined;
   /** `--new-since`. */
-  readonly bases: readonly FileSystem[] | undefined;
+  readonly bases: readonly Snapshot[] | undefined;
 }
 
 export interface RecordedRisks {
   readonly risks: readonly ListedRisk[];
+  readonly closed: readonly NewlyClosedRisk[];
   readonly warnings: readonly Warning[];
 }
 
@@ -31,14 +42,20 @@ export interface RecordedRisks {
 export async function recordedRisks(analysis: SourcedAnalysis, request: RiskRequest, io: Io): Promise<RecordedRisks> {
   try {
     const answers = readAnswers(analysis.root, analysis.fileSystem);
-    return { risks: answers ? await select(answers, analysis, request, reviewDate(undefined, io)) : [], warnings: [] };
+    if (!answers && !request.bases) return { risks: [], closed: [], warnings: [] };
+    return { ...(await select(answers ?? { items: [] }, analysis, request, reviewDate(undefined, io))), warnings: [] };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { risks: [], warnings: error.message.split('\n').map(toWarning) };
+    return { risks: [], closed: [], warnings: error.message.split('\n').map(toWarning) };
   }
 }
 
-async function select(answers: AnswersFile, analysis: SourcedAnalysis, request: RiskRequest, date: string): Promise<readonly ListedRisk[]> {
+async function select(
+  answers: AnswersFile,
+  analysis: SourcedAnalysis,
+  request: RiskRequest,
+  date: string,
+): Promise<Omit<RecordedRisks, 'warnings'>> {
   const { root, fileSystem, hotspots = [] } = analysis;
   const { isShown, paths, buffers, isChanged, stagedFiles, bases = [] } = request;
   const host = citedHost(root, fileSystem, buffers);
@@ -49,15 +66,23 @@ async function select(answers: AnswersFile, analysis: SourcedAnalysis, request: 
   const isCodeInChange = (path: string): boolean => (host.isFile(path) ? isInChange(host.realPath(path)) : isStaged(path));
   const isNarrowed = paths.length > 0 || isChanged !== undefined || stagedFiles !== undefined;
   const candidates = onlyRisks(answers);
-  // Only a renamed file can change a count, and only one that is narrowed to some files.
-  const mustResolve = isShown || (isNarrowed && citesMissingFile(candidates, host));
-  const earlier = new Set(bases.flatMap((base) => risksAt(root, base, all)).map(({ fingerprint }) => fingerprint));
-  return listRisks(mustResolve ? await resolve(candidates, host, analysis) : candidates, {
+  const earlier = await Promise.all(bases.map((base) => risksAt(root, base, all)));
+  const compared = earlier.filter((base) => base !== undefined);
+  // A mere count looks for moved code only if it is narrowed to some files and a cited one is gone.
+  const mustResolve = isShown || compared.length > 0 || (isNarrowed && citesMissingFile(candidates, host));
+  const head = mustResolve ? await openTree(host) : undefined;
+  const current = head ? await resolve(candidates, head, analysis) : candidates;
+  const isAskedFor = (path: string): boolean => isSelected(host, host.realPath(path), paths);
+  const open = listRisks(current, {
     ...all,
     ...(isShown && { existing: (place) => existingLines(host, place) }),
-    includesPath: (path) => isSelected(host, host.realPath(path), paths) && isCodeInChange(path),
+    includesPath: (path) => isAskedFor(path) && isCodeInChange(path),
     includesEntry: isInChange,
-  }).filter(({ fingerprint }) => !earlier.has(fingerprint));
+  });
+  return {
+    risks: head ? open.flatMap((risk) => newOrTouched(risk, current, head, compared) ?? []) : open,
+    closed: closedSince(openInAll(earlier, { ...all, includesPath: isAskedFor }), current, all),
+  };
 }
 
 /** Other entries may cite many files, which need not be parsed. */
@@ -70,21 +95,9 @@ function citesMissingFile({ risks = [], items, hotspots = [] }: AnswersFile, hos
   return places.some(({ path, digest }) => digest !== undefined && !host.isFile(path));
 }
 
-/** Loads the compiler, which a cached run otherwise never does. */
-async function resolve(answers: AnswersFile, host: DiskHost, analysis: SourcedAnalysis): Promise<AnswersFile> {
-  const { citationsIn } = await import('../../api/citations.ts');
+async function resolve(answers: AnswersFile, { citations }: CitedTree, analysis: SourcedAnalysis): Promise<AnswersFile> {
   const { resolveAnswers } = await import('../../citations/index.ts');
-  return resolveAnswers(answers, citationsIn(host), analysis);
-}
-
-/** If the merge base has a broken file, every risk counts as new. */
-function risksAt(root: string, base: FileSystem, listing: RiskListing): readonly ListedRisk[] {
-  try {
-    return listRisks(readAnswers(root, base) ?? { items: [] }, listing);
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    return [];
-  }
+  return resolveAnswers(answers, citations, analysis);
 }
 
 function toWarning(problem: string): Warning {

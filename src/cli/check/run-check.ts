@@ -114,6 +114,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ),
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
     ...(showsRisks && { reviewerRisks: recorded.risks }),
+    ...(showsRisks && recorded.closed.length > 0 && { closedRisks: recorded.closed }),
     ...(recorded.warnings[0] && { risksError: recorded.warnings[0] }),
   };
   // A commit without server code is no sign of a wrong setup, as long as the repository has some.

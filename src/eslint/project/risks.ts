@@ -1,5 +1,5 @@
 /** The risks of `design-review.yml` that cite a file, followed through unsaved edits. */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { listRisks, numbersOf, type Citation, type FileEntry, type ListedRisk, type ResolvedCitation } from '../../../checklist/index.ts';
 import { citationsIn, openCitations } from '../../api/citations.ts';
@@ -19,6 +19,8 @@ interface RenameSearch {
 }
 
 const searches = new WeakMap<Revision, RenameSearch>();
+/** Whether a place is found in its recorded file, until that file changes. */
+const located = new WeakMap<Citation, { readonly stamp: string; readonly isInFile: boolean }>();
 /** Each state of a broken answers file is reported once in a process. */
 const warned = new WeakSet<object>();
 
@@ -51,11 +53,10 @@ export function risksInFile(question: Question, text: string): readonly ListedRi
     if (found) return found.path === linted ? citations.resolve({ ...place, path: linted }) : found;
     if (place.digest !== undefined || place.path !== linted || saved === text) return citations.resolve(place);
     // A place without a digest means a line of the saved text.
-    return citations.resolve({
-      path: linted,
-      line: relocateLine(saved, text, place.line) ?? place.line,
-      ...(place.inline && { inline: place.inline }),
-    });
+    const line = relocateLine(saved, text, place.line);
+    const cited = citations.resolve({ path: linted, line: line ?? place.line, ...(place.inline && { inline: place.inline }) });
+    const wasRemoved = line === undefined && /[^\s,;]/.test(saved.split('\n')[place.line - 1] ?? '');
+    return wasRemoved ? { ...cited, lost: true } : cited;
   }
   const resolved = <Entry extends FileEntry>(entry: Entry): Entry => ({ ...entry, citations: entry.places?.map(resolve) });
   // A risk that cites another file may cover a hotspot of this one.
@@ -72,12 +73,27 @@ export function risksInFile(question: Question, text: string): readonly ListedRi
   );
 }
 
-/** Resolves a place whose file is gone, and no other. That searches the repository, so results are kept until a file changes. */
+/** Resolves a place whose code has left its file, and no other. That searches the repository, so results are kept until a file changes. */
 function renameFinder(question: Question): (place: Citation) => ResolvedCitation | undefined {
-  const { root } = question.file;
+  const { root, path: linted } = question.file;
+  let saved: Citations | undefined;
   let search: RenameSearch | undefined;
+  function isInRecordedFile(place: Citation): boolean {
+    const file = path.join(root, place.path);
+    if (!existsSync(file)) return false;
+    // The caller resolves these in the unsaved text.
+    if (place.path === linted) return true;
+    const { ctimeMs, size } = statSync(file);
+    const stamp = `${ctimeMs} ${size}`;
+    const known = located.get(place);
+    if (known?.stamp === stamp) return known.isInFile;
+    const found = (saved ??= openCitations(root)).estimate(place);
+    const isInFile = !found.lost && found.path === place.path;
+    located.set(place, { stamp, isInFile });
+    return isInFile;
+  }
   return (place) => {
-    if (place.digest === undefined || existsSync(path.join(root, place.path))) return undefined;
+    if (place.digest === undefined || isInRecordedFile(place)) return undefined;
     search ??= searchFor(question);
     const found = search.results.get(place) ?? search.citations.resolve(place);
     search.results.set(place, found);

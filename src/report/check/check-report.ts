@@ -3,7 +3,7 @@
  * (schema/findings.schema.json) and all that a report of it needs.
  */
 import type { Fallacy, FileContext, Finding, Severity } from '../../../rules/finding.ts';
-import type { ListedRisk, Place, ReviewedHotspot, Tool } from '../../../checklist/index.ts';
+import type { ListedRisk, NewlyClosedRisk, Place, ReviewedHotspot, Tool } from '../../../checklist/index.ts';
 
 export interface CheckReport {
   readonly $schema: string;
@@ -22,6 +22,8 @@ export interface CheckReport {
   readonly hotspots?: readonly ReviewedHotspot[];
   /** The risks of `design-review.yml`, most severe first and drafts last; only when asked for. */
   readonly reviewerRisks?: readonly ListedRisk[];
+  /** With `--new-since`: the risks that the change closes; only when risks are asked for, and absent without any. */
+  readonly closedRisks?: readonly NewlyClosedRisk[];
   /** The first reason why the risks could not be read. They are then neither listed nor counted. */
   readonly risksError?: Pick<Warning, 'path' | 'line' | 'message'>;
   readonly summary: Summary;

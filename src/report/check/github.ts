@@ -1,7 +1,7 @@
 import type { ListedRisk } from '../../../checklist/index.ts';
 import type { Finding, Severity } from '../../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
-import { missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { closedLines, missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { summaryLine } from './summary-line.ts';
 import { visible } from '../visible.ts';
@@ -18,7 +18,7 @@ export function toGithub(report: CheckReport, pathPrefix: string): string {
   const open = findings.filter(({ suppression }) => !suppression);
   // GitHub shows only the first few annotations of each level.
   const worstFirst = Object.keys(COMMANDS).flatMap((severity) => open.filter((finding) => finding.severity === severity));
-  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), summaryLine(report)].join('\n')}\n`;
+  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), ...closedLines(report).map(visible), summaryLine(report)].join('\n')}\n`;
 }
 
 function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {

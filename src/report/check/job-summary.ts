@@ -1,7 +1,7 @@
 import type { Finding } from '../../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf, fixFirst } from './fix-first.ts';
-import { riskMessage, shownAt } from './listed-risks.ts';
+import { closingSentence, riskMessage, riskTitle, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from '../markdown-text.ts';
 import { summaryLine } from './summary-line.ts';
 
@@ -18,6 +18,7 @@ export function toJobSummary(report: CheckReport, { complete = false }: { readon
     ...summaryLine(report).split('\n').reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
     ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
+    ...firstRows(['Severity', 'Id', 'Risk that this change closes', 'Outcome'], closedRows(report), maxRows),
     ...firstRows(['Where', 'Warning'], warnings, maxRows),
   ];
   return `${section('## fallacies', ...blocks)}\n`;
@@ -49,6 +50,10 @@ function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly strin
     const { path, line } = shownAt(risk);
     return [risk.severity, code(`${path}:${line}`), text(risk.id), text(riskMessage(risk))];
   });
+}
+
+function closedRows({ closedRisks = [] }: CheckReport): readonly (readonly string[])[] {
+  return closedRisks.map((risk) => [risk.severity, text(risk.id), text(riskTitle(risk)), text(closingSentence(risk))]);
 }
 
 function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {

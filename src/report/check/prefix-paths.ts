@@ -13,6 +13,11 @@ export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
     ...(finding.suppression && { suppression: relocate(finding.suppression) }),
   }));
   const prefixed = <T extends { readonly path: string }>(item: T): T => ({ ...item, path: prefix + item.path });
-  const reviewerRisks = report.reviewerRisks?.map((risk) => ({ ...risk, places: risk.places.map(prefixed), entry: prefixed(risk.entry) }));
+  const reviewerRisks = report.reviewerRisks?.map((risk) => ({
+    ...risk,
+    places: risk.places.map(prefixed),
+    ...(risk.lostPlaces && { lostPlaces: risk.lostPlaces.map(prefixed) }),
+    entry: prefixed(risk.entry),
+  }));
   return { ...report, findings, ...(reviewerRisks && { reviewerRisks }), warnings: report.warnings.map(prefixed) };
 }

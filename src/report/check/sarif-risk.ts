@@ -39,6 +39,7 @@ export function riskResult(risk: ListedRisk, ruleIndex: number): Result {
       items,
       proposed,
       stale,
+      ...(risk.touched && { touched: true }),
       ...(owner !== undefined && { owner }),
       ...(ticket !== undefined && { ticket }),
     },

@@ -1,13 +1,22 @@
 /** The reviewers' risks in the terminal report. */
 import type { CitedLines, ListedRisk } from '../../../checklist/index.ts';
-import { riskMessage, riskSentences, shownAt } from './listed-risks.ts';
+import type { CheckReport } from './check-report.ts';
+import { closedLines, riskMessage, riskSentences, shownAt } from './listed-risks.ts';
 import { colourOf, type Palette } from '../palette.ts';
 import { listItem, placeText } from './terminal-text.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';
 
-export function riskBlocks(risks: readonly ListedRisk[], palette: Palette, width: number | undefined): readonly string[] {
-  if (risks.length === 0) return ['No recorded risks.'];
+export function riskBlocks(report: CheckReport, palette: Palette, width: number | undefined): readonly string[] {
+  const blocks = [
+    ...openBlocks(report.reviewerRisks ?? [], palette, width),
+    ...closedLines(report).map((line) => wrap(visible(line), width, '  ')),
+  ];
+  if (blocks.length > 0) return blocks;
+  return [report.summary.preexisting === undefined ? 'No recorded risks.' : 'No recorded risks in this change.'];
+}
+
+function openBlocks(risks: readonly ListedRisk[], palette: Palette, width: number | undefined): readonly string[] {
   return risks.map((risk) =>
     [
       heading(risk, palette),

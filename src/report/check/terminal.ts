@@ -48,7 +48,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
         .slice(0, FIRST_HOTSPOTS)
         .map((one) => hotspotBlock(one, palette, width)),
     );
-  if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report.reviewerRisks, palette, width));
+  if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report, palette, width));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report)
     .split('\n')
