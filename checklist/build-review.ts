@@ -56,8 +56,8 @@ export function buildReview(
   const found = systemRisks(items, reviewed, addressFinder(file, recorded, meta.date)).map((risk) => withTriage(risk, triaged));
   const ranked = rankRisks(found, recorded.open);
   const actions = listActions(ranked, triage, [...answers, ...hotspotAnswers], meta.date);
-  const conclusion = conclusionOf(file);
   const context = { file, reviewed, ranked, closed: recorded.closed };
+  const conclusion = conclusionOf(context);
   const judged = guidelines.map((guideline) => judgeGuideline(guideline, items, ratingOf(guideline, context)));
   const decisions = decisionsOf(context);
   const plannedActions = plannedActionsOf(context);

@@ -1,3 +1,4 @@
+export { outcomeKey } from './answers/closed-since.ts';
 export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';
 export { fingerprintsOf, pendingHotspots } from './answers/hotspots.ts';

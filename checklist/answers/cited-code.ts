@@ -1,4 +1,5 @@
 /** What the state of its cited code means for an entry of `design-review.yml`. */
+import { plainText } from '../../src/base/reviewer-text.ts';
 import type { FileEntry, ResolvedCitation } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 
@@ -37,4 +38,15 @@ export function isStale(entry: FileEntry): boolean {
 export function missingPlace(entry: FileEntry, subject: string): { readonly problem: string } | undefined {
   const missing = citationsOf(entry).find(({ status }) => status === 'missing');
   return missing && { problem: `${subject} cites ${missing.path}:${missing.line}, which does not exist.` };
+}
+
+/** A reviewer's text with its citations at today's lines. */
+export function withCurrentPlaces(text: string, citations: readonly ResolvedCitation[]): string {
+  return plainText(text, (spelling) => {
+    const cited = citations.find(({ inline }) => inline === spelling);
+    if (cited === undefined) return spelling;
+    const { path, line, endLine = line, lost } = cited;
+    if (lost) return `${path} (place lost)`;
+    return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
+  });
 }

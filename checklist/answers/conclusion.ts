@@ -3,7 +3,6 @@ import type { Guideline } from '../guidelines/item.ts';
 import { numberClash, numbersOf } from '../model/numbers.ts';
 import type {
   ActionEntry,
-  AnswersFile,
   Conclusion,
   Decision,
   DecisionEntry,
@@ -18,17 +17,26 @@ import type {
 import { printedId } from '../model/short-id.ts';
 import { assignmentOf } from './assignment.ts';
 import { citationsOf, isInScope, isStale, missingPlace, whyStale } from './cited-code.ts';
+import { closedSince } from './closed-since.ts';
 import { definedFields } from './defined-fields.ts';
 import { resolveRisks, type RiskContext, type RiskReferences } from './risk-references.ts';
 
 const DECISION_TEXTS = ['question', 'scenario', 'proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided', 'decidedOn'] as const;
 
 /** Undefined if the file has no part of it. */
-export function conclusionOf({ conclusion = [], meeting }: AnswersFile): Conclusion | undefined {
+export function conclusionOf(context: RiskContext): Conclusion | undefined {
+  const { conclusion = [], meeting } = context.file;
   if (conclusion.length === 0 && meeting === undefined) return undefined;
   return {
     ...Object.fromEntries(
-      conclusion.map((entry) => [entry.id, { text: entry.text, ...provenanceOf(entry, `The conclusion's ${entry.id}`) }]),
+      conclusion.map((entry) => [
+        entry.id,
+        {
+          ...definedFields(entry, ['text', 'commit']),
+          ...(entry.id === 'recommendation' && closedSince(entry, context)),
+          ...provenanceOf(entry, `The conclusion's ${entry.id}`),
+        },
+      ]),
     ),
     ...(meeting && { meeting: { ...definedFields(meeting, ['verdict', 'why']), ...provenanceOf(meeting, "The meeting's outcome") } }),
   };
@@ -48,6 +56,7 @@ export function ratingOf({ number, items }: Guideline, context: RiskContext): Gu
     ...definedFields(entry, ['rating', 'why', 'holds', 'gaps', 'next']),
     ...(open.length > 0 && { risks: open }),
     ...(closed.length > 0 && { closedRisks: closed }),
+    ...closedSince(entry, context, [...open, ...closed]),
     ...provenanceOf(entry, `The rating of guideline ${number}`, [unmatchedRisks(named)]),
   };
 }

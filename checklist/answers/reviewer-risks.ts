@@ -21,7 +21,7 @@ import { namesFingerprint, shortId } from '../model/short-id.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { isExpired } from './answer-validity.ts';
 import { assignmentOf } from './assignment.ts';
-import { citationsOf, isInScope, isStale, missingPlace, whyStale } from './cited-code.ts';
+import { citationsOf, isInScope, isStale, missingPlace, whyStale, withCurrentPlaces } from './cited-code.ts';
 import { compareHotspots } from './hotspot-groups.ts';
 import { fingerprintsOf } from './hotspots.ts';
 import { coverFinder, describeOutcome, isInDuplicateCycle, outcomeState } from './risk-outcome.ts';
@@ -70,7 +70,7 @@ export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedR
 export function riskEvidence(risk: UnrankedRisk | ClosedRisk, item: string, reviewed: Reviewed): readonly Evidence[] {
   const { id, origin, what, by, severity, stale, at, also, entry } = risk;
   const acceptance = 'outcome' in risk ? ` (${describeOutcome(risk.outcome)})` : '';
-  const note = `${stale ? 'Recheck. ' : ''}Recorded by ${by ?? 'a reviewer'}: ${what}${acceptance}`;
+  const note = `${stale ? 'Recheck. ' : ''}Recorded by ${by ?? 'a reviewer'}: ${withCurrentPlaces(what, risk.citations)}${acceptance}`;
   const verdict = 'outcome' in risk ? 'accepted' : 'breaks';
   // The unchanged members of a stale group are evidence already, and so are the hotspots that an entry covers.
   const counted = reviewed.hotspots.filter(({ status, reviewerRisk, items }) =>
@@ -180,8 +180,8 @@ function wordingOf({ why }: Answer, question: string): Pick<ReviewerRisk, 'what'
 function riskOf(entry: RiskEntry | Answer, reviewed: RiskScope, description: Description, hotspots: readonly Place[] = []): UnrankedRisk {
   const { by, on, confirmedBy, proposed } = entry;
   const citations = citationsOf(entry);
-  const places = distinctLines([...hotspots, ...citations.map(placeOf)]);
-  const [at = entry.at, ...also] = places;
+  const places = [...hotspots, ...citations.map(placeOf)];
+  const [at = entry.at, ...also] = distinctLines([...hotspots, ...citations.filter(({ lost }) => !lost).map(placeOf)]);
   return {
     ...description,
     what: description.what.replace(/\s+/g, ' ').trim(),

@@ -7,7 +7,17 @@ import type { Attributed, MergedConclusions, MergedDecision, MergedReport, Merge
 type Part = Provenance & Pick<GuidelineRating, 'risks' | 'closedRisks'>;
 
 /** These depend on the report, and are not what the reviewer wrote. */
-const DERIVED: ReadonlySet<string> = new Set(['repository', 'subjects', 'citations', 'problem', 'risks', 'closedRisks', 'done', 'overdue']);
+const DERIVED: ReadonlySet<string> = new Set([
+  'repository',
+  'subjects',
+  'citations',
+  'problem',
+  'risks',
+  'closedRisks',
+  'closedSince',
+  'done',
+  'overdue',
+]);
 
 /** `ranked` has the worst risk first. */
 export function mergedConclusions(reports: readonly MergedReport[], ranked: readonly MergedRisk[], date: string): MergedConclusions {
@@ -49,7 +59,13 @@ function joinParts<T extends Part & Attributed>(parts: readonly T[], ranked: rea
     const ids = new Set(copies.flatMap(({ risks = [] }) => risks));
     const risks = [...new Set(ranked.filter((risk) => isOwn(risk) && ids.has(risk.id)).map(({ id }) => id))];
     const closed = [...new Set(copies.flatMap(({ closedRisks = [] }) => closedRisks))];
-    return { ...part, ...(ids.size > 0 && { risks }), ...(closed.length > 0 && { closedRisks: closed.filter((id) => !ids.has(id)) }) };
+    const since = new Map(copies.flatMap(({ closedSince = [] }) => closedSince).map((risk) => [risk.id, risk]));
+    return {
+      ...part,
+      ...(since.size > 0 && { closedSince: [...since.values()] }),
+      ...(ids.size > 0 && { risks }),
+      ...(closed.length > 0 && { closedRisks: closed.filter((id) => !ids.has(id)) }),
+    };
   });
 }
 

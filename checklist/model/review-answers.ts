@@ -111,6 +111,10 @@ export interface TriageEntry extends FileEntry, Assignment {
 export interface StatementEntry extends FileEntry {
   readonly id: 'recommendation' | 'system' | 'scope';
   readonly text: string;
+  /** Of the recommendation: HEAD when its text was recorded. */
+  readonly commit?: string;
+  /** Of the recommendation or a rating: the outcomes of high and critical risks when it was recorded or confirmed, as `paid-twice fixed`. */
+  readonly knownOutcomes?: readonly string[];
 }
 
 /** An entry of `decisions`. */
@@ -141,7 +145,7 @@ export interface MeetingEntry extends FileEntry {
 }
 
 /** An entry of `guidelines`. */
-export interface RatingEntry extends FileEntry, RatingTexts {
+export interface RatingEntry extends FileEntry, RatingTexts, Pick<StatementEntry, 'knownOutcomes'> {
   /** 1 to 10. */
   readonly guideline: number;
   readonly risks?: readonly string[];

@@ -2,6 +2,13 @@
 import type { Place } from './place.ts';
 import type { ResolvedCitation } from './review-citations.ts';
 
+/** A high or critical risk that closed after a part of the conclusion was recorded. */
+export interface ClosedSince {
+  readonly id: string;
+  readonly number: number;
+  readonly status: 'fixed' | 'proposed as fixed' | 'accepted' | 'rejected';
+}
+
 /** Who recorded a part of the conclusion, and whether it still holds. */
 export interface Provenance {
   readonly citations: readonly ResolvedCitation[];
@@ -14,6 +21,8 @@ export interface Provenance {
   readonly proposed?: boolean;
   /** Its code has changed. Reports mark it "recheck". */
   readonly stale?: boolean;
+  /** Of the recommendation or a rating: the risks behind it that have closed. Reports mark it "outdated". */
+  readonly closedSince?: readonly ClosedSince[];
   /** One sentence for an entry that needs attention. */
   readonly problem?: string;
 }

@@ -24,7 +24,7 @@ export interface ReviewerRisk extends Assignment {
   readonly stakes: Stakes;
   /** Empty if it names no known item, or its hotspot is gone. */
   readonly items: readonly string[];
-  /** Its first place in the code, or else its entry. */
+  /** Its first place in the code, or else its entry. A lost place is only in `citations`. */
   readonly at: Place;
   readonly also: readonly Place[];
   /** Number of places, `at` included. */

@@ -1,6 +1,15 @@
 /** What a reviewer has yet to record. */
 import { inlineCitations } from '../../src/base/reviewer-text.ts';
-import type { Decision, GuidelineRating, GuidelineReview, PlannedAction, RankedRisk, Review, TrackedEntry } from '../model/review.ts';
+import type {
+  Decision,
+  GuidelineRating,
+  GuidelineReview,
+  PlannedAction,
+  Provenance,
+  RankedRisk,
+  Review,
+  TrackedEntry,
+} from '../model/review.ts';
 import { reaches } from '../model/severity.ts';
 import { isReviewerRisk, rankedRisks } from '../risks/risk-order.ts';
 import { conclusionParts } from '../answers/conclusion.ts';
@@ -30,8 +39,15 @@ export function missingFromConclusion(review: Review): readonly string[] {
         `The ${severity} risk ${id} is in no decision or action. Add ${number === undefined ? 'it' : `R${number}`} to the \`risks\` of one.`,
     ),
     ...decisions.map((decision) => gapInDecision(decision, plannedActions)),
+    outdated('The recommendation', conclusion.recommendation),
+    ...guidelines.map(({ number, rating }) => outdated(`The rating of guideline ${number}`, rating)),
     ...conclusionParts(review).map(({ stale, problem = '' }) => stale === true && `${problem} Read the code, then record it again.`),
   ].filter((gap) => gap !== false);
+}
+
+function outdated(subject: string, entry: Provenance | undefined): string | false {
+  const events = (entry?.closedSince ?? []).map(({ number, status }) => `R${number} was ${status}`);
+  return events.length > 0 && `${subject} was recorded before ${events.join(', ')}. Record it again, revised if it no longer holds.`;
 }
 
 /** Whether covers and drafts leave no serious place of the risk. */

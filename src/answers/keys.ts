@@ -7,6 +7,7 @@ const ANSWER_KEYS = ['answer', 'why', 'expires', 'evidence', ...ASSIGNMENT_KEYS,
 export const OUTCOME_KEYS = ['outcome', 'why', 'expires', 'duplicateOf', 'outcomeBy', 'outcomeOn', 'outcomeProposed'] as const;
 export const DECISION_TEXT_KEYS = ['scenario', 'proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided'] as const;
 export const STATEMENT_KEYS = ['text', ...COMMON_KEYS] as const;
+export const RECOMMENDATION_KEYS = ['text', 'commit', 'knownOutcomes', ...COMMON_KEYS] as const;
 export const MEETING_KEYS = ['verdict', 'why', ...COMMON_KEYS] as const;
 
 /** The keys that hold a reviewer's text, which can cite code. A risk's first citation is its place, so `reason` precedes `fix`. */
@@ -46,16 +47,17 @@ export const ENTRY_KEYS = {
     ...COMMON_KEYS,
   ],
   triage: ['dismissed', 'risk', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
-  conclusion: ['text', ...MEETING_KEYS],
+  conclusion: ['text', 'commit', 'knownOutcomes', ...MEETING_KEYS],
   decisions: ['number', 'question', 'risks', ...DECISION_TEXT_KEYS, 'decidedOn', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
   actions: ['number', 'action', 'risks', 'when', 'size', 'doneWhen', 'blocks', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
   dependencies: ['number', 'name', 'role', 'outage', 'usedBy', ...COMMON_KEYS],
-  guidelines: ['rating', 'why', 'holds', 'gaps', 'risks', 'next', ...COMMON_KEYS],
+  guidelines: ['rating', 'why', 'holds', 'gaps', 'risks', 'next', 'knownOutcomes', ...COMMON_KEYS],
 } as const satisfies Record<Section, readonly string[]>;
 
-/** The keys of one entry: the outcome of the meeting differs from the other parts of the conclusion. */
+/** The keys of one entry: the parts of the conclusion differ. */
 export function keysOf(section: Section, id: string): readonly string[] {
   if (section !== 'conclusion') return ENTRY_KEYS[section];
+  if (id === 'recommendation') return RECOMMENDATION_KEYS;
   return id === 'meeting' ? MEETING_KEYS : STATEMENT_KEYS;
 }
 

@@ -18,7 +18,7 @@ import type {
 import { InputError } from '../base/input-error.ts';
 import { FieldReader, type Fields, type Spellings } from './field-reader.ts';
 import { CONCLUSION_IDS, guidelineNumberOf, isFingerprint, isItemId, isReservedId, riskIdOf, STATEMENT_IDS } from './ids.ts';
-import { DECISION_TEXT_KEYS, ENTRY_KEYS, FILE_KEYS, MEETING_KEYS, STATEMENT_KEYS } from './keys.ts';
+import { DECISION_TEXT_KEYS, ENTRY_KEYS, FILE_KEYS, MEETING_KEYS, RECOMMENDATION_KEYS, STATEMENT_KEYS } from './keys.ts';
 import { parseOutcome } from './parse-outcome.ts';
 import { parsePlace, splitNote } from './places.ts';
 import { parseTextTree, type Field, type Problem, type TextTree } from './text-tree.ts';
@@ -152,10 +152,18 @@ class AnswersReader {
   /** Undefined while `text` is blank. */
   #statement(id: StatementEntry['id'], entry: Field | undefined): StatementEntry | undefined {
     if (entry === undefined) return undefined;
-    const fields = this.#fieldsOrShorthand(entry, STATEMENT_KEYS);
+    const fields = this.#fieldsOrShorthand(entry, id === 'recommendation' ? RECOMMENDATION_KEYS : STATEMENT_KEYS);
     const text = this.#read.text(fields.get('text'));
     const common = this.#common(entry, fields);
-    return text === undefined ? undefined : { id, text, ...common };
+    const commit = this.#read.text(fields.get('commit'));
+    if (commit !== undefined && !/^[\da-f]{7,64}$/i.test(commit))
+      this.#read.report(fields.get('commit'), `\`commit\` must be the hash of a commit, not '${commit}'`);
+    return text === undefined ? undefined : { id, text, ...(commit && { commit }), ...this.#knownOutcomes(fields), ...common };
+  }
+
+  #knownOutcomes(fields: Fields): Pick<StatementEntry, 'knownOutcomes'> {
+    const knownOutcomes = this.#read.names(fields.get('knownoutcomes'));
+    return knownOutcomes.length > 0 ? { knownOutcomes } : {};
   }
 
   /** Undefined while `verdict` is blank. */
@@ -233,7 +241,7 @@ class AnswersReader {
     const texts = this.#read.texts(fields, ['why', 'holds', 'gaps', 'next']);
     const risks = this.#read.names(fields.get('risks'));
     const common = this.#common(entry, fields);
-    return rating && { guideline, rating, ...texts, ...(risks.length > 0 && { risks }), ...common };
+    return rating && { guideline, rating, ...texts, ...(risks.length > 0 && { risks }), ...this.#knownOutcomes(fields), ...common };
   }
 
   #itemAnswer(item: string, entry: Field): ItemAnswer | undefined {

@@ -54,6 +54,7 @@ export function contentOf(section: Section, id: string, values: EntryValues): Co
     places: values.places?.map(placeValue),
     evidence: values.evidence?.map((text) => text.trim()).filter((text) => text !== ''),
     risks: [...new Set(values.risks)],
+    knownOutcomes: [...new Set(values.knownOutcomes)],
     usedBy: [...new Set(values.usedBy?.flatMap((name) => name.trim() || []))],
     also: [...new Set(values.also)].filter((other) => other !== id),
   };

@@ -21,7 +21,7 @@ const traits = object({ scope: text, code: text, target: text }, { reaches: text
 const hotspot = object({ fingerprint: text, status: text, question: text, items: list(text), location }, { services: list(text) });
 const citation = object(
   { path: text, line: integer },
-  { endLine: integer, note: text, inline: text, excerpt: object({ firstLine: integer, lines: list(text) }) },
+  { endLine: integer, note: text, inline: text, lost: flag, change: text, excerpt: object({ firstLine: integer, lines: list(text) }) },
 );
 const outcome = object(
   { status: { enum: ['rejected', 'accepted', 'fixed'] } },
@@ -57,8 +57,9 @@ const reviewerRisk = (required: Fields = {}): Schema =>
       stale: flag,
     },
   );
+const closedSince = list(object({ id: text, number: integer, status: text }));
 const conclusionPart = (required: Fields, optional: Fields = {}): Schema =>
-  object({ ...required, citations: list(citation), entry: place }, { ...optional, ...people, proposed: flag, stale: flag });
+  object({ ...required, citations: list(citation), entry: place }, { ...optional, ...people, closedSince, proposed: flag, stale: flag });
 const rating = conclusionPart(
   { rating: { enum: ['met', 'partly', 'not met', 'n/a', 'unknown'] } },
   { why: text, holds: text, gaps: text, next: text, risks: list(text), closedRisks: list(text) },
@@ -106,7 +107,7 @@ const STORED_REVIEW = object(
     reviewerRisks: list(reviewerRisk()),
     closedRisks: list(reviewerRisk({ outcome })),
     triage: list(triage),
-    conclusion: object({}, { recommendation: conclusionPart({ text }), meeting }),
+    conclusion: object({}, { recommendation: conclusionPart({ text }, { commit: text }), meeting }),
     decisions: list(decision),
     plannedActions: list(plannedAction),
     namedDependencies: list(namedDependency),

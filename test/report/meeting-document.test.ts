@@ -48,7 +48,7 @@ it.each(Object.entries(FORMATS))(
 
 it("opens with the design faults in the reviewer's order, and lists exposures apart", () => {
   expect(toMarkdown(draft).split('\n## ')[0]?.split('\n').filter(Boolean).slice(1)).toEqual([
-    'Against the ten guidelines · 2027-01-15 · a draft until the team confirms it',
+    'Against the ten guidelines · reviewed 2027-01-04 · printed 2027-01-15 · a draft until the team confirms it',
     '**Recommendation: Do not launch.** A timeout is taken for a failure',
     '1. **Fault urgent.** (R4, critical)',
     '2. **Customers pay twice.** (R1, high; see D1)',

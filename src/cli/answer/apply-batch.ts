@@ -6,6 +6,7 @@ import { citeTyped } from './cited-places.ts';
 import { keyOf, type Entry } from './entries.ts';
 import { Numbering } from './numbering.ts';
 import { mapEntries, type Malformed, type Request } from './request.ts';
+import { withReviewedState } from './reviewed-state.ts';
 import { RiskLinks } from './risk-links.ts';
 import { printedId } from './subjects.ts';
 
@@ -40,7 +41,7 @@ export function applyBatch(before: readonly Entry[], typed: readonly (Request | 
       notes: [...(change.notes ?? []), ...links.follow(change, step.request)],
     })),
   );
-  return { entries: numbering.numbered(links.entries), changes: changes.flat() };
+  return { entries: withReviewedState(before, numbering.numbered(links.entries), steps, context), changes: changes.flat() };
 }
 
 /** A wrong place or risk does not hide the other faults of its request. */

@@ -14,6 +14,8 @@ import { hasChosenId, isSystemRisk, ownPlaces, printedId, subjectsOf, type Subje
 export interface Context extends ReviewedCode {
   readonly author: string | undefined;
   readonly date: string;
+  /** The commit that is checked out. */
+  readonly head: () => string | undefined;
 }
 
 export interface Change {

@@ -71,7 +71,7 @@ export class Recorder {
 
   /** Who signs an entry that names nobody. */
   author(): string | undefined {
-    return (this.#author ??= this.file().by ?? gitUserName(this.code.root, this.#session.io));
+    return (this.#author ??= this.file().by ?? gitValue(this.code.root, ['config', '--get', 'user.name'], this.#session.io));
   }
 
   signAs(author: string): void {
@@ -111,7 +111,8 @@ export class Recorder {
   }
 
   context(): Context {
-    return { ...this.code, review: this.#review, author: this.author(), date: this.date };
+    const head = (): string | undefined => gitValue(this.code.root, ['rev-parse', '--verify', '--quiet', 'HEAD'], this.#session.io);
+    return { ...this.code, head, review: this.#review, author: this.author(), date: this.date };
   }
 
   /** Writes all of the requests, or throws and writes none. */
@@ -155,11 +156,11 @@ function outcomeOf(change: Change, review: Review | undefined, marksExposure: bo
   };
 }
 
-function gitUserName(root: string, { env }: Io): string | undefined {
+function gitValue(root: string, args: Parameters<typeof git>[1], { env }: Io): string | undefined {
   try {
-    return git(root, ['config', '--get', 'user.name'], env).stdout.trim() || undefined;
+    return git(root, args, env).stdout.trim() || undefined;
   } catch (error) {
-    // Without git, an entry that needs an author asks for --by.
+    // Without git, no commit is stored, and an entry that needs an author asks for --by.
     if (error instanceof InputError) return undefined;
     throw error;
   }

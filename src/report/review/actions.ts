@@ -35,7 +35,7 @@ export function actionCells(work: PlannedAction | Decision | Action, review: Rec
     const risk = review.reviewerRisks?.find(({ id }) => id === work.id) ?? work;
     const title = spaced(titleOf(risk, markup), place(work.at), work.stale && badge('recheck', 'partial'));
     const fix = work.fix && `Fix: ${prose(work.fix, risk, markup)}`;
-    return [stacked(markup, title, fix), text(labelOf('R', risk)), '', '', '', ...assignment];
+    return [stacked(markup, title, fix), text(riskLabels({ risks: [work.id] }, review)), '', '', '', ...assignment];
   }
   const say = (words: string | undefined): string => prose(words, work, markup);
   const risks = text(riskLabels(work, review));

@@ -5,7 +5,7 @@ import { assignmentLine } from './assignment.ts';
 import type { Markup, Row, Section } from './markup.ts';
 import { countEach, placeLabel } from './phrases.ts';
 import { marks, prose, spaced, titleOf } from './prose.ts';
-import { outcomeSentence, recordedBy } from './risks.ts';
+import { outcomeSentence, placesOf, recordedBy } from './risks.ts';
 
 export const OUTCOMES: readonly Outcome[] = ['rejected', 'accepted', 'fixed'];
 
@@ -27,9 +27,9 @@ export function closedRiskSection({ closedRisks = [] }: Review, markup: Markup):
 
 function closedRiskRow(risk: ClosedRisk, markup: Markup): Row {
   const { text, code, bold, place } = markup;
-  const { id, reason, at, also, outcome, problem = '', services } = risk;
+  const { id, reason, outcome, problem = '', services } = risk;
   // A fix may have removed these lines, so they get no link.
-  const places = [at, ...also].map((one) => (outcome.status === 'fixed' ? code(placeLabel(one)) : place(one)));
+  const places = placesOf(risk).map((one) => (outcome.status === 'fixed' ? code(placeLabel(one)) : place(one)));
   const cells = [
     [spaced(bold(titleOf(risk, markup)), marks(risk, markup)), prose(reason, risk, markup), text(recordedBy(risk))],
     [...places, `id ${code(id)}`],

@@ -29,7 +29,9 @@ export function tailOf(entry: Provenance, markup: Markup): string {
 }
 
 export function dependencyCells(peer: NamedDependency, markup: Markup): readonly string[] {
-  const [name = '', ...rest] = [peer.name, peer.role, peer.outage].map((words) => prose(words, peer, markup));
+  // A dependency can be called R2.
+  const name = prose(peer.name, peer, { ...markup, riskStates: new Map() });
+  const rest = [peer.role, peer.outage].map((words) => prose(words, peer, markup));
   return [spaced(markup.bold(name), tailOf(peer, markup)), ...rest];
 }
 

@@ -12,11 +12,15 @@ export function subjectOf({ repository, service }: Review): string {
 /** Empty outside git. The answers file is no part of the reviewed code. */
 export function commitOf({ repository: { commit, uncommitted } }: Review): string {
   const isEdited = uncommitted?.some((path) => !/^design-review\.ya?ml$/.test(path));
-  return commit === undefined ? '' : `commit ${commit.slice(0, 12)}${isEdited ? ' with uncommitted changes' : ''}`;
+  return commit === undefined ? '' : `${shortCommit(commit)}${isEdited ? ' with uncommitted changes' : ''}`;
 }
 
-export function bylineOf(review: Review): string {
-  return [review.date, commitOf(review), `by ${review.tool.name} ${review.tool.version}.`].filter(Boolean).join(', ');
+export function shortCommit(hash: string): string {
+  return `commit ${hash.slice(0, 12)}`;
+}
+
+export function bylineOf(review: Review, age: readonly string[] = [review.date, commitOf(review)]): string {
+  return [...age, `by ${review.tool.name} ${review.tool.version}.`].filter(Boolean).join(', ');
 }
 
 /** Sentences on what the verdicts rest on, besides the rules. */

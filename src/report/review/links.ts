@@ -3,6 +3,7 @@ import type { CitedLines, Repository } from '../../../checklist/index.ts';
 import { toUri } from '../sarif-location.ts';
 import type { Markup } from './markup.ts';
 import { placeLabel } from './phrases.ts';
+import type { RiskPlace } from './risks.ts';
 
 /** Names that say nothing without their folder. */
 const GENERIC_NAME = /^(?:index|route|page)\.[^/]+$/;
@@ -10,11 +11,11 @@ const GENERIC_NAME = /^(?:index|route|page)\.[^/]+$/;
 /** The lines on the forge. Where it lacks them, the link starts at `base`: the path from the report's folder to the repository. */
 export function placeUrl(
   { files, uncommitted }: Repository,
-  { path, line, endLine = line }: CitedLines,
+  { path, line, endLine = line, lost }: RiskPlace,
   base?: string,
 ): string | undefined {
   const start = files === undefined || uncommitted?.includes(path) ? base && `${toUri(base)}/` : files;
-  if (start === undefined || /^\.$|^\/|(?:^|\/)\.\.\//.test(path)) return undefined;
+  if (lost || start === undefined || /^\.$|^\/|(?:^|\/)\.\.\//.test(path)) return undefined;
   // A parenthesis would end a Markdown link.
   return `${start}${toUri(path)}#L${line}${endLine > line ? `-L${endLine}` : ''}`.replaceAll('(', '%28').replaceAll(')', '%29');
 }

@@ -4,12 +4,13 @@ import { itemEntry } from './appendix/checklist.ts';
 import { groupBlocks, guidelineTitle } from './appendix/item-groups.ts';
 import { authorOf } from './assignment.ts';
 import { changeCounts } from './changes.ts';
-import { RATING_COLUMNS, ratingCells } from './conclusion.ts';
+import { hasConclusion, RATING_COLUMNS, ratingCells } from './conclusion.ts';
 import { bylineOf, subjectOf, verdictNotes } from './heading.ts';
 import { riskLabels } from './labels.ts';
 import { markdownMarkup, markdownPage } from './markdown-markup.ts';
 import { withContent, type Markup, type PageOptions } from './markup.ts';
 import { VERDICT_LEGEND } from './phrases.ts';
+import { ageOf, progressOf } from './progress.ts';
 import { marks, spaced, stacked } from './prose.ts';
 import { riskItem } from './risk-items.ts';
 
@@ -19,7 +20,11 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
   const { text, strong, list } = markup;
   const { changes, guidelines, reviewerRisks = [] } = review;
   const sections = withContent([
-    { id: 'notes', title: '', blocks: [changes ? strong(changeCounts(changes)) : '', text(verdictNotes(review).join(' '))] },
+    {
+      id: 'notes',
+      title: '',
+      blocks: [changes ? strong(changeCounts(changes)) : '', text(verdictNotes(review).join(' ')), text(progressOf(review))],
+    },
     ...guidelines.map((guideline) => ({
       id: `g${guideline.number}`,
       title: `${guidelineTitle(guideline)}: ${markup.verdict(guideline.verdict)}`,
@@ -35,7 +40,7 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
   ]);
   return markdownPage({
     title: `Design review checklist: ${subjectOf(review)}`,
-    byline: `${bylineOf(review)} ${review.statement}`,
+    byline: `${bylineOf(review, hasConclusion(review) ? ageOf(review) : undefined)} ${review.statement}`,
     sections,
   });
 }

@@ -1,6 +1,7 @@
 import type { ItemVerdict, Review } from '../../../checklist/index.ts';
 import { code, section, table, text } from '../markdown-text.ts';
 import { ticketUrl } from './assignment.ts';
+import { riskStates, type RecordedRisks } from './labels.ts';
 import { placeUrl } from './links.ts';
 import type { ListItem, Markup, Page } from './markup.ts';
 import { placeLabel } from './phrases.ts';
@@ -16,9 +17,10 @@ const SYMBOLS: Readonly<Record<ItemVerdict, string>> = {
 };
 
 /** Writes the parts of a review as GitHub-flavoured Markdown. */
-export function markdownMarkup({ repository }: Pick<Review, 'repository'>, base?: string): Markup {
+export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repository'> & RecordedRisks, base?: string): Markup {
   const link = (label: string, url: string | undefined): string => (url === undefined ? label : `[${label}](${url})`);
   return {
+    riskStates: riskStates(risks),
     concise: true,
     limits: { evidence: 10, rows: 60 },
     text,

@@ -44,6 +44,8 @@ export interface PageOptions {
 export interface Markup {
   /** The page says that it is a draft, so only confirmed entries are marked. */
   readonly isDraft?: boolean;
+  /** Marks for the labels of risks in reviewers' texts, by number. */
+  readonly riskStates?: ReadonlyMap<number, string>;
   /** The format has no links to set a citation apart, and does not print the title of a table's first column. */
   readonly isPlain?: boolean;
   /** The format is read from top to bottom, without links or filters, so its details leave out what it has stated. */

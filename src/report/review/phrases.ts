@@ -35,7 +35,8 @@ export const IMPACTS: Readonly<Record<SystemRisk['impact'], string>> = {
 };
 
 /** `path:line` or `path:first-last`. The path `.` stands for the whole repository. */
-export function placeLabel({ path, line, endLine = line }: CitedLines): string {
+export function placeLabel({ path, line, endLine = line, lost }: CitedLines & { readonly lost?: boolean }): string {
+  if (lost) return `${path} (place lost)`;
   if (path === '.') return 'the repository';
   return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
 }

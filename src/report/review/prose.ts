@@ -1,16 +1,18 @@
 /** A reviewer's text as markup, with its citations at today's lines. */
-import type { ResolvedCitation, ReviewerRisk } from '../../../checklist/index.ts';
+import type { Provenance, ResolvedCitation, ReviewerRisk } from '../../../checklist/index.ts';
 import { parseReviewerText, type TextSpan } from '../../base/reviewer-text.ts';
+import { withRiskStates } from './labels.ts';
 import type { Markup } from './markup.ts';
 import { oneLine, placeLabel } from './phrases.ts';
 import { OUTCOME_MARKS, type RiskPlace } from './risks.ts';
 
 /** The entry that a text belongs to. */
-export type Entry = Partial<Pick<ReviewerRisk, 'id' | 'citations' | 'proposed' | 'proposedOutcome' | 'stale'>>;
+export type Entry = Partial<Pick<ReviewerRisk, 'id' | 'citations' | 'proposed' | 'proposedOutcome' | 'stale'>> &
+  Pick<Provenance, 'closedSince'>;
 
 function lineOf(spans: readonly TextSpan[], { citations = [] }: Entry, markup: Markup): string {
   const written = spans.map(({ kind, value }, index) => {
-    if (kind === 'text') return markup.text(value);
+    if (kind === 'text') return markup.text(withRiskStates(value, markup.riskStates));
     // The backticks of two touching spans would pair up differently in Markdown.
     const gap = index > 0 && spans[index - 1]?.kind !== 'text' ? ' ' : '';
     if (kind === 'code') return gap + markup.code(value);
@@ -60,12 +62,13 @@ export function otherPlaces(places: readonly RiskPlace[], markup: Markup): strin
   return listed.length > 0 ? `(${listed.join('; ')})` : '';
 }
 
-/** The badges of an entry: `draft` or `confirmed` where it differs from the page, a proposed outcome, and `recheck`. */
-export function marks({ proposed = false, proposedOutcome, stale }: Entry, { badge, isDraft = false }: Markup): string {
+/** The badges of an entry: `draft` or `confirmed` where it differs from the page, a proposed outcome, `recheck` and `outdated`. */
+export function marks({ proposed = false, proposedOutcome, stale, closedSince }: Entry, { badge, isDraft = false }: Markup): string {
   return spaced(
     proposed !== isDraft && (proposed ? badge('draft', 'review') : badge('confirmed', 'pass')),
     proposedOutcome && badge(OUTCOME_MARKS[proposedOutcome.status], 'review'),
     stale && badge('recheck', 'partial'),
+    closedSince && badge(`outdated: ${closedSince.map(({ number, status }) => `R${number} ${status}`).join(', ')}`, 'partial'),
   );
 }
 

@@ -45,5 +45,5 @@ export function riskItem(risk: RankedRisk, markup: Markup): ListItem {
 
 function placeLines(risk: RankedRisk, markup: Markup): readonly string[] {
   if (!isFromReviewer(risk)) return [markup.place(risk.at) + andMore(risk.count) + markup.source(risk.at, risk)];
-  return placesOf(risk).map((cited) => placePrefix(risk) + citedPlace(cited, markup) + markup.source(cited, risk));
+  return placesOf(risk).map((cited) => (cited.lost ? '' : placePrefix(risk)) + citedPlace(cited, markup) + markup.source(cited, risk));
 }

@@ -18,6 +18,11 @@ export function isFromReviewer(risk: RankedRisk): risk is ReviewerRisk {
   return 'origin' in risk;
 }
 
+/** It still decides verdicts, but a page does not present it as open. */
+export function isProposedFixed(risk: RankedRisk): boolean {
+  return isFromReviewer(risk) && risk.proposedOutcome?.status === 'fixed';
+}
+
 export function isSerious({ severity }: RankedRisk): boolean {
   return severity === 'critical' || severity === 'high';
 }
@@ -69,9 +74,10 @@ export function dismissalReason({ proposedDismissal }: Pick<SystemRisk, 'propose
   return proposedDismissal === undefined ? '' : `Reason to dismiss: ${asSentence(proposedDismissal)}`;
 }
 
-/** Precedes the place of a risk that cites no code, so that its entry is not taken for the fault. */
+/** Precedes the place of a risk that has none in the code, so that its entry is not taken for the fault. */
 export function placePrefix(risk: RankedRisk): string {
-  return isFromReviewer(risk) && risk.citations.length === 0 && risk.at.path === risk.entry.path ? 'Recorded in ' : '';
+  if (!isFromReviewer(risk) || risk.at.path !== risk.entry.path) return '';
+  return risk.citations.some(({ lost }) => lost) ? 'Place lost; recorded in ' : 'Recorded in ';
 }
 
 /** `By Ada on 2027-01-31: high, item 4.6.` */
@@ -82,11 +88,14 @@ export function recordedBy(risk: ReviewerRisk | ClosedRisk): string {
   return oneLine(`By ${authorOf(risk)}${date}: ${severity}${item}.`);
 }
 
-export type RiskPlace = Pick<ResolvedCitation, 'path' | 'line' | 'endLine' | 'note' | 'inline' | 'excerpt'>;
+export type RiskPlace = Pick<ResolvedCitation, 'path' | 'line' | 'endLine' | 'note' | 'inline' | 'excerpt' | 'lost'>;
 
 /** The places that a risk cites, and those that it has from its hotspots or its entry. */
-export function placesOf({ citations, at, also }: ReviewerRisk): readonly RiskPlace[] {
-  const uncited = [at, ...also].filter(({ path, line }) => !citations.some((cited) => cited.path === path && cited.line === line));
+export function placesOf({ citations, at, also, entry }: ReviewerRisk | ClosedRisk): readonly RiskPlace[] {
+  if (citations.length > 0 && at.path === entry.path) return citations;
+  const uncited = [at, ...also].filter(
+    ({ path, line }) => !citations.some((cited) => !cited.lost && cited.path === path && cited.line === line),
+  );
   return [...citations, ...uncited];
 }
 

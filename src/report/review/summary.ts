@@ -6,6 +6,7 @@ import { wrap } from '../wrap.ts';
 import { changeSections } from './changes.ts';
 import { hasConclusion } from './conclusion.ts';
 import { openingPage } from './evidence/opening-page.ts';
+import { riskStates } from './labels.ts';
 import { withContent, type Page, type PageOptions } from './markup.ts';
 import { meetingDocument } from './meeting/document.ts';
 import { peersOfEdge, serviceMap, type ServiceMap } from './service-map.ts';
@@ -22,7 +23,7 @@ const ARROWS = { out: '→', in: '←', both: '↔' } as const;
 /** The meeting document, or the opening page of the evidence with the reviewers' other risks, for a terminal. */
 export function toSummary(review: Review, { colours, width, evidence = false }: SummaryOptions): string {
   const palette = createPalette(colours);
-  const markup = terminalMarkup(palette, width);
+  const markup = { ...terminalMarkup(palette, width), riskStates: riskStates(review) };
   const draw = (map: ServiceMap): string => mapLines(map, palette, width).join('\n');
   const heading = (title: string): string => title && `${wrap(markup.strong(title), width)}\n`;
   const print = (page: Page, sections = page.sections): string => {

@@ -5,13 +5,16 @@ import { changeCounts } from '../changes.ts';
 import { hasConclusion } from '../conclusion.ts';
 import type { Markup, Section } from '../markup.ts';
 import { countEach, SEVERITIES } from '../phrases.ts';
+import { progressOf } from '../progress.ts';
 import { spaced } from '../prose.ts';
-import { isFromReviewer } from '../risks.ts';
+import { isFromReviewer, isProposedFixed } from '../risks.ts';
 
-export function summaryPart(review: Review, ranked: readonly RankedRisk[], { code, strong, paragraph, link }: Markup): Section {
-  const recorded = ranked.filter(isFromReviewer);
+export function summaryPart(review: Review, ranked: readonly RankedRisk[], { text, code, strong, paragraph, link }: Markup): Section {
+  const recorded = ranked.filter((risk) => isFromReviewer(risk) && !isProposedFixed(risk));
+  const wasRead = ranked.some(isFromReviewer) || review.closedRisks !== undefined;
+  const progress = progressOf(review);
   const found = ranked.filter((risk) => !isFromReviewer(risk));
-  const lacks = recorded.length > 0 ? 'No reviewer has recorded a conclusion' : 'No reviewer has read the code';
+  const lacks = wasRead ? 'No reviewer has recorded a conclusion' : 'No reviewer has read the code';
   const advice = hasConclusion(review)
     ? `The reviewer's conclusion is in the meeting document, which ${code('fallacies review')} prints.`
     : `${lacks}, and the rules miss most lock, clock and idempotency bugs. For a recommendation, decisions and ratings, ` +
@@ -20,6 +23,7 @@ export function summaryPart(review: Review, ranked: readonly RankedRisk[], { cod
   const blocks = [
     `${strong('Evidence only.')} ${advice}`,
     spaced(recorded.length > 0 && `Reviewers recorded ${tally(recorded)}.`, `The rules found ${ofRules}.`),
+    progress && spaced(strong('Progress.'), text(progress)),
     review.changes ? link(strong(changeCounts(review.changes)), 'changes') : '',
   ];
   return { id: 'summary', title: 'Summary', blocks: blocks.map(paragraph) };

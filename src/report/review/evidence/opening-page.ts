@@ -5,7 +5,7 @@ import { actionTable } from '../actions.ts';
 import { bylineOf, subjectOf } from '../heading.ts';
 import { withContent, type ListItem, type Markup, type Page, type Section } from '../markup.ts';
 import { riskItem } from '../risk-items.ts';
-import { isFromReviewer, isSerious, risksByRank } from '../risks.ts';
+import { isFromReviewer, isProposedFixed, isSerious, risksByRank } from '../risks.ts';
 import { summaryPart } from './counts.ts';
 import { guidelinePart } from './guidelines.ts';
 import { outageBlocks } from './outages.ts';
@@ -48,6 +48,7 @@ export function openingPage(review: Review, markup: Markup, map: readonly string
 
 /** The reviewers' risks can fill the five ranks of `firstPage`, which must not hide a critical finding. */
 function mustLead(risk: RankedRisk): boolean {
+  if (isProposedFixed(risk)) return false;
   return risk.firstPage === true || (isFromReviewer(risk) ? isSerious(risk) : risk.severity === 'critical');
 }
 

@@ -1,5 +1,6 @@
 import type { RankedRisk, Review } from '../../../../checklist/index.ts';
 import { ticketUrl } from '../assignment.ts';
+import { riskStates, type RecordedRisks } from '../labels.ts';
 import { placeUrl } from '../links.ts';
 import type { ListItem, Markup, Row, Section, Tags } from '../markup.ts';
 import { placeLabel } from '../phrases.ts';
@@ -10,7 +11,7 @@ import { collapsedCode } from './excerpts.ts';
 
 /** Writes the parts of a review as HTML. Only the `explained` rules are linked. */
 export function htmlMarkup(
-  { repository, services = [] }: Pick<Review, 'repository' | 'services'>,
+  { repository, services = [], ...risks }: Pick<Review, 'repository' | 'services'> & RecordedRisks,
   explained: ReadonlySet<string>,
   excerpt: Markup['excerpt'],
   base?: string,
@@ -41,6 +42,7 @@ export function htmlMarkup(
   }
 
   return {
+    riskStates: riskStates(risks),
     concise: false,
     limits: { evidence: 200, rows: 500 },
     text: escapeHtml,

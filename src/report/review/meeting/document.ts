@@ -2,8 +2,9 @@
 import type { Provenance, Review, ReviewerStatement } from '../../../../checklist/index.ts';
 import { changeSections } from '../changes.ts';
 import { concludedEntries, DEPENDENCY_COLUMNS, dependencyCells, tailOf } from '../conclusion.ts';
-import { commitOf, subjectOf } from '../heading.ts';
+import { subjectOf } from '../heading.ts';
 import { filledTable, withContent, type Markup, type Page } from '../markup.ts';
+import { ageOf } from '../progress.ts';
 import { proseBlocks } from '../prose.ts';
 import type { ServiceMap } from '../service-map.ts';
 import { agendaBlocks } from './agenda.ts';
@@ -39,7 +40,7 @@ export function meetingDocument(review: Review, format: Markup, draw: (map: Serv
   ]);
   return {
     title: `Design review: ${subjectOf(review)}`,
-    byline: ['Against the ten guidelines', review.date, commitOf(review), status].filter(Boolean).join(' · '),
+    byline: ['Against the ten guidelines', ...ageOf(review), status].filter(Boolean).join(' · '),
     sections: sections.map((section) => ({ ...section, id: `doc-${section.id}` })),
   };
 }

@@ -5,9 +5,10 @@ import { tailOf } from '../conclusion.ts';
 import { labelOf, labelsNaming } from '../labels.ts';
 import type { ListItem, Markup } from '../markup.ts';
 import { countEach, oneLine } from '../phrases.ts';
+import { progressOf } from '../progress.ts';
 import { prose, proseBlocks, spaced, titleOf } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
-import { isFromReviewer, isSerious } from '../risks.ts';
+import { isFromReviewer, isProposedFixed, isSerious } from '../risks.ts';
 import type { Plan } from './plan.ts';
 import { anchorOf } from './risks.ts';
 
@@ -25,13 +26,16 @@ export function openingBlocks({ review, risks, decisions }: Plan, markup: Markup
     return { content: spaced(bold(titleOf(risk, markup)), facts, riskMarks(risk, markup)) };
   };
   const isExposure = (risk: RankedRisk): boolean => isFromReviewer(risk) && risk.exposure === true;
-  const faults = risks.filter((risk) => !isExposure(risk));
-  const exposures = risks.filter(isExposure).filter(isSerious);
+  const open = risks.filter((risk) => !isProposedFixed(risk));
+  const faults = open.filter((risk) => !isExposure(risk));
+  const exposures = open.filter(isExposure).filter(isSerious);
   const critical = faults.flatMap((risk) => (isFromReviewer(risk) && risk.severity === 'critical' ? labelOf('R', risk) : [])).join(', ');
   const urgent = exposures.length > 0 ? `:${critical && ` ${critical}, and also:`}` : critical && `: ${critical}.`;
   const ratings = guidelines.map(({ rating }) => rating?.rating ?? 'not rated');
   const rated = guidelines.some(({ rating }) => rating) && `Guidelines: ${countEach(RATINGS, ratings).replace('partly', 'partly met')}.`;
+  const progress = progressOf(review);
   return [
+    paragraph(progress && spaced(strong('Progress.'), text(progress))),
     ...(conclusion?.recommendation ? recommendationBlocks(conclusion.recommendation, markup) : []),
     paragraph(service !== undefined && conclusion?.recommendation ? 'The recommendation covers the whole repository.' : ''),
     list(faults.slice(0, OPENING_RISKS).map(item), true),
@@ -43,7 +47,9 @@ export function openingBlocks({ review, risks, decisions }: Plan, markup: Markup
 
 function recommendationBlocks(statement: ReviewerStatement, markup: Markup): readonly string[] {
   const [verdict = ''] = FIRST_SENTENCE.exec(statement.text) ?? [];
-  const lead = markup.bold(spaced('Recommendation:', prose(oneLine(verdict), statement, markup)));
+  const lead = markup.bold(
+    spaced(statement.closedSince ? 'Outdated recommendation:' : 'Recommendation:', prose(oneLine(verdict), statement, markup)),
+  );
   const tail = tailOf(statement, markup);
   const blocks = proseBlocks(statement.text.slice(verdict.length), statement, markup, lead, tail);
   return blocks.length > 0 ? blocks : [markup.paragraph(spaced(lead, tail))];

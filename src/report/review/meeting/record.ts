@@ -2,7 +2,7 @@
 import type { Action, MeetingOutcome, MeetingVerdict } from '../../../../checklist/index.ts';
 import { actionTable, isAssigned } from '../actions.ts';
 import { decidedCell, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
-import { labelOf, labelsNaming, riskLabels } from '../labels.ts';
+import { hasNoOpenRisk, labelOf, labelsNaming, riskLabels } from '../labels.ts';
 import { filledTable, type Markup } from '../markup.ts';
 import { capitalised } from '../phrases.ts';
 import { marks, prose, proseBlocks, spaced } from '../prose.ts';
@@ -25,7 +25,7 @@ export function checklistBlocks({ review, decisions }: Plan, markup: Markup): re
     const verdict = spaced(strong(capitalised(rating.rating)), marks(rating, markup));
     return {
       cells: [
-        rating.proposed || rating.stale ? '☐' : '☑',
+        rating.proposed || rating.stale || rating.closedSince ? '☐' : '☑',
         guideline,
         verdict,
         ...cells.with(-1, spaced(cells.at(-1), see && `See ${see}.`)),
@@ -42,7 +42,14 @@ export function recordBlocks(plan: Plan, markup: Markup): readonly string[] {
   const { strong, paragraph } = markup;
   const { conclusion: { meeting } = {}, plannedActions = [] } = plan.review;
   const rows = plan.decisions.map((one) => ({
-    cells: [`${strong(`${labelOf('D', one)}.`)} ${prose(one.question, one, markup)}`, decidedCell(one, markup)],
+    cells: [
+      spaced(
+        strong(`${labelOf('D', one)}.`),
+        prose(one.question, one, markup),
+        hasNoOpenRisk(one, plan.review) && markup.badge('no open risk', 'pass'),
+      ),
+      decidedCell(one, markup),
+    ],
   }));
   const head = ['Decision', 'Accept, amend or defer', 'Reason, and who accepts the remaining risk'];
   const blocking = plannedActions.filter(({ blocks }) => blocks).map((action) => spaced(labelOf('A', action), action.done && '(done)'));

@@ -3,12 +3,12 @@ import type { Decision, RankedRisk } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { dueCell, ownerCell } from '../assignment.ts';
 import { DECISION_FIELDS, tailOf } from '../conclusion.ts';
-import { labelOf, labelsNaming, riskLabels } from '../labels.ts';
+import { hasNoOpenRisk, labelOf, labelsNaming, riskLabels } from '../labels.ts';
 import { filledTable, type ListItem, type Markup } from '../markup.ts';
 import { andMore, capitalised } from '../phrases.ts';
 import { marks, otherPlaces, prose, proseBlocks, spaced, stacked, titleOf } from '../prose.ts';
 import { remarksOn, riskAnchor, riskMarks } from '../risk-items.ts';
-import { isFromReviewer, isSerious, outcomeSentence, placePrefix, placesOf, reasonOf } from '../risks.ts';
+import { isFromReviewer, isProposedFixed, isSerious, outcomeSentence, placesOf, reasonOf } from '../risks.ts';
 import type { Plan } from './plan.ts';
 
 export function anchorOf(risk: RankedRisk): string {
@@ -17,8 +17,13 @@ export function anchorOf(risk: RankedRisk): string {
 
 /** What follows the title of a risk. */
 function account(risk: RankedRisk, markup: Markup): string {
-  const places = isFromReviewer(risk) ? otherPlaces(placesOf(risk), markup) : markup.place(risk.at) + andMore(risk.count);
-  return spaced(riskMarks(risk, markup), prose(reasonOf(risk), risk, markup), placePrefix(risk) === '' && places, remarksOn(risk, markup));
+  const places = isFromReviewer(risk)
+    ? otherPlaces(
+        placesOf(risk).filter(({ path }) => path !== risk.entry.path),
+        markup,
+      )
+    : markup.place(risk.at) + andMore(risk.count);
+  return spaced(riskMarks(risk, markup), prose(reasonOf(risk), risk, markup), places, remarksOn(risk, markup));
 }
 
 export function statedRisk(risk: RankedRisk, withFix: boolean, markup: Markup): ListItem {
@@ -41,18 +46,23 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
   const items = named.map((risk) => {
     const first = plan.decisions.find(({ risks }) => risks.includes(risk.id)) ?? decision;
     if (first === decision) return statedRisk(risk, !hasAction(risk, plan), markup);
-    return { content: `${strong(`${labelOf('R', risk)}.`)} ${titleOf(risk, markup)} See ${link(labelOf('D', first), anchorOf(risk))}.` };
+    return {
+      content: `${strong(`${riskLabels({ risks: [risk.id] }, plan.review)}.`)} ${titleOf(risk, markup)} See ${link(labelOf('D', first), anchorOf(risk))}.`,
+    };
   });
-  const closed = riskLabels({ ...decision, risks: [] }, plan.review);
+  const closed = riskLabels({ ...decision, risks: named.filter(isProposedFixed).map(({ id }) => id) }, plan.review);
   const tests = (plan.review.plannedActions ?? [])
     .filter(({ doneWhen, risks }) => doneWhen !== undefined && risks.some((id) => decision.risks.includes(id)))
     .map((action) => `${prose(action.doneWhen, action, markup)} (${text(labelOf('A', action))})`);
   return [
     heading(`${label}. ${prose(decision.question, decision, markup)}`, `doc-${label}`),
+    paragraph(
+      spaced(closed && text(`No longer open: ${closed}.`), hasNoOpenRisk(decision, plan.review) && 'This decision is off the agenda.'),
+    ),
     ...field('Scenario', decision.scenario),
     paragraph(decision.scenario && items.length > 0 ? strong('Risks.') : ''),
     list(items),
-    paragraph(spaced(closed && text(`No longer open: ${closed}.`), tailOf(decision, markup))),
+    paragraph(tailOf(decision, markup)),
     ...DECISION_FIELDS.flatMap(([key, name]) => field(name, decision[key])),
     paragraph(tests.length > 0 ? spaced(strong('Done when.'), ...tests) : ''),
     ...field(decision.proposed ? 'Proposed outcome' : 'Decided', decision.decided),
@@ -74,7 +84,11 @@ export function backlogBlocks({ backlog, review }: Plan, markup: Markup): readon
 
 export function decisionFixes(plan: Plan, markup: Markup): string {
   const risks = plan.risks.filter((risk) => risk.fix && hasAction(risk, plan) && labelsNaming('D', plan.decisions, [risk.id]));
-  return markup.list(risks.map((risk) => ({ content: `${markup.strong(`${labelOf('R', risk)}.`)} ${prose(risk.fix, risk, markup)}` })));
+  return markup.list(
+    risks.map((risk) => ({
+      content: `${markup.strong(`${riskLabels({ risks: [risk.id] }, plan.review)}.`)} ${prose(risk.fix, risk, markup)}`,
+    })),
+  );
 }
 
 export function closedRiskList({ review: { closedRisks = [] } }: Plan, markup: Markup): string {

@@ -3,7 +3,8 @@ import type { MergedDecision, MergedReview, Provenance, Repository, Review } fro
 import { ACTION_COLUMNS, actionCells, isReplaced } from '../actions.ts';
 import { authorOf, dueCell, ownerCell, teamDecision } from '../assignment.ts';
 import { decidedCell, DECISION_FIELDS, DEPENDENCY_COLUMNS, dependencyCells, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
-import { labelOf, riskLabels, type RecordedRisks } from '../labels.ts';
+import { shortCommit } from '../heading.ts';
+import { hasNoOpenRisk, labelOf, riskLabels, type RecordedRisks } from '../labels.ts';
 import type { Markup, Section } from '../markup.ts';
 import { marks, prose, spaced, stacked } from '../prose.ts';
 import { serviceTable, type MarkupFor } from './subjects.ts';
@@ -11,7 +12,7 @@ import { serviceTable, type MarkupFor } from './subjects.ts';
 export function conclusionSections(merged: MergedReview, markupFor: MarkupFor): readonly Section[] {
   const labels = (one: MergedDecision | MergedReview['ratings'][number]): string => riskLabels(one, risksIn(merged, one.repository));
   const recommendations = serviceTable(['Recommendation'], merged.recommendations, markupFor, (one, markup) => [
-    signed(one.text, one, markup),
+    spaced(signed(one.text, one, markup), one.commit && markup.text(`Reviewed at ${shortCommit(one.commit)}.`)),
   ]);
   const meetings = serviceTable(['Outcome of the meeting', 'Why'], merged.meetings, markupFor, (one, markup) => [
     signed(one.verdict, one, markup),
@@ -20,7 +21,11 @@ export function conclusionSections(merged: MergedReview, markupFor: MarkupFor): 
   const decisions = serviceTable(['Decision', 'Risks', 'Decided', 'Owner', 'Due'], merged.decisions, markupFor, (one, markup) => [
     decisionCell(one, markup),
     markup.text(labels(one)),
-    stacked(markup, teamDecision(one) === undefined && 'open', decidedCell(one, markup)),
+    stacked(
+      markup,
+      teamDecision(one) === undefined && (hasNoOpenRisk(one, risksIn(merged, one.repository)) ? 'no open risk' : 'open'),
+      decidedCell(one, markup),
+    ),
     ownerCell(one, 'no owner', markup),
     dueCell(one, markup) || 'no date',
   ]);
@@ -50,7 +55,7 @@ function ofRepository<T extends Pick<Review, 'repository'>>(all: readonly T[], w
 }
 
 /** A label such as R1 holds within one repository. */
-function risksIn({ reports }: MergedReview, repository: Repository): RecordedRisks {
+export function risksIn({ reports }: MergedReview, repository: Repository): RecordedRisks {
   const reviews = reports.flatMap(({ review }) => ofRepository([review], repository));
   return { reviewerRisks: reviews.flatMap((one) => one.reviewerRisks ?? []), closedRisks: reviews.flatMap((one) => one.closedRisks ?? []) };
 }

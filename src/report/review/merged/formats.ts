@@ -3,6 +3,7 @@ import { htmlMarkup, htmlSection } from '../html/markup.ts';
 import { htmlPage } from '../html/page.ts';
 import { STYLE } from '../html/style.ts';
 import { markdownMarkup, markdownPage } from '../markdown-markup.ts';
+import { risksIn } from './conclusions.ts';
 import { mergedPage } from './sections.ts';
 
 const MERGED_STYLE = `${STYLE}
@@ -19,11 +20,11 @@ tr:last-child td { border-bottom: 0; }
 
 /** The merged page as GitHub-flavoured Markdown. */
 export function toMergedMarkdown(merged: MergedReview): string {
-  return markdownPage(mergedPage(merged, (repository) => markdownMarkup({ repository })));
+  return markdownPage(mergedPage(merged, (repository) => markdownMarkup({ repository, ...risksIn(merged, repository) })));
 }
 
 /** The merged page as one HTML file, with no script. */
 export function toMergedHtml(merged: MergedReview): string {
-  const page = mergedPage(merged, (repository) => htmlMarkup({ repository }, new Set(), () => ''));
+  const page = mergedPage(merged, (repository) => htmlMarkup({ repository, ...risksIn(merged, repository) }, new Set(), () => ''));
   return htmlPage({ ...page, main: page.sections.map(htmlSection).join('\n'), style: MERGED_STYLE });
 }

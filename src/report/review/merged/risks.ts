@@ -63,7 +63,9 @@ function reviewerCell(risk: ReviewerRisk, markup: Markup): string {
     markup.bold(titleOf(risk, markup)),
     marks(risk, markup),
   );
-  const [line] = placesOf(risk).map(citedLine);
+  const [line] = placesOf(risk)
+    .filter(({ lost }) => !lost)
+    .map(citedLine);
   const fix = risk.fix && `Fix: ${prose(risk.fix, risk, markup)}`;
   const people = spaced(markup.text(recordedBy(risk)), prose(outcomeProposal(risk), risk, markup), assignmentLine(risk, markup));
   return stacked(markup, spaced(headline, prose(reasonOf(risk), risk, markup)), line && markup.code(line), fix, people);
