@@ -1,6 +1,9 @@
+import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { Review } from '../../checklist/index.ts';
+import type { Io } from '../../src/cli/io.ts';
+import { ownFilesIn } from '../../src/cli/review/tool-output-files.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import { withRiskStates } from '../../src/report/review/labels.ts';
 import { answersText, SIGNED, SYNC } from '../support/answer-project.ts';
@@ -55,6 +58,17 @@ describe('the age of a review', () => {
     const text = await page(root);
     expect(text).toContain('reviewed 2020-01-01, commit not recorded');
     expect(text).toContain('[outdated: R2 fixed]');
+  });
+
+  it.each(['md', 'checklist'])('recognises an aged %s report as its own output', async (format) => {
+    const root = commitAll(await reviewed());
+    write(root, 'docs/README.md', await run(root, ['review', '--format', format]));
+    const isOwn = ownFilesIn(root, {} as Io);
+    expect(
+      readdirSync(`${root}/docs`, { withFileTypes: true })
+        .filter((entry) => isOwn(`${root}/docs`, entry))
+        .map(({ name }) => name),
+    ).toContain('README.md');
   });
 
   it('refuses a commit that is no hash, with its line', async () => {

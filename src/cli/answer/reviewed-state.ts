@@ -34,8 +34,11 @@ export function withReviewedState(
   });
 }
 
-function revises({ confirm, text, rating, why, holds, gaps }: Request): boolean {
-  return confirm === true || (text ?? rating ?? why ?? holds ?? gaps) !== undefined;
+function revises(request: Request): boolean {
+  const { confirm, text, rating, why, holds, gaps } = request;
+  return (
+    confirm === true || ('rechecked' in request && request.rechecked === true) || (text ?? rating ?? why ?? holds ?? gaps) !== undefined
+  );
 }
 
 function risksBehind({ section, id, values: { risks: ids = [] } }: Entry, risks: readonly Entry[]): readonly Entry[] {
