@@ -45,8 +45,8 @@ export function withCurrentPlaces(text: string, citations: readonly ResolvedCita
   return plainText(text, (spelling) => {
     const cited = citations.find(({ inline }) => inline === spelling);
     if (cited === undefined) return spelling;
-    const { path, line, endLine = line, lost } = cited;
-    if (lost) return `${path} (place lost)`;
+    const { path, line, endLine = line, lost, status } = cited;
+    if (lost || status === 'missing') return `${path}, place lost`;
     return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
   });
 }

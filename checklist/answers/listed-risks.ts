@@ -1,9 +1,9 @@
 /** The reviewers' risks for hosts that build no review. */
 import { hash } from 'node:crypto';
 import type { Hotspot } from '../../rules/finding.ts';
-import { plainText } from '../../src/base/reviewer-text.ts';
 import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk, ResolvedCitation } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
+import { withCurrentPlaces } from './cited-code.ts';
 import { definedFields } from './defined-fields.ts';
 import { reviewerRisks, type RecordedRisks, type UnrankedRisk } from './reviewer-risks.ts';
 
@@ -79,14 +79,7 @@ function foundLines({ origin, at, also, entry, citations }: UnrankedRisk, hotspo
 
 function withoutReviewFields(risk: UnrankedRisk): Omit<ListedRisk, 'places' | 'fingerprint'> {
   const { what, reason, fix, citations } = risk;
-  const withCurrentLines = (text: string): string =>
-    plainText(text, (spelling) => {
-      const cited = citations.find(({ inline }) => inline === spelling);
-      if (cited === undefined) return spelling;
-      const { path, line, endLine = line } = cited;
-      if (isLost(cited)) return `${path}, place lost`;
-      return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
-    });
+  const withCurrentLines = (text: string): string => withCurrentPlaces(text, citations);
   return {
     ...definedFields(risk, ['id', 'number', 'exposure', 'origin']),
     what: withCurrentLines(what),
