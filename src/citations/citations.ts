@@ -3,13 +3,15 @@ import { InputError } from '../base/input-error.ts';
 import { remembering } from '../base/memoise-by-key.ts';
 import type { DiskHost } from '../discover/index.ts';
 import { citedFiles, leavesRoot, type CitedFiles } from './cited-files.ts';
-import { formatDigest, parseDigest, whyUnreadable, type Digest } from './digest.ts';
+import { formatDigest, hash, parseDigest, whyUnreadable, type Digest } from './digest.ts';
 import { excerptOf } from './excerpt.ts';
-import { digestCode, findCode, findEdited } from './match-code.ts';
-import { digestFile, findRenamed } from './match-file.ts';
+import { locateFromFile, locateWithoutFile, matchesElsewhere, remainsOf, type Located } from './locate.ts';
+import { digestCode } from './match-code.ts';
+import { digestFile } from './match-file.ts';
+import { digestLines } from './match-lines.ts';
 import { hull, type TokenRange } from './outline/outline.ts';
 import { redactOther } from './redact-other.ts';
-import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, tokensOnLine, type Fallback } from './select-code.ts';
+import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, only, tokensOnLine, visibleTokens, type EditedLines } from './select-code.ts';
 import { subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
 
 /** The lines of a file without possible secrets, or undefined if it cannot be shown. */
@@ -51,7 +53,7 @@ export class Citations {
     const own = (subject && tokensOfSubject(outline, subject)) ?? first;
     const code = hull([first, last, own].map((tokens) => codeAround(outline, tokens)));
     const ofCode = digestCode(outline, code);
-    const digest = formatDigest({
+    const fields = {
       ...ofCode,
       ...digestFile(this.#files, path, code, ofCode),
       first: anchorAt(outline, code, own.start, line),
@@ -59,21 +61,32 @@ export class Citations {
       hint: hintAt(outline, own.start),
       subjectId: subject ? subjectIdOf(subject.fingerprint) : '',
       subjectKey: subject ? subjectKeyOf(outline, code, subject) : '',
-    });
+      lines: digestLines(outline, code, hull([first, last]), ofCode.scope),
+    };
+    const matches = matchesElsewhere(this.#files, path, fields).map((match) => hash(match.path));
+    const digest = formatDigest({ ...fields, similar: matches.filter((other) => !fields.copies.includes(other)) });
     return { ...linesOf(place), path, digest, ...noteOf(place) };
   }
 
   /** Whether the cited code is unchanged, and where it is today. */
   resolve(citation: Citation): ResolvedCitation {
-    return { ...this.#resolve(citation, 'start'), ...noteOf(citation) };
+    return { ...this.#resolve(citation), ...noteOf(citation) };
   }
 
   /** Like `resolve`, but guesses where an edited line is. Use it to match a finding or hotspot, never to show code. */
   estimate(citation: Citation): ResolvedCitation {
-    return { ...this.#resolve(citation, 'same-offset'), ...noteOf(citation) };
+    const resolved = this.resolve(citation);
+    const digest = resolved.lost ? parseDigest(citation.digest ?? '') : undefined;
+    if (!digest || digest.lines?.name === '') return resolved;
+    const { path } = citation;
+    const outline = this.#files.outline(path);
+    const unit = only(remainsOf(outline, digest));
+    const token =
+      unit && visibleTokens(outline, unit).findLast(({ index }, order) => order === 0 || index <= unit.start + digest.first.token);
+    return token ? { ...this.#stale(linesOf(citation), { path, line: token.line }), ...noteOf(citation) } : resolved;
   }
 
-  #resolve(citation: Citation, fallback: Fallback): ResolvedCitation {
+  #resolve(citation: Citation): ResolvedCitation {
     const place = linesOf(citation);
     if (citation.digest === undefined) {
       const problem = this.#whyMissing(place);
@@ -85,7 +98,10 @@ export class Citations {
       return { ...this.#withExcerpt(place), status: 'unverifiable', problem };
     }
     const found = this.#find(place.path, digest);
-    return found ? { ...this.#moved(place, this.#linesToday(found, digest)), status: 'current' } : this.#stale(place, digest, fallback);
+    if (!found) return { ...place, status: 'stale', lost: true, problem: this.#whyLost(place) };
+    if ('code' in found) return { ...this.#moved(place, this.#linesToday(found, digest)), status: 'current' };
+    const { change } = found.edited;
+    return { ...this.#stale(place, this.#editedLines(place, found.path, found.edited, digest)), ...(change && { change }) };
   }
 
   /** The hotspot or finding that was cited under this fingerprint, if its code is unchanged. */
@@ -93,21 +109,19 @@ export class Citations {
     const digest = parseDigest(citation.digest ?? '');
     if (digest?.subjectId !== subjectIdOf(fingerprint)) return undefined;
     const found = this.#find(citation.path, digest);
-    if (!found) return undefined;
+    if (!found || !('code' in found)) return undefined;
     const outline = this.#files.outline(found.path);
     const matches = subjects.filter(
       (one) => one.location.path === found.path && subjectKeyOf(outline, found.code, one) === digest.subjectKey,
     );
-    return matches.length === 1 ? matches[0] : undefined;
+    return only(matches);
   }
 
-  /** Other files are searched only if this one is gone, so an edit costs no search and no copy can hide it. */
-  #find(recorded: string, digest: Digest): FoundCode | undefined {
+  #find(recorded: string, digest: Digest): Located | undefined {
     if (leavesRoot(recorded)) return undefined;
-    const path = this.#host.isFile(recorded) ? this.#host.realPath(recorded) : findRenamed(this.#files, recorded, digest);
-    if (path === undefined) return undefined;
-    const code = findCode(this.#files.outline(path), digest);
-    return code && { path, code };
+    return this.#host.isFile(recorded)
+      ? locateFromFile(this.#files, this.#host.realPath(recorded), digest)
+      : locateWithoutFile(this.#files, recorded, digest);
   }
 
   /** A line that a formatter wrapped becomes a range, so that a dismissal still covers all that was on it. */
@@ -119,16 +133,21 @@ export class Citations {
     return endLine > line && subjectId === '' ? { path, line, endLine } : { path, line };
   }
 
-  /** Points into the edited function where its name still finds it, since the recorded line may show other code. */
-  #stale(place: CitedLines, digest: Digest, fallback: Fallback): ResolvedCitation {
-    const { path } = place;
-    if (this.#files.text(path) === undefined) return { ...place, status: 'stale', lost: true, problem: this.#whyUnread(place) };
+  #editedLines(recorded: CitedLines, path: string, edited: EditedLines, { first, last, subjectId }: Digest): CitedLines {
     const outline = this.#files.outline(path);
-    const edited = findEdited(outline, digest);
-    if (!edited) return { ...place, status: 'stale', lost: true, problem: `the code at ${label(place)} has changed or was deleted` };
-    const line = lineInEdited(outline, edited, digest, fallback);
-    const today = line === place.line && this.#whyMissing(place) === undefined ? place : { path, line };
-    return { ...this.#moved(place, today), status: 'stale', problem: `the code at ${label(today)} has changed` };
+    const lineCount = this.#countLines(path);
+    const line = Math.min(lineInEdited(outline, edited.start, first), lineCount);
+    const limit = edited.isEndEstimated ? line + (recorded.endLine ?? recorded.line) - recorded.line : lineCount;
+    const endLine = Math.min(lineInEdited(outline, edited.end - 1, last), limit, lineCount);
+    return endLine > line && subjectId === '' ? { path, line, endLine } : { path, line };
+  }
+
+  #stale(recorded: CitedLines, today: CitedLines): ResolvedCitation {
+    return { ...this.#moved(recorded, today), status: 'stale', problem: `the code at ${label(today)} has changed` };
+  }
+
+  #whyLost(place: CitedLines): string {
+    return this.#files.text(place.path) === undefined ? this.#whyUnread(place) : `the code at ${label(place)} has changed or was deleted`;
   }
 
   #moved(recorded: CitedLines, today: CitedLines): Omit<ResolvedCitation, 'status'> {

@@ -1,5 +1,6 @@
 /** The stored form of a digest. Users commit these strings, so any change of their meaning needs a new version. */
 import { createHash } from 'node:crypto';
+import type { Citation } from '../../checklist/index.ts';
 
 /** A cited line: a token, counted from the start of the digested code, and the line's distance from that token. */
 export interface Anchor {
@@ -31,6 +32,23 @@ export interface FileDigest {
   readonly copies: readonly string[];
 }
 
+/** Recognises the cited lines within edited code. Their region is the units with the same scope and name. Strings are hashes. */
+export interface LinesDigest {
+  readonly name: string;
+  readonly text: string;
+  /** The tokens on either side of their start and of their end. Each is empty if the region had it twice. */
+  readonly before: string;
+  readonly head: string;
+  readonly tail: string;
+  readonly after: string;
+  readonly words: readonly string[];
+  /** In tokens, without markers. */
+  readonly size: number;
+  /** How often the region and the file had these lines. */
+  readonly inRegion: number;
+  readonly inFile: number;
+}
+
 export interface Digest extends CodeDigest, FileDigest {
   readonly first: Anchor;
   readonly last: Anchor;
@@ -39,26 +57,45 @@ export interface Digest extends CodeDigest, FileDigest {
   /** For the citation of a hotspot or finding: hashes of its id in the answers, and of its rule and position in the code. */
   readonly subjectId: string;
   readonly subjectKey: string;
+  /** Since version 2. */
+  readonly lines?: LinesDigest;
+  /** Since version 2: the paths, beyond `copies`, of the files in which the place could already be found. */
+  readonly similar?: readonly string[];
 }
 
 export const SHORT_HASH = 4;
 const VERSION_1 = /^1:[\da-f]{16}(?:\.[\da-f]*){8}(?:\.-?\d{1,9}){8}$/;
+const VERSION_2 = /^2:[\da-f]{16}(?:\.[\da-f]*){8}(?:\.-?\d{1,9}){8}(?:\.[\da-f]*){7}(?:\.\d{1,9}){3}\.[\da-f]*$/;
 
 /** The first hexadecimal digits of the SHA-256 of a value's JSON. */
 export function hash(value: unknown, digits = SHORT_HASH): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, digits);
 }
 
-export function formatDigest(digest: Digest): string {
+/** Version 2 appends its fields to those of version 1. */
+export function formatDigest(digest: Required<Digest>): string {
   const { code, scope, neighbours, hint, subjectId, subjectKey, length, inFile, inScope, ordinal, first, last } = digest;
   const lists = [digest.codeWords, digest.fileWords, digest.copies].map((list) => list.join(''));
   const numbers = [length, inFile, inScope, ordinal, first.token, first.lines, last.token, last.lines];
-  return `1:${[code, scope, neighbours, hint, subjectId, subjectKey, ...lists, ...numbers].join('.')}`;
+  const { lines, similar } = digest;
+  const ofLines = [lines.name, lines.text, lines.before, lines.head, lines.tail, lines.after, lines.words.join('')];
+  const appended = [...ofLines, lines.size, lines.inRegion, lines.inFile, similar.join('')];
+  return `2:${[code, scope, neighbours, hint, subjectId, subjectKey, ...lists, ...numbers, ...appended].join('.')}`;
+}
+
+/** Keeps each stored digest of version 1 to which the new one only appends, so that citing unchanged code again rewrites no line. */
+export function keepStoredDigests(places: readonly Citation[], stored: readonly Citation[] = []): readonly Citation[] {
+  return places.map((place) => {
+    const same = stored.find(
+      ({ path, digest = '' }) => path === place.path && VERSION_1.test(digest) && place.digest?.startsWith(`2${digest.slice(1)}.`),
+    );
+    return same?.digest === undefined ? place : { ...place, digest: same.digest };
+  });
 }
 
 /** Undefined for a damaged digest, and for one of another version. */
 export function parseDigest(text: string): Digest | undefined {
-  if (!VERSION_1.test(text)) return undefined;
+  if (!VERSION_1.test(text) && !VERSION_2.test(text)) return undefined;
   const fields = text.slice('1:'.length).split('.');
   const next = (): string => fields.shift() ?? '';
   const list = (): readonly string[] => next().match(/.{4}/g) ?? [];
@@ -79,11 +116,26 @@ export function parseDigest(text: string): Digest | undefined {
     ordinal: number(),
     first: { token: number(), lines: number() },
     last: { token: number(), lines: number() },
+    ...(fields.length > 0 && {
+      lines: {
+        name: next(),
+        text: next(),
+        before: next(),
+        head: next(),
+        tail: next(),
+        after: next(),
+        words: list(),
+        size: number(),
+        inRegion: number(),
+        inFile: number(),
+      },
+      similar: list(),
+    }),
   };
 }
 
 /** Why `parseDigest` refuses this text, as a predicate. */
 export function whyUnreadable(text: string): string {
   const [, version = '1'] = /^(\d{1,9}):/.exec(text) ?? [];
-  return version === '1' ? 'is damaged' : `has version ${version}, which this release cannot read`;
+  return version === '1' || version === '2' ? 'is damaged' : `has version ${version}, which this release cannot read`;
 }

@@ -1,2 +1,3 @@
 export { Citations } from './citations.ts';
+export { keepStoredDigests } from './digest.ts';
 export { resolveAnswers } from './resolve-answers.ts';

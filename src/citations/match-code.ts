@@ -41,12 +41,24 @@ function inRenamedScope(outline: Outline, inFile: readonly Unit[], digest: CodeD
   return inFile.find(({ isFunction }) => isFunction);
 }
 
-/** What became of edited code: the outermost unit with its name, if there is exactly one. */
-export function findEdited({ units }: Outline, digest: CodeDigest): TokenRange | undefined {
-  // A unit is listed after those within it.
-  const named = units.filter((unit) => unit.scope !== '' && hasScope(unit, digest));
-  const outermost = named.at(-1);
-  return outermost && named.every(({ start }) => start >= outermost.start) ? outermost : undefined;
+/** The outermost units whose scope has this hash, in source order. */
+export function unitsInScope(outline: Outline, scope: string): readonly Unit[] {
+  const byScope = SCOPES.get(outline) ?? groupByScope(outline);
+  SCOPES.set(outline, byScope);
+  return byScope.get(scope) ?? [];
+}
+
+const SCOPES = new WeakMap<Outline, ReadonlyMap<string, readonly Unit[]>>();
+
+function groupByScope({ units }: Outline): ReadonlyMap<string, readonly Unit[]> {
+  const byScope = new Map<string, Unit[]>();
+  for (const unit of units.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    const scope = hash(unit.scope, SCOPE_HASH);
+    const outermost = byScope.get(scope) ?? [];
+    if (unit.start >= (outermost.at(-1)?.end ?? 0)) outermost.push(unit);
+    byScope.set(scope, outermost);
+  }
+  return byScope;
 }
 
 /** By outline, by length in tokens, and by hash. A batch of citations asks each file about the same few lengths. */

@@ -3,7 +3,7 @@ import type { CitedFiles } from './cited-files.ts';
 import { hash, type CodeDigest, type FileDigest } from './digest.ts';
 import { findCode } from './match-code.ts';
 import type { Token, TokenRange } from './outline/outline.ts';
-import { sampleWords, wordsIn } from './words.ts';
+import { sampleWords, textOf, wordsIn } from './words.ts';
 
 const CODE_WORDS = 3;
 const FILE_WORDS = 5;
@@ -12,8 +12,7 @@ export function digestFile(files: CitedFiles, path: string, { start, end }: Toke
   const { tokens } = files.outline(path);
   // The search sees raw text, in which a word after an escape such as `\n` is spelt differently.
   const written = wordsIn(files.text(path) ?? '');
-  const wordsOf = (part: readonly Token[]): readonly string[] =>
-    [...wordsIn(part.map(({ text }) => text).join(' '))].filter((word) => written.has(word));
+  const wordsOf = (part: readonly Token[]): readonly string[] => [...wordsIn(textOf(part))].filter((word) => written.has(word));
   const inCode = new Set(wordsOf(tokens.slice(start, end)));
   const elsewhere = wordsOf(tokens).filter((word) => !inCode.has(word));
   const words = { codeWords: sampleWords([...inCode], CODE_WORDS), fileWords: sampleWords(elsewhere, FILE_WORDS) };

@@ -1,8 +1,19 @@
 /** From cited lines to the code that their digest covers, and back. */
-import { hash, type Anchor, type Digest } from './digest.ts';
-import { hull, type Outline, type TokenRange } from './outline/outline.ts';
+import { hash, type Anchor } from './digest.ts';
+import { hull, type Outline, type Token, type TokenRange } from './outline/outline.ts';
 
-const HINT_TOKENS = 12;
+export const HINT_TOKENS = 12;
+
+/** The cited tokens within code that was edited. */
+export interface EditedLines extends TokenRange {
+  readonly change?: 'lines' | 'surroundings';
+  /** Only the start was found. The end is as many tokens away as it was. */
+  readonly isEndEstimated?: boolean;
+}
+
+export interface IndexedToken extends Token {
+  readonly index: number;
+}
 
 /** The tokens that start on a line. Where none does: the token that spans the line, else the next, else the last. */
 export function tokensOnLine({ tokens }: Outline, line: number): TokenRange | undefined {
@@ -35,16 +46,37 @@ export function hintAt({ tokens }: Outline, token: number): string {
   return hash(tokens.slice(token, token + HINT_TOKENS).map(({ text }) => text));
 }
 
-/** What stands for a cited line that is not found again: the start of the code, or the line as far into it as the cited one was. */
-export type Fallback = 'start' | 'same-offset';
+/** Like `lineOf` in edited code, where a cited comment or blank line may have been replaced by other code. */
+export function lineInEdited(outline: Outline, token: number, { lines }: Anchor): number {
+  const line = outline.tokens[token]?.line ?? 1;
+  return line + lines > 0 && tokensOnLine(outline, line + lines)?.start === token ? line + lines : line;
+}
 
-/** The cited line within code that was edited: the nearest that starts alike, or else the fallback. */
-export function lineInEdited(outline: Outline, { start, end }: TokenRange, { first, hint }: Digest, fallback: Fallback): number {
-  const inOrder = outline.tokens
-    .slice(start, end)
-    .map(({ line }, offset) => ({ line, offset }))
-    .filter(({ line }) => line > 0);
-  const byDistance = inOrder.toSorted((a, b) => Math.abs(a.offset - first.token) - Math.abs(b.offset - first.token));
-  const [substitute] = fallback === 'start' ? inOrder : byDistance;
-  return (byDistance.find(({ offset }) => hintAt(outline, start + offset) === hint) ?? substitute)?.line ?? 1;
+/** The tokens of a range, or of the file, without the markers of structure. */
+export function visibleTokens({ tokens }: Outline, { start, end }: TokenRange = { start: 0, end: tokens.length }): readonly IndexedToken[] {
+  const visible: IndexedToken[] = [];
+  tokens.slice(start, end).forEach(({ text, line, column, endLine }, offset) => {
+    if (line > 0) visible.push({ text, line, column, endLine, index: start + offset });
+  });
+  return visible;
+}
+
+export function startsLine(outline: Outline, token: number): boolean {
+  return isAtEdge(outline, token, -1);
+}
+
+export function endsLine(outline: Outline, token: number): boolean {
+  return isAtEdge(outline, token, 1);
+}
+
+function isAtEdge({ tokens }: Outline, token: number, step: 1 | -1): boolean {
+  const line = tokens[token]?.line ?? 0;
+  let next = token + step;
+  while (tokens[next]?.line === 0) next += step;
+  return line > 0 && tokens[next]?.line !== line;
+}
+
+/** The match, unless there is none or it is ambiguous. */
+export function only<Match>(matches: readonly Match[]): Match | undefined {
+  return matches.length === 1 ? matches[0] : undefined;
 }

@@ -1,5 +1,6 @@
 /** Words survive formatting and need no parser, so they select the few files that are worth parsing. */
 import { SHORT_HASH } from './digest.ts';
+import type { Token } from './outline/outline.ts';
 
 const FNV_OFFSET = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
@@ -8,11 +9,27 @@ export function wordsIn(text: string): ReadonlySet<string> {
   return new Set(text.toLowerCase().match(/\b[a-z_]\w{2,}/g));
 }
 
-/** The upper 16 bits of FNV-1a. SHA-256 is too slow for every word of a repository. */
+export function textOf(tokens: readonly Token[]): string {
+  return tokens.map(({ text }) => text).join(' ');
+}
+
+/** FNV-1a. SHA-256 is too slow for every word of a repository, and for every position in a file. */
+function fastHash(text: string, seed: number): number {
+  let value = seed;
+  for (let index = 0; index < text.length; index += 1) value = Math.imul(value ^ text.charCodeAt(index), FNV_PRIME);
+  return value;
+}
+
 function hashWord(word: string): number {
-  let value = FNV_OFFSET;
-  for (let index = 0; index < word.length; index += 1) value = Math.imul(value ^ word.charCodeAt(index), FNV_PRIME);
-  return value >>> 16;
+  return fastHash(word, FNV_OFFSET) >>> 16;
+}
+
+export function hashTokens(tokens: readonly Token[]): number {
+  return tokens.reduce((value, { text }) => fastHash('\0', fastHash(text, value)), FNV_OFFSET) >>> 0;
+}
+
+export function hasMostWords(tokens: readonly Token[], sample: readonly string[]): boolean {
+  return wordCounter(textOf(tokens))(sample) > sample.length / 2;
 }
 
 /** The hashes of the longest words, which tend to be the rarest. */

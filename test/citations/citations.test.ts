@@ -130,7 +130,8 @@ describe('a copy', () => {
 
 describe('a place', () => {
   it.each([
-    ['2:abc', 'has version 2, which this release cannot read'],
+    ['3:abc', 'has version 3, which this release cannot read'],
+    ['2:abc', 'is damaged'],
     ['1:abc', 'is damaged'],
   ])('with the digest %s is unverifiable', (digest, reason) => {
     expect(open(SAMPLES).resolve({ path: PATH, line: 1, digest })).toMatchObject({
@@ -184,11 +185,14 @@ describe('the code that is shown', () => {
     expect(open({ 'a.ts': text }).resolve({ path: 'a.ts', line: 3 }).excerpt?.lines).toEqual(lines);
   });
 
-  it('is the start of the function if the cited line is gone', () => {
+  it('is absent if the cited line is gone', () => {
     const text = '\nfunction admit(user) {\n  load(user);\n  checkAge(user);\n  greet(user);\n}\n';
-    expect(after({ 'a.ts': text }, 'a.ts', 4, { 'a.ts': text.replace('  checkAge(user);\n', '') })).toMatchObject({
+    expect(after({ 'a.ts': text }, 'a.ts', 4, { 'a.ts': text.replace('  checkAge(user);\n', '') })).toEqual({
       status: 'stale',
-      line: 2,
+      lost: true,
+      path: 'a.ts',
+      line: 4,
+      problem: 'the code at a.ts:4 has changed or was deleted',
     });
   });
 });

@@ -1,3 +1,10 @@
+import type { Citation } from '../../checklist/index.ts';
+
+/** The citation as a release with digest version 1 stored it. */
+export function asVersion1(citation: Citation): Citation {
+  return { ...citation, digest: `1${(citation.digest ?? '').slice(1).split('.').slice(0, 17).join('.')}` };
+}
+
 /** The golden digests are taken from these texts, so they must not change. */
 export const ORDERS = `import { database } from './database';
 const options = {

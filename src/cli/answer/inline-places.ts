@@ -2,6 +2,7 @@
 import type { Citation } from '../../../checklist/index.ts';
 import { citedSpellings, explicitPlaces } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
+import { keepStoredDigests } from '../../citations/index.ts';
 import type { Change } from './apply-request.ts';
 import { citeTyped, isLost, type CodeBase } from './cited-places.ts';
 import { entryOf, type Entry } from './entries.ts';
@@ -27,7 +28,8 @@ export function withInlinePlaces(change: Change, existing: Entry | undefined, re
   });
   if (problems.length > 0)
     throw new InputError(`${problems.join('; ')}. A citation in brackets needs the whole path; put other bracketed text in backticks`);
-  return { ...change, entry: entryOf(section, id, { ...values, places: [...explicitPlaces(values.places), ...cited] }) };
+  const places = keepStoredDigests([...explicitPlaces(values.places), ...cited], existing?.values.places);
+  return { ...change, entry: entryOf(section, id, { ...values, places }) };
 }
 
 /** The inline places of an entry that is being confirmed, with digests of today's code. */
