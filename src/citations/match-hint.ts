@@ -6,7 +6,9 @@ import { endsLine, HINT_TOKENS, hintAt, only, startsLine, visibleTokens, type Ed
 import { hasMostWords, textOf, wordCounter } from './words.ts';
 
 /** How far, in tokens, a changed line may be from where the change in the length of its function puts it. */
-const MAX_DRIFT = 40;
+const DRIFT_TOKENS = 40;
+/** The same in a long function, as a share of its length. */
+const DRIFT_SHARE = 0.1;
 const SIMILAR_LENGTH = 0.2;
 /** In tokens, for code that has one of its words left. Half of it is enough with two. */
 const DISTINCTIVE_LENGTH = 300;
@@ -39,7 +41,7 @@ export function findByHint(outline: Outline, digest: Digest): EditedLines | unde
 
 /** Decides between units that have each lost a word: the line is exactly where it was, far into the unit. Clones keep all the words. */
 function keepsOffset(outline: Outline, unit: Unit, { first, last, hint, codeWords }: Digest): boolean {
-  if (first.token <= 2 * MAX_DRIFT || wordCounter(textOf(visibleTokens(outline, unit)))(codeWords) === codeWords.length) return false;
+  if (first.token <= 2 * DRIFT_TOKENS || wordCounter(textOf(visibleTokens(outline, unit)))(codeWords) === codeWords.length) return false;
   return hintAt(outline, unit.start + first.token) === hint && endsLine(outline, unit.start + last.token);
 }
 
@@ -68,9 +70,10 @@ function findInUnit(outline: Outline, unit: Unit, digest: Digest): EditedLines |
   const { first, last, hint, subjectId } = digest;
   const span = last.token - first.token;
   const growth = unit.end - unit.start - digest.length;
+  const drift = Math.max(DRIFT_TOKENS, digest.length * DRIFT_SHARE);
   const shiftOf = (index: number): number => index - unit.start - first.token;
   const keepsLength = (index: number): boolean => index + span < unit.end && endsLine(outline, index + span);
-  const isNear = (index: number): boolean => Math.abs(shiftOf(index) - growth / 2) <= Math.abs(growth) / 2 + MAX_DRIFT;
+  const isNear = (index: number): boolean => Math.abs(shiftOf(index) - growth / 2) <= Math.abs(growth) / 2 + drift;
   const tokens = visibleTokens(outline, unit);
   const hits = tokens
     .map(({ index }) => index)
@@ -79,7 +82,7 @@ function findInUnit(outline: Outline, unit: Unit, digest: Digest): EditedLines |
   const start =
     hits.length === 1
       ? hits.find((index) => keepsLength(index) || isNear(index))
-      : only(fitting.filter((index) => span > MAX_DRIFT || [0, growth].includes(shiftOf(index))));
+      : only(fitting.filter((index) => span > DRIFT_TOKENS || [0, growth].includes(shiftOf(index))));
   if (start === undefined) return wholeUnit(outline, unit, digest);
   if (keepsLength(start))
     return { start, end: start + span + 1, ...(span < HINT_TOKENS && subjectId === '' && { change: 'surroundings' }) };

@@ -208,7 +208,7 @@ describe("a reviewer's risk", () => {
     expect((await first(root, 'stale')).ids).toEqual([RISK]);
     await answer(root, RISK, '--confirm');
     expect(await listed(root, 'stale')).toEqual([]);
-    expect(readAnswers(root)?.risks).toMatchObject([{ by: 'Ada', owner: 'Bo', places: [{ line: 3 }] }]);
+    expect(readAnswers(root)?.risks).toMatchObject([{ by: 'Ada', owner: 'Bo', places: [{ line: 4 }] }]);
   });
 
   it('is not confirmed against other code that took its line', async () => {
