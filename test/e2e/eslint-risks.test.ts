@@ -50,6 +50,15 @@ describe.each([
     }
   });
 
+  it('follows a function that moves out of a file that stays', async () => {
+    const root = await recordCursorRisk(syncService());
+    expect(await lint(root, 'lib/store.js', STORE)).toHaveLength(1);
+    write(root, 'src/sync.js', 'export {};\n');
+    write(root, 'src/paging.js', SYNC);
+    expect(await lint(root, 'src/paging.js', `\n${SYNC}`)).toEqual([`4:3 ${CURSOR}`]);
+    expect(await lint(root, 'src/sync.js', 'export {};\n')).toEqual([]);
+  });
+
   it('follows a file that is renamed, and renamed again', async () => {
     const root = await recordCursorRisk(syncService());
     renameSync(path.join(root, 'src/sync.js'), path.join(root, 'src/paging.js'));
