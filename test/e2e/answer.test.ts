@@ -1,4 +1,6 @@
 import { execFile } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { slowIt } from '../support/sample.ts';
@@ -59,6 +61,24 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     expect(readAnswers(root)?.hotspots?.toSorted((a, b) => a.answer.localeCompare(b.answer))).toMatchObject([
       { answer: 'no', why: 'Anyone can release it.', places: [{ path: 'src/b.js' }] },
       { answer: 'yes', by: 'checkout team', places: [{ path: 'src/a.js' }, { path: 'src/c.js' }] },
+    ]);
+  });
+
+  slowIt('repair a lost place, and keep its note and the other place', async () => {
+    const root = answerProject();
+    const risk = { risk: 'Freed', severity: 'high', reason: 'Harm.', place: ['src/sync.js:2 reads', 'src/a.js:2 frees'] };
+    runInstalled(root, ['answer', '--stdin'], JSON.stringify(risk));
+    rmSync(path.join(root, 'src/sync.js'));
+    const session = start(root);
+    await session.choose('Drafts');
+    expect(await session.until('Your decision')).toMatch(/git diff[^]+src\/sync\.js:2 \(lost\)/);
+    await session.choose('Repair');
+    await session.type('New path:line', 'src/b.js:2');
+    await session.choose('Quit');
+    expect(await session.exited).toBe(0);
+    expect(readAnswers(root)?.risks?.[0]?.places).toMatchObject([
+      { path: 'src/b.js', note: 'reads' },
+      { path: 'src/a.js', note: 'frees' },
     ]);
   });
 

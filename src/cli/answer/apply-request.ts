@@ -1,10 +1,10 @@
 /** What one request does to the entries of the file. Nothing is written here. */
 import { isDeepStrictEqual } from 'node:util';
 import { namesFingerprint, type Citation } from '../../../checklist/index.ts';
-import { explicitPlaces, formatPlace, isFingerprint } from '../../answers/index.ts';
+import { citedSpellings, explicitPlaces, formatPlace, isFingerprint } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { checkComplete, checkRequest } from './check-entry.ts';
-import { addPlaces, citeAgain, citeSubject, citeTyped, removePlaces, type ReviewedCode } from './cited-places.ts';
+import { addPlaces, citeAgain, citeSubject, citeTyped, movePlaces, removePlaces, type ReviewedCode } from './cited-places.ts';
 import { citeInlineAgain, withInlinePlaces } from './inline-places.ts';
 import { changedKeys, isWholeDraft, titledSectionOf, type Request } from './request.ts';
 import { currentId, recordedIds, entryOf, type Entry } from './entries.ts';
@@ -41,8 +41,9 @@ export function applyRequest(
     checkNotClosed(request, subject.ids[0], entries);
     const existing = entries.filter((entry) => isAbout(entry, subject, context));
     checkOverwrite(request, subject, existing);
-    const changed = changeOf(request, subject, withoutPlaces(existing[0], request, context), context);
-    const change = withInlinePlaces(changed, existing[0], request, context);
+    const repaired = withEditedPlaces(existing[0], request, context);
+    const changed = changeOf(request, subject, repaired, context);
+    const change = withInlinePlaces(changed, repaired, request, context);
     const remainders = change.action === 'recorded' ? existing.flatMap((entry) => restOfGroup(entry, subject, context) ?? []) : [];
     entries = [...entries.filter((entry) => !existing.includes(entry)), ...remainders];
     if (change.action !== 'removed') {
@@ -98,7 +99,7 @@ function checkOverwrite(request: Request, { section }: Subject, existing: readon
     const onlyOutcome = section === 'risks' && concernsOutcome(request, undefined) && changedKeys(withoutOutcome(request)).length === 0;
     if (request.proposed && !values.proposed && !onlyOutcome)
       throw new InputError(
-        `${printedId(id)} has a confirmed entry, which a draft cannot change${isWholeDraft(request) && request.ids.length > 0 ? '; a new entry needs an unused id or number' : ''}`,
+        `${printedId(id)} has a confirmed entry, which a draft cannot change${isWholeDraft(request) && request.ids.length > 0 ? '; a new entry needs an unused id or number' : '; to update it under your name, use --rechecked without --proposed'}`,
       );
     const titled = titledSectionOf(request);
     if (titled === undefined || request.ids.length > 0 || request.proposed || section === 'dependencies') continue;
@@ -106,12 +107,17 @@ function checkOverwrite(request: Request, { section }: Subject, existing: readon
   }
 }
 
-function withoutPlaces(entry: Entry | undefined, request: Request, context: Context): Entry | undefined {
-  if (request.removePlaces === undefined) return entry;
-  if (entry === undefined || replacesEntry(request))
-    throw new InputError('--remove-place changes an existing entry, and cannot be used with a new one');
+function withEditedPlaces(entry: Entry | undefined, request: Request, context: Context): Entry | undefined {
+  if ((request.removePlaces ?? request.movePlaces) === undefined) return entry;
+  if (entry === undefined || (replacesEntry(request) && !request.confirm && !request.rechecked))
+    throw new InputError(
+      `--${request.removePlaces ? 'remove' : 'move'}-place changes an existing entry, and cannot be used with a new one`,
+    );
+  if (request.movePlaces && request.confirm && request.places)
+    throw new InputError('--confirm --place replaces the places, so it cannot be used with --move-place');
   const { section, id, values } = entry;
-  const places = removePlaces(values.places ?? [], request.removePlaces, context);
+  const kept = removePlaces(values.places ?? [], request.removePlaces ?? [], citedSpellings({ ...values, ...request }), context);
+  const places = movePlaces(kept, request.movePlaces ?? [], context);
   // Without places, the entry would hold whatever happens to the code.
   if (places.length === 0 && !request.places && (section === 'hotspots' || (values.dismissed ?? values.risk) !== undefined))
     throw new InputError(`${printedId(id)} needs a place; --remove the entry instead`);
@@ -143,12 +149,14 @@ function changeOf(request: Request, subject: Subject, existing: Entry | undefine
   if (existing === undefined) {
     // A risk of the analysis needs no confirmation, so `--confirm --owner` only assigns it.
     const assigns = subject.section === 'triage' && (request.owner ?? request.due ?? request.ticket) !== undefined;
+    if (request.rechecked) throw new InputError(`${printedId(subject.ids[0])} has no entry to recheck; leave out --rechecked`);
     if ((request.confirm && !assigns) || request.remove)
       throw new InputError(`${printedId(subject.ids[0])} has no entry to ${request.remove ? 'remove' : 'confirm'}`);
     return { action: 'recorded', entry: newEntry(request, subject, context) };
   }
   if (request.remove) return { action: 'removed', entry: existing };
   if (request.confirm) return { action: 'confirmed', entry: confirmed(existing, request, context) };
+  if (request.rechecked) return { action: 'updated', entry: rechecked(existing, request, context) };
   if (!replacesEntry(request)) {
     const entry = updated(existing, request, context);
     return { action: existing.values.proposed && !entry.values.proposed ? 'confirmed' : 'updated', entry };
@@ -199,7 +207,19 @@ function authorAfterUpdate({ section, values }: Entry, request: Request): string
   return keepsAuthor ? (values.by ?? request.by) : (request.by ?? values.by);
 }
 
-/** A risk keeps its author. Whoever confirms an answer or a dismissal signs it. */
+/** A draft stays one, and typed places are added to the others. */
+function rechecked(entry: Entry, { places: typed = [], ...request }: Request, context: Context): Entry {
+  const { section, id, values } = confirmed(entry, request, context);
+  const cited = values.places ?? [];
+  const explicit = addPlaces(
+    explicitPlaces(cited),
+    typed.map((place) => citeTyped(place, context)),
+  );
+  const places = [...explicit, ...cited.filter(({ inline }) => inline !== undefined)];
+  return entryOf(section, id, { ...values, places, ...(entry.values.proposed && { proposed: true, confirmedBy: undefined }) });
+}
+
+/** A risk keeps its author, and so does what the team decided. Whoever confirms an answer or a dismissal signs it. */
 function confirmed(entry: Entry, request: Request, context: Context): Entry {
   const { section, values } = entry;
   const ids = recordedIds(entry).map((one) => currentId(one, context.review));
@@ -211,7 +231,9 @@ function confirmed(entry: Entry, request: Request, context: Context): Entry {
       : citeAgain(subject, explicitPlaces(values.places), context);
   const places = [...explicit, ...citeInlineAgain(entry, request, context)];
   const signer = request.by ?? context.author;
-  const by = section === 'risks' ? (values.by ?? signer) : (signer ?? values.by);
+  const staysDecided =
+    !values.proposed && (values.decided ?? values.verdict) !== undefined && (request.decided ?? request.verdict) === undefined;
+  const by = section === 'risks' || staysDecided ? (values.by ?? signer) : (signer ?? values.by);
   // A new answer is no longer the no that a risk covered.
   const risk = (request.answer ?? request.dismissed) === undefined ? values.risk : request.risk;
   const dismissed = request.risk === undefined ? values.dismissed : undefined;

@@ -45,12 +45,20 @@ function flagsOf(keys: readonly string[]): string {
 export function checkRequest(request: Request, { section, ids: [id] }: Subject): void {
   const { confirm, remove, proposed } = request;
   if (proposed && confirm) throw new InputError('--confirm cannot be used with --proposed');
+  if (request.rechecked && (confirm || request.decided !== undefined))
+    throw new InputError('--rechecked confirms nothing, so it cannot be used with --confirm or --decided');
   const given = changedKeys(request);
   if (remove) {
     if (confirm || given.length > 0) throw new InputError('--remove cannot be used with another change');
     return;
   }
-  const allowed: readonly string[] = [...keysOf(section, id), 'removePlaces', ...(section === 'risks' ? ['reopen'] : [])];
+  const allowed: readonly string[] = [
+    ...keysOf(section, id),
+    'removePlaces',
+    'movePlaces',
+    'rechecked',
+    ...(section === 'risks' ? ['reopen'] : []),
+  ];
   const foreign = given.filter((key) => !allowed.includes(key));
   if (foreign.length > 0) {
     const advice = foreign.flatMap((key) => ADVICE[section]?.[key] ?? []).slice(0, 1);

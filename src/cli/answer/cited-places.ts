@@ -36,25 +36,59 @@ function parseTyped(typed: string, { root, cwd }: CodeBase): Citation {
   return { ...place, ...(note && { note }) };
 }
 
-/** The other places, unchanged. Today's lines are tried before the recorded ones, and whole places before a line within a range. */
-export function removePlaces(places: readonly Citation[], typed: readonly string[], code: CodeBase): readonly Citation[] {
-  const today = (place: Citation): Citation => code.citations.estimate(place);
+/** Lost places are tried first, then today's lines, the recorded ones, a text's spelling, and a line within a range. */
+function findPlaces(places: readonly Citation[], typed: string, code: CodeBase): readonly Citation[] {
+  const today = (place: Citation): ResolvedCitation => code.citations.resolve(place);
+  const wanted = parseTyped(typed, code);
+  const isWanted = (place: Citation): boolean => formatPlace(place) === formatPlace(wanted);
+  const matches = [
+    places.filter((place) => isWanted(place) && isLost(today(place))),
+    places.filter((place) => isWanted(today(place))),
+    places.filter(isWanted),
+    places.filter(({ inline }) => inline === typed),
+    places.filter((place) => contains(code.citations.estimate(place), wanted) || contains(place, wanted)),
+  ].find(({ length }) => length > 0);
+  const listed = (matches ?? places)
+    .map(today)
+    .map((place) => formatPlace(place) + (isLost(place) ? ' (lost)' : ''))
+    .join(', ');
+  if (matches === undefined) throw new InputError(`the entry does not cite ${formatPlace(wanted)}; it cites ${listed || 'no place'}`);
+  if (distinctPlaces(matches.map(today)).length > 1) throw new InputError(`${formatPlace(wanted)} is ambiguous; use one of ${listed}`);
+  return matches;
+}
+
+/** The other places, unchanged. `spellings` are the citations that stay in the entry's texts. */
+export function removePlaces(
+  places: readonly Citation[],
+  typed: readonly string[],
+  spellings: readonly string[],
+  code: CodeBase,
+): readonly Citation[] {
   const removed = typed.flatMap((text) => {
-    const wanted = parseTyped(text, code);
-    const isWanted = (place: Citation): boolean => formatPlace(place) === formatPlace(wanted);
-    const matches = [
-      places.filter((place) => isWanted(today(place))),
-      places.filter(isWanted),
-      places.filter((place) => contains(today(place), wanted) || contains(place, wanted)),
-    ].find(({ length }) => length > 0);
-    const listed = (matches ?? places).map((place) => formatPlace(today(place))).join(', ');
-    if (matches === undefined) throw new InputError(`the entry does not cite ${formatPlace(wanted)}; it cites ${listed || 'no place'}`);
-    if (distinctPlaces(matches).length > 1) throw new InputError(`${formatPlace(wanted)} is ambiguous; use one of ${listed}`);
-    const inline = matches.every((place) => place.inline !== undefined) ? matches[0]?.inline : undefined;
-    if (inline !== undefined) throw new InputError(`a text of the entry cites [${inline}]; change that text to remove the place`);
-    return matches;
+    const matches = findPlaces(places, text, code);
+    const removable = matches.filter(({ inline }) => inline === undefined || !spellings.includes(inline));
+    if (removable.length === 0)
+      throw new InputError(`a text of the entry cites [${matches[0]?.inline ?? text}]; change that text to remove the place`);
+    return removable;
   });
   return places.filter((place) => !removed.includes(place));
+}
+
+/** Applies all `OLD=NEW` at once. A moved place keeps its position, its note and its spelling in a text. */
+export function movePlaces(places: readonly Citation[], typed: readonly string[], code: CodeBase): readonly Citation[] {
+  const moved = new Map<Citation, Citation>();
+  for (const text of new Set(typed)) {
+    // A path or a note can contain `=` too.
+    const [, from, to] = /^(.+?:[\d–-]+) ?=(.+)$/s.exec(text) ?? [];
+    if (from === undefined || to === undefined)
+      throw new InputError(`--move-place takes OLD=NEW, such as src/db.ts:40=src/store.ts:12, not '${text}'`);
+    for (const place of findPlaces(places, from, code)) {
+      if (moved.has(place)) throw new InputError(`${from} is moved twice`);
+      const { note, inline } = place;
+      moved.set(place, { ...(note && { note }), ...(inline && { inline }), ...citeTyped(to.trim(), code) });
+    }
+  }
+  return places.map((place) => moved.get(place) ?? place);
 }
 
 /** The subject's own code and the typed places. Naming some of a risk's own lines narrows a dismissal to those. */
@@ -74,9 +108,9 @@ export function citeAgain(subject: Subject, places: readonly Citation[], code: R
   const ownLines = new Set(own.map(formatPlace));
   const others = places.filter((place) => !ownLines.has(formatPlace(code.citations.estimate(place))));
   const resolved = others.map((place) => code.citations.resolve(place));
-  const lost = resolved.find(isLost);
-  if (lost && own.length === 0)
-    throw new InputError(`${lost.problem ?? formatPlace(lost)}; confirm it with other places (--place), or remove it`);
+  const lost = resolved.filter(isLost).map((place) => place.problem ?? formatPlace(place));
+  if (lost.length > 0 && own.length === 0)
+    throw new InputError(`${lost.join('; ')}; add --move-place OLD=NEW or --remove-place OLD for each, or replace all places (--place)`);
   return addPlaces(
     withNotes(
       own,
@@ -87,8 +121,8 @@ export function citeAgain(subject: Subject, places: readonly Citation[], code: R
 }
 
 /** The code was not found again, so its recorded line may hold something else. */
-export function isLost({ status, excerpt }: Partial<ResolvedCitation>): boolean {
-  return status === 'missing' || (status === 'stale' && excerpt === undefined);
+export function isLost({ status, lost }: Partial<ResolvedCitation>): boolean {
+  return status === 'missing' || lost === true;
 }
 
 /** The line of edited code is an estimate, so it stands for the nearest place in its file. */

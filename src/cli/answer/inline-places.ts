@@ -1,6 +1,6 @@
 /** Keeps a place for each citation in the texts of an entry. */
 import type { Citation } from '../../../checklist/index.ts';
-import { citedSpellings, explicitPlaces } from '../../answers/index.ts';
+import { citedSpellings, explicitPlaces, formatPlace } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { keepStoredDigests } from '../../citations/index.ts';
 import type { Change } from './apply-request.ts';
@@ -42,7 +42,9 @@ export function citeInlineAgain({ values }: Entry, request: Request, code: CodeB
     if (citedSpellings(request).includes(inline)) return citeInline(inline, code);
     // Brackets that were typed by hand may never have named a file.
     if (place.digest === undefined) return [];
-    throw new InputError(`the code of [${inline}] was not found; confirm the entry with a text that cites today's lines`);
+    throw new InputError(
+      `the code of [${inline}] was not found; add --move-place ${formatPlace(place)}=NEW, or a text that cites today's lines`,
+    );
   });
 }
 

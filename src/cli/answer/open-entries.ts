@@ -10,6 +10,7 @@ import {
   type ReviewerRisk,
 } from '../../../checklist/index.ts';
 import { CONCLUSION_IDS, DECISION_TEXT_KEYS, formatLabel, formatPlace, type EntryValues, type Section } from '../../answers/index.ts';
+import { changeAt, compareChanges, type CodeChange, type ListedPlace } from './changed-places.ts';
 import { distinctPlaces } from './cited-places.ts';
 import { currentId, type Entry } from './entries.ts';
 import { risksById } from './risk-links.ts';
@@ -23,7 +24,11 @@ export interface OpenEntry {
   readonly ids: readonly string[];
   readonly title: string;
   readonly details: readonly string[];
-  readonly places: readonly Citation[];
+  readonly places: readonly ListedPlace[];
+  /** Of an entry to recheck, which can be a draft: the most urgent change among its places. */
+  readonly change?: CodeChange | undefined;
+  /** The command that shows that change. */
+  readonly diff?: string | undefined;
   /** The hotspots of a group, or the findings of a risk. Each can be decided alone. */
   readonly members?: readonly Member[];
   /** The checklist items that it concerns. */
@@ -38,13 +43,15 @@ interface Member {
   readonly place: Citation;
 }
 
-/** Entries of the file first, then hotspots, risks and items, each with the most harmful first. */
+/** Entries to recheck first, then the file's other entries, then hotspots, risks and items, each with the most harmful first. */
 export function openEntries(review: Review, stored: readonly Entry[]): readonly OpenEntry[] {
   const recorded = recordedEntries(review, stored);
   const itemsById = indexItems(review);
   const listed = new Set(recorded.flatMap(({ ids }) => ids));
   return [
-    ...['draft', 'stale', 'invalid'].flatMap((kind) => recorded.filter((entry) => entry.kind === kind)),
+    ...['draft', 'stale', 'invalid']
+      .flatMap((kind) => recorded.filter((entry) => entry.kind === kind))
+      .sort((a, b) => compareChanges(a.change, b.change)),
     ...hotspotEntries(review, listed),
     ...riskEntries(review, new Set(recorded.flatMap(({ section, ids }) => (section === 'triage' ? ids : [])))),
     ...itemEntries(review).filter(({ ids }) => !ids.some((id) => listed.has(id))),
@@ -122,12 +129,15 @@ function recordedEntries(review: Review, entries: readonly Entry[]): readonly Op
   const pending = (section: Section, ids: readonly string[], title: string | undefined, entry: Recorded): readonly OpenEntry[] => {
     const kind = kindOf(entry);
     if (kind === undefined) return [];
-    const cited = (entry.citations ?? []).toSorted((a, b) => Number(b.status === 'stale') - Number(a.status === 'stale'));
+    const cited = (entry.citations ?? []).toSorted((a, b) => compareChanges(changeAt(a), changeAt(b)));
+    // A proposed outcome settles the recheck.
+    const needsRecheck = kind === 'stale' || (kind === 'draft' && !entry.outcomeProposed && cited.some(({ status }) => status === 'stale'));
+    const change = needsRecheck ? (cited.map(changeAt)[0] ?? 'unknown') : undefined;
     const places = cited.length > 0 ? cited : ids.flatMap((id) => ownPlaces(section, id, review));
     const stored = byId.get(`${section} ${ids[0] ?? ''}`);
     // The review lists only the risks that are still open.
     const details = detailsOf(section, { ...entry, risks: stored?.values.risks ?? [] });
-    return [{ kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details, places, stored }];
+    return [{ kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details, places, change, stored }];
   };
   return [
     ...[...reviewerRisks, ...closedRisks]

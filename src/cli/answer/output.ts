@@ -1,14 +1,22 @@
 /** The text and JSON that `answer` prints. */
 import { formatPlace } from '../../answers/index.ts';
 import { visible, wrap } from '../../report/index.ts';
+import { changeAt, describePlace, type ListedPlace } from './changed-places.ts';
+import { isLost } from './cited-places.ts';
 import { codeExcerpt } from './code-excerpt.ts';
 import type { Drafts } from './drafts.ts';
 import { describeMember, type OpenEntry } from './open-entries.ts';
 import type { Outcome } from './recorder.ts';
 
+type Group = OpenEntry['kind'] | 'surroundings';
+
 /** In the order of the list. A reviewer's own drafts can be many, so they follow what the analysis found. */
-const HEADINGS: Readonly<Record<OpenEntry['kind'], readonly [title: string, flags: string]>> = {
-  stale: ['Entries whose code has changed', 'ID --confirm, or --remove'],
+const HEADINGS: Readonly<Record<Group, readonly [title: string, flags: string]>> = {
+  stale: [
+    'Entries whose cited lines changed, or may have',
+    'ID --rechecked, with --move-place OLD=NEW for a lost place; a risk also takes --fixed',
+  ],
+  surroundings: ['Entries where only the code around the cited lines changed', 'ID... --rechecked; a risk also takes --fixed'],
   invalid: ['Entries with a problem', 'ID with new values, or --remove'],
   risk: ['Risks of the analysis', 'ID --covered-by RISK, --dismiss REASON, or --owner NAME --due DATE'],
   hotspot: ['Hotspots', 'ID... --answer yes|no|n/a|accepted --why TEXT, or --covered-by RISK'],
@@ -19,12 +27,25 @@ const HEADINGS: Readonly<Record<OpenEntry['kind'], readonly [title: string, flag
 const SHOWN_PLACES = 3;
 const DRAFT_CODE_ROWS = 5;
 
-export function listAsText(entries: readonly OpenEntry[], width: number | undefined): string {
-  const lines = Object.entries(HEADINGS).flatMap(([kind, [title, flags]]) => {
-    const ofKind = entries.filter((entry) => entry.kind === kind);
-    return ofKind.length === 0 ? [] : [`${title} (${countOf(ofKind)}): fallacies answer ${flags}`, '', ...ofKind.flatMap(entryLines)];
+/** Commands are not wrapped, so that they can be copied. */
+export function listAsText(entries: readonly OpenEntry[], diff: string | undefined, width: number | undefined): string {
+  const fit = (line: string): string => wrap(visible(line), width, '    ');
+  const block = (entry: OpenEntry): readonly string[] => [
+    ...entryLines(entry).map(fit),
+    ...(entry.diff ? [`    ${visible(entry.diff)}`] : []),
+    '',
+  ];
+  const lines = Object.entries(HEADINGS).flatMap(([group, [title, flags]]) => {
+    const listed = entries.filter((entry) => groupOf(entry) === group);
+    return listed.length === 0 ? [] : [fit(`${title} (${countOf(listed)}): fallacies answer ${flags}`), '', ...listed.flatMap(block)];
   });
-  return lines.length === 0 ? 'Nothing is open.\n' : lines.map((line) => wrap(visible(line), width, '    ')).join('\n');
+  const since = diff === undefined ? '' : `Changes since the review:\n  ${visible(diff)}\n\n`;
+  return since + (lines.length === 0 ? 'Nothing is open.\n' : lines.join('\n'));
+}
+
+function groupOf({ kind, change }: OpenEntry): Group {
+  if (change === undefined) return kind;
+  return change === 'surroundings' ? change : 'stale';
 }
 
 /** `3`, or `51 in 16 groups`: hotspots are counted one by one, as in the review. */
@@ -37,21 +58,40 @@ export function countOf(entries: readonly OpenEntry[]): string {
 function entryLines(entry: OpenEntry): readonly string[] {
   const { kind, ids, title, details, places, members = [] } = entry;
   const ofMembers = new Set(members.map(({ place }) => formatPlace(place)));
-  const otherPlaces = places.map(formatPlace).filter((place) => !ofMembers.has(place));
-  const body = [...details, ...members.map((member) => `${member.id}  ${describeMember(entry, member)}`), firstFew(otherPlaces)];
-  return [kind === 'hotspot' ? `  ${title}` : `  ${ids.join(' ')}  ${title}`, ...body.filter(Boolean).map((line) => `    ${line}`), ''];
+  const changed = places.filter(changeAt);
+  const otherPlaces = places
+    .filter((place) => !changed.includes(place))
+    .map(formatPlace)
+    .filter((place) => !ofMembers.has(place));
+  const body = [
+    ...details,
+    ...members.map((member) => `${member.id}  ${describeMember(entry, member)}`),
+    ...new Set(changed.map(changedLine)),
+    firstFew(otherPlaces),
+  ];
+  const mark = kind === 'draft' && entry.change ? ' [draft]' : '';
+  return [kind === 'hotspot' ? `  ${title}` : `  ${ids.join(' ')}  ${title}${mark}`, ...body.filter(Boolean).map((line) => `    ${line}`)];
 }
 
-export function listAsJson(entries: readonly OpenEntry[], missing: readonly string[] | undefined): string {
-  return asJson({ open: entries.map(jsonEntry), missing });
+function changedLine(place: ListedPlace): string {
+  const spelling = place.inline === formatPlace(place) ? 'in a text' : place.inline && `in a text as [${place.inline}]`;
+  return [describePlace(place), spelling, place.note].filter(Boolean).join('; ');
+}
+
+export function listAsJson(entries: readonly OpenEntry[], diff: string | undefined, missing: readonly string[] | undefined): string {
+  return asJson({ open: entries.map(jsonEntry), diff, missing });
 }
 
 function jsonEntry(entry: OpenEntry): object {
+  const changed = entry.places
+    .filter(changeAt)
+    .map((place) => ({ place: formatPlace(place), change: changeAt(place), note: place.note, inline: place.inline }));
   return {
     ...entry,
     stored: undefined,
     items: undefined,
-    places: entry.places.map(formatPlace),
+    places: entry.places.filter((place) => !isLost(place)).map(formatPlace),
+    changedPlaces: changed.length > 0 ? changed : undefined,
     members: entry.members?.map(({ id, title, place }) => ({ id, title, place: formatPlace(place) })),
   };
 }
@@ -64,7 +104,7 @@ export function draftsAsText(drafts: Drafts, root: string, width: number | undef
     fit(`${ids.join(' ')}  ${title}`),
     ...details.map((detail) => fit(`  ${detail}`)),
     ...places
-      .flatMap((place) => [[formatPlace(place), place.note].join(' ').trimEnd(), ...codeExcerpt(place, DRAFT_CODE_ROWS, root)])
+      .flatMap((place) => [[describePlace(place), place.note].join(' ').trimEnd(), ...codeExcerpt(place, DRAFT_CODE_ROWS, root)])
       .map((line) => `  ${visible(line)}`),
   ]);
   const next =
@@ -102,11 +142,12 @@ export function asJson(content: object): string {
 const VERBS = { recorded: 'Recorded', updated: 'Updated', confirmed: 'Confirmed', removed: 'Removed' } as const;
 
 /** `Recorded 4.6 as a draft, citing src/ship.ts:40.` */
-export function describeOutcome({ action, ids, label, proposed, places, outcome }: Outcome): string {
+export function describeOutcome({ action, ids, label, proposed, places, lostPlaces = [], outcome }: Outcome): string {
   const done = `${VERBS[action]} ${ids.join(', ')}${label && action === 'recorded' ? ` (${label})` : ''}`;
   if (action === 'removed') return `${done}.`;
   if (outcome !== undefined) return `${done}: ${proposed ? 'proposed to be ' : ''}${outcome}.`;
-  return `${done}${proposed ? ' as a draft' : ''}${places.length > 0 ? `, citing ${firstFew(places)}` : ''}.`;
+  const cited = places.map((place) => (lostPlaces.includes(place) ? `${place} (lost)` : place));
+  return `${done}${proposed ? ' as a draft' : ''}${places.length > 0 ? `, citing ${firstFew(cited)}` : ''}.`;
 }
 
 /** One warning, however many exposures were recorded. */

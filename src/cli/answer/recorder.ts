@@ -17,7 +17,8 @@ import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { applyBatch } from './apply-batch.ts';
 import type { Change, Context } from './apply-request.ts';
-import type { CodeBase } from './cited-places.ts';
+import { isLost, type CodeBase } from './cited-places.ts';
+import { entryDiff } from './diff-command.ts';
 import { openEntries, type OpenEntry } from './open-entries.ts';
 import type { Malformed, Request } from './request.ts';
 import { editsBetween, isDraft, recordedIds, type Entry } from './entries.ts';
@@ -34,6 +35,8 @@ export interface Outcome {
   readonly exposure?: boolean;
   readonly proposed: boolean;
   readonly places: readonly string[];
+  /** Those of `places` whose code is not found. */
+  readonly lostPlaces?: readonly string[];
   /** Of a reviewer's risk: `fixed`, `accepted until 2027-01-31`, `rejected` or `rejected as a duplicate of ID`. */
   readonly outcome?: string;
   /** What the change means for other entries, and which risks cite the same lines. */
@@ -96,8 +99,10 @@ export class Recorder {
 
   async open(service?: string): Promise<readonly OpenEntry[]> {
     const whole = await this.review();
-    if (service === undefined) return openEntries(whole, this.#reviewedEntries);
-    const entries = openEntries(await this.#reviewOf(service), this.#reviewedEntries);
+    const entries = openEntries(service === undefined ? whole : await this.#reviewOf(service), this.#reviewedEntries).map((entry) =>
+      entry.change ? { ...entry, diff: entryDiff(entry, whole, this.code) } : entry,
+    );
+    if (service === undefined) return entries;
     // A service's review keeps the answers and dismissals of other services, but none of its items has their code.
     return entries.filter(({ section, items = [] }) => items.length > 0 || (section !== 'hotspots' && section !== 'triage'));
   }
@@ -131,7 +136,7 @@ export class Recorder {
     });
     const reviewed = changes.some(canBeContradicted) ? await this.review() : undefined;
     const marksExposure = requests.some((request) => 'exposure' in request);
-    return changes.map((change) => outcomeOf(change, reviewed, marksExposure));
+    return changes.map((change) => outcomeOf(change, reviewed, marksExposure, this.code));
   }
 }
 
@@ -139,9 +144,10 @@ function canBeContradicted({ action, entry: { section, values } }: Change): bool
   return action !== 'removed' && section === 'answers' && values.answer !== 'no' && !values.proposed;
 }
 
-function outcomeOf(change: Change, review: Review | undefined, marksExposure: boolean): Outcome {
+function outcomeOf(change: Change, review: Review | undefined, marksExposure: boolean, { citations }: CodeBase): Outcome {
   const { action, entry, label, notes = [] } = change;
   const { outcome, exposure, places = [] } = entry.values;
+  const lostPlaces = places.filter((place) => place.digest !== undefined && isLost(citations.resolve(place))).map(formatPlace);
   const problem = canBeContradicted(change) ? review?.answers?.find(({ item }) => item === entry.id)?.problem : undefined;
   return {
     action,
@@ -150,6 +156,7 @@ function outcomeOf(change: Change, review: Review | undefined, marksExposure: bo
     ...(exposure && marksExposure && { exposure }),
     proposed: isDraft(entry.values),
     places: places.map(formatPlace),
+    ...(lostPlaces.length > 0 && { lostPlaces }),
     ...(outcome && { outcome: outcomeText(entry.values) }),
     ...(notes.length > 0 && { notes }),
     ...(problem && { problem }),

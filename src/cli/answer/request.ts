@@ -27,6 +27,10 @@ export interface Request extends Omit<EntryValues, 'places' | 'also'> {
   readonly places?: readonly string[];
   /** As typed, by their recorded or their current lines. */
   readonly removePlaces?: readonly string[];
+  /** As typed: `OLD=NEW`. */
+  readonly movePlaces?: readonly string[];
+  /** Cites today's code as `confirm` does, but confirms no draft or outcome. */
+  readonly rechecked?: boolean;
   readonly reopen?: boolean;
   readonly confirm?: boolean;
   readonly remove?: boolean;
@@ -54,6 +58,7 @@ export const FLAG_NAMES: Readonly<Record<string, string>> = {
   decidedOn: 'decided-on',
   duplicateOf: 'duplicate-of',
   removePlaces: 'remove-place',
+  movePlaces: 'move-place',
   // This follows `title`, whose flag has the name of this key.
   risk: 'covered-by',
 };
@@ -88,7 +93,7 @@ const OPTIONAL_TEXT_KEYS = [...DECISION_TEXT_KEYS.filter((key) => key !== 'decid
 const CHOICES = new Map<string, readonly (readonly [string, RegExp])[]>(
   Object.entries({ rating: RATINGS, size: SIZES, verdict: VERDICTS }),
 );
-const LIST_KEYS = ['usedBy', 'also', 'places', 'removePlaces', 'evidence', 'risks'];
+const LIST_KEYS = ['usedBy', 'also', 'places', 'removePlaces', 'movePlaces', 'evidence', 'risks'];
 const TEXT: Schema = { type: 'string', minLength: 1 };
 
 const ENTRY: Schema = {
@@ -109,6 +114,7 @@ const ENTRY: Schema = {
     outcome: { enum: ['rejected', 'accepted', 'fixed'] },
     fixed: { type: 'boolean' },
     reopen: { type: 'boolean' },
+    rechecked: { type: 'boolean' },
     confirm: { type: 'boolean' },
     remove: { type: 'boolean' },
   },
@@ -152,7 +158,7 @@ export function toRequest(entry: object): Request {
 }
 
 /** Spells `--accept` and `--fixed` as the keys that they stand for. */
-function expanded({ accept, fixed, reopen, ...values }: Shorthand): Omit<Request, 'ids'> {
+function expanded({ accept, fixed, reopen, rechecked, ...values }: Shorthand): Omit<Request, 'ids'> {
   const { answer, why, outcome, risk } = values;
   if (accept !== undefined && (why !== undefined || (answer ?? 'accepted') !== 'accepted'))
     throw new InputError('--accept takes the reason; leave out --answer and --why');
@@ -164,6 +170,7 @@ function expanded({ accept, fixed, reopen, ...values }: Shorthand): Omit<Request
     ...(accept !== undefined && { answer: 'accepted', why: accept }),
     ...(fixed && { outcome: 'fixed' }),
     ...(reopen && { reopen }),
+    ...(rechecked && { rechecked }),
   };
 }
 
@@ -180,7 +187,11 @@ export function titledSectionOf(request: Omit<Request, 'ids'>): TitledSection | 
 
 /** A whole draft replaces the earlier one, so that a reader can correct itself. Fewer keys change only those. */
 export function isWholeDraft(request: Request): boolean {
-  return request.proposed === true && titledSectionOf(request)?.wholeKeys.every((key) => request[key] !== undefined) === true;
+  return (
+    request.proposed === true &&
+    !request.rechecked &&
+    titledSectionOf(request)?.wholeKeys.every((key) => request[key] !== undefined) === true
+  );
 }
 
 /** The keys of an entry that a request sets, apart from its author and its draft mark. */

@@ -35,10 +35,8 @@ export function withReviewedState(
 }
 
 function revises(request: Request): boolean {
-  const { confirm, text, rating, why, holds, gaps } = request;
-  return (
-    confirm === true || ('rechecked' in request && request.rechecked === true) || (text ?? rating ?? why ?? holds ?? gaps) !== undefined
-  );
+  const { confirm, rechecked, text, rating, why, holds, gaps } = request;
+  return confirm === true || rechecked === true || (text ?? rating ?? why ?? holds ?? gaps) !== undefined;
 }
 
 function risksBehind({ section, id, values: { risks: ids = [] } }: Entry, risks: readonly Entry[]): readonly Entry[] {

@@ -211,8 +211,8 @@ export class RiskLinks {
     for (const entry of this.#before.values()) {
       if (this.#after.get(entry.id) !== entry) continue;
       for (const place of entry.values.places ?? []) {
-        const today = this.#context.citations.estimate(place);
-        byPath.set(today.path, [...(byPath.get(today.path) ?? []), [entry, today]]);
+        const today = this.#context.citations.resolve(place);
+        if (!isLost(today)) byPath.set(today.path, [...(byPath.get(today.path) ?? []), [entry, today]]);
       }
     }
     return (this.#placesByPath = byPath);

@@ -7,6 +7,7 @@ import type { Io } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { reviewDiff } from './diff-command.ts';
 import { confirmationOf, readDrafts } from './drafts.ts';
 import { hazardFilter } from './hazards.ts';
 import {
@@ -46,6 +47,8 @@ const ENTRY_FLAGS = [
   'reopen',
   'coveredBy',
   'removePlace',
+  'movePlace',
+  'rechecked',
   'recommendation',
   'system',
   'scope',
@@ -127,8 +130,13 @@ async function runList(recorder: Recorder, { service, hazard, format }: AnswerOp
   const isWanted = hazard === undefined ? (): boolean => true : hazardFilter(hazard);
   const entries = (await recorder.open(service)).filter(isWanted);
   const missing = await recorder.missing(storedEntries(recorder.file()).some(({ values }) => values.proposed));
+  const review = await recorder.review();
+  const wasReviewed = review.conclusion !== undefined || entries.some(({ change }) => change);
+  const diff = wasReviewed ? reviewDiff(review, recorder.code) : undefined;
   const width = terminalWidth(io);
-  await io.stdout.write(format === 'json' ? listAsJson(entries, missing) : listAsText(entries, width) + missingAsText(missing, width));
+  await io.stdout.write(
+    format === 'json' ? listAsJson(entries, diff, missing) : listAsText(entries, diff, width) + missingAsText(missing, width),
+  );
 }
 
 /** Only `--drafts` prints the digest, so `--confirm-drafts` cannot confirm what was not shown. */

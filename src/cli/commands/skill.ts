@@ -13,7 +13,7 @@ export function addSkill(program: Command, { io }: Session): void {
     .command('skill')
     .description('install the guide with which a coding agent finds the bugs that the rules miss')
     .argument('[path]', 'the repository (default: ".")')
-    .addOption(new Option('--print [part]', 'print the guide, and write nothing').choices(['guide', 'recording']).preset('guide'))
+    .addOption(new Option('--print [part]', 'print the guide, and write nothing').choices(['guide', 'recording', 'update']).preset('guide'))
     .addHelpText('after', HELP)
     .action(async (path: string | undefined, { print }: { readonly print?: GuidePart }) => {
       if (print !== undefined) return io.stdout.write((await import('../skill/guide.ts')).readGuide(print).body);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { installedFile } from '../../discover/index.ts';
 
-const FILES = { guide: 'SKILL.md', recording: 'recording.md' } as const;
+const FILES = { guide: 'SKILL.md', recording: 'recording.md', update: 'update.md' } as const;
 
 export type GuidePart = keyof typeof FILES;
 

@@ -1,4 +1,5 @@
 /** What a reviewer can do with an open entry. */
+import { isLost } from '../cited-places.ts';
 import type { OpenEntry } from '../open-entries.ts';
 import type { Choice } from './dialog.ts';
 
@@ -10,6 +11,7 @@ const LABELS = {
   'n/a': 'Not applicable',
   accepted: 'Accept the risk until a date',
   confirm: 'Confirm',
+  repair: 'Repair the lost places, and confirm',
   relocate: 'Confirm with other places',
   change: 'Give another answer',
   remove: 'Remove the entry',
@@ -49,16 +51,19 @@ export function promptFor({ kind, section, ids, places }: OpenEntry): string {
   return count > 1 ? `Your ${noun} for all ${count} places` : `Your ${noun}`;
 }
 
-function decisionsFor({ kind, section, places, members = [], stored }: OpenEntry): readonly Decision[] {
+function decisionsFor({ kind, section, places, members = [], change, stored }: OpenEntry): readonly Decision[] {
   const split: readonly Decision[] = places.length > 1 && members.length > 0 ? ['split'] : [];
+  // The analysis knows where its own hotspots and findings are.
+  const confirm = change && places.some(isLost) && section !== 'hotspots' && section !== 'triage' ? 'repair' : 'confirm';
   if (section === 'risks') {
     if (kind === 'risk') return RISK_DECISIONS;
     // Confirming does not renew an expired acceptance.
     if (kind === 'invalid' && stored?.values.expires !== undefined) return [...RISK_DECISIONS, 'reopen'];
-    return ['confirm', 'relocate', 'outcome', stored?.values.outcome === undefined ? 'remove' : 'reopen'];
+    const fixed: readonly Decision[] = change ? ['fixed'] : [];
+    return [confirm, ...fixed, 'relocate', 'outcome', stored?.values.outcome === undefined ? 'remove' : 'reopen'];
   }
   if (kind === 'risk') return [...split, 'assign', 'ticket', 'dismiss', 'covered'];
   if (kind === 'hotspot') return [...split, ...ANSWERS, 'covered'];
   if (kind === 'item') return ANSWERS;
-  return section === 'answers' || section === 'hotspots' ? ['confirm', 'relocate', 'change', 'remove'] : ['confirm', 'relocate', 'remove'];
+  return section === 'answers' || section === 'hotspots' ? [confirm, 'relocate', 'change', 'remove'] : [confirm, 'relocate', 'remove'];
 }

@@ -1,8 +1,10 @@
 /** The questions that follow a decision. Each value is checked as it is typed, so that a mistake costs no other value. */
 import { severities, type Answer, type Assignment } from '../../../../checklist/index.ts';
-import { riskIdOf } from '../../../answers/index.ts';
+import { formatPlace, riskIdOf } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
-import { citeTyped } from '../cited-places.ts';
+import { visible } from '../../../report/index.ts';
+import type { ListedPlace } from '../changed-places.ts';
+import { citeTyped, distinctPlaces, isLost } from '../cited-places.ts';
 import type { Recorder } from '../recorder.ts';
 import { isDate, STAKES, type Request } from '../request.ts';
 import { isClosed } from '../risk-outcome.ts';
@@ -93,9 +95,24 @@ export class Forms {
   async places({ optional }: { optional: boolean }): Promise<Fields> {
     const typed = await this.#dialog.text('Code that shows it, as path:line, path:line', {
       optional,
-      check: (text) => this.#placesProblem(text),
+      check: (text) => this.#placesProblem(splitPlaces(text)),
     });
     return typed === '' ? {} : { places: splitPlaces(typed) };
+  }
+
+  /** Asks where each lost place is now. One that a text cites cannot be removed. */
+  async repairs(places: readonly ListedPlace[]): Promise<Fields> {
+    const movePlaces: string[] = [];
+    const removePlaces: string[] = [];
+    for (const place of distinctPlaces(places.filter(isLost))) {
+      const old = formatPlace(place);
+      const optional = place.inline === undefined;
+      const question = `New path:line of ${visible(old)}${optional ? '; none removes it' : ''}`;
+      const typed = await this.#dialog.text(question, { optional, check: (text) => this.#placesProblem([text]) });
+      if (typed === '') removePlaces.push(old);
+      else movePlaces.push(`${old}=${typed}`);
+    }
+    return { movePlaces, removePlaces };
   }
 
   #titleProblem(title: string): string | undefined {
@@ -108,9 +125,9 @@ export class Forms {
     return text < this.#recorder.date ? 'That day has passed.' : undefined;
   }
 
-  #placesProblem(text: string): string | undefined {
+  #placesProblem(places: readonly string[]): string | undefined {
     try {
-      for (const place of splitPlaces(text)) citeTyped(place, this.#recorder.code);
+      for (const place of places) citeTyped(place, this.#recorder.code);
       return undefined;
     } catch (error) {
       if (error instanceof InputError) return error.message;

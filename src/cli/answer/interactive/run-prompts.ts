@@ -147,7 +147,7 @@ class Walkthrough {
         if (await this.#dialog.page(fullRowsOf(view, CODE_ROWS.most))) wasRead = true;
         continue;
       }
-      const mustRead = (decision === 'confirm' || decision === 'relocate') && !isComplete && !wasRead;
+      const mustRead = ['confirm', 'repair', 'relocate'].includes(decision) && !isComplete && !wasRead;
       if (mustRead && !((await this.#dialog.page(fullRowsOf(view, CODE_ROWS.least))) && (await this.#agrees('Confirm it?')))) continue;
       if (await this.#decide(entry, decision)) return 'continue';
     }
@@ -158,6 +158,8 @@ class Walkthrough {
     switch (decision) {
       case 'confirm':
         return this.#record([confirmationOf(entry)]);
+      case 'repair':
+        return this.#record([{ ...confirmationOf(entry), ...(await this.#forms.repairs(entry.places)) }]);
       case 'relocate':
         return this.#record([{ ...confirmationOf(entry), ...(await this.#forms.places({ optional: false })) }]);
       case 'remove':

@@ -1,5 +1,5 @@
 /** Lays out an open entry with its code, as rows of a terminal. */
-import { formatPlace } from '../../../answers/index.ts';
+import { describePlace } from '../changed-places.ts';
 import { codeExcerpt } from '../code-excerpt.ts';
 import { describeMember, type OpenEntry } from '../open-entries.ts';
 import { codeRow, firstRows, pathRow, toRows } from './fit-text.ts';
@@ -38,11 +38,11 @@ export function summaryOf(view: View, height: number): { rows: readonly string[]
   const codeRows = Math.min(CODE_ROWS.usual, Math.max(CODE_ROWS.least, room - others.length));
   const code = codeExcerpt(first, codeRows, root).map((line) => codeRow(line, width));
   const observed = observationsOf(entry).flatMap((one) => toRows(one, width));
-  const named = others.map((place) => `also ${pathRow(formatPlace(place), width - 'also '.length)}`);
+  const named = others.map((place) => `also ${pathRow(describePlace(place), width - 'also '.length)}`);
   const left = Math.max(1, room - code.length);
   const list = observed.length > 0 && observed.length <= left ? observed : named;
   const listed = list.length <= left ? list : [...list.slice(0, left - 1), `and ${list.length - left + 1} more places`];
-  return { rows: [...text, pathRow(formatPlace(first), width), ...code, ...listed], isComplete: hasAllText && listed === list };
+  return { rows: [...text, pathRow(describePlace(first), width), ...code, ...listed], isComplete: hasAllText && listed === list };
 }
 
 /** All of the text, and every place with `codeRows` lines of code. */
@@ -51,18 +51,18 @@ export function fullRowsOf(view: View, codeRows: number): readonly string[] {
   return [
     ...[...paragraphsOf(view), ...observationsOf(entry)].flatMap((one) => toRows(one, width)),
     ...entry.places.flatMap((place) => [
-      ...toRows(formatPlace(place), width),
+      ...toRows(describePlace(place), width),
       ...codeExcerpt(place, codeRows, root).map((line) => codeRow(line, width)),
     ]),
   ];
 }
 
-function paragraphsOf({ entry: { kind, ids, title, details }, progress }: View): readonly string[] {
+function paragraphsOf({ entry: { kind, ids, title, details, diff = '' }, progress }: View): readonly string[] {
   const name = ids.length > 1 ? `group of ${ids.length}` : ids.join('');
   // Short details, such as `severity: high`, share a row.
   const isShort = (detail: string): boolean => detail.length < 24;
   const short = details.filter(isShort).join('; ');
-  return [`${LABELS[kind]} ${name} (${progress})`, title, short, ...details.filter((one) => !isShort(one))].filter(Boolean);
+  return [`${LABELS[kind]} ${name} (${progress})`, title, short, ...details.filter((one) => !isShort(one)), diff].filter(Boolean);
 }
 
 function observationsOf(entry: OpenEntry): readonly string[] {
