@@ -109,3 +109,10 @@ it('refuses an invalid --move-place, and writes nothing', async () => {
   for (const [move, problem] of Object.entries(problems)) expect((await answer('paid', '--move-place', move)).stderr).toContain(problem);
   expect(stored()).toEqual(before);
 });
+
+it('refuses a reworded text that repeats a lost citation, until its place is moved', async () => {
+  const { answer } = await changedReview({ entries: [{ guideline: 3, rating: 'not met', gaps: 'No key [pay.js:3].' }] });
+  const reworded = ['G3', '--rechecked', '--gaps', 'Still no key [pay.js:3].'];
+  expect((await answer(...reworded)).stderr).toContain('add --move-place pay.js:3=NEW');
+  expect(await answer(...reworded, '--move-place', 'pay.js:3=pay.js:3')).toMatchObject({ code: 0 });
+});

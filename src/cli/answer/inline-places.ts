@@ -39,7 +39,6 @@ export function citeInlineAgain({ values }: Entry, request: Request, code: CodeB
     if (place === undefined) return [];
     const today = code.citations.resolve(place);
     if (!isLost(today)) return code.citations.cite(today);
-    if (citedSpellings(request).includes(inline)) return citeInline(inline, code);
     // Brackets that were typed by hand may never have named a file.
     if (place.digest === undefined) return [];
     throw new InputError(
