@@ -55,7 +55,7 @@ const named = (row: Row, name: string): Row => Object.assign(row, { name });
 export default proof<Library>({
   install: 'typeorm',
   versions: ['0.3.27'],
-  with: { pg: '8.23.1', 'reflect-metadata': '0.2.2' },
+  with: { pg: '8.23.1', mysql2: '3.24.6', 'reflect-metadata': '0.2.2' },
   deadlines: {
     query: {
       server: 'postgres',
@@ -70,6 +70,15 @@ export default proof<Library>({
         'extra.statement_timeout': 500,
         connectTimeoutMS: 500,
       },
+    },
+    mysql: {
+      server: 'mysql',
+      call: async ({ lib, port, options, mute }) => {
+        const source = await open(lib, port, { type: 'mysql', username: 'lab', database: 'test', ...options });
+        mute();
+        return source.query('SELECT 1');
+      },
+      options: { maxQueryExecutionTime: { value: 500, beside: { enableQueryTimeout: true } } },
     },
   },
   hooks: {

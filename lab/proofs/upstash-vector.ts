@@ -10,7 +10,10 @@ export default proof<Library>({
   deadlines: {
     client: {
       call: ({ lib, url, options }) => new lib.Index({ url, token: 't', ...options }).info(),
-      options: { signal: soon },
+      options: {
+        signal: soon,
+        'signal()': { value: soon, via: ({ lib, url }) => new lib.Index({ url, token: 't', signal: soon }).info() },
+      },
     },
   },
   retries: {

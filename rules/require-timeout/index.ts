@@ -179,10 +179,7 @@ function messageData(
     callee,
     ...(urlEvidence !== undefined && { urlEvidence }),
     library: library.title,
-    fix:
-      remedy.noSafeOption === undefined
-        ? withCaution(remedy.fix, remedy.warning)
-        : `${remedy.fix} (there is no safe option: ${remedy.noSafeOption})`,
+    fix: remedy.noSafeOption === undefined ? withCaution(remedy.fix, remedy.warning) : `${remedy.fix} (${remedy.noSafeOption})`,
     otherwise: (says ?? `${library.title} has no default timeout`).replace(/\.$/, ''),
     then: whenOff === undefined ? ' forever' : `: ${whenOff}`,
     says: says ?? (ineffective.join(', ') || 'by its options'),

@@ -5,6 +5,7 @@ export * from './local-packages.ts';
 export * from './schema.ts';
 export { intervalTimer, overlapOptions } from './shared/schedulers.ts';
 export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './signal-handlers.ts';
+export { describeNoSafeOption, unlistedOptions } from './shared/timer-race.ts';
 export { validate } from './validate.ts';
 
 /** What is known of each library; sorted by id. */

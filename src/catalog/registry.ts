@@ -113,6 +113,7 @@ import googleCloudPubsub_ from './libraries/google-cloud-pubsub.ts';
 import googleCloudStorage6_ from './libraries/google-cloud-storage-6.ts';
 import googleCloudStorage7_ from './libraries/google-cloud-storage-7.ts';
 import googleCloudStorage8_ from './libraries/google-cloud-storage-8.ts';
+import googleCloudStorage9_ from './libraries/google-cloud-storage-9.ts';
 import googleCloudTasks_ from './libraries/google-cloud-tasks.ts';
 import googleGenai_ from './libraries/google-genai.ts';
 import googleGenerativeAi_ from './libraries/google-generative-ai.ts';
@@ -557,6 +558,7 @@ export const libraries: readonly LibraryFacts[] = [
   googleCloudStorage6_,
   googleCloudStorage7_,
   googleCloudStorage8_,
+  googleCloudStorage9_,
   googleCloudTasks_,
   googleGenai_,
   googleGenerativeAi_,

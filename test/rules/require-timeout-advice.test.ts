@@ -121,7 +121,7 @@ describe.each(['3.1.2', '4.7.1', '6.4.0'])('redis %s', (version) => {
 
   it('has no safe option, and a race clears the finding', () => {
     expect(reading("redis.get('a')")).toMatchObject({ verdict: 'breaks', hasEdit: false });
-    expect(reading("redis.get('a')").message).toContain('there is no safe option');
+    expect(reading("redis.get('a')").message).toContain('no safe option is known in version');
     expect(reading("Promise.race([redis.get('a'), new Promise((_, reject) => setTimeout(reject, 5000))])").verdict).toBe('holds');
   });
 });

@@ -83,8 +83,8 @@ describe('MySQL', () => {
   });
 
   it.each([
-    ['@nestjs/typeorm', 'TypeOrmModule', "forRoot({ type: 'mysql', host: 'db' })"],
-    ['@nestjs/typeorm', 'TypeOrmModule', "forRootAsync({ useFactory: () => ({ type: 'mysql', host: 'db' }) })"],
+    ['@nestjs/typeorm', 'TypeOrmModule', "forRoot({ type: 'aurora-mysql', host: 'db' })"],
+    ['@nestjs/typeorm', 'TypeOrmModule', "forRootAsync({ useFactory: () => ({ type: 'aurora-mysql', host: 'db' }) })"],
     ['@nestjs/sequelize', 'SequelizeModule', "forRoot({ dialect: 'mysql', host: 'db' })"],
     ['@nestjs/sequelize', 'SequelizeModule', "forRootAsync({ useFactory: () => ({ dialect: 'mysql', host: 'db' }) })"],
   ])('needs a suppression after the race under %s: %s.%s', async (name, module, call) => {

@@ -28,7 +28,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/deepgram-sdk.json#deadlines.client.byDefault' }],
       },
       options: [],
-      ...timerRace('the library takes no timeout', 600_000),
+      ...timerRace(undefined, 600_000),
     },
   },
   idempotency: {

@@ -1,17 +1,17 @@
 import type { LibraryFacts } from '../schema.ts';
-import { timerRace } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
+const client = { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } as const;
 
 export default {
   id: 'expo-server-sdk',
   title: 'expo-server-sdk',
   packages: ['expo-server-sdk'],
   category: 'vendor',
-  checked: '6.1.0',
+  checked: '7.2.0',
   exports: { Expo: 'Client', default: 'Client' },
   kinds: {
-    Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } },
+    Client: { construct: [{ ...client, deadline: 'before5', when: { package: 'expo-server-sdk', versions: '<5' } }, client] },
     client: {
       members: { sendPushNotificationsAsync: { ...call, effect: 'write' }, getPushNotificationReceiptsAsync: { ...call, effect: 'read' } },
     },
@@ -26,8 +26,26 @@ export default {
         on: 'node',
         evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#deadlines.client.byDefault' }],
       },
-      options: [],
-      ...timerRace(),
+      options: [
+        {
+          path: 'httpAgent.headersTimeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'idle', off: [0],
+          evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#deadlines.client.options[httpAgent.headersTimeout]' }],
+        },
+      ],
+      fix: 'httpAgent: new Agent({ headersTimeout: 10000, bodyTimeout: 10000 }) in the options, with Agent from undici 7',
+    },
+    before5: {
+      byDefault: {
+        kind: 'none',
+        evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#deadlines.before5.byDefault' }],
+      },
+      options: [
+        {
+          path: 'httpAgent', at: 'client', form: 'agent', coverage: 'idle',
+          evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#deadlines.before5.options[httpAgent]' }],
+        },
+      ],
+      fix: 'httpAgent: new HttpsAgent({ timeout: 10000 }) in the options, with HttpsAgent from agentkeepalive',
     },
   },
   retries: {
@@ -48,5 +66,5 @@ export default {
     headers: [],
     evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#idempotency' }],
   },
-  notes: ['A notification that is sent twice is delivered twice.'],
+  notes: ['A notification that is sent twice is delivered twice.', 'A client sends six requests at a time. A race with a timer frees none of these slots.'],
 } as const satisfies LibraryFacts;

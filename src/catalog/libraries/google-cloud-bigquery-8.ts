@@ -27,7 +27,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-bigquery-8.json#deadlines.client.options[timeout]' }],
         },
       ],
-      ...timerRace('@google-cloud/bigquery 8 has no timeout of its own that works', 600_000),
+      ...timerRace('its timeout option has no effect', 600_000),
     },
   },
   retries: { client: { ...seven.retries.client, evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-bigquery-8.json#retries.client' }] } },

@@ -5,7 +5,7 @@ import { timerRace } from '../shared/timer-race.ts';
 export default {
   ...seven,
   id: 'google-cloud-storage-8',
-  versions: '>=8',
+  versions: '>=8 <9',
   checked: '8.4.0',
   deadlines: {
     client: {
@@ -24,7 +24,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-storage-8.json#deadlines.client.options[timeout]' }],
         },
       ],
-      ...timerRace('@google-cloud/storage 8 has no timeout of its own that works', 600_000),
+      ...timerRace('its timeout option has no effect', 600_000),
     },
   },
   retries: {

@@ -2,6 +2,7 @@ import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
+const client = { is: 'client', returns: 'client', deadline: 'client' } as const;
 
 export default {
   id: 'google-spreadsheet',
@@ -11,7 +12,13 @@ export default {
   checked: '5.3.0',
   exports: { GoogleSpreadsheet: 'Client' },
   kinds: {
-    Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
+    Client: {
+      construct: [
+        { ...client, deadline: 'before5', when: { package: 'google-spreadsheet', versions: '<5' } },
+        { ...client, deadline: 'early5', when: { package: 'google-spreadsheet', versions: '<5.0.3' } },
+        client,
+      ],
+    },
     client: { members: { loadInfo: { ...call, effect: 'read' }, loadCells: { ...call, effect: 'read' }, addSheet: { ...call, effect: 'write', returns: 'sheet' }, updateProperties: { ...call, effect: 'idempotent' }, delete: { ...call, effect: 'idempotent' } } },
     sheet: { members: { getRows: { ...call, effect: 'read' }, addRow: { ...call, effect: 'write' }, addRows: { ...call, effect: 'write' } } },
   },
@@ -20,10 +27,28 @@ export default {
   deadlines: {
     client: {
       byDefault: {
-        kind: 'none',
-        says: 'only the fetch underneath ends it, after 300 s',
-        on: 'node',
+        kind: 'finite',
+        ms: 180_000,
+        coverage: 'headers',
         evidence: [{ kind: 'proven', result: 'lab/results/google-spreadsheet.json#deadlines.client.byDefault' }],
+      },
+      options: [],
+      ...timerRace(),
+    },
+    early5: {
+      byDefault: {
+        kind: 'finite',
+        ms: 10_000,
+        coverage: 'headers',
+        evidence: [{ kind: 'source', version: '5.0.2', file: 'src/lib/GoogleSpreadsheet.ts', says: "ky.create is given no timeout, so ky's default applies" }],
+      },
+      options: [],
+      ...timerRace(),
+    },
+    before5: {
+      byDefault: {
+        kind: 'none',
+        evidence: [{ kind: 'source', version: '4.1.5', file: 'src/lib/GoogleSpreadsheet.ts', says: 'Axios.create is given no timeout' }],
       },
       options: [],
       ...timerRace(),

@@ -59,7 +59,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#deadlines.socket.byDefault' }],
       },
       options: [],
-      ...timerRace('over a WebSocket it takes no timeout'),
+      ...timerRace('its fetch option does not apply to a WebSocket'),
     },
   },
   unstated: {

@@ -35,7 +35,7 @@ export default {
         ],
       },
       options: [],
-      ...timerRace('the library takes no timeout', 600_000),
+      ...timerRace(undefined, 600_000),
     },
   },
   unstated: {

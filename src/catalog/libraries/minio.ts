@@ -59,7 +59,7 @@ export default {
           evidence: [{ kind: 'types', version: '8.0.7', says: 'transport takes the place of node:http, with a request of its own' }],
         },
       ],
-      ...timerRace('the library takes no timeout', 600_000),
+      ...timerRace(undefined, 600_000),
     },
   },
   retries: {

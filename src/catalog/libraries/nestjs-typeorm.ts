@@ -1,4 +1,4 @@
-import typeorm, { measured } from './typeorm.ts';
+import typeorm, { measured, mysqlFix } from './typeorm.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { mysqlVariant, ormTimeouts, pgDefaults } from '../shared/pg-advice.ts';
 import { suppressAfterRace } from '../shared/timer-race.ts';
@@ -6,6 +6,8 @@ import { pgUrl } from '../shared/connection-urls.ts';
 
 const { query, mysql } = typeorm.deadlines;
 const [queryTimeout, statementTimeout] = query.options;
+const [mysqlTimeout] = mysql.options;
+const factory = { is: 'client', returns: 'dataSource', options: [0], deadline: 'factory', url: { option: 'useFactory().url', carriesOptions: true } } as const;
 const asClass = {
   at: 'client', form: 'function', coverage: 'attempt',
   evidence: [{ kind: 'source', version: '12.0.2', file: 'dist/typeorm-core.module.js', says: 'createTypeOrmOptions() returns the options' }],
@@ -25,7 +27,8 @@ export default {
         forRoot: typeorm.kinds.DataSource.construct,
         forRootAsync: [
           { is: 'client', returns: 'dataSource', options: [0], when: { not: { option: 'useFactory().type', oneOf: measured } } },
-          { is: 'client', returns: 'dataSource', options: [0], deadline: 'factory', url: { option: 'useFactory().url', carriesOptions: true } },
+          { ...factory, deadline: 'mysqlFactory', when: { option: 'useFactory().type', oneOf: ['mysql', 'mariadb'] } },
+          factory,
         ],
       },
     },
@@ -35,7 +38,12 @@ export default {
   urlTimeouts: pgUrl,
   deadlines: {
     query,
-    mysql: suppressAfterRace(mysql),
+    mysql: { ...mysql, variants: mysql.variants.map(suppressAfterRace) },
+    mysqlFactory: {
+      byDefault: mysql.byDefault,
+      options: [{ ...mysqlTimeout, path: 'useFactory().maxQueryExecutionTime', requires: { path: 'useFactory().enableQueryTimeout', equals: true } }],
+      fix: mysqlFix('the options that useFactory returns'),
+    },
     factory: {
       byDefault: query.byDefault,
       options: [

@@ -23,7 +23,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/pinata-sdk.json#deadlines.client.byDefault' }],
       },
       options: [],
-      ...timerRace('the library takes no timeout', 600_000),
+      ...timerRace(undefined, 600_000),
     },
   },
   idempotency: {

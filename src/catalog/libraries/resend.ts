@@ -1,7 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
-import { timerRace } from '../shared/timer-race.ts';
 
-const call = { is: 'remote-call', effect: 'by-name', judged: 'client', failureIn: ['error'] } as const;
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1, 2], failureIn: ['error'] } as const;
 
 export default {
   id: 'resend',
@@ -33,8 +32,19 @@ export default {
         on: 'node',
         evidence: [{ kind: 'proven', result: 'lab/results/resend.json#deadlines.client.byDefault' }],
       },
-      options: [],
-      ...timerRace(),
+      options: [
+        {
+          path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call',
+          evidence: [{ kind: 'proven', result: 'lab/results/resend.json#deadlines.client.options[signal]' }],
+        },
+      ],
+      fix: 'signal: AbortSignal.timeout(5000) in the request options of each call, as in emails.send(mail, { signal }); a timeout is returned in error',
+      variants: [
+        {
+          when: { package: 'resend', versions: '<6.38.0' },
+          fix: 'signal: AbortSignal.timeout(5000) in the request options of each call, as in emails.send(mail, { signal }); upgrade resend if its types lack signal',
+        },
+      ],
     },
   },
   idempotency: {

@@ -132,7 +132,7 @@ export default {
       suggest: suggestPgTimeouts('dialectOptions.'),
       variants: [
         { when: { option: 'dialect', equals: 'mssql' }, fix: 'dialectOptions: { options: { requestTimeout: 5000 } } in the options' },
-        { when: { option: 'dialect', oneOf: ['mysql', 'mariadb', 'oracle', 'db2', 'snowflake'] }, ...timerRace('none is known for this dialect') },
+        { when: { option: 'dialect', oneOf: ['mysql', 'mariadb', 'oracle', 'db2', 'snowflake'] }, ...timerRace('the known timeouts are for other databases') },
         // Sequelize discards a connection whose ROLLBACK fails, so client-side timers suffice, and they work behind a pooler.
         {
           when: { option: 'dialect', equals: 'postgres' },

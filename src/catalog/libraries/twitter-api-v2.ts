@@ -1,7 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
-import { timerRace } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
+const request = { ...call, options: [2] } as const;
 
 export default {
   id: 'twitter-api-v2',
@@ -11,8 +11,8 @@ export default {
   checked: '1.31.0',
   exports: { TwitterApi: 'Client', default: 'Client' },
   kinds: {
-    Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
-    client: { deep: true, members: { '*': call }, notMembers: ['generateAuthLink', 'generateOAuth2AuthLink'] },
+    Client: { construct: { is: 'client', returns: 'client', options: [1], deadline: 'client' } },
+    client: { deep: true, members: { get: request, post: request, put: request, patch: request, delete: request, '*': call }, notMembers: ['generateAuthLink', 'generateOAuth2AuthLink'] },
   },
   store: false,
   baseError: 'unknown',
@@ -22,8 +22,18 @@ export default {
         kind: 'none',
         evidence: [{ kind: 'proven', result: 'lab/results/twitter-api-v2.json#deadlines.client.byDefault' }],
       },
-      options: [],
-      ...timerRace(),
+      options: [
+        {
+          path: 'plugins', at: 'client', form: 'function', coverage: 'idle',
+          evidence: [{ kind: 'proven', result: 'lab/results/twitter-api-v2.json#deadlines.client.options[plugins]' }],
+        },
+        {
+          path: 'timeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'idle', off: [0],
+          evidence: [{ kind: 'proven', result: 'lab/results/twitter-api-v2.json#deadlines.client.options[timeout]' }],
+        },
+        { path: 'httpAgent', at: 'client', form: 'agent', coverage: 'idle', evidence: [{ kind: 'types', version: '1.31.0' }] },
+      ],
+      fix: 'plugins: [{ onBeforeRequestConfig({ params }) { params.timeout ??= 10000; } }] in the second argument of new TwitterApi',
     },
   },
   idempotency: {

@@ -79,6 +79,17 @@ const waits = {
   ],
 } as const;
 
+const mysqlTimeout = {
+  path: 'maxQueryExecutionTime', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0],
+  requires: { path: 'enableQueryTimeout', equals: true },
+  serves: 'logs slow queries',
+  versions: { package: 'typeorm', range: '>=0.3.23' },
+  evidence: [{ kind: 'proven', result: 'lab/results/typeorm.json#deadlines.mysql.options[maxQueryExecutionTime]' }],
+} as const;
+
+export const mysqlFix = (place: string): string =>
+  `enableQueryTimeout: true, maxQueryExecutionTime: 5000 in ${place} (needs TypeORM 0.3.23 or later; it also limits migrations, and the server keeps running a timed-out query, for which the next one on that connection waits without a limit)`;
+
 export default {
   id: 'typeorm',
   title: 'TypeORM',
@@ -161,7 +172,7 @@ export default {
       variants: [
         { when: { option: 'type', equals: 'mssql' }, fix: 'requestTimeout: 5000 in the options' },
         { when: { option: 'type', equals: 'mongodb' }, fix: 'socketTimeoutMS: 10000 in the options' },
-        { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('none is known for this driver') },
+        { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('the known timeouts are for other databases') },
       ],
       processDefaults: pgDefaults,
     },
@@ -173,7 +184,9 @@ export default {
         says: 'a query on a slow or silent server waits forever',
         evidence: [{ kind: 'proven', result: 'lab/results/mysql2.json#deadlines.query.byDefault' }],
       },
-      ...timerRace('the MySQL driver has no query timeout in its config'),
+      options: [mysqlTimeout, ...waits.options],
+      fix: mysqlFix('the options'),
+      variants: [{ when: { option: 'type', equals: 'aurora-mysql' }, ...timerRace('the known timeouts are for other drivers') }],
     },
   },
   hooks: {
@@ -198,5 +211,5 @@ export default {
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '0.3.27', file: 'driver/postgres/PostgresQueryRunner.js', says: 'a query that fails rejects' }] },
   },
-  notes: ['An entity that saves itself uses a connection of its own: inside dataSource.transaction its write is not part of the transaction.', 'maxQueryExecutionTime only logs that a query is slow: with 1000 it is pending after 8 s (measured with versions 1.1.1 and 0.3.31).'],
+  notes: ['An entity that saves itself uses a connection of its own: inside dataSource.transaction its write is not part of the transaction.', 'Except with enableQueryTimeout on MySQL, maxQueryExecutionTime only logs that a query is slow: with 1000 it is pending after 8 s (measured with versions 1.1.1 and 0.3.31).'],
 } as const satisfies LibraryFacts;

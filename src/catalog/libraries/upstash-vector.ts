@@ -1,5 +1,4 @@
 import type { LibraryFacts } from '../schema.ts';
-import { timerRace } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
 
@@ -25,6 +24,10 @@ export default {
       },
       options: [
         {
+          path: 'signal()', at: 'client', form: 'abort-signal', coverage: 'call', versions: { range: '>=1.2.2' },
+          evidence: [{ kind: 'proven', result: 'lab/results/upstash-vector.json#deadlines.client.options[signal()]' }],
+        },
+        {
           path: 'signal',
           at: 'client',
           form: 'abort-signal',
@@ -32,7 +35,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/upstash-vector.json#deadlines.client.options[signal]' }],
         },
       ],
-      ...timerRace('a signal in the config is one for all calls'),
+      fix: 'signal: () => AbortSignal.timeout(10000) in the options (needs version 1.2.2 or later)',
     },
   },
   retries: {

@@ -11,7 +11,7 @@ export interface Advice {
   readonly fix: string;
   /** The edit that applies `fix`. If absent, no edit is offered. */
   readonly suggest?: Suggestion;
-  /** Why no option of the library is safe. `fix` is then a workaround, and there is no `suggest`. */
+  /** Why no safe option is known. `fix` is then a workaround, and there is no `suggest`. */
   readonly noSafeOption?: string;
 }
 

@@ -66,4 +66,4 @@ export const onlyMysqlDriver: Condition = {
 };
 
 /** Replaces the options of pg, which MySQL's drivers do not have. */
-export const mysqlVariant = { when: onlyMysqlDriver, ...timerRace('none is known for this dialect') };
+export const mysqlVariant = { when: onlyMysqlDriver, ...timerRace('the known timeouts are for other databases') };

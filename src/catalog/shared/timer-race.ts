@@ -1,7 +1,15 @@
 import type { Advice } from '../schema.ts';
 
-/** Advice where no option is safe, for the given reason. The race frees the caller; it does not cancel the request. */
-export function timerRace(noSafeOption = 'the library takes no timeout', ms = 5000): Advice {
+const NONE_KNOWN = 'no timeout option is known';
+
+/** Why a race is advised, for messages. It claims only what is known of the version that was checked. */
+export function describeNoSafeOption(reason: string, checked: string | undefined): string {
+  const version = checked === undefined ? '' : ` in version ${checked}`;
+  return reason === NONE_KNOWN ? `${reason}${version}` : `no safe option is known${version}: ${reason}`;
+}
+
+/** Advice where no safe option is known, for the given reason. The race frees the caller; it does not cancel the request. */
+export function timerRace(noSafeOption = NONE_KNOWN, ms = 5000): Advice {
   return { fix: `Promise.race with a timer of ${ms} ms around each call`, noSafeOption };
 }
 
@@ -9,3 +17,27 @@ export function timerRace(noSafeOption = 'the library takes no timeout', ms = 50
 export function suppressAfterRace<T extends Advice>(advice: T): T {
   return advice.noSafeOption === undefined ? advice : { ...advice, fix: `${advice.fix}, and then suppress this finding` };
 }
+
+/** The names under which SDKs take a timeout, a signal or a transport. They apply to libraries with no known safe option. */
+export const unlistedOptions: Readonly<Record<'durations' | 'objects' | 'groups' | 'setters', readonly string[]>> = {
+  durations: ['timeout', 'timeoutMs', 'requestTimeout', 'queryTimeout'],
+  objects: [
+    'signal',
+    'abortSignal',
+    'fetch',
+    'customFetch',
+    '_experimentalCustomFetch',
+    'agent',
+    'httpAgent',
+    'httpsAgent',
+    'dispatcher',
+    'transport',
+    'transportAgent',
+    'transportConfig',
+    'httpApi',
+    'requestor',
+  ],
+  // Options that hold the others: `{ fetchOptions: { signal } }`.
+  groups: ['global', 'fetchOptions', 'requestOptions', 'providerOptions', 'dialectOptions', 'driverOptions'],
+  setters: ['setAgent', 'setClient', 'setDispatcher'],
+};

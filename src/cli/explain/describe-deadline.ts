@@ -1,5 +1,5 @@
 import { duration } from '../../../rules/define-rule.ts';
-import type { Coverage, DeadlineFacts, DeadlineOption } from '../../catalog/index.ts';
+import { describeNoSafeOption, type Coverage, type DeadlineFacts, type DeadlineOption, type LibraryFacts } from '../../catalog/index.ts';
 import { because } from './describe-evidence.ts';
 
 const BOUNDS: Readonly<Record<Coverage, string>> = {
@@ -28,14 +28,14 @@ const ZERO: Readonly<Record<NonNullable<DeadlineOption['zero']>, string>> = {
 };
 
 /** One paragraph for each deadline of a library. Facts that several of them share are listed once. */
-export function describeDeadlines(deadlines: Readonly<Record<string, DeadlineFacts>> = {}): readonly (readonly string[])[] {
+export function describeDeadlines({ deadlines = {}, checked }: LibraryFacts): readonly (readonly string[])[] {
   const all = Object.entries(deadlines);
   return all.map(([name, facts], index) => {
     const same = all.slice(0, index).find(([, other]) => other.options === facts.options && other.byDefault === facts.byDefault);
     return [
       `Deadline: ${name}`,
       ...(same === undefined ? describeBehaviour(facts) : [`  default and options: the same as for ${same[0]}`]),
-      ...(facts.noSafeOption === undefined ? [] : [`  no safe option: ${facts.noSafeOption}`]),
+      ...(facts.noSafeOption === undefined ? [] : [`  ${describeNoSafeOption(facts.noSafeOption, checked)}`]),
       `  to write: ${facts.fix}`,
       ...(facts.withTransactions ? [`  with transactions: ${facts.withTransactions.fix}`] : []),
       ...(facts.withoutTransactions ? [`  without transactions: ${facts.withoutTransactions.fix}`] : []),

@@ -20,7 +20,7 @@ export function describeLibrary(library: LibraryFacts): string {
   const blocks = [
     heading(library),
     [...describeOperations(library), ...describeHandedIn(library)],
-    ...describeDeadlines(library.deadlines),
+    ...describeDeadlines(library),
     ...each(library.retries, describeRetry),
     ...each(library.locks, describeLock),
     ...each(library.hooks, describeHooks),

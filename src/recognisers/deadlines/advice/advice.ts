@@ -1,5 +1,5 @@
 /** Chooses the timeout advice that is safe for one call or client. */
-import { advisedMs, slowEndpoints, uploads, urlOptions, withDuration } from '../../../catalog/index.ts';
+import { advisedMs, describeNoSafeOption, slowEndpoints, uploads, urlOptions, withDuration } from '../../../catalog/index.ts';
 import type { Advice, DeadlineFacts } from '../../../catalog/schema.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { operands } from '../../../link/ir/operands.ts';
@@ -20,6 +20,12 @@ import { isStreamed } from './streamed-responses.ts';
 
 /** The catalog's advice, adjusted to what this call does and to the options it already has. */
 export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
+  const advice = chooseAdvice(program, facts, ref);
+  if (advice.noSafeOption === undefined) return advice;
+  return { ...advice, noSafeOption: describeNoSafeOption(advice.noSafeOption, libraryCalleeOf(program, ref)?.library.checked) };
+}
+
+function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
   // `facts` is itself the default advice. `streamed`, `withTransactions`, `withoutTransactions` and `variants` are alternatives to it.
   if (facts.streamed !== undefined && isStreamed(ref.unit, ref.call)) return { fix: facts.streamed };
   const callee = libraryCalleeOf(program, ref);

@@ -30,7 +30,9 @@ export function durationOfOption(program: Program, options: Abstract, option: st
 export function misspeltDuration(program: Program, facts: DeadlineFacts, ref: CallRef): WrittenDuration | undefined {
   const operation = libraryCalleeOf(program, ref)?.operation;
   if (operation?.is !== 'client' && operation?.is !== 'remote-call') return undefined;
-  const durations = facts.options.filter(({ form, coverage }) => form === 'duration' && coverage !== 'connect');
+  // Without its switch, such an option was written for its other purpose. A threshold for logging is too short for a timeout.
+  const isDualUse = ({ serves, requires }: DeadlineOption): boolean => serves !== undefined && requires !== undefined;
+  const durations = facts.options.filter((row) => row.form === 'duration' && row.coverage !== 'connect' && !isDualUse(row));
   const meant = ['timeout', 'requestTimeout', ...durations.map(({ path }) => path)].map(withoutUnit);
   const rowsOf = (key: string): readonly DeadlineOption[] =>
     facts.options.filter((row) => row.path === key && row.ineffective === undefined);

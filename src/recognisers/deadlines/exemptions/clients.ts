@@ -10,6 +10,7 @@ import { readsTimeoutFromSettings } from '../wrappers/configuration-setters.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { isDevelopmentSubstitute } from './development-clients.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
+import { givenUnlistedOption, hasUnlistedOption } from './unlisted-options.ts';
 import { isUnusedFallback, unreachedByCallers } from './unreached-calls.ts';
 import { sendsNoRequests } from './unused-clients.ts';
 import { hasPingWatchdog } from './watchdogs.ts';
@@ -25,10 +26,8 @@ export function clientExemption(program: Program, client: Client, facts: Deadlin
   if (isDevelopmentSubstitute(program, client, uses))
     return { kind: 'unknown', reason: "it replaces another client on a developer's machine" };
   if (sendsNoRequests(program, client)) return { kind: 'unknown', reason: 'no request on this client was found', seen: 'importer-exempts' };
-  return exemptionByUses(
-    program,
-    uses.flatMap((use) => expandAdopter(program, use)),
-  );
+  const requests = uses.flatMap((use) => expandAdopter(program, use));
+  return exemptionByUses(program, requests) ?? (hasUnlistedOption(program, creation, facts, requests) ? givenUnlistedOption : undefined);
 }
 
 /** The client needs no timeout if every use has one, either itself or through its callers. */

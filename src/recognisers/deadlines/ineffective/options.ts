@@ -16,6 +16,7 @@ import type { Plan } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import { editOnlyWarning, markUnsafe, warningAt } from '../advice/preconditions.ts';
 import { durationOfOption } from '../advice/written-duration.ts';
+import { hasUnlistedOption } from '../exemptions/unlisted-options.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '../options/options.ts';
@@ -49,7 +50,13 @@ export function ineffectiveAt(program: Program, ref: CallRef, callee: OperationC
     const written = row.form === 'duration' ? durationOfOption(program, passed.options, row.path) : undefined;
     return { option: row.path, why, does: 'nothing', object: passed.options, written, plan };
   });
-  const mistakes = [...ignored, ...wrongValues(program, facts, passed), ...timeoutInBody(program, ref, operation, facts)];
+  // The project's own agent may act on a timeout that the library only passes on.
+  const mayTakeEffect = ignored.length > 0 && hasUnlistedOption(program, ref, facts);
+  const mistakes = [
+    ...(mayTakeEffect ? [] : ignored),
+    ...wrongValues(program, facts, passed),
+    ...timeoutInBody(program, ref, operation, facts),
+  ];
   return mistakes.map((mistake) => toIneffectiveOption(program, ref, callee, facts, mistake));
 }
 

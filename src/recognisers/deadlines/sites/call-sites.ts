@@ -12,6 +12,7 @@ import { callExemption } from '../exemptions/calls.ts';
 import { readsBundledFile } from '../exemptions/local-targets.ts';
 import { unknownIfIntentionalWait } from '../exemptions/long-waits.ts';
 import { isUnawaitedRequest, isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
+import { givenUnlistedOption, hasUnlistedOption } from '../exemptions/unlisted-options.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { clientOf, requestFacts } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
@@ -56,6 +57,7 @@ function callDeadline(program: Program, ref: CallRef, callee: RemoteCallee, fact
   const isLeftToModule = deadline.kind === 'unknown' && deadline.seen === 'injected' && isInjectedWithoutModule(program, callee);
   // A file that is analysed alone is not expected to contain the module.
   if (isLeftToModule && program.files !== undefined) return { ...deadline, open: 'module' };
+  if (deadline.kind === 'none' && hasUnlistedOption(program, ref, facts)) return givenUnlistedOption;
   // Exemptions apply to an omitted or unsupported timeout, not to one that is disabled or ineffective.
   const isOmitted = deadline.kind === 'none' && (deadline.cause === 'nothing-set' || deadline.fault !== undefined);
   return isOmitted ? (callExemption(program, ref, callee, facts) ?? deadline) : deadline;

@@ -1,0 +1,44 @@
+import type { LibraryFacts } from '../schema.ts';
+import seven from './google-cloud-storage-7.ts';
+
+const noRetry = { path: 'retryOptions.autoRetry', equals: false } as const;
+
+export default {
+  ...seven,
+  id: 'google-cloud-storage-9',
+  versions: '>=9',
+  checked: '9.0.0',
+  deadlines: {
+    client: {
+      byDefault: {
+        kind: 'none',
+        evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-storage-9.json#deadlines.client.byDefault' }],
+      },
+      options: [
+        {
+          path: 'timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], requires: noRetry,
+          evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-storage-9.json#deadlines.client.options[timeout]' }],
+        },
+      ],
+      fix: 'timeout: 600000 and retryOptions: { autoRetry: false } in the options of new Storage (with retries on, a read outlasts its timeout; retry in your own code), and resumable: false in those of file.save',
+    },
+  },
+  retries: {
+    client: {
+      asked: 'implicit',
+      form: 'operation',
+      attempts: { paths: [], counts: 'retries', byDefault: 'endless' },
+      delay: { byDefault: 'constant' },
+      jitter: { byDefault: false },
+      unless: noRetry,
+      evidence: [
+        { kind: 'proven', result: 'lab/results/google-cloud-storage-9.json#retries.client' },
+        { kind: 'source', version: '9.0.0', file: 'build/cjs/src/storage-transport.js', says: 'its shouldRetry replaces that of gaxios, and counts no attempts' },
+      ],
+    },
+  },
+  notes: [
+    'With retries on, a read with a timeout of 500 ms was still pending after 35 s (9.0.0 against a silent server).',
+    'timeout does not bound a resumable upload, which is the default of file.save.',
+  ],
+} as const satisfies LibraryFacts;

@@ -1,0 +1,66 @@
+/** Where the catalog knows no safe option, the code may use one that it lacks: a signal, a timeout or a transport of its own. */
+import { unlistedOptions } from '../../../catalog/index.ts';
+import type { DeadlineFacts } from '../../../catalog/schema.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { methodCalls } from '../../../link/ir/calls.ts';
+import type { Deadline } from '../../../link/program-facts.ts';
+import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
+import { argumentsFrom } from '../../../link/values/arguments.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { lookUpOption } from '../../../models/written-options.ts';
+import { adviceAt } from '../advice/advice.ts';
+import type { ClientUse } from '../clients/uses.ts';
+
+export const givenUnlistedOption: Deadline = {
+  kind: 'unknown',
+  reason: 'it is given a signal, a timeout or a transport whose effect is not known',
+};
+
+/** Whether the call or client is given such an option. The calls on a client count only if none of them is left without a limit. */
+export function hasUnlistedOption(program: Program, ref: CallRef, facts: DeadlineFacts, uses: readonly ClientUse[] = []): boolean {
+  if (adviceAt(program, facts, ref).noSafeOption === undefined) return false;
+  if (isPassed(program, ref, facts) || isSetOnResult(program, ref)) return true;
+  const unbounded = uses.filter(({ bounded, blocking }) => !bounded && !blocking);
+  return unbounded.length > 0 && unbounded.every((use) => isPassed(program, use.ref, facts));
+}
+
+const NAMES: readonly string[] = [...unlistedOptions.durations, ...unlistedOptions.objects];
+
+/** An option that the catalog describes has already been judged, also if it is ignored. */
+function isPassed(program: Program, ref: CallRef, { options }: DeadlineFacts): boolean {
+  const hasOption = (object: Abstract, prefix: string): boolean =>
+    NAMES.some(
+      (name) =>
+        !options.some(({ path }) => path === prefix + name) &&
+        lookUpOption(program, object, name).written.some(({ value }) => mayLimit(name, value)),
+    );
+  return argumentsFrom(program, ref, 0).some(
+    (passed) =>
+      hasOption(passed, '') ||
+      unlistedOptions.groups.some((group) =>
+        lookUpOption(program, passed, group).written.some(({ value }) => hasOption(value, `${group}.`)),
+      ),
+  );
+}
+
+/** `timeout: 0` and `agent: 'billing'` limit nothing. */
+function mayLimit(name: string, given: Abstract): boolean {
+  const isDuration = unlistedOptions.durations.includes(name);
+  return possibleValuesOf(given).some((value) =>
+    value.is === 'constant' ? isDuration && Number(value.value) > 0 : value.is !== 'undefined',
+  );
+}
+
+/** `client.setAgent(agent)` or `client.http.defaults.timeout = 5000`, in the file that creates the client. */
+function isSetOnResult(program: Program, { unit, call }: CallRef): boolean {
+  const isOnClient = (id: ValueId): boolean => {
+    if (possibleValuesOf(program.evaluate({ unit, id })).some((value) => value.is === 'library' && value.creation?.call === call))
+      return true;
+    const expression = unit.facts.values[id];
+    return expression?.kind === 'member' && isOnClient(expression.object);
+  };
+  return (
+    unlistedOptions.setters.some((name) => methodCalls(unit, name).some((setter) => isOnClient(setter.call.callee))) ||
+    [...unit.index.memberWrites].some(([id, writes]) => writes.some(({ property }) => NAMES.includes(String(property))) && isOnClient(id))
+  );
+}
