@@ -109,7 +109,7 @@ function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFi
     clash && `The risk ${id} ${clash}`,
     expiredAcceptance && `The acceptance of the risk ${id} expired on ${expiredAcceptance.expires ?? ''}, so the risk is open again.`,
     duplicateProblem(entry, file),
-    problemOf(entry, `The ${outcome ? `${outcome.status} ` : ''}risk ${id}`)?.problem,
+    state.proposedOutcome?.status !== 'fixed' && problemOf(entry, `The ${outcome ? `${outcome.status} ` : ''}risk ${id}`)?.problem,
   ].filter(Boolean);
   return { ...risk, ...state, ...(stale && { stale }), ...(problems.length > 0 && { problem: problems.join(' ') }) };
 }

@@ -41,7 +41,7 @@ async function changedReview({ file = 'pay.js', flags = [] as string[], entries 
   const answer = (...argv: string[]) => fallacies(root, 'answer', ...argv);
   const list = async () => JSON.parse((await answer('--list', '--json')).stdout) as { diff: string; open: { diff?: string }[] };
   const stored = () => parse(readFileSync(path.join(root, 'design-review.yml'), 'utf8')) as { risks: { id: string; proposed?: true }[] };
-  return { sh, answer, list, stored, paid: () => stored().risks.find(({ id }) => id === 'paid') };
+  return { root, sh, answer, list, stored, paid: () => stored().risks.find(({ id }) => id === 'paid') };
 }
 
 it.each([
@@ -115,4 +115,24 @@ it('refuses a reworded text that repeats a lost citation, until its place is mov
   const reworded = ['G3', '--rechecked', '--gaps', 'Still no key [pay.js:3].'];
   expect((await answer(...reworded)).stderr).toContain('add --move-place pay.js:3=NEW');
   expect(await answer(...reworded, '--move-place', 'pay.js:3=pay.js:3')).toMatchObject({ code: 0 });
+});
+
+it('names whoever rechecked a rating, beside its tick and in the byline', async () => {
+  const { answer, root } = await changedReview({
+    entries: [{ recommendation: 'Wait.' }, { guideline: 3, rating: 'not met', why: 'No key.' }],
+  });
+  await answer('G3', '--rechecked', '--rating', 'partly', '--by', 'agent');
+  const { stdout } = await fallacies(root, 'review', '--format', 'md');
+  expect(stdout).toContain('☑ agent');
+  expect(stdout).toContain('confirmed by Ada or agent');
+});
+
+it('lists a risk that is proposed as fixed only with the closed risks, and asks for no recheck', async () => {
+  const { answer, root } = await changedReview({ entries: [{ recommendation: 'Wait.' }] });
+  expect(await answer('paid', '--fixed', '--proposed', '--by', 'agent')).toMatchObject({ code: 0 });
+  const { stdout, stderr } = await fallacies(root, 'review', '--format', 'md');
+  const [open, closed] = stdout.split('Appendix: closed risks');
+  expect(open).not.toContain('Paid twice');
+  expect(closed).toMatch(/Paid twice.*proposed as fixed/);
+  expect(stderr).not.toContain('paid needs a recheck');
 });

@@ -67,7 +67,7 @@ export function marks({ proposed = false, proposedOutcome, stale, closedSince }:
   return spaced(
     proposed !== isDraft && (proposed ? badge('draft', 'review') : badge('confirmed', 'pass')),
     proposedOutcome && badge(OUTCOME_MARKS[proposedOutcome.status], 'review'),
-    stale && badge('recheck', 'partial'),
+    stale && proposedOutcome?.status !== 'fixed' && badge('recheck', 'partial'),
     closedSince && badge(`outdated: ${closedSince.map(({ number, status }) => `R${number} ${status}`).join(', ')}`, 'partial'),
   );
 }

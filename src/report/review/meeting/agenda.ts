@@ -3,7 +3,6 @@ import { teamDecision } from '../assignment.ts';
 import { hasNoOpenRisk, labelOf, labelsNaming } from '../labels.ts';
 import type { Markup } from '../markup.ts';
 import { prose } from '../prose.ts';
-import { isProposedFixed } from '../risks.ts';
 import type { Plan } from './plan.ts';
 
 const MEETING_MINUTES = 30;
@@ -15,7 +14,6 @@ const ADVICE =
 export function agendaBlocks({ review, decisions, fixes }: Plan, markup: Markup): readonly string[] {
   const { text, strong, link, table, paragraph } = markup;
   const open = decisions.filter((decision) => teamDecision(decision) === undefined && !hasNoOpenRisk(decision, review));
-  const unfixed = fixes.filter((risk) => !isProposedFixed(risk));
   const meeting = review.conclusion?.meeting;
   if (meeting && !meeting.proposed && open.length === 0) return [];
   const pending = review.plannedActions?.filter((action) => !hasNoOpenRisk(action, review));
@@ -28,7 +26,7 @@ export function agendaBlocks({ review, decisions, fixes }: Plan, markup: Markup)
   const deferred = open.slice(MAX_DISCUSSED).map((decision) => labelOf('D', decision));
   const slots = [
     ['Recommendation and system', 'Assumptions confirmed'],
-    unfixed.length > 0 && [text(`Fixes ${unfixed.map((risk) => labelOf('R', risk)).join(', ')}`), 'Owners, without debate'],
+    fixes.length > 0 && [text(`Fixes ${fixes.map((risk) => labelOf('R', risk)).join(', ')}`), 'Owners, without debate'],
     ...debates,
     deferred.length > 0 && [deferred.join(', '), 'Someone to decide each'],
     review.guidelines.some(({ rating }) => rating) && ['Checklist, disputed rows only', 'Ten agreed ratings'],

@@ -50,5 +50,7 @@ function draftStatus(entries: readonly Provenance[]): { readonly isDraft: boolea
   const drafts = entries.filter(({ proposed }) => proposed).length;
   const isDraft = drafts > entries.length / 2;
   const exceptions = drafts > 0 && drafts < entries.length ? ', except where marked' : '';
-  return { isDraft, status: (isDraft ? 'a draft until the team confirms it' : 'confirmed') + exceptions };
+  const signers = new Set(entries.flatMap(({ proposed, confirmedBy, by }) => (proposed ? [] : (confirmedBy ?? by ?? []))));
+  const confirmed = signers.size > 1 ? `confirmed by ${[...signers].sort().join(' or ')}` : 'confirmed';
+  return { isDraft, status: (isDraft ? 'a draft until the team confirms it' : confirmed) + exceptions };
 }

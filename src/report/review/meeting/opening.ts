@@ -8,7 +8,7 @@ import { countEach, oneLine } from '../phrases.ts';
 import { progressOf } from '../progress.ts';
 import { prose, proseBlocks, spaced, titleOf } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
-import { isFromReviewer, isProposedFixed, isSerious } from '../risks.ts';
+import { isFromReviewer, isSerious } from '../risks.ts';
 import type { Plan } from './plan.ts';
 import { anchorOf } from './risks.ts';
 
@@ -17,7 +17,7 @@ const RATINGS = ['not met', 'partly', 'met', 'n/a', 'unknown', 'not rated'];
 /** Up to the first full stop outside a code span, or to the end of the first paragraph. A list has none. */
 const FIRST_SENTENCE = /^(?![-*] |\d+[.)] )(?:`[^`]*`|[^`])*?(?:[.!?](?=\s+[^\sa-z])|(?=\n(?:\n|[-*] |\d+[.)] ))|$)/;
 
-export function openingBlocks({ review, risks, decisions }: Plan, markup: Markup): readonly string[] {
+export function openingBlocks({ review, risks: open, decisions }: Plan, markup: Markup): readonly string[] {
   const { text, bold, strong, link, list, paragraph } = markup;
   const { conclusion, guidelines, changes, service, plannedActions } = review;
   const item = (risk: RankedRisk): ListItem => {
@@ -26,7 +26,6 @@ export function openingBlocks({ review, risks, decisions }: Plan, markup: Markup
     return { content: spaced(bold(titleOf(risk, markup)), facts, riskMarks(risk, markup)) };
   };
   const isExposure = (risk: RankedRisk): boolean => isFromReviewer(risk) && risk.exposure === true;
-  const open = risks.filter((risk) => !isProposedFixed(risk));
   const faults = open.filter((risk) => !isExposure(risk));
   const exposures = open.filter(isExposure).filter(isSerious);
   const critical = faults.flatMap((risk) => (isFromReviewer(risk) && risk.severity === 'critical' ? labelOf('R', risk) : [])).join(', ');

@@ -2,13 +2,15 @@
 import type { Decision, RankedRisk, Review, ReviewerRisk, SystemRisk } from '../../../../checklist/index.ts';
 import { decisionsOf } from '../labels.ts';
 import { SEVERITIES } from '../phrases.ts';
-import { isSerious } from '../risks.ts';
+import { isProposedFixed, isSerious } from '../risks.ts';
 
 export interface Plan {
   readonly review: Review;
   readonly decisions: readonly Decision[];
   /** The reviewers' risks by severity and number, then those of the rules that a decision or an action names. */
   readonly risks: readonly RankedRisk[];
+  /** Listed with the closed risks, and not among `risks`. */
+  readonly proposedFixed: readonly ReviewerRisk[];
   /** The high and critical ones that no decision names. */
   readonly fixes: readonly RankedRisk[];
   readonly backlog: readonly RankedRisk[];
@@ -23,9 +25,17 @@ export function planOf(review: Review): Plan {
   const bySeverity = (a: RankedRisk, b: RankedRisk): number => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
   const position = ({ number = Number.MAX_SAFE_INTEGER }: ReviewerRisk): number => number;
   const own = reviewerRisks.toSorted((a, b) => bySeverity(a, b) || position(a) - position(b));
-  const risks = [...own, ...systemRisks.filter(({ id }) => named.has(id)).sort(bySeverity)];
+  const risks = [...own.filter((risk) => !isProposedFixed(risk)), ...systemRisks.filter(({ id }) => named.has(id)).sort(bySeverity)];
   const rest = risks.filter(({ id }) => !decisions.some((decision) => decision.risks.includes(id))).sort(bySeverity);
   const left = systemRisks.filter((risk) => !named.has(risk.id) && risk.unaddressed !== null);
   const unaddressed = left.map((risk) => ({ ...risk, ...risk.unaddressed })).sort(bySeverity);
-  return { review, decisions, risks, fixes: rest.filter(isSerious), backlog: rest.filter((risk) => !isSerious(risk)), unaddressed };
+  return {
+    review,
+    decisions,
+    risks,
+    proposedFixed: own.filter(isProposedFixed),
+    fixes: rest.filter(isSerious),
+    backlog: rest.filter((risk) => !isSerious(risk)),
+    unaddressed,
+  };
 }

@@ -25,7 +25,7 @@ export function checklistBlocks({ review, decisions }: Plan, markup: Markup): re
     const verdict = spaced(strong(capitalised(rating.rating)), marks(rating, markup));
     return {
       cells: [
-        rating.proposed || rating.stale || rating.closedSince ? '☐' : '☑',
+        rating.proposed || rating.stale || rating.closedSince ? '☐' : spaced('☑', text(rating.confirmedBy ?? '')),
         guideline,
         verdict,
         ...cells.with(-1, spaced(cells.at(-1), see && `See ${see}.`)),
@@ -73,11 +73,11 @@ function outcomeBlocks(meeting: MeetingOutcome | undefined, markup: Markup): rea
 }
 
 /** The fixes, which need an owner, and whatever has one outside the backlog. The document states the fixes of its risks elsewhere. */
-function otherActions({ review: { actions = [] }, risks, fixes, backlog }: Plan): readonly Action[] {
+function otherActions({ review: { actions = [] }, risks, proposedFixed, fixes, backlog }: Plan): readonly Action[] {
   const stated = risks.filter((risk) => fixes.includes(risk) || (isAssigned(risk) && !backlog.includes(risk)));
   const isOverdue = (id: string): boolean => actions.some((action) => action.id === id && action.overdue);
   return [
     ...stated.map((risk): Action => ({ ...risk, kind: 'risk', fix: '', overdue: isOverdue(risk.id) })),
-    ...actions.filter((action) => !risks.some(({ id }) => id === action.id)),
+    ...actions.filter((action) => ![...risks, ...proposedFixed].some(({ id }) => id === action.id)),
   ];
 }

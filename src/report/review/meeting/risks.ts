@@ -8,7 +8,7 @@ import { filledTable, type ListItem, type Markup } from '../markup.ts';
 import { andMore, capitalised } from '../phrases.ts';
 import { marks, otherPlaces, prose, proseBlocks, spaced, stacked, titleOf } from '../prose.ts';
 import { remarksOn, riskAnchor, riskMarks } from '../risk-items.ts';
-import { isFromReviewer, isProposedFixed, isSerious, outcomeSentence, placesOf, reasonOf } from '../risks.ts';
+import { isFromReviewer, isSerious, outcomeSentence, placesOf, reasonOf } from '../risks.ts';
 import type { Plan } from './plan.ts';
 
 export function anchorOf(risk: RankedRisk): string {
@@ -50,7 +50,10 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
       content: `${strong(`${riskLabels({ risks: [risk.id] }, plan.review)}.`)} ${titleOf(risk, markup)} See ${link(labelOf('D', first), anchorOf(risk))}.`,
     };
   });
-  const closed = riskLabels({ ...decision, risks: named.filter(isProposedFixed).map(({ id }) => id) }, plan.review);
+  const closed = riskLabels(
+    { ...decision, risks: plan.proposedFixed.map(({ id }) => id).filter((id) => decision.risks.includes(id)) },
+    plan.review,
+  );
   const tests = (plan.review.plannedActions ?? [])
     .filter(({ doneWhen, risks }) => doneWhen !== undefined && risks.some((id) => decision.risks.includes(id)))
     .map((action) => `${prose(action.doneWhen, action, markup)} (${text(labelOf('A', action))})`);
@@ -64,7 +67,7 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
     list(items),
     paragraph(tailOf(decision, markup)),
     ...DECISION_FIELDS.flatMap(([key, name]) => field(name, decision[key])),
-    paragraph(tests.length > 0 ? spaced(strong('Done when.'), ...tests) : ''),
+    paragraph(tests.length > 0 ? spaced(strong('Done when.'), prose(decision.doneWhen, decision, markup), ...tests) : ''),
     ...field(decision.proposed ? 'Proposed outcome' : 'Decided', decision.decided),
   ];
 }
@@ -91,12 +94,15 @@ export function decisionFixes(plan: Plan, markup: Markup): string {
   );
 }
 
-export function closedRiskList({ review: { closedRisks = [] } }: Plan, markup: Markup): string {
+export function closedRiskList({ review: { closedRisks = [] }, proposedFixed }: Plan, markup: Markup): string {
   const items = closedRisks.map((risk) => {
     const outcome = spaced(prose(outcomeSentence(risk.outcome), risk, markup), marks(risk, { ...markup, isDraft: false }));
     return { content: spaced(markup.strong(`${labelOf('R', risk)}.`), titleOf(risk, markup), outcome) };
   });
-  return markup.list(items);
+  const proposals = proposedFixed.map((risk) => ({
+    content: spaced(markup.strong(`${labelOf('R', risk)}.`), titleOf(risk, markup), marks(risk, markup), remarksOn(risk, markup)),
+  }));
+  return markup.list([...proposals, ...items]);
 }
 
 export function ruleBlocks({ unaddressed }: Plan, { text, code, place, link, list, paragraph }: Markup): readonly string[] {
