@@ -399,7 +399,7 @@ export const cures = {
       removeOuter: 'Retry at one layer only: remove this retry, and keep the inner one.',
       removeInJob: "Retry at one layer only: remove the retry around the call, and keep the queue's attempts.",
       otherErrors: 'Retry at one layer only: let this retry skip the errors that the inner one handles.',
-      move: 'Retry at one layer only: move the call out of this retry, or turn off the inner one.',
+      move: 'Retry at one layer only: turn off the inner one.',
       option: 'Retry at one layer only: move the call out of this retry, or set {off} for {library}{duty}.',
       keepKeyed:
         'Retry at one layer only: remove the retry around the call, because {library} reuses its idempotency key only within one call.',
@@ -542,7 +542,7 @@ export const cures = {
     condition: 'The signal reaches the process, and the work ends within the grace period.',
   },
   redundancy: {
-    fix: 'Run at least two replicas, with a memory limit and a disruption budget.',
+    fix: 'Set a memory limit. If two replicas can run safely, run at least two, with a disruption budget.',
     variants: { quorum: 'Run an odd number of members, at least three.' },
     condition: 'The instances run on different machines.',
   },

@@ -34,7 +34,7 @@ export function callsUnderLocks(reviewed: Reviewed): readonly Evidence[] {
       if (wait !== undefined)
         return breaks('call-under-lock', wait.location, `${wait.callee} waits for another service while ${what} holds a lock.`);
       return section.complete && section.lasts && !section.lasts.truncated
-        ? holds(location, 'No other service is called under this lock.')
+        ? holds(location, 'No call to another service was seen under this lock.')
         : unknown(location, 'The code under this lock could not be followed.');
     });
 }
@@ -78,7 +78,7 @@ export function quorums(reviewed: Reviewed): readonly Evidence[] {
       const isSingle = unseen !== true && (isOneNode || GENERAL_STORE.test(library.id));
       const write = section.effects.find(({ fence }) => fence === 'none');
       if (isSingle && write !== undefined)
-        return breaks('single-redis-lock', location, `A lock on a single Redis is all that guards ${write.callee}.`);
+        return breaks('single-redis-lock', location, `A lock on a single Redis is the only guard seen for ${write.callee}.`);
       return unknown(
         location,
         isSingle ? `Whether correctness depends on ${what} is not known.` : `The number of nodes behind ${what} is not known.`,

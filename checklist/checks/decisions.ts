@@ -7,7 +7,8 @@ const DAY_MS = 86_400_000;
 /** At least one decision record states a recent date. */
 export function decisionRecords({ system, date }: Reviewed): readonly Evidence[] {
   const { records, maxAgeDays } = system.decisions;
-  if (records.length === 0) return [breaks('no-decision-record', { path: '.', line: 1 }, 'The repository has no decision records.')];
+  if (records.length === 0)
+    return [breaks('no-decision-record', { path: '.', line: 1 }, 'No decision records were found in the repository.')];
   const dated = records.flatMap(({ path, dates }) => dates.filter((day) => day <= date).map((day) => ({ path, line: 1, day })));
   const [newest] = dated.sort((a, b) => Date.parse(b.day) - Date.parse(a.day));
   const note = `The newest decision record is dated ${newest?.day ?? ''}.`;

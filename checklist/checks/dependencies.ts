@@ -31,7 +31,7 @@ export function breakers({ system }: Reviewed): readonly Evidence[] {
     if (state === 'none' && !mayDelayRequests(dependency)) {
       return unknown(at, `${calls}, and no request was seen to wait for it.`, service);
     }
-    if (state === 'none') return breaks('no-breaker', at, `${calls} with no circuit breaker.`, service);
+    if (state === 'none') return breaks('no-breaker', at, `${calls} with no circuit breaker seen.`, service);
     if (state === 'unknown') return unknown(at, `Whether ${calls} through a circuit breaker is not known.`, service);
     return holds(at, `${calls} ${state === 'mesh' ? 'with outlier detection in the mesh' : 'through a circuit breaker'}.`, service);
   });
@@ -69,7 +69,7 @@ export function blastRadius({ system }: Reviewed): readonly Evidence[] {
   return system.dependencies.map(({ service, peer, at, failsWith }) => {
     if (peer.kind === 'unknown') return unknown(at, `What ${service.name} reaches at ${peer.name} is not known.`, service);
     if (failsWith.size === 0) return unknown(at, `No entry point of ${service.name} was seen to wait for ${peer.name}.`, service);
-    return holds(at, `Losing ${service.name} → ${peer.name} affects ${count(failsWith.size, 'entry point')}.`, service);
+    return holds(at, `${service.name} → ${peer.name} was traced from ${count(failsWith.size, 'entry point')}.`, service);
   });
 }
 
@@ -91,10 +91,12 @@ export function resiliencePolicy(reviewed: Reviewed): readonly Evidence[] {
         sites.flatMap(({ deadlines }) => deadlines).flatMap(({ deadline }) => (deadline.kind === 'set' ? [deadline.ms] : [])),
       );
       const at = loops[0]?.location ?? requests[0]?.origin ?? homeOf(service);
-      const note = `${service.name} has ${count(loops.length, 'hand-written retry loop')}, ${count(clients.size, 'HTTP client')} and ${count(timeouts.size, 'timeout value')}.`;
+      const seen = Object.entries({ 'hand-written retry loop': loops.length, 'HTTP client': clients.size, 'timeout value': timeouts.size });
+      const counts = seen.flatMap(([noun, total]) => (total > 0 ? count(total, noun) : []));
+      const note = `The traced code of ${service.name} has ${new Intl.ListFormat('en-GB').format(counts)}.`;
       if (loops.length > 1 || clients.size > 1 || timeouts.size > MAX_TIMEOUT_VALUES) return breaks('scattered-policy', at, note, service);
       return timeouts.size === 0
-        ? unknown(at, `${service.name} sets no timeout in code, so no policy was found.`, service)
+        ? unknown(at, `No request timeout was seen in ${service.name}, so no policy was found.`, service)
         : holds(at, note, service);
     });
 }

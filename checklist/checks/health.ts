@@ -15,7 +15,7 @@ export function healthEndpoints(reviewed: Reviewed): readonly Evidence[] {
     if (asked !== undefined) return unknown(asked.probe.at, `The handler behind this probe of ${name} was not found.`, service);
     if (service.kind === 'worker') return unknown(homeOf(service), `No health endpoint of the worker ${name} was found.`, service);
     return hasKnownRoutes(service) && servesTraffic(service)
-      ? breaks('no-health-check', homeOf(service), `${name} has no health endpoint.`, service)
+      ? breaks('no-health-check', homeOf(service), `No health endpoint was seen in ${name}.`, service)
       : unknown(homeOf(service), `No health endpoint of ${name} was found, but not all of its routes were recognised.`, service);
   });
 }

@@ -193,7 +193,7 @@ export function retryLayers(reviewed: Reviewed): readonly Evidence[] {
       const isSingle = !isRedelivered && new Set(layers.map(({ by }) => by)).size === 1;
       return [
         isSingle
-          ? holds(at, `${edge} is retried at one layer.`, service)
+          ? holds(at, `One layer was seen to retry ${edge}.`, service)
           : unknown(at, `${edge} may be retried at more than one layer.`, service),
       ];
     }
@@ -222,7 +222,7 @@ export function retryBudgets(reviewed: Reviewed): readonly Evidence[] {
       return [...credits, holds(meshDestination.retryBudget, `A budget limits ${edge}.`, service)];
     if (breaker.state === 'unknown' || (own === undefined && !retriedByMesh(dependency)))
       return [...credits, unknown(at, `Whether anything stops ${edge} is not known.`, service)];
-    return [...credits, breaks('no-retry-budget', own?.at ?? at, `No breaker or budget stops ${edge}.`, service)];
+    return [...credits, breaks('no-retry-budget', own?.at ?? at, `No breaker or budget was seen to stop ${edge}.`, service)];
   });
   const listed = new Set(
     [...reviewed.rows.values()].flatMap(({ retries }) => retries).map(({ at }) => `${at?.path ?? ''}:${at?.line ?? 0}`),

@@ -31,9 +31,10 @@ export function deregistration(reviewed: Reviewed): readonly Evidence[] {
       if (shutdowns.some(({ delayMs = 0 }) => delayMs > 0)) return [holds(drain, `${name} waits before it closes its server.`, service)];
       const workloads = service.workloads.filter(({ format }) => !['compose', 'fly', 'procfile'].includes(format));
       if (workloads.length === 0)
-        return [needsManifest(drain, `${name} drains, but no manifest says when it leaves the load balancer.`, service)];
+        return [needsManifest(drain, `${name} closes its server, but no manifest says when it leaves the load balancer.`, service)];
       return workloads.map(({ preStop, at }) => {
-        if ((preStop?.sleepMs ?? 0) > 0) return holds(preStop?.at ?? at, `${name} waits in a preStop hook, then drains.`, service);
+        if ((preStop?.sleepMs ?? 0) > 0)
+          return holds(preStop?.at ?? at, `${name} waits in a preStop hook, then closes its server.`, service);
         if (preStop !== undefined || shutdowns.some(({ complete }) => !complete))
           return unknown(at, `Whether ${name} waits before it closes is not known.`, service);
         return breaks('early-close', at, `${name} closes its server at once on ${signal}, with no preStop delay.`, service);
@@ -87,9 +88,9 @@ function handling(service: ServiceModel, signal: string): Evidence {
   if (!ownsProcess) return unknown(homeOf(service), `The code that starts and stops ${name} was not found.`, service);
   const [handler] = shutdowns;
   if (handler !== undefined) {
-    return breaks('no-drain', handler.location, `The ${signal} handler of ${name} does not drain its ${what}.`, service);
+    return breaks('no-drain', handler.location, `The ${signal} handler of ${name} was not seen to close its ${what}.`, service);
   }
-  return breaks('no-drain', listens[0] ?? consumers[0]?.location ?? homeOf(service), `${name} has no ${signal} handler.`, service);
+  return breaks('no-drain', listens[0] ?? consumers[0]?.location ?? homeOf(service), `No ${signal} handler was seen in ${name}.`, service);
 }
 
 function gracePeriod(service: ServiceModel, { gracePeriodMs: grace, preStop }: Workload): readonly Evidence[] {

@@ -1,8 +1,8 @@
 import { productNamed } from '../../src/models/index.ts';
-import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
+import type { DeadlineSite, FileSites, Location, RemoteLatency } from '../../src/link/program-facts.ts';
 import { listedEntries, type DependencyModel, type SystemModel } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
-import type { AffectedEntryPoints, ServiceDependency } from '../model/review.ts';
+import type { AffectedEntryPoints, Latency, ServiceDependency } from '../model/review.ts';
 import { idempotencyOf } from './dependency-table.ts';
 import { latencyOf } from './latency.ts';
 import { retriesFor } from './retries-of-dependency.ts';
@@ -10,6 +10,7 @@ import { sharedServers } from './shared-servers.ts';
 import { timeoutsOf } from './timeouts-of-dependency.ts';
 
 const MAX_PLACES = 20;
+const SHARED_LATENCY: Latency = { state: 'unknown', text: 'unknown: its wrapper also serves other peers, with other retries' };
 
 /** One row for each service and peer, with the timeouts and retries of its calls. */
 export function dependencyRows(
@@ -27,6 +28,10 @@ export function dependencyRows(
     ({ effect }) => effect.location,
   );
   const servers = sharedServers(system.dependencies.map(({ peer }) => peer));
+  const callsAt = indexBy(
+    system.dependencies.flatMap(({ calls }) => calls),
+    ({ location }) => location,
+  );
 
   return new Map(
     system.dependencies.map((dependency) => {
@@ -43,9 +48,14 @@ export function dependencyRows(
       const places = [...all.map(({ location }) => location), ...latencies.flatMap(({ location, clients = [] }) => [location, ...clients])];
       const deadlines = unique(places.flatMap((at) => deadlineAt.get(siteKey(at)) ?? []));
       const decided = deadlines.filter(({ deadline }) => deadline.kind !== 'unknown' || deadline.elsewhere !== true);
-      const runs = all.flatMap(({ location }) => runsAt(location)).filter(({ construct }) => service.files.has(construct.location.path));
+      const foreign = unique(all.flatMap(({ location }) => latenciesAt(location))).flatMap((one) =>
+        foreignRetries(one, all, callsAt(one.location)),
+      );
+      const runs = all
+        .flatMap(({ location }) => runsAt(location))
+        .filter(({ construct: { location } }) => service.files.has(location.path) && !foreign.includes(siteKey(location)));
       const payments = calls.flatMap(({ payment, ...call }) => (payment ? [{ ...call, key: payment.key }] : []));
-      const latency = latencyOf(latencies);
+      const latency = foreign.length > 0 && latencies.some(({ leadsTo }) => leadsTo === undefined) ? SHARED_LATENCY : latencyOf(latencies);
       const server = servers.get(peer.name);
       const row: ServiceDependency = {
         service: service.name,
@@ -88,6 +98,19 @@ export function dependencyRows(
       return [dependency, row];
     }),
   );
+}
+
+/** The retries around a shared wrapper that repeat only its calls to other peers. */
+function foreignRetries(
+  { retriedThrough = [] }: RemoteLatency,
+  own: DependencyModel['calls'],
+  sharing: DependencyModel['calls'],
+): readonly string[] {
+  return retriedThrough.flatMap(({ retry, calls }) => {
+    const path = new Set(calls.map(siteKey));
+    const repeats = (some: DependencyModel['calls']): boolean => some.some(({ origin }) => path.has(siteKey(origin)));
+    return repeats(sharing) && !repeats(own) ? siteKey(retry) : [];
+  });
 }
 
 function affected({ failsWith }: DependencyModel, { services }: SystemModel): readonly AffectedEntryPoints[] {

@@ -64,7 +64,7 @@ const COVERS: Readonly<Record<NonNullable<Timeout['coverage']>, string>> = {
   headers: 'to the headers',
   idle: 'idle',
   attempt: 'each attempt',
-  call: 'whole call',
+  call: 'per call',
 };
 
 function limitOf(coverage: NonNullable<Timeout['coverage']>, ms: number | undefined): Pick<Timeout, 'ms' | 'coverage'> {

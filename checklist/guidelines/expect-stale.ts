@@ -7,7 +7,7 @@ export const expectStale: Guideline = {
   items: [
     {
       id: '5.1',
-      title: 'No hardcoded addresses',
+      title: 'No hardcoded internal addresses',
       question: 'Can every database and service move to a new address without a code change?',
       rules: [{ rule: 'no-hardcoded-address', passesOn: 'peer-address' }],
       scope: { appliesWith: ['literal address of a peer'], looksFor: 'addresses that are given to a client' },

@@ -185,6 +185,8 @@ export interface BlindSpot {
   /** A short label to group by: `Pulumi`, `source file`. */
   readonly kind: string;
   readonly reason: string;
+  /** The package whose calls could not be followed. */
+  readonly package?: string;
   /** Items that would have been pass or n/a without it. */
   readonly blocks: readonly string[];
 }

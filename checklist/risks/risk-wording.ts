@@ -83,8 +83,8 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-lock-ttl/claim': 'claims jobs that nothing frees after a crash',
   'require-lock-ttl/later': 'takes a lock in {store} and sets its expiry in a separate step',
   'require-response-check': 'does not check responses from {peer} for errors',
-  'require-retry-limit': 'retries {retried} forever',
-  'require-retry-limit/contention': 'waits for a lock forever',
+  'require-retry-limit': 'retries {retried} with no attempt limit seen',
+  'require-retry-limit/contention': 'waits for a lock with no limit seen',
   'require-timeout': 'calls {peer} with no timeout',
   'require-timeout/connectOnly': 'calls {peer} with only a connection timeout',
   'require-timeout/partial': 'calls {peer} with a timeout that only covers {bounded}',
@@ -95,7 +95,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
 const CHECK_PHRASES: Readonly<Record<string, string>> = {
   'call-under-lock': 'waits for {peer} while it holds a lock',
   'hand-made-lock': 'uses a hand-made lock on {store}',
-  'single-redis-lock': 'guards a write only with a lock on a single Redis',
+  'single-redis-lock': 'guards a write with a lock on a single Redis',
 };
 
 /** One sentence that says what fails at the site. */

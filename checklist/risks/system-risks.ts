@@ -72,7 +72,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     impact,
     stakes: lead.stakes,
     severity: lead.severity,
-    what: headline(lead),
+    what: headline(lead) + otherPeers(lead, scored),
     consequence: consequenceAt(lead) ?? kind.consequence,
     fix: fixAt(lead) ?? kind.fix,
     at: placeOf(evidence),
@@ -90,6 +90,12 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     entryPointCount: entries.length,
     score: scoreOf(lead, impact, reached.size + Math.max(0, untraced.size - 1)),
   };
+}
+
+/** The headline describes one place, and would hide that the others concern other dependencies. */
+function otherPeers(lead: RiskSite, sites: readonly RiskSite[]): string {
+  const { size } = new Set(sites.flatMap(({ peer }) => peerLabel(peer) ?? []).filter((name) => name !== peerLabel(lead.peer)));
+  return size === 0 ? '' : ` Its other places concern ${size} more ${size === 1 ? 'dependency' : 'dependencies'}.`;
 }
 
 /** Between equal sites, the service with more entry points and calls is the better example. */

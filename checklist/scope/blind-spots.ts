@@ -214,6 +214,7 @@ export function blindSpots(gaps: readonly Gap[], judged: readonly ItemReview[]):
       ...(line !== undefined && { line }),
       kind,
       reason,
+      ...(name !== undefined && { package: name }),
       blocks: blocked.filter((item) => gapsAffecting(item, [gap]).length > 0).map(({ id }) => id),
     };
   });

@@ -141,7 +141,7 @@ function locks({ sites, servicesOf }: Reviewed): readonly Question[] {
         '7.6',
         location,
         undefined,
-        `What stops the work of ${servicesOf(placeOf(location))[0] ?? 'the holder'} if its ${library.title} lock expires first?`,
+        `What stops the work of ${servicesOf(placeOf(location))[0] ?? 'the holder'} if its lock expires first?`,
       ),
     );
 }

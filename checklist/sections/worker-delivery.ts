@@ -159,7 +159,7 @@ function endOf({ broker, deadLetter, redelivery, deletesAfterRetries, queue, fai
   if (deadLetter === 'unknown') return [{ state: 'not-seen', text: 'dead-letter queue not seen' }];
   if (deadLetter === 'yes') {
     if (queue?.isDeadLetterQueue === true && queue.deadLetter.value !== true) return [seen('back in this dead-letter queue', at)];
-    return [seen(redelivery === 'limited' ? 'in a dead-letter queue' : `as a failed job in ${broker}`, at)];
+    return [seen(redelivery === 'limited' ? 'in a dead-letter queue, if uncaught' : `as a failed job in ${broker}, if uncaught`, at)];
   }
   return redelivery === 'none' || deletesAfterRetries !== undefined ? [seen('lost: the message is dropped', at)] : [];
 }

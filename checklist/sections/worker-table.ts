@@ -26,14 +26,12 @@ export function workerTable(reviewed: Reviewed): readonly Worker[] {
 
 function sitesOf(reviewed: Reviewed) {
   const { sites, hotspots } = reviewed;
-  const locks = sites.flatMap((file) => file.locks).filter(({ purpose, purposeUnknown }) => purpose !== 'cooldown' && !purposeUnknown);
   return {
     hotspots: hotspots.filter(({ repeats }) => repeats),
     ownHotspots: sitesInWorker(
       hotspots.filter(({ repeats, source }) => repeats && source !== 'retried-write' && source !== 'retried-post'),
       reviewed,
     ),
-    locks: sitesInWorker(locks, reviewed),
     acks: sitesInWorker(
       sites.flatMap((file) => file.acknowledgements),
       reviewed,
@@ -77,11 +75,6 @@ function rowOf(
   const claims = polls
     .map(backgroundRow)
     .flatMap(({ claim }) => (claim.state === 'seen' ? { ...claim, text: `claim: ${claim.text}` } : []));
-  const locks = sites
-    .locks(worker)
-    .filter(({ location }) => !polls.some(({ claim }) => claim && siteKey(claim.location) === siteKey(location)))
-    .slice(0, 1)
-    .map(({ location }) => seen('a lock, against overlap only', location));
   const isClaim = ({ at: place }: BackgroundFact): boolean =>
     claims.some((claim) => claim.at && place && comparePlaces(claim.at, place) === 0);
   const guards = guardsOf(write, runs, webhooks).filter((guard) => !isClaim(guard));
@@ -103,7 +96,7 @@ function rowOf(
     attempts: cell(attempts),
     delay: cell(delay),
     repeats: [repeatsOf(write, runs, entry)],
-    guards: cell([...guards, ...claims, ...locks, ...confined]),
+    guards: cell([...guards, ...claims, ...confined]),
     failure: cell(failure.facts),
   };
   return { row, harm: failure.losesWork ? Math.min(harmOf(write), LOST_WORK) - 0.5 : harmOf(write) };

@@ -93,7 +93,8 @@ function withoutEvidence(item: Item, hotspots: readonly ReviewedHotspot[], revie
     return unrecognised(item, 'cannotPassWith', reviewed) ?? { verdict: 'n/a', because };
   }
   const applies = unrecognised(item, 'cannotPassWith', reviewed) ?? unrecognised(item, 'appliesWith', reviewed);
-  if (scope && !applies) return { verdict: 'n/a', because: `No ${anyOf(scope.appliesWith)} was seen.` };
+  const limit = scope?.appliesWith.includes('lock') ? ' Row locks and locks within one process can be missed.' : '';
+  if (scope && !applies) return { verdict: 'n/a', because: `No ${anyOf(scope.appliesWith)} was seen.${limit}` };
   if (item.open) return leftOpen(item, item.needsPerson ? 'Only a person can answer.' : 'Not checked by this tool.');
   return applies ?? notChecked(item, 'Not checked by this tool.');
 }

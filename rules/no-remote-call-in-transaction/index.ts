@@ -127,6 +127,6 @@ function messageData({ callee, reaches, path }: LeavingCall): Readonly<Record<'c
   return {
     callee,
     library: reaches.library.title,
-    through: path.length > 1 || (path.length === 1 && reaches.callee !== callee) ? ` (through ${reaches.callee})` : '',
+    through: path.length > 0 && reaches.callee !== callee ? ` (through ${reaches.callee})` : '',
   };
 }

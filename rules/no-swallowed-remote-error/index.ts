@@ -46,7 +46,10 @@ function judgeHandler({ location, calls, outcome, gives }: RemoteErrorHandler): 
   const [first, ...others] = calls;
   if (!first) return notApplicable(location, 'no remote call can fail here');
   const data = {
-    callee: others.length === 0 ? first.callee : `${first.callee} and ${String(others.length)} more`,
+    callee:
+      others.length === 0
+        ? first.callee
+        : `${first.callee} and ${others.length === 1 ? 'another call' : `${String(others.length)} other calls`}`,
     library: first.library.title,
     gives: gives ?? 'a value',
   };

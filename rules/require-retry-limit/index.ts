@@ -26,7 +26,7 @@ export default defineRule<object, MessageId>({
       fix: '{remedy}, and fail if the lock is still held.',
     },
     keeper: {
-      what: 'This retry reconnects forever without slowing down.',
+      what: 'This retry reconnects without slowing down, and no attempt limit was seen.',
       why: 'Every instance keeps calling at full rate while the service is down.',
       fix: cures.backoff.variants.reconnect,
     },

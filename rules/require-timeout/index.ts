@@ -2,7 +2,7 @@ import { breaks, defineRule, duration, holds, notApplicable, unknown, withCautio
 import { advisedMs, withDuration, withSuggestedTimeout } from '../../src/link/index.ts';
 import type { Coverage, Deadline, DeadlineSite, Location, Related, RuntimeFault, UnseenClient } from '../../src/link/program-facts.ts';
 import { messages, type MessageId } from './messages.ts';
-import { timeoutGroupOf } from './timeout-group.ts';
+import { HEALTHY_TIME, timeoutGroupOf } from './timeout-group.ts';
 
 export interface Options {
   /** How much a deadline must bound: any wait for the peer, or the whole attempt. */
@@ -55,7 +55,12 @@ type Limit = Extract<Deadline, { kind: 'set' | 'default' }>;
 
 /** The message names the duration that the edit writes. */
 function withAdvisedDuration(site: DeadlineSite, { suggestedTimeout }: Options): DeadlineSite {
-  return { ...site, remedy: { ...site.remedy, fix: withSuggestedTimeout(site.remedy.fix, suggestedTimeout, site.remedy.written) } };
+  const { fix, written, needsDuration } = site.remedy;
+  const advised =
+    needsDuration && suggestedTimeout === undefined
+      ? withDuration(fix, HEALTHY_TIME)
+      : withSuggestedTimeout(fix, suggestedTimeout, written);
+  return { ...site, remedy: { ...site.remedy, fix: advised } };
 }
 
 function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {
@@ -106,7 +111,7 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<Messag
 
 /** A second signal needs `AbortSignal.any`, in which Node 20 can lose an `AbortSignal.timeout`. */
 function besideExistingSignal(site: DeadlineSite, { cause }: NoDeadline): DeadlineSite {
-  const ms = cause === 'signal-without-timer' ? /AbortSignal\.timeout\((\w+)\)/.exec(site.remedy.fix)?.[1] : undefined;
+  const ms = cause === 'signal-without-timer' ? /AbortSignal\.timeout\(([^)]+)\)/.exec(site.remedy.fix)?.[1] : undefined;
   if (ms === undefined) return site;
   const where = site.remedy.retriedIn === undefined ? '' : `, a new one for each attempt inside ${site.remedy.retriedIn}`;
   return { ...site, remedy: { ...site.remedy, fix: `an AbortController that a timer aborts after ${ms} ms${where}` } };

@@ -4,6 +4,8 @@ import type { DeadlineSite, SpecialCall } from '../../src/link/program-facts.ts'
 import type { TimeoutGroup } from '../finding.ts';
 import type { MessageId } from './messages.ts';
 
+export const HEALTHY_TIME = '<its longest healthy time>';
+
 const LABELS: Readonly<Record<SpecialCall, string>> = {
   payment: 'possible payments',
   'keyless-payment': 'possible payments',
@@ -21,7 +23,7 @@ export function timeoutGroupOf(site: DeadlineSite, messageId: MessageId): Timeou
   if (!OMISSIONS.has(messageId) || remedy.written !== undefined) return group;
   if (remedy.special === undefined) return { ...group, ...caution, fix: sharedFixOf(site) };
   // The ordinary duration would be a guess.
-  const fix = advisedMs(remedy.fix) >= SLOW_MS ? remedy.fix : withDuration(remedy.fix, '<its longest healthy time>');
+  const fix = advisedMs(remedy.fix) >= SLOW_MS ? remedy.fix : withDuration(remedy.fix, HEALTHY_TIME);
   return { ...group, ...caution, ownFix: `${LABELS[remedy.special]}. Use ${fix}.` };
 }
 

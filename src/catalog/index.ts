@@ -29,7 +29,7 @@ export { transport } from './transport.ts';
 export * from './discovery.ts';
 export * from './instance-lookups.ts';
 export * from './responses.ts';
-export { collectedTimeoutSignal, dispatcherConflicts, fetchDispatcher, type DispatcherConflict } from './node-timeouts.ts';
+export { collectedTimeoutSignal, dispatcherConflicts, fetchDispatcher, fetchProviders, type DispatcherConflict } from './node-timeouts.ts';
 export { lambdaPackages, longRunningPackages, serverFactories } from './runtimes.ts';
 export { slowEndpoints, uploads, urlOptions } from './slow-requests.ts';
 export { mixedRouteExports, serverConventions } from './server-conventions.ts';

@@ -34,3 +34,6 @@ export const dispatcherConflicts: readonly DispatcherConflict[] = [
   // undici 8.0.0 and 8.14.1 failed in the same way on 22.22.3, 24.16.0 and 25.8.2, and worked on 26.10.0.
   { effect: 'rejected', node: '<26', undici: '>=8', fix: 'the fetch that undici exports' },
 ];
+
+/** A library whose calls take a model in `option`. The packages of `scope` create its providers, and accept a `fetch` for them. */
+export const fetchProviders = { library: 'ai-sdk', option: 'model', scope: '@ai-sdk/' } as const;

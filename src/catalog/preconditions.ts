@@ -25,7 +25,7 @@ export const preconditionWarnings: Readonly<Record<Precondition, string>> = {
   'proven-form': 'this form of the edit has not been run against the library; check that the timeout fires',
   'handled-error': 'a timeout adds an error that may end the process or be lost; first handle it, here or in every caller',
   'no-stored-promise': 'the promise is stored, so one timeout may fail later calls too; clear it when it fails',
-  'no-error-filter': 'a handler selects errors by type; check that it covers the timeout error',
+  'no-error-filter': 'a handler selects errors by type; check that it covers the timeout error (from a signal, a TimeoutError)',
   'known-error-path': 'the timeout error could not be followed to a handler; check that it has one',
   'no-blocking-command': 'a timeout can cut a blocking command or subscription',
   'no-long-statement': 'a timeout can cut a migration, a bulk statement or a wait for a lock',

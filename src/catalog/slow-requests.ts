@@ -1,9 +1,10 @@
 /** HTTP requests that take long when they are healthy, and the duration to advise for each. */
 
 /** Recognised by a part of the URL. */
-export const slowEndpoints: readonly { readonly ms: number; readonly urlParts: readonly string[] }[] = [
+export const slowEndpoints: readonly { readonly ms: number; readonly urlParts: readonly string[]; readonly quickEnding?: string }[] = [
   {
-    // Generative models.
+    // Generative models. Listing them runs none.
+    quickEnding: '/models',
     ms: 300_000,
     urlParts: [
       'api.openai.com',

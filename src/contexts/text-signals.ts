@@ -26,8 +26,14 @@ export function readText(text: string): TextSignals {
   };
 }
 
-function specifierOf([, typeOnly, from, dynamic, required]: RegExpExecArray): string | undefined {
-  return typeOnly === undefined ? (from ?? dynamic ?? required) : undefined;
+function specifierOf([statement, typeOnly, from, dynamic, required]: RegExpExecArray): string | undefined {
+  const names =
+    /^import\s*\{([^}]*)\}/
+      .exec(statement)?.[1]
+      ?.split(',')
+      .filter((name) => name.trim() !== '') ?? [];
+  const hasOnlyTypes = names.length > 0 && names.every((name) => /^\s*type\s+(?!as\b)\w/.test(name));
+  return typeOnly === undefined && !hasOnlyTypes ? (from ?? dynamic ?? required) : undefined;
 }
 
 const RUNTIME_API = /(?<![.\w$])(?:Deno|Bun)\.[a-z$]/g;

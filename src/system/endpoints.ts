@@ -9,6 +9,7 @@ export const GAP = '\0';
 export interface Endpoint {
   readonly scheme?: string | undefined;
   readonly host?: string | undefined;
+  readonly port?: string | undefined;
   /** For matching routes only: a webhook's path is its secret. */
   readonly path: string;
   /** What the query says about TLS; 'unknown' when part of the address is missing. */
@@ -51,7 +52,7 @@ export function resolveEndpoint(address: Address, environment: Environment): End
 }
 
 /** `URL` cannot be used: these texts have gaps, host lists and no scheme. */
-function parse(text: string): Pick<Endpoint, 'scheme' | 'host' | 'path' | 'tls'> {
+function parse(text: string): Pick<Endpoint, 'scheme' | 'host' | 'port' | 'path' | 'tls'> {
   const scheme = /^([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase();
   const rest = scheme === undefined ? text : text.slice(scheme.length + 3);
   const [authority = ''] = rest.split(/[/?#]/, 1);
@@ -64,6 +65,7 @@ function parse(text: string): Pick<Endpoint, 'scheme' | 'host' | 'path' | 'tls'>
   return {
     scheme,
     host: !isAmbiguous && /^[\w.-]*[a-z\d]$/.test(host) && !/^\d+$/.test(host) ? host : undefined,
+    port: isAmbiguous ? undefined : /:(\d+)$/.exec(authority)?.[1],
     path: path === '' && authority.endsWith(GAP) ? GAP : path,
     tls: tlsOf(tail),
   };

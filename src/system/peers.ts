@@ -99,13 +99,14 @@ export function isHosted({ product = '' }: Peer): boolean {
   return product.startsWith('AWS') || productNamed(product)?.httpsOnly === true;
 }
 
-function addressedPeer(protocol: string, { host, variable, setting }: Endpoint, { services }: Known): Peer {
+function addressedPeer(protocol: string, { host, port, variable, setting }: Endpoint, { services }: Known): Peer {
   if (host === undefined) {
     const configured = setting === undefined ? variable && `$${variable}` : `${setting} (setting)`;
     return { name: configured ?? `${protocol} (unresolved)`, kind: 'unknown' };
   }
   const service = services.find(({ hosts }) => hosts.includes(host)) ?? services.find(({ name }) => name.toLowerCase() === host);
   if (service !== undefined) return { name: service.name, kind: 'service', host };
+  if (isLoopback(host) && port !== undefined) return { name: `${host}:${port}`, kind: 'unknown', host };
   const inCluster = /^([^.]+)(\.[^.]+\.svc(\.cluster\.local)?)?$/.exec(host)?.[1];
   const inNamespace = services.find(
     ({ hosts, workloads }) => hosts.includes(inCluster ?? '') && workloads.every((one) => one.namespace === undefined),

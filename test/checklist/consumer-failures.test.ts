@@ -33,7 +33,7 @@ await line.consume('crates', async (message) => {
     'line.nack(message, false, !message.fields.redelivered);',
     'if (message.fields.redelivered) line.reject(message, false); else line.nack(message);',
   ])('passes with %s', async (code) => {
-    expect(await outcomeOf(consumer(code))).toEqual({ verdict: 'pass', row: 'limited | in a dead-letter queue' });
+    expect(await outcomeOf(consumer(code))).toEqual({ verdict: 'pass', row: 'limited | in a dead-letter queue, if uncaught' });
   });
 
   it.each([

@@ -33,9 +33,9 @@ describe('the dependencies of a service', () => {
       export async function thrice() { for (let n = 0; n < 3; n++) { try { return await ask(2000); } catch {} } throw new Error('gone'); }
       export const quick = () => read({ signal: AbortSignal.timeout(500) });`),
     ).toEqual([
-      'ask | 2 | 2 s (whole call), 4 s (whole call) | 6 s = 3 × 2 s | reads only',
+      'ask | 2 | 2 s (per call), 4 s (per call) | 6 s = 3 × 2 s | reads only',
       'fetch | 2 | as its callers set it | 6 s = 3 × 2 s | reads only',
-      'read | 1 | 500 ms (whole call) | 500 ms | reads only',
+      'read | 1 | 500 ms (per call) | 500 ms | reads only',
     ]);
   });
 
@@ -138,7 +138,7 @@ describe('the items of a service', () => {
     });
     expect(itemOf(review, '7.3')).toMatchObject({ verdict: 'pass', sites: { holds: 1 } });
     expect(itemOf(review, '2.6')?.verdict).toBe('fail');
-    expect(toMarkdown(review)).toContain('| when its callback ends | `fetch` ×2 (not fenced) | `fetch` ×2 |');
+    expect(toMarkdown(review)).toContain('| when its callback ends | `fetch` ×2 (no fence seen) | `fetch` ×2 |');
     expect(itemOf(review, '3.1')).toMatchObject({
       verdict: 'partial',
       evidence: [{ note: expect.stringContaining('ioredis retries by itself without a limit') as string }, { verdict: 'holds' }],
@@ -172,5 +172,5 @@ it('says once what is the same in one file, among the risks and among the attemp
     `export const ${name} = () => retry(() => fetch('https://stock.acme.dev'), { retries: 2, randomize: true });`;
   const review = await reviewOf({ 'service.ts': ["import retry from 'p-retry';", ask('north'), ask('south')].join('\n') });
   expect(review.risks.filter(({ rule }) => rule === 'require-timeout').map(({ also }) => also.length)).toEqual([1]);
-  expect(toMarkdown(review)).toContain('| 3 (retry, `service.ts:2`, 1 more); backoff: growing; jitter: yes |');
+  expect(toMarkdown(review)).toContain('| 3 (retry, `service.ts:2`, 1 more) |');
 });

@@ -202,7 +202,10 @@ describe('an item for a person', () => {
   });
 
   it('is n/a where its subject was not seen', () => {
-    expect(item(review({}), '6.1')).toMatchObject({ verdict: 'n/a', because: 'No lock, claim or name of a lock was seen.' });
+    expect(item(review({}), '6.1')).toMatchObject({
+      verdict: 'n/a',
+      because: 'No lock, claim or name of a lock was seen. Row locks and locks within one process can be missed.',
+    });
     expect(item(review({ sites: [sites('a.ts', { locks: [lock(call)] })] }), '6.1').verdict).toBe('review');
   });
 

@@ -68,7 +68,7 @@ describe('the table of workers', () => {
           "growing from 2 s",
           "a payment: stripe.charges.create",
           "not seen",
-          "as a failed job in BullMQ",
+          "as a failed job in BullMQ, if uncaught",
         ],
         [
           "Stripe requests",
@@ -292,13 +292,13 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
   it.each([
     ['md', '<summary>G1 '],
     ['html', '<details id="g1"'],
-  ])('stands above the checklist in %s, and says "not seen" once for a row', async (format, checklist) => {
+  ])('stands above the checklist in %s, and says "unknown" where nothing was traced', async (format, checklist) => {
     const { stdout } = await fallacies(service("new Worker('idle', async () => {});"), 'review', '--format', format);
     const [start, end] = [stdout.lastIndexOf('Background work (1)'), stdout.indexOf(checklist)];
     expect(start).toBeLessThan(end);
     const row = /A failure ends[^]*?as a failed job/.exec(stdout.slice(start, end))?.[0] ?? '';
-    expect(row.match(/not seen[^<|]*/g)?.map((text) => text.trim())).toEqual(['not seen: attempts, repeated write, guard']);
-    expect(row).toContain('the default of BullMQ is 1');
+    expect(row.match(/unknown/g)).toHaveLength(3);
+    expect(row).not.toContain('the default of BullMQ');
   });
 
   it('lists the workers of one service with --service, and a shared worker once', async () => {

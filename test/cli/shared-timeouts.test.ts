@@ -34,7 +34,9 @@ describe('missing timeouts in the terminal', () => {
     expect(output).toContain('The fix covers 3:');
     expect(output).toMatch(/Fix separately: possible payments\..*<its longest healthy time>.*\n {4}pay\.js:1/);
     expect(output).toMatch(/Fix separately: streams and transfers\..*\n {4}feed\.js:1/);
-    expect(output).toMatch(/Fix separately: possibly slow calls\. Use signal: AbortSignal\.timeout\(300000\).*\n {4}ask\.js:1/);
+    expect(output).toMatch(
+      /Fix separately: possibly slow calls\. Use signal: AbortSignal\.timeout\(<its longest healthy time>\).*\n {4}ask\.js:1/,
+    );
   });
 
   it.each([

@@ -68,7 +68,6 @@ describe('the review as Markdown', () => {
       'Dependency',
       'Entry point',
       'Lock',
-      'Fallacy',
       'Blind spot',
       'Context',
     ]);

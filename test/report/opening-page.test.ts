@@ -57,7 +57,7 @@ describe('a guideline', () => {
   it('has its worst failure, or else what held, beside its question', () => {
     const evidence = withoutConclusion(demo);
     expect(row(evidence, 'G7 ')).toContain('payments can still write after it has lost its lock');
-    expect(row(evidence, 'G8 ')).toContain('Checked, and held: Coordination through a proven service. 2 questions are open.');
+    expect(row(evidence, 'G8 ')).toContain('Held at the checked places: Coordination through a proven service. 2 questions are open.');
     const guidelines = evidence.guidelines.map((one) => ({ ...one, items: one.items.filter(({ id }) => id !== '8.1') }));
     expect(row({ ...evidence, guidelines }, 'G8 ')).toMatch(/\? \| \[question\] \| [^|]+ 2 items are open\. \| 0 \|/);
   });
@@ -68,9 +68,9 @@ it("keeps a critical finding on the page when reviewers' risks fill the first fi
   expect(toMarkdown({ ...withoutConclusion(demo), systemRisks }).split('## The ten')[0]).toContain('moves money through Stripe');
 });
 
-it('says what fails with each dependency', () => {
-  expect(row(demo, '**Stripe**')).toContain('2 entry points: `POST /orders`, `POST /charges` | Timeout: 8 s');
-  expect(row(demo, '**api.carrier.example**')).toContain('Calls hang: no timeout');
+it('says what reaches each dependency', () => {
+  expect(row(demo, '**Stripe**')).toContain('2 entry points: `POST /orders`, `POST /charges` | 8 s');
+  expect(row(demo, '**api.carrier.example**')).toContain('| none set |');
 });
 
 it('says in the terminal how many changes it leaves out, and which new risks were only confirmed', () => {

@@ -86,7 +86,7 @@ describe('a small service', () => {
 
   it('has each message and risk once in Markdown, with every place and id', () => {
     const text = toMarkdown(review);
-    expect(occurrences(text, 'If the server stops responding')).toBe(1);
+    expect(occurrences(text, 'fetch has no timeout')).toBe(1);
     for (const { consequence } of review.systemRisks ?? []) expect(occurrences(text, consequence)).toBe(1);
     expect(text).toMatch(/9\.3 .+ See risk `no-drain`\./);
     expect(review.findings.length).toBeGreaterThanOrEqual(7);

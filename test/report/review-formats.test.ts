@@ -73,7 +73,7 @@ describe('the opening page', () => {
   });
 
   it('folds vendors, and lists the peers of a crowded map below the arrows between services', async () => {
-    const system = withSystem(demo, numbered('service', 8), [...numbered('vendor', 9), 'Redis', 'service-0']);
+    const system = withSystem(demo, numbered('service', 8), [...numbered('vendor', 17), 'Redis', 'service-0']);
     const serviceDependencies = (system.serviceDependencies ?? []).map((one) => ({
       ...one,
       ...(one.peer === 'Redis' && { peerKind: 'cache' as const }),
@@ -81,9 +81,9 @@ describe('the opening page', () => {
     }));
     const [opening = ''] = toMarkdown({ ...system, serviceDependencies }).split('## Actions');
     expect(opening.match(/>\|inferred\|s0/g)).toHaveLength(7);
-    expect(opening.match(/(?<=^\| )[\w -]+(?= \| service)/gm)).toEqual(['Redis', ...numbered('vendor', 3), '6 more external APIs']);
+    expect(opening.match(/(?<=^\| )[\w -]+(?= \| service)/gm)).toEqual(['Redis', ...numbered('vendor', 11), '6 more external APIs']);
     const html = await toHtml({ ...system, serviceDependencies }, NO_SOURCES);
-    expect(html.match(/title="uses it"/g)).toHaveLength(8 * 5);
+    expect(html.match(/title="uses it"/g)).toHaveLength(8 * 13);
   });
 
   it('says which deployment was judged, and where tracing failed', () => {
@@ -104,9 +104,11 @@ describe('the opening page', () => {
   });
 
   it('gives a service only its own members of a group', () => {
-    const system = withSystem(demo, ['cart', 'shop'], numbered('vendor', 6));
-    const serviceDependencies = (system.serviceDependencies ?? []).filter(({ service, peer }) => service === 'shop' || peer < 'vendor-4');
-    expect(toSummary({ ...system, serviceDependencies }, { colours: false })).toMatch(/cart → .+, vendor-3\n +shop → .+, 3 more external/);
+    const system = withSystem(demo, ['cart', 'shop'], numbered('vendor', 15));
+    const serviceDependencies = (system.serviceDependencies ?? [])
+      .filter(({ service, peer }) => service === 'shop' || peer === 'vendor-14')
+      .map((one) => ({ ...one, ...(Number(one.peer.slice(7)) < 12 && { payments: true as const }) }));
+    expect(toSummary({ ...system, serviceDependencies }, { colours: false })).toMatch(/cart → vendor-14\n +shop → .+3 more external/s);
   });
 
   it('draws both directions of services that call each other', async () => {

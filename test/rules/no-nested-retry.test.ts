@@ -38,7 +38,7 @@ describe('no-nested-retry', () => {
     ['remove the retry around the call, and raise the maxAttempts option of AWS SDK by as many retries.', [loop, sdk], ONLY],
     ['move the call out of this retry, or set maxAttempts: 1 for AWS SDK.', [loop, sdk], {}],
     ['remove this retry, and keep the inner one.', [loop, layer(3, { attempts: 2 })], ONLY],
-    ['move the call out of this retry, or turn off the inner one.', [loop, layer(3, { attempts: 2 })], {}],
+    ['turn off the inner one.', [loop, layer(3, { attempts: 2 })], {}],
     ["remove the retry around the call, and keep the queue's attempts.", [job, loop, sdk], ONLY],
     ['let this retry skip the errors that the inner one handles.', [loop, sdk], { ...ONLY, innerIsNarrower: true }],
     ['move the call out of this retry, because AWS SDK reuses', [loop, { ...sdk, key: 'automatic' }], {}],

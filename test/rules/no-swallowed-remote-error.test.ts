@@ -27,7 +27,7 @@ describe('no-swallowed-remote-error', () => {
 
   it('counts the calls', () => {
     const call = { location: at(3), callee: 'files.put', library: axios };
-    expect(judge({ calls: [...handler({}).calls, call, call] }).message).toContain('Errors from files.get and 2 more are caught');
+    expect(judge({ calls: [...handler({}).calls, call, call] }).message).toContain('Errors from files.get and 2 other calls are caught');
   });
 
   it.each(['rethrown', 'logged', 'reported', 'passed-on', 'distinguishable', 'cleanup'] as const)('accepts one that is %s', (outcome) => {

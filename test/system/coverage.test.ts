@@ -85,7 +85,7 @@ describe('a claim of absence', () => {
     ['an unresolved import', server('api', "import './lifecycle.js';")],
     ['a broken file', { ...server('api', "import './stop.js';"), 'api/stop.js': 'export function ( {' }],
   ])('is withdrawn for the service with %s', async (_, files) => {
-    expect(failures(await reviewOf({ ...two, ...files }), '9.3')).toEqual(['web has no SIGTERM handler.']);
+    expect(failures(await reviewOf({ ...two, ...files }), '9.3')).toEqual(['No SIGTERM handler was seen in web.']);
   });
 
   it('does not include an exit that was seen', async () => {

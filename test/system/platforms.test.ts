@@ -207,7 +207,7 @@ describe('Procfile and Fly.io', () => {
     const review = await reviewOf({ ...server('stock'), ...files });
     expect(review.services).toMatchObject([{ name: 'stock', platform: 'fly', replicas: 3 }]);
     expect(review.blindSpots).toEqual([]);
-    expect(allFailures(review)).toContain('stock has no SIGINT handler');
+    expect(allFailures(review)).toContain('No SIGINT handler was seen in stock');
   });
 });
 

@@ -13,7 +13,7 @@ export default {
   kinds: {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: { members: { createCollection: { ...call, returns: 'collection' }, getCollection: { ...call, returns: 'collection' }, getOrCreateCollection: { ...call, effect: 'idempotent', returns: 'collection' }, heartbeat: { ...call, effect: 'read' }, '*': call } },
-    collection: { members: { query: { ...call, effect: 'read' }, peek: { ...call, effect: 'read' }, upsert: { ...call, effect: 'idempotent' }, '*': call }, notMembers: ['id', 'name', 'metadata'] },
+    collection: { members: { query: { ...call, effect: 'read' }, peek: { ...call, effect: 'read' }, upsert: { ...call, effect: 'idempotent' }, add: { ...call, effect: 'unknown' }, '*': call }, notMembers: ['id', 'name', 'metadata'] },
   },
   baseError: 'unknown',
   deadlines: {

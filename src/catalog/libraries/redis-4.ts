@@ -116,7 +116,7 @@ export default {
     reconnect: {
       asked: 'option',
       form: 'connection',
-      attempts: { paths: [], counts: 'retries', byDefault: 'endless' },
+      attempts: { paths: [], counts: 'retries', byDefault: 'endless', disabledByFalse: 'socket.reconnectStrategy' },
       delay: { byDefault: 'growing', baseMs: 50, computed: 'socket.reconnectStrategy', constant: 'socket.reconnectStrategy' },
       jitter: { byDefault: false },
       evidence: [{ kind: 'proven', result: 'lab/results/redis-4.json#retries.reconnect' }],

@@ -20,6 +20,8 @@ export interface RetryFacts {
     readonly byDefault: number | 'endless' | 'bounded';
     /** A count of 0 is treated as absent, so the default applies. */
     readonly ignoresZero?: true;
+    /** Path of an option that turns retries off when it is `false`. */
+    readonly disabledByFalse?: string;
     /** Path of a list with one delay for each retry. Its length overrides the count, so an empty list turns retries off. */
     readonly list?: string;
     /** Values that mean no limit. */

@@ -54,7 +54,9 @@ function describeKinds(uses: readonly PackageUse[]): readonly string[] {
     const at = uses.find(({ kinds }) => kinds.some((one) => one === kind))?.location;
     return at === undefined ? [] : `  used like ${label}: ${at.path}:${at.start.line}`;
   });
-  return lines.length > 0 ? lines : ['  No use looks like messaging, a store, a remote client, a lock or a retry.'];
+  return lines.length > 0
+    ? lines
+    : ['  No use was recognised as messaging, a store, a remote client, a lock or a retry. It may still be one.'];
 }
 
 function describeEntries(uses: readonly PackageUse[]): readonly (readonly string[])[] {

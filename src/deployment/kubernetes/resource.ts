@@ -50,7 +50,8 @@ export function resourcesOf(documents: readonly Tree[], format: Format): Resourc
   return documents.flatMap((tree) => {
     const kind = tree.get('kind').partialText;
     if (kind === 'List') return resourcesOf(tree.get('items').items, format);
-    const name = tree.get('metadata', 'name').partialText.replaceAll(UNRESOLVED, '?');
+    const written = tree.get('metadata', 'name').partialText || tree.get('metadata', 'generateName').partialText.replace(/-$/, '');
+    const name = written.replaceAll(UNRESOLVED, '?');
     const namespace = tree.get('metadata', 'namespace').text;
     return [{ tree, kind, name, deployedName: name, namespace, format, variant: variantOfManifest(tree.at.path) }];
   });

@@ -128,6 +128,8 @@ export interface Remedy {
   readonly special?: SpecialCall;
   /** The wrapper that repeats the request, so that each attempt needs a signal of its own. */
   readonly retriedIn?: string;
+  /** The duration in `fix` would be a guess, so the user must choose one. */
+  readonly needsDuration?: true;
   /** Replaces the duration in `fix`. */
   readonly written?: WrittenDuration;
   /** The edit, when there is one. */

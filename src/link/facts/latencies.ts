@@ -29,6 +29,8 @@ export interface RemoteLatency {
   readonly clientName?: string;
   /** Of the call of an own function that forwards its deadline: the remote call behind it. */
   readonly leadsTo?: Location;
+  /** The retries that reach it through the project's functions, each with the calls in between. */
+  readonly retriedThrough?: readonly { readonly retry: Location; readonly calls: readonly Location[] }[];
 }
 
 /** How long whoever runs an entry point waits at most, with all remote calls that it waits for. */

@@ -122,7 +122,7 @@ function librarySuperConstructor(program: Program, ref: CallRef): Callee | undef
     { library: parent.library, name: parent.kind, on: parent },
     invocationOperations(parent.library, parent.kind, true),
   );
-  return made.is === 'operation' && made.operation.is === 'client' ? made : undefined;
+  return made.is === 'operation' && (made.operation.is === 'client' || made.operation.is === 'handler') ? made : undefined;
 }
 
 /** Identifies an unresolved class by a constructor argument: a generated gRPC stub takes gRPC credentials. */

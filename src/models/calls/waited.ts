@@ -8,9 +8,10 @@ import { callsOnReceiver } from '../../link/ir/lookups.ts';
 import { operands } from '../../link/ir/operands.ts';
 import { isPromiseClass, PROMISE_JOINS } from '../../link/ir/promise.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
+import { usesIn } from '../../link/ir/uses.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calledName } from '../../link/values/words.ts';
+import { calledName, receiverOf } from '../../link/values/words.ts';
 
 type Waited = Pick<CallRef, 'unit' | 'call'>;
 
@@ -25,7 +26,8 @@ export function isWaitedFor(ref: Waited): boolean {
 /** `orders.forEach(async (order) => { await send(order); })`: the callback waits, and the function around it does not. */
 export function isLeftRunning({ unit, call }: Waited, root: FunctionId): boolean {
   for (let at = unit.facts.functions[call.function]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
-    const host = at.async ? unit.index.passedTo.get(at.id)?.call : undefined;
+    const receiver = unit.index.passedTo.get(at.id)?.call;
+    const host = at.async || (receiver && isOnlyInDroppedJoin(unit, receiver)) ? receiver : undefined;
     if (
       host !== undefined &&
       !COLLECTS_TASKS.test(calledName(unit, host) ?? '') &&
@@ -45,8 +47,28 @@ function isInPromise(unit: FileUnit, call: CallEvent, root: FunctionId): boolean
 /** Whether any code uses the call's outcome, even a host that only keeps the process alive for it. */
 export function isOutcomeConsumed({ unit, call }: Waited): boolean {
   const last = lastOfChain(unit, call);
-  return last.used !== 'dropped' || settlesAwaitedPromise(unit, last);
+  return (last.used !== 'dropped' && !isOnlyInDroppedJoin(unit, last)) || settlesAwaitedPromise(unit, last);
 }
+
+/** `const started = pages.map(warm); Promise.all(started);` */
+function isOnlyInDroppedJoin(unit: FileUnit, { result }: CallEvent): boolean {
+  const joins = droppedJoins(unit);
+  return (
+    joins.size > 0 &&
+    usesIn(unit)
+      .get(result)
+      ?.every((use) => use.as === 'argument' && joins.has(use.call)) === true
+  );
+}
+
+const droppedJoins = defineLocalQuery(
+  (unit: FileUnit): ReadonlySet<CallEvent> =>
+    new Set(
+      callsNamed(unit, PROMISE_JOINS).filter(
+        (call) => call.used === 'dropped' && isPromiseClass(unit.facts.values[receiverOf(unit, call) ?? -1]),
+      ),
+    ),
+);
 
 /**
  * Whether the call's callback settles a promise that is used, so that waiting for the promise waits for the call:

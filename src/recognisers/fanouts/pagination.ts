@@ -10,6 +10,11 @@ import { largestOf, unbounded, type Size } from './sizes.ts';
 /** The size of a list that grows in a loop. `added`: the number of iterations, and what each one appends. */
 export function sizeAfterLoop(unit: FileUnit, list: ValueId, loops: readonly LoopRegion[], added: readonly Size[]): Size {
   const iteration = largestOf(added);
+  const loopsWait = loops.some(
+    ({ form, head, body }) => form === 'for-await' || nodesIn([...head, ...body]).some(({ kind }) => kind === 'await' || kind === 'yield'),
+  );
+  // A loop that never waits fetches no page.
+  if (!loopsWait) return iteration;
   const isRead = iteration.kind !== 'bounded' && loops.some(({ form }) => form === 'for-await');
   const isPaged = iteration.kind === 'unbounded' && loops.some(({ over }) => over === undefined);
   const isLimitOfPage =

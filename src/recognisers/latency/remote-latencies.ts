@@ -34,6 +34,11 @@ function remoteCallLatencies(program: Program, ref: CallRef): readonly RemoteLat
     if (!byClient.has(made)) byClient.set(made, one);
   }
   const chains = layerChainsByCall(program, ref.unit).get(ref.call) ?? [];
+  const retriedThrough = [...new Set(chains.flatMap(([outer]) => outer ?? []))].flatMap((layer) => {
+    const hops = requestsOfLayer(program, layer).flatMap((request) => (request.ref.call === ref.call ? request.hops : []));
+    const retry = hops.length > 0 ? layer.describe()?.location : undefined;
+    return retry ? { retry, calls: hops.map(({ unit, call }) => locate(unit, call.span)) } : [];
+  });
   return [...byClient.values()].map((callee) => {
     const clients = clientSitesOf(program, ref, callee).map(({ location }) => location);
     const isUnplaced =
@@ -45,7 +50,12 @@ function remoteCallLatencies(program: Program, ref: CallRef): readonly RemoteLat
     const placed = isUnplaced
       ? { unplaced: libraryRef(program, callee.library, ref.unit.path), clientName: clientNameAt(ref, callee.library.category) }
       : clients.length > 0 && { clients };
-    return { ...latencyOf(program, ref, ref, callee, chains), ...placed, ...(opensConnection(callee) && { opens: true }) };
+    return {
+      ...latencyOf(program, ref, ref, callee, chains),
+      ...placed,
+      ...(retriedThrough.length > 0 && { retriedThrough }),
+      ...(opensConnection(callee) && { opens: true }),
+    };
   });
 }
 

@@ -11,7 +11,7 @@ import type { BulkRead } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import { tableReference } from '../../link/sql/clauses.ts';
 import { READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
-import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_LIST } from '../../link/sql/row-lists.ts';
+import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_FUNCTION, SELECTS_FROM_LIST } from '../../link/sql/row-lists.ts';
 import { SELECT_STATEMENT } from '../../link/sql/verbs.ts';
 import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../models/api-calls.ts';
 import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
@@ -123,6 +123,7 @@ function queryState(program: Program, ref: CallRef, chain: readonly CallEvent[])
   if (size.unseen ?? size.named) return size.from === 'query' ? FILTERED : undefined;
   const terms = [...chain.map((link) => calledName(unit, link) ?? ''), ...argumentTerms(program, ref)];
   if (SELECTS_FROM_LIST.test(sql) || terms.some((term) => NARROWING_TERM.test(term))) return FILTERED;
+  if (SELECTS_FROM_FUNCTION.test(sql)) return undecided('the SQL function that it reads may set a limit');
   const table = tableReference(sql) || calleeName(unit, call);
   return REFERENCE_TABLE.test(spacedWords(table)) ? undecided('it has no limit, but such tables are usually short') : 'unlimited';
 }

@@ -39,7 +39,11 @@ export function autoloadedBy(program: Program, unit: FileUnit): readonly string[
 export const autoloadMountsOf = defineQuery((program: Program, library: LibraryFacts): ReadonlyMap<MountKey, readonly Mount[]> => {
   const found = new Map<MountKey, Mount[]>();
   if (library.routing?.plugins?.autoloaders === undefined) return found;
-  for (const loaded of productionUnits(program).flatMap((unit) => loadedBy(program, unit))) {
+  const all = productionUnits(program).flatMap((unit) => loadedBy(program, unit));
+  for (const loaded of all) {
+    // A filter is not evaluated. It is taken to exclude the files that a loader of a deeper directory registers.
+    const hasFilter = valueAt(program, loaded.by, { argument: 1, option: 'matchFilter' }).is !== 'undefined';
+    if (hasFilter && all.some(({ path, folders }) => path === loaded.path && folders.length < loaded.folders.length)) continue;
     const { unit, call } = loaded.by;
     const parent = program.evaluate({ unit, id: receiverOf(unit, call) ?? -1 });
     const prefixes = prefixesOfFile(program, loaded);

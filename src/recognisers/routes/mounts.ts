@@ -2,11 +2,13 @@
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { CallEvent, FunctionFacts, Value } from '../../extract/file-facts.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
+import { argumentIds, directCalls } from '../../link/ir/calls.ts';
+import { parameterIds } from '../../link/ir/functions.ts';
+import { rootOf } from '../../link/ir/operands.ts';
 import { append } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
-import { possibleValuesOf, type Abstract, type LibraryValue } from '../../link/values/abstract.ts';
+import { possibleValuesOf, type Abstract, type FunctionValue, type LibraryValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { isRouter, originOf } from '../../link/values/frameworks.ts';
@@ -26,6 +28,8 @@ export interface Mounted {
   readonly origin?: LibraryValue;
   /** Replaces the prefix that the call gives. */
   readonly prefixes?: readonly string[];
+  /** A wrapper calls this plugin. That call is shared with the wrapper's other plugins, so it does not tell the prefix. */
+  readonly isWrapped?: boolean;
 }
 
 export interface Mount extends Mounted {
@@ -51,7 +55,7 @@ export const mountsOf = defineQuery((program: Program, library: LibraryFacts): R
 });
 
 /** The prefixes that `router.prefix(path)` sets, as mounts without a parent. */
-export const prefixSettersOf = defineQuery((program: Program, library: LibraryFacts): readonly Required<Mounted>[] => {
+export const prefixSettersOf = defineQuery((program: Program, library: LibraryFacts): readonly Required<Omit<Mounted, 'isWrapped'>>[] => {
   const method = library.routing?.prefixSetter;
   return (method === undefined ? [] : callsInProgram(program, method)).flatMap((ref) => {
     const router = libraryCalleeOf(program, ref)?.on;
@@ -77,7 +81,8 @@ export function mountedIn(program: Program, library: LibraryFacts, given: Abstra
         return [...within([moduleExportsValue(program, value.path) ?? program.property(value, 'default')]), ...plugins()];
       case 'function': {
         const built = possibleValuesOf(program.returns(value, undefined)).filter((one) => isRouter(one) && originOf(one).creation);
-        return [...[factsOf(value) ?? []].flat().map((key) => ({ key })), ...within(built)];
+        const wrapped = within(wrappedPlugins(program, value)).map((one) => ({ ...one, isWrapped: true }));
+        return [...[factsOf(value) ?? []].flat().map((key) => ({ key })), ...within(built), ...wrapped];
       }
       case 'object': {
         const own = prefix === undefined ? undefined : writtenOption(program, value, prefix);
@@ -95,6 +100,17 @@ export function mountedIn(program: Program, library: LibraryFacts, given: Abstra
         return [];
     }
   });
+}
+
+/** The `plugin` of this closure of `(plugin) => (app) => plugin(app)`. */
+function wrappedPlugins(program: Program, { unit, function: id, frame }: FunctionValue): readonly Abstract[] {
+  if (frame === undefined) return [];
+  const [app] = parameterIds(unit, id);
+  return directCalls(unit, id)
+    .filter(({ callee }) => program.evaluate({ unit, id: callee }).is === 'parameter')
+    .filter((call) => rootOf(unit.facts, argumentIds(call)[0] ?? -1, ['receiver']) === app)
+    .map(({ callee }) => program.evaluate({ unit, id: callee, frame }))
+    .filter(({ is }) => is === 'function');
 }
 
 /** The plugin in `fastifyPlugin(plugin)`. It shares the scope of its parent, so it gets no prefix, unless `encapsulate` is set. */

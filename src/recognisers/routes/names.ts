@@ -15,7 +15,7 @@ import type { Program } from '../../link/values/program.ts';
 import { callName, receiverOf } from '../../link/values/words.ts';
 import { controllerPathsOf } from './controllers.ts';
 import { joinPaths, textsAt, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
-import { prefixesOf, prefixesOfMounted } from './prefixes.ts';
+import { prefixesOfReceiver, prefixesOfMounted } from './prefixes.ts';
 import { procedurePathsOf } from './procedures.ts';
 import { registrationsOf, valueIn, type Registration } from './registrations.ts';
 
@@ -78,7 +78,7 @@ function ofCall(program: Program, ref: CallRef): readonly Route[] {
 function ofRegistration(program: Program, library: LibraryFacts, registration: Registration, route: HttpRoute): readonly Route[] {
   const { unit, call } = registration;
   const methods = route.method === undefined ? [callName(unit, call)] : textsOf(program, valueAt(program, registration, route.method));
-  const prefixes = prefixesOf(program, library, valueIn(program, registration, receiverOf(unit, call) ?? -1));
+  const prefixes = prefixesOfReceiver(program, library, registration);
   const paths = ownPaths(program, registration, route.path);
   return httpRoutes(methods, joinPaths(prefixes, route.convertsBraces ? paths.map((path) => path.replaceAll(/\{(\w+)\}/g, ':$1')) : paths));
 }

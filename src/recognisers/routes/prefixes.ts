@@ -1,6 +1,7 @@
 /** The paths below which a router, a plugin or a route object is served. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
+import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type ParameterValue } from '../../link/values/abstract.ts';
@@ -10,11 +11,12 @@ import { callPathOf } from '../../link/values/frames.ts';
 import { chainOfRouter } from '../../link/values/frameworks.ts';
 import { lineage } from '../../link/values/inheritance.ts';
 import type { Program } from '../../link/values/program.ts';
+import { receiverOf } from '../../link/values/words.ts';
 import { serverFrameworkOf } from './applications.ts';
 import { autoloadMountsOf } from './autoload.ts';
 import { mountsOf, prefixSettersOf, type Mount, type MountKey } from './mounts.ts';
 import { joinPaths, textsAt, UNRESOLVED_PATH } from './path-texts.ts';
-import { passedFor } from './registrations.ts';
+import { passedFor, valueIn, type Registration } from './registrations.ts';
 
 /** The prefixes of the routes that are registered on a value. */
 export function prefixesOf(program: Program, library: LibraryFacts, receiver: Abstract): readonly string[] {
@@ -27,8 +29,24 @@ export function prefixesOf(program: Program, library: LibraryFacts, receiver: Ab
 
 /** The prefixes of a route object or a plugin. Undefined if it is not seen to be registered. */
 export function prefixesOfMounted(program: Program, library: LibraryFacts, key: MountKey): readonly string[] | undefined {
-  const mounts = [mountsOf, autoloadMountsOf].flatMap((index) => index(program, library).get(key) ?? []);
+  const mounts = allMounts(program, library, key);
   return mounts.length === 0 ? undefined : through(program, library, mounts);
+}
+
+/** The prefixes of the routes that a call registers on its receiver. */
+export function prefixesOfReceiver(program: Program, library: LibraryFacts, registration: Registration): readonly string[] {
+  const { unit, call } = registration;
+  const id = receiverOf(unit, call) ?? -1;
+  const written = unit.facts.values[rootOf(unit.facts, id, ['receiver'])];
+  const plugin = written?.kind === 'parameter' && written.index === 0 ? unit.facts.functions[written.function] : undefined;
+  const mounts = plugin && library.routing?.plugins ? allMounts(program, library, plugin) : [];
+  return mounts.some(({ isWrapped }) => isWrapped)
+    ? through(program, library, mounts)
+    : prefixesOf(program, library, valueIn(program, registration, id));
+}
+
+function allMounts(program: Program, library: LibraryFacts, key: MountKey): readonly Mount[] {
+  return [mountsOf, autoloadMountsOf].flatMap((index) => index(program, library).get(key) ?? []);
 }
 
 function through(program: Program, library: LibraryFacts, mounts: readonly Mount[]): readonly string[] {

@@ -6,6 +6,7 @@ import { SINGLE_RUNNER_WORDS, INSTANCE_SETTING, LEADER_TEST } from '../../link/h
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import { argumentIds, callsWithin, directCalls, enclosingCallbackCalls, hasCallback } from '../../link/ir/calls.ts';
 import { dominates } from '../../link/ir/dominance.ts';
+import { enclosing } from '../../link/ir/enclosing.ts';
 import { parameterIds } from '../../link/ir/functions.ts';
 import { withoutNegation } from '../../link/ir/negation.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -52,12 +53,22 @@ function isReleasedBefore(program: Program, { path }: Claim, { unit, call }: Cal
   const lock = last && primitiveAt(program, last);
   if (first === undefined || lock === undefined) return false;
   const work = [call, ...enclosingCallbackCalls(unit, call, 0)];
-  const releases = (other: CallEvent): boolean =>
-    (lock.ref.unit === unit && releasesDirectly(program, other, lock)) ||
-    (isReleaseName(callName(unit, other)) && projectCallees(program, { unit, call: other }).length > 0);
-  return directCalls(unit, first.call.function).some(
-    (other) => mayPrecede(unit, first.call, other) && work.some((later) => mayPrecede(unit, other, later)) && releases(other),
-  );
+  const releasesAfter = (step: CallRef): readonly CallEvent[] =>
+    directCalls(step.unit, step.call.function).filter(
+      (other) =>
+        mayPrecede(step.unit, step.call, other) &&
+        ((lock.ref.unit === step.unit && releasesDirectly(program, other, lock)) ||
+          (isReleaseName(callName(step.unit, other)) && projectCallees(program, { unit: step.unit, call: other }).length > 0)),
+    );
+  if (releasesAfter(first).some((other) => work.some((later) => mayPrecede(unit, other, later)))) return true;
+  // An earlier helper may also take the lock, and free it before it returns.
+  return !work.includes(first.call) && path.slice(1).some((step) => releasesAfter(step).some((other) => isUnconditional(step, other)));
+}
+
+/** No branch or `catch` of its own surrounds the release. */
+function isUnconditional({ unit, call }: CallRef, release: CallEvent): boolean {
+  const shared = new Set(enclosing(unit, call).map(({ region }) => region));
+  return enclosing(unit, release).every(({ region, block }) => (region.kind === 'try' ? block !== region.catch?.body : shared.has(region)));
 }
 
 /** The claims of the named function around a call, with those of its callbacks. */

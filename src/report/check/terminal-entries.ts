@@ -8,7 +8,7 @@ import { colourOf, type Palette } from '../palette.ts';
 import { groupBy } from '../group-by.ts';
 import { sentencesOf } from './sentences.ts';
 import { listItem, placeOf, placeText } from './terminal-text.ts';
-import { timeoutEntries, type TimeoutEntry } from './timeout-entries.ts';
+import { timeoutEntries, type TimeoutEntry, MIN_FINDINGS } from './timeout-entries.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';
 
@@ -68,9 +68,16 @@ function timeoutLines({ library, packageDirectory, findings, fix, sections }: Ti
       wrap(`    ${inFile.map((finding) => labelledPlace(finding, example, palette)).join('  ')}`, width, '    '),
     );
   const helpers = findings.flatMap(({ messageId, related: [call] }) => (messageId === 'wrapper' && call ? placeText(placeOf(call)) : []));
+  const shared = [...groupBy(helpers, (place) => place).values()]
+    .filter(({ length }) => length >= MIN_FINDINGS)
+    .sort((a, b) => b.length - a.length);
+  const others = [...new Set(helpers)].filter((place) => !shared.some(([one]) => one === place));
+  const leads = shared.map(
+    (uses) => `${uses.length} go through ${uses[0]}: start with a default there, and keep longer limits for slow calls.`,
+  );
   return [
     heading(example, printer),
-    paragraph(fix === undefined ? title : `${title} ${fix}`),
+    paragraph([title, ...leads, ...(fix === undefined ? [] : [fix])].join(' ')),
     ...why.map(paragraph),
     ...frameLines(example, printer),
     ...sections.flatMap((section) => [
@@ -78,7 +85,7 @@ function timeoutLines({ library, packageDirectory, findings, fix, sections }: Ti
       ...places(section.findings),
       ...(section.cautions.length === 0 ? [] : [wrap(`    Caution: ${visible(section.cautions.join('; '))}.`, width, '    ')]),
     ]),
-    ...(helpers.length === 0 ? [] : [listItem(`Some go through your own code at ${[...new Set(helpers)].join(', ')}`, width)]),
+    ...(others.length === 0 ? [] : [listItem(`Some go through your own code at ${others.join(', ')}`, width)]),
     ...nextSteps(findings, printer),
   ];
 }

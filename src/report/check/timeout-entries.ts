@@ -4,7 +4,7 @@ import { groupBy } from '../group-by.ts';
 import { sentencesOf } from './sentences.ts';
 
 /** Fewer findings are as quickly fixed one by one. */
-const MIN_FINDINGS = 3;
+export const MIN_FINDINGS = 3;
 
 export interface TimeoutEntry {
   readonly library: string;

@@ -14,7 +14,8 @@ import { toMermaid } from './mermaid.ts';
 import { VERDICT_LEGEND } from './phrases.ts';
 import { serviceMap, type ServiceMap } from './service-map.ts';
 
-const FURTHER_READING = '`fallacies explain RULE` describes a rule. `--format html` adds the code, and where to look for each open item.';
+const FURTHER_READING =
+  '`fallacies explain RULE` describes a rule. `--format html` adds the code, the advice for each finding, and where to look for each open item.';
 
 /** The meeting document or the evidence, as GitHub-flavoured Markdown. */
 export function toMarkdown(review: Review, { evidence = false, base = '' }: PageOptions = {}): string {

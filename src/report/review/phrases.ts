@@ -8,7 +8,7 @@ export const SEVERITIES: readonly Severity[] = ['critical', 'high', 'medium', 'l
 
 export const VERDICT_LEGEND =
   'Fail: at least one place fails. Partial: none fails, but some are unknown. Review: this tool cannot decide. ' +
-  'Accepted: the failure has an owner, a reason and an expiry date, or was dismissed. Pass: every place passes. N/a: nothing to check.';
+  'Accepted: the failure has an owner, a reason and an expiry date, or was dismissed. Pass: every checked place passes or is exempt. Not seen, or n/a: nothing was recognised to check.';
 
 export const EVIDENCE_LEGEND = 'Counts are of checked sites; one failing site fails its guideline. Questions need a person.';
 

@@ -32,14 +32,14 @@ export function riskItem(risk: RankedRisk, markup: Markup): ListItem {
   const title = spaced(bold(titleOf(risk, markup)), riskBadges(risk, markup), names);
   const source = isFromReviewer(risk)
     ? asSentence(spaced(`By ${authorOf(risk)}`, risk.on && `on ${risk.on}`))
-    : spaced('Found by the rules.', risk.coveredBy && `Covered by ${risk.coveredBy.join(', ')}.`);
+    : spaced(risk.coveredBy && `Covered by ${risk.coveredBy.join(', ')}.`);
   const problem = isFromReviewer(risk) && text(risk.problem ?? '');
-  const origin = muted(spaced(text(source), assignmentLine(risk, markup), remarksOn(risk, markup), problem));
+  const origin = spaced(text(source), assignmentLine(risk, markup), remarksOn(risk, markup), problem);
   return {
     id: riskAnchor(risk),
     services: risk.services,
     content: stacked(markup, title, prose(reasonOf(risk), risk, markup), risk.fix && `Fix: ${prose(risk.fix, risk, markup)}`),
-    children: [...placeLines(risk, markup), origin].map((content) => ({ content })),
+    children: [...placeLines(risk, markup), ...(origin ? [muted(origin)] : [])].map((content) => ({ content })),
   };
 }
 

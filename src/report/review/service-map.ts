@@ -4,8 +4,10 @@ import { groupBy } from '../group-by.ts';
 import { truncate } from './phrases.ts';
 
 const MAX_SERVICES = 12;
+/** Up to this many peers, none is grouped. */
+const MAX_PEERS = 12;
 const MAX_STORES = 10;
-const MAX_VENDORS = 3;
+const MIN_VENDORS = 3;
 const MAX_EDGES = 24;
 const MAX_LABEL = 48;
 
@@ -79,10 +81,11 @@ export function serviceMap({ services: declared = [], serviceDependencies = [], 
   const peerNodes = (all: readonly Member[], limit: number, prefix: string): readonly MapNode[] =>
     nodesOf(all, prominentFirst(all).slice(0, Math.max(limit, all.filter(isProminent).length)), prefix);
   const ofKind = (...kinds: readonly NodeKind[]): readonly Member[] => members.filter(({ kind }) => kinds.includes(kind));
+  const stores = ofKind('database', 'cache', 'broker', 'coordination', 'registry');
+  const others = ofKind('external', 'unknown');
   const peers = [
-    ...peerNodes(ofKind('database', 'cache', 'broker', 'coordination', 'registry'), MAX_STORES, 'p'),
-    ...peerNodes(ofKind('external'), MAX_VENDORS, 'v'),
-    ...peerNodes(ofKind('unknown'), MAX_VENDORS - ofKind('external').length, 'u'),
+    ...peerNodes(stores, Math.max(MAX_STORES, MAX_PEERS - others.length), 'p'),
+    ...peerNodes(others, Math.max(MIN_VENDORS, MAX_PEERS - stores.length), 'v'),
   ];
   for (let limit = MAX_SERVICES; ; limit -= 1) {
     const services = nodesOf(ofKind('service'), prominentFirst(ofKind('service')).slice(0, limit), 's');
@@ -95,6 +98,11 @@ export function serviceMap({ services: declared = [], serviceDependencies = [], 
   }
 }
 
+/** Code that was not traced to a service may still run in one. */
+export function serviceLabel(name: string, services: readonly Service[]): string {
+  return services.some((one) => one.name === name && one.kind === 'unassigned') ? '(service not traced)' : name;
+}
+
 /** The far end of an edge. A service may use only some members of a group. */
 export function peersOfEdge({ peer, dependencies }: MapEdge): string {
   const names = [...new Set(dependencies.map((dependency) => dependency.peer))];
@@ -102,7 +110,7 @@ export function peersOfEdge({ peer, dependencies }: MapEdge): string {
   return names.length === 1 ? truncate(names.join(), MAX_LABEL) : `${names.length} of ${peer.label}`;
 }
 
-/** The number of entry points that fail with a dependency. */
+/** The number of entry points that reach a dependency. */
 export function blastRadius({ failsWith }: ServiceDependency): number {
   return failsWith.reduce((sum, { entryPoints }) => sum + entryPoints.length, 0);
 }
@@ -121,7 +129,7 @@ function membersOf(dependencies: readonly ServiceDependency[], declared: readonl
     const { service, peer, peerServer } = dependency;
     const weight = 1 + blastRadius(dependency);
     return [
-      { label: service, names: [service], kind: 'service', weight },
+      { label: serviceLabel(service, declared), names: [service], kind: 'service', weight },
       { ...serverOf(onServer.get(peerServer ?? peer) ?? [dependency]), weight },
     ];
   });

@@ -12,6 +12,7 @@ import {
   LAUNCH_METHOD,
   RPC_PATH_SEGMENT,
 } from '../../../link/heuristics/retry-writes.ts';
+import { argumentInFrame } from '../../../link/values/frames.ts';
 import { moneyInNames, moneyInUrl } from '../../money/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
@@ -122,11 +123,11 @@ export function isGenericSenderName(name: string): boolean {
 }
 
 /** The identifiers in the call's first argument, which is taken to be the URL. */
-export function wordsOfAddress({
-  unit,
-  call: {
-    arguments: [first],
-  },
-}: CallRef): readonly string[] {
-  return first === undefined ? [] : namesInExpression(unit, first.value);
+export function wordsOfAddress({ unit, call, frame }: CallRef): readonly string[] {
+  const id = call.arguments[0]?.value;
+  const value = unit.facts.values[id ?? -1];
+  if (id === undefined) return [];
+  // A wrapper's parameter stands for what its caller wrote.
+  const passed = value?.kind === 'parameter' ? argumentInFrame({ unit, id, frame }, value) : undefined;
+  return [...namesInExpression(unit, id), ...(passed ? namesInExpression(passed.unit, passed.id) : [])];
 }

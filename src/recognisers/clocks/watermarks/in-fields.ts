@@ -8,6 +8,7 @@ import { CHECKPOINT_ROW, GENERIC_TIME_FIELD } from '../../../link/heuristics/clo
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
+import { usesIn } from '../../../link/ir/uses.ts';
 import { isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
@@ -88,8 +89,19 @@ function readerOf(program: Program, unit: FileUnit, { field, reading, inMemory =
   const fetchesByField = (file: FileUnit): boolean => readsOfField(file, field).some((id) => isBound(program, file, id));
   if (inMemory) return fetchesByField(unit) ? unit : undefined;
   // The function reads the field for another purpose, so other reads in this file probably belong to another job.
-  if (localReads.length > 0) return calleeFiles(program, unit, scope.id).find((file) => file !== unit && fetchesByField(file));
+  // Testing whether it is set, or writing it back, is no such purpose.
+  if (localReads.some((id) => !isOnlyTestedOrKept(unit, id, field)))
+    return calleeFiles(program, unit, scope.id).find((file) => file !== unit && fetchesByField(file));
   return relatedFiles(program, unit, scope.id).find(fetchesByField);
+}
+
+function isOnlyTestedOrKept(unit: FileUnit, id: ValueId, field: string): boolean {
+  return (usesIn(unit).get(id) ?? []).every((use) => {
+    if (use.as === 'property') return use.key === field;
+    if (use.as === 'same') return unit.facts.values[use.by]?.kind === 'choice' && isOnlyTestedOrKept(unit, use.by, field);
+    const user = use.as === 'operand' ? unit.facts.values[use.by] : undefined;
+    return use.as === 'test' || user?.kind === 'choice' || (user?.kind === 'unary' && user.operator === '!');
+  });
 }
 
 /** A field qualifies by its own name (`lastSyncAt`), or by a generic name on a checkpoint (`checkpoint.timestamp`). */

@@ -1,11 +1,18 @@
 /** Chooses the timeout advice that is safe for one call or client. */
 import { advisedMs, describeNoSafeOption, slowEndpoints, uploads, urlOptions, withDuration } from '../../../catalog/index.ts';
 import type { Advice, DeadlineFacts } from '../../../catalog/schema.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
+import { BINARY_BODY } from '../../../link/heuristics/long-calls.ts';
+import { spacedWords } from '../../../link/heuristics/tokenise.ts';
+import { methodName } from '../../../link/ir/chain.ts';
+import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import { withoutSqlComments } from '../../../link/ir/templates.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
 import { OPENS_TRANSACTION } from '../../../link/sql/sessions.ts';
+import { callOf, textOf, wordOf } from '../../../link/values/words.ts';
 import { lookUpOption } from '../../../models/written-options.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
@@ -62,7 +69,11 @@ function slowRequestMs(program: Program, { unit, call, frame }: CallRef): number
       .flatMap((value) => names.flatMap((name) => lookUpOption(program, program.evaluate(value), name).written))
       .flatMap(({ ref }) => ref ?? []);
   const urls = [...args.slice(0, 1), ...optionsNamed(urlOptions)].flatMap((value) => constantParts(program, value));
-  const endpoint = slowEndpoints.find(({ urlParts }) => urlParts.some((part) => urls.some((url) => url.includes(part))));
+  const endpoint = slowEndpoints.find(
+    ({ urlParts, quickEnding }) =>
+      urlParts.some((part) => urls.some((url) => url.includes(part))) &&
+      (quickEnding === undefined || optionsNamed(uploads.bodyOptions).length > 0 || !urls.some((url) => url.endsWith(quickEnding))),
+  );
   const isUpload = [...args, ...optionsNamed(uploads.bodyOptions)].some(isFileBody);
   return Math.max(endpoint?.ms ?? 0, isUpload ? uploads.ms : 0);
 }
@@ -91,5 +102,16 @@ function isFileBody({ unit, id }: Ref): boolean {
   const value = values[id];
   if (value?.kind === 'parameter') return uploads.names.has(functions[value.function]?.parameters[value.index]?.type?.text ?? '');
   const creation = value?.kind === 'result' ? calls[value.call] : undefined;
-  return creation !== undefined && uploads.names.has(calleeName(unit, creation).split(/[ .]/).at(-1) ?? '');
+  return creation !== undefined && uploads.names.has(calleeName(unit, creation).split(/[ .]/).at(-1) ?? '') && !isFormOfTexts(unit, id);
+}
+
+/** A form whose fields are all added here, with no file among them. */
+function isFormOfTexts(unit: FileUnit, form: ValueId): boolean {
+  const fields = callsOnReceiver(unit, form).filter((call) => ['append', 'set'].includes(methodName(unit, call)));
+  const mayBeFile = (id: ValueId): boolean => {
+    const name = textOf(unit.facts.values[id]) ?? wordOf(unit, callOf(unit, id)?.callee ?? id);
+    return BINARY_BODY.test(spacedWords(name ?? ''));
+  };
+  // A third argument is the name of a file.
+  return fields.length > 0 && fields.every((call) => call.arguments.length === 2 && !call.arguments.some(({ value }) => mayBeFile(value)));
 }

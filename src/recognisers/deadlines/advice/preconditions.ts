@@ -102,18 +102,21 @@ export function withWarning(
   facts: DeadlineFacts,
   ref: CallRef,
   advised: Remedy,
-  { kind }: Deadline,
+  deadline: Deadline,
   judged: FileUnit = ref.unit,
 ): Remedy {
   // Only a missing timeout is reported, so the calls of other sites are not inspected.
-  if (kind !== 'none') return warned(advised, warningAt(program, facts, ref, 'advice-only'));
+  if (deadline.kind !== 'none') return warned(advised, warningAt(program, facts, ref, 'advice-only'));
   const special = specialCallAt(program, facts, ref, callsAt(program, ref, judged));
   const remedy = withWrittenDuration({ ...advised, ...(special && { special }) }, misspeltDuration(program, facts, ref));
   const isKeylessPayment = special === 'keyless-payment' && remedy.written === undefined;
-  const isGuess = isKeylessPayment || (special !== undefined && remedy.written === undefined && advisedMs(remedy.fix) < SLOW_MS);
+  const ms = advisedMs(remedy.fix);
+  // Advising the limit that the finding complains of would shorten no hang.
+  const repeatsLimit = ms >= SLOW_MS && deadline.says?.includes(`after ${ms / 1000} s`) === true;
+  const isGuess = isKeylessPayment || (remedy.written === undefined && (repeatsLimit || (special !== undefined && ms < SLOW_MS)));
   const planned = isGuess
     ? withChanges(
-        remedy,
+        { ...remedy, needsDuration: true },
         remedy.changes?.map((change) => ({ ...change, needsDuration: true }) as const),
       )
     : remedy;

@@ -2,6 +2,7 @@
 import { advisedMs, withDuration } from '../../../catalog/index.ts';
 import type { Advice } from '../../../catalog/schema.ts';
 import { SIGNAL_WORD } from '../../../link/heuristics/deadline-names.ts';
+import { enclosing } from '../../../link/ir/enclosing.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -28,6 +29,8 @@ export function retriesRequest(program: Program, wrapped: readonly WrappedCall[]
     const repeated = repeatedCode(program, { unit, call });
     // A retry around the wrapper evaluates the caller's arguments again.
     if (wrapper !== undefined && repeated !== undefined && contains(wrapper.span, repeated)) return true;
+    // A loop that repeats a request after a bad status shares the signal too.
+    if (enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.over === undefined)) return true;
     return (wrapped.length > 1 && isCaught(program, { unit, call })) || (inner !== undefined && isRetried(inner));
   };
   return wrapped.some(({ forwarded }) => isRetried(forwarded));

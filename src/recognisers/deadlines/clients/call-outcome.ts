@@ -13,6 +13,7 @@ import { unknownIfConfigurable } from '../options/conditional-options.ts';
 import { libraryDefaultsOutcome, underlyingFetchOutcome, unknownIfIntercepted } from '../options/defaults.ts';
 import { unlessDispatcherRejected } from '../options/dispatchers.ts';
 import { optionsOutcome } from '../options/options.ts';
+import { replacedFetchOutcome } from '../options/replaced-fetch.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';
 import { proxyOutcome } from '../timers/deadline-proxies.ts';
@@ -49,7 +50,9 @@ function receiverOutcome(program: Program, ref: CallRef, callee: RemoteCallee, c
   if (mayBeConfiguredElsewhere) return { kind: 'unknown', reason: `${callee.library.title} is injected`, seen: 'injected' };
   if (facts === undefined) return absentOutcome;
   const defaults = libraryDefaultsOutcome(program, callee.on, facts, ref);
-  return defaults.kind === 'absent' ? underlyingFetchOutcome(program, callee.library, facts, ref) : defaults;
+  return defaults.kind === 'absent'
+    ? (replacedFetchOutcome(program, ref, callee) ?? underlyingFetchOutcome(program, callee.library, facts, ref))
+    : defaults;
 }
 
 /** The timeout on the call itself: `get(url, { timeout })` or `get(url).timeout(ms)`. */
@@ -70,7 +73,7 @@ export function perCallOutcome(program: Program, ref: CallRef, callee: RemoteCal
   // A response with an `ok` member is fetch-like: it arrives before its body has been read.
   const resolvesAtHeaders = callee.operation.failureIn?.includes('ok') === true;
   return strongest([
-    resolvesAtHeaders ? narrowIfClearedBeforeBody(outcome) : outcome,
+    resolvesAtHeaders ? narrowIfClearedBeforeBody(program, outcome) : outcome,
     ...chainedSetterOutcomes(program, ref, callee, facts),
   ]);
 }

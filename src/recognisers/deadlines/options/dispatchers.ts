@@ -51,7 +51,7 @@ function unsupportedOutcome(program: Program, unit: FileUnit, matters: (conflict
   return undefined;
 }
 
-function isLoaded(program: Program, module: FileUnit, user: FileUnit): Answer {
+export function isLoaded(program: Program, module: FileUnit, user: FileUnit): Answer {
   return module === user || loadedWith(program, module).has(user) ? 'yes' : isLoadedAtStartUp(program, module);
 }
 

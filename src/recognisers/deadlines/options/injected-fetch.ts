@@ -55,5 +55,5 @@ function requestOutcome(program: Program, ref: CallRef, { library, operation }: 
   );
   if (row === undefined) return absentOutcome;
   const signal = optionAt(program, optionsIncludingUnresolved(program, ref, operation.options ?? []), row.path);
-  return narrowIfClearedBeforeBody(unlessMistimed(ref, unknownIfClearedEarly(ref, signalOutcome(program, signal, row.coverage))));
+  return narrowIfClearedBeforeBody(program, unlessMistimed(ref, unknownIfClearedEarly(ref, signalOutcome(program, signal, row.coverage))));
 }

@@ -1,22 +1,26 @@
 /** Checks whether `clearTimeout` cancels the timer of an abort signal before the request has finished. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, ValueId, FunctionId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { methodOf } from '../../../link/ir/chain.ts';
 import { dominates } from '../../../link/ir/dominance.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
 import { isExit } from '../../../link/ir/exits.ts';
+import { parameterIds } from '../../../link/ir/functions.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
+import { projectCallees } from '../../../link/values/callee.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { receiverOf } from '../../../link/values/words.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 const BODY_READERS = new Set(['json', 'text', 'arrayBuffer', 'blob', 'formData', 'bytes']);
 
 /** `await fetch(url, { signal }); clearTimeout(timer); await response.json()`: the timeout covers the headers, but not the body. */
-export function narrowIfClearedBeforeBody(outcome: Outcome): Outcome {
+export function narrowIfClearedBeforeBody(program: Program, outcome: Outcome): Outcome {
   if (outcome.kind !== 'set' || outcome.timer === undefined || outcome.coverage === 'headers') return outcome;
-  return isClearedBeforeBody(outcome.timer.unit, outcome.timer.call) ? { ...outcome, coverage: 'headers' } : outcome;
+  return isClearedBeforeBody(program, outcome.timer.unit, outcome.timer.call) ? { ...outcome, coverage: 'headers' } : outcome;
 }
 
 /** `const reply = fetch(url, { signal }); clearTimeout(timer); await reply`: the timer may never fire, so the outcome is unknown. */
@@ -36,10 +40,26 @@ export function unknownIfClearedEarly({ unit, call }: CallRef, outcome: Outcome)
   return isCleared ? { kind: 'unknown', reason: 'its timer may be cleared before the call is awaited' } : outcome;
 }
 
-function isClearedBeforeBody(unit: FileUnit, timer: CallEvent): boolean {
+function isClearedBeforeBody(program: Program, unit: FileUnit, timer: CallEvent): boolean {
   const calls = callsWithin(unit, timer.function);
-  const [clearedAt] = calls.filter((call) => clearsTimer(unit, call, timer)).map(({ span }) => span[0]);
-  return clearedAt !== undefined && !calls.some((call) => call.span[0] < clearedAt && BODY_READERS.has(methodOf(unit, call) ?? ''));
+  const clears = calls.filter((call) => clearsTimer(unit, call, timer));
+  const readsBody = (call: CallEvent): boolean => BODY_READERS.has(methodOf(unit, call) ?? '');
+  // A branch that leaves without the body, as after a 404, does not clear the timer for the others.
+  const leavesEarly = (clear: CallEvent): boolean => {
+    const { region, block = [] } = enclosing(unit, clear).at(-1) ?? {};
+    return region?.kind === 'branch' && block.some(isExit) && !nodesIn(block).some((node) => node.kind === 'call' && readsBody(node));
+  };
+  const awaitsReader = (call: CallEvent): boolean =>
+    call.used === 'awaited' && projectCallees(program, { unit, call }).some((fn) => readsBodyOfParameter(fn.unit, fn.function));
+  const clearedAt = (clears.find((clear) => !leavesEarly(clear)) ?? clears[0])?.span[0];
+  return clearedAt !== undefined && !calls.some((call) => call.span[0] < clearedAt && (readsBody(call) || awaitsReader(call)));
+}
+
+function readsBodyOfParameter(unit: FileUnit, id: FunctionId): boolean {
+  const parameters = parameterIds(unit, id);
+  return callsWithin(unit, id).some(
+    (call) => BODY_READERS.has(methodOf(unit, call) ?? '') && parameters.includes(receiverOf(unit, call) ?? -1),
+  );
 }
 
 /** Whether `call` is `clearTimeout(handle)` with the handle that `timer` returned. */

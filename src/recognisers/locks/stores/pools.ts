@@ -13,7 +13,7 @@ import { absent, possibleValuesOf, type CallRef, type LibraryValue } from '../..
 import { argument } from '../../../link/values/arguments.ts';
 import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
+import { frameOfCall, callPathOf } from '../../../link/values/frames.ts';
 import { poolingOf } from '../../../link/values/pooling.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
@@ -86,7 +86,11 @@ function isPool(program: Program, client: LibraryValue): boolean {
 function isPrivatePool({ creation }: LibraryValue, acquire: CallRef): boolean {
   const isImported = acquire.unit.facts.values[receiverOf(acquire.unit, acquire.call) ?? -1]?.kind === 'import';
   if (creation === undefined || isImported) return false;
-  const { unit, call } = creation;
+  // A factory returns the pool, and each of its callers may keep it.
+  return callPathOf(creation).every(isKeptLocally);
+}
+
+function isKeptLocally({ unit, call }: CallRef): boolean {
   if (LONG_LIVED_SCOPES.has(unit.facts.functions[call.function]?.kind)) return false;
   const isPool = (value: ValueId | undefined): boolean => value !== undefined && comesFrom(unit, value, new Set([call.result]));
   const isInField = [...unit.index.memberWrites.values()].some((writes) => writes.some(({ event }) => isPool(event.value)));

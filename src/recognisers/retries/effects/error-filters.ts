@@ -1,7 +1,7 @@
 /**
  * Do the conditions of a retry admit only safe failures? A failure is safe if it shows that the request was not carried out,
  * as status 429 or "signature expired" does. After a timeout or a 500 the write may have happened, so a retry can duplicate it.
- * A condition that admits only idempotent requests, such as `method === 'GET'`, counts too.
+ * A condition that admits only idempotent requests, such as `method === 'GET'` or `method !== 'POST'`, counts too.
  */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
@@ -22,7 +22,7 @@ import { limits } from '../../../link/query/limits.ts';
 import { possibleValuesOf, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { calledName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
+import { calledName, callOf, receiverOf, wordOf, textOf } from '../../../link/values/words.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
@@ -83,6 +83,7 @@ function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, de
       if (operator === 'instanceof') return truth && keywordsIn(program, unit, right).some((word) => REFUSAL_NAME.test(word));
       // `undefined < 500` is false, so a code is present.
       if (truth && (operator === '<' || operator === '<=')) return isRefusalCode(program, unit, left);
+      if (impliesEquality(operator, !truth)) return [left, right].some((id) => textOf(unit.facts.values[id])?.toUpperCase() === 'POST');
       return impliesEquality(operator, truth) && (isSafeCodeTest(program, unit, left, right) || isSafeCodeTest(program, unit, right, left));
     }
     default: {

@@ -5,6 +5,7 @@ import { functionArguments } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { getOrCreate } from '../../../link/query/get-or-create.ts';
 import { defineQuery, programOrFile } from '../../../link/query/query.ts';
+import { stepsOf } from '../../../models/feasible-paths.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -45,7 +46,8 @@ export function requestsOfLayer(program: Program, { unit, retriedCalls, function
 }
 
 /** The layers between `outer` and a remote call. Returns undefined if a failure of that call never reaches `outer`. */
-export function layersBetween(program: Program, outer: CodeLayer, { hops, ref }: Outgoing): LayerChain | undefined {
+export function layersBetween(program: Program, outer: CodeLayer, request: Outgoing): LayerChain | undefined {
+  const { hops, ref } = request;
   // A retrying decorator implements the interface that it calls, so the call graph may wrongly lead back into it.
   if (hops.some(({ call }) => call === outer.call)) return undefined;
   const chain: CodeLayer[] = [];
@@ -59,7 +61,15 @@ export function layersBetween(program: Program, outer: CodeLayer, { hops, ref }:
     chain.push(...[...layers].reverse());
     caller = hop;
   }
-  return chain.some((layer) => layer.exitsProcess?.() === true) ? undefined : chain;
+  return chain.some((layer) => layer.exitsProcess?.() === true) ? undefined : chain.map((layer) => onPath(program, layer, request));
+}
+
+/** The count in `download(url, tries) { return withRetry(task, tries); }` is the one that this path passes. */
+function onPath(program: Program, layer: CodeLayer, request: Outgoing): CodeLayer {
+  const { unit, call } = layer;
+  if (call === undefined || call.arguments.length < 2) return layer;
+  const isInside = (step: CallRef): boolean => step.unit === unit && encloses(unit, call.function, step.call.function);
+  return { ...layer, describe: () => layer.describe(stepsOf(program, request).find(isInside)?.frame) };
 }
 
 /** Matches the caller `withRetry(readStock)`, where the next call of the path is inside `readStock`. */

@@ -131,8 +131,8 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
       if (filter.libraryId !== undefined && filter.libraryId !== callee.library.id) return false;
       return paths === undefined || pathsHandleFailureOf(program, paths.unit, paths.failurePaths, callee);
     },
-    describe() {
-      const { attempts, retries } = helper.policyFor(program.frame(fn, ref));
+    describe(frame) {
+      const { attempts, retries } = helper.policyFor(program.frame(fn, { ...ref, frame }) ?? program.frame(fn, ref));
       // Refused requests, held locks and pending states are not the failures with which an inner retry gives up.
       const retriesOnlyRefusals = retries === 'nothing-done';
       if (retriesOnlyRefusals || waitsForLock(helper) || callbacks.every((callback) => isPollingCallback(program, callback)))

@@ -3,7 +3,7 @@ import type { CallEvent, LoopRegion } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct, RetryLayer } from '../../../link/program-facts.ts';
 import type { Outgoing } from '../../../models/outgoing.ts';
-import type { FunctionValue, Ref } from '../../../link/values/abstract.ts';
+import type { Frame, FunctionValue, Ref } from '../../../link/values/abstract.ts';
 import type { Path } from '../conditions/path.ts';
 import type { DelayTimes } from '../policy/delay.ts';
 
@@ -26,8 +26,8 @@ export interface CodeLayer {
   readonly filtersErrors?: () => boolean;
   /** Whether the process exits when the attempts run out. */
   readonly exitsProcess?: () => boolean;
-  /** The layer as a finding shows it, or undefined if it does not multiply attempts. */
-  readonly describe: () => RetryLayer | undefined;
+  /** The layer as a finding shows it, or undefined if it does not multiply attempts. `frame` gives a count that a caller passes in. */
+  readonly describe: (frame?: Frame) => RetryLayer | undefined;
   readonly delays: () => DelayTimes;
 }
 

@@ -26,6 +26,9 @@ function limitFromOptions(config: RetryConfig): AttemptLimit | undefined {
   const { paths } = facts.attempts;
   if (count !== undefined) return largestLimit(valuesAssumingDefaults(count).map((value) => limitFromValue(config, value)));
   if (hasForeverFlag(config)) return ENDLESS;
+  const switches = optionValues(config, facts.attempts.disabledByFalse);
+  if (switches.length > 0 && switches.every((value) => value.is === 'constant' && value.value === false))
+    return { kind: 'finite', by: 'count', count: 1 };
   const lists = optionValues(config, facts.attempts.list);
   if (lists.length > 0) return largestLimit(lists.map((list) => limitFromDelayList(facts, list)));
   for (const path of paths) {

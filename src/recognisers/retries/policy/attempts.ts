@@ -129,9 +129,17 @@ export function isLastIteration(program: Program, iteration: Iteration, scope: R
     // If the opposite outcome would be within a limit, this path has reached that limit.
     const reached = boundOf(program, { ...scope, id: value }, !truth, iteration);
     if (reached?.by !== 'count') return false;
+    // `if (attempt * 300 > 0)` tests a delay, which says nothing of the limit.
+    if (reached.count === undefined && isScaled(scope.unit, value)) return false;
     // A constant, as in `if (attempt > 0) log('again')`, cannot be compared with an unresolved limit.
     return head.count === undefined ? reached.count === undefined : head.count <= (reached.count ?? Infinity);
   });
+}
+
+function isScaled(unit: FileUnit, condition: ValueId): boolean {
+  const test = unit.facts.values[condition];
+  const left = test?.kind === 'binary' ? unit.facts.values[test.left] : undefined;
+  return left?.kind === 'binary' && left.operator === '*';
 }
 
 /** The reassigned variables that a condition reads. */

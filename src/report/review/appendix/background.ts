@@ -3,7 +3,7 @@ import { count } from '../../markdown-text.ts';
 import { limitedTable, type Markup, type Row, type Section } from '../markup.ts';
 
 const UNFOLDED = 10;
-const HEAD = ['Worker', 'Driven by', 'Attempts and delay', 'Repeats when run twice', 'Guarded by', 'A failure ends'];
+const HEAD = ['Worker', 'Driven by', 'Attempts and delay', 'A second run may repeat', 'Guards, apart from locks', 'A failure ends'];
 
 /** Every worker, the most harmful first. A stored review without `workers` lists only its pollers. */
 export function backgroundSection({ workers, background = [], services = [] }: Review, markup: Markup): Section {
@@ -31,32 +31,26 @@ function workerRow(worker: Worker, namesServices: boolean, markup: Markup): Row 
   const isWithDelay = (fact: BackgroundFact): boolean =>
     delays.some((one) => one.at?.path === fact.at?.path && one.at?.line === fact.at?.line);
   const retries = [
-    ...attempts.map((fact) => (isWithDelay(fact) ? { state: fact.state, text: fact.text } : fact)),
+    // A library's default is left out, since options that were not traced may replace it.
+    ...attempts
+      .filter(({ state }) => state !== 'not-seen')
+      .map((fact) => (isWithDelay(fact) ? { state: fact.state, text: fact.text } : fact)),
     ...delays.map((fact) => ({ ...fact, text: `delay: ${fact.text}` })),
   ];
-  const columns = Object.entries({
-    driver,
-    attempts: retries,
-    'repeated write': repeats,
-    guard: guards,
-    'where a failure ends': failure,
-  }).map(([column, facts]) => facts.map((fact) => withoutNotSeen(fact, column)));
-  const missing = [...new Set(columns.flat().flatMap(({ subject }) => subject ?? []))];
-  const notSeen = missing.length === 0 ? [] : [text(`not seen: ${missing.join(', ')}`)];
+  const columns = [driver, retries, repeats, guards, failure].map((facts) => facts.flatMap(withoutNotSeen));
   return {
     services: services.length > 0 ? services : undefined,
     cells: [
-      [code(name), text(kind + owner), ...(handler === undefined ? [] : [code(handler)]), place(at), ...notSeen].join('<br>'),
-      ...columns.map((parts) => parts.flatMap(({ rest }) => (rest ? factText(rest, markup) : [])).join('<br>') || '–'),
+      [code(name), text(kind + owner), ...(handler === undefined ? [] : [code(handler)]), place(at)].join('<br>'),
+      ...columns.map((facts) => facts.map((fact) => factText(fact, markup)).join('<br>') || 'unknown'),
     ],
   };
 }
 
-/** Splits `subject: not seen; remark` into the subject, which the row lists once, and what stays in the cell. */
-function withoutNotSeen(fact: BackgroundFact, column: string): { readonly subject?: string; readonly rest?: BackgroundFact } {
-  const [before = '', after] = fact.state === 'seen' ? [] : fact.text.split(/not seen(?:; |$)/, 2);
-  if (after === undefined) return { rest: fact };
-  return { subject: before.replace(/:? $/, '') || column, ...(after !== '' && { rest: { ...fact, text: after } }) };
+/** Of `subject: not seen; remark`, only the remark is printed. */
+function withoutNotSeen(fact: BackgroundFact): readonly BackgroundFact[] {
+  const [, text = fact.text] = fact.state === 'seen' ? [] : fact.text.split(/not seen(?:; |$)/, 2);
+  return text === '' ? [] : [{ ...fact, text }];
 }
 
 function factText(fact: Omit<BackgroundFact, 'state'>, { text, place }: Markup): string {

@@ -41,11 +41,11 @@ export function detailSections(review: Review, markup: Markup, otherRisks: reado
   return withContent(builders.flatMap((build) => build(review, markup)));
 }
 
-function fallacySection({ fallacies }: Review, { text, table }: Markup): Section {
+function fallacySection({ fallacies }: Review, { text, table, concise }: Markup): Section {
   const rows = fallacies.flatMap(({ fallacy, critical, high, medium, low, accepted }) => {
     const counts = [critical, high, medium, low, accepted];
     return counts.some((value) => value > 0) ? [{ cells: [text(fallacy), ...counts.map(String)] }] : [];
   });
-  const blocks = [table(['Fallacy', 'Critical', 'High', 'Medium', 'Low', 'Accepted'], rows)];
+  const blocks = concise ? [] : [table(['Fallacy', 'Critical', 'High', 'Medium', 'Low', 'Accepted'], rows)];
   return { id: 'fallacies', title: 'Findings by fallacy', blocks };
 }

@@ -12,7 +12,7 @@ const GROUP_OF: Readonly<Record<ItemVerdict, string>> = {
   pass: 'Checked, nothing found',
   partial: 'Questions',
   review: 'Questions',
-  'n/a': 'Not applicable',
+  'n/a': 'Not seen, or not applicable',
 };
 
 /** A label and a list for each group that has items. An item with a draft risk is a problem, whatever its verdict. */
@@ -29,9 +29,13 @@ export function groupBlocks(
   });
 }
 
-/** The verdict, or the word that replaces a disputed one. */
-export function verdictLabel({ verdict, disputedBy }: Pick<ItemReview, 'verdict' | 'disputedBy'>, markup: Markup): string {
-  return disputedBy === undefined ? markup.verdict(verdict) : markup.strong(`Disputed ${verdict}:`);
+/** The verdict, or the word that replaces a disputed one. Only a person can say that an item does not apply. */
+export function verdictLabel(
+  { verdict, disputedBy, because }: Pick<ItemReview, 'verdict' | 'disputedBy' | 'because'>,
+  markup: Markup,
+): string {
+  if (disputedBy !== undefined) return markup.strong(`Disputed ${verdict}:`);
+  return verdict === 'n/a' && /^No .+ was seen\./.test(because) ? markup.badge('not seen', verdict) : markup.verdict(verdict);
 }
 
 /** `G7 Safety over false progress (1 disputed)` */

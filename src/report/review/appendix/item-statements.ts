@@ -33,7 +33,7 @@ function failures(item: ItemReview, review: Review, { code }: Markup): readonly 
     if (site.verdict !== 'breaks') return undefined;
     // A finding has an id and advice that its risk lacks.
     const candidates = site.fingerprint === undefined ? systemRisks : [];
-    const own = candidates.find(({ what, at }) => what === site.note && placeLabel(at) === placeLabel(site));
+    const own = candidates.find(({ what, at }) => what.startsWith(site.note) && placeLabel(at) === placeLabel(site));
     const risk = reviewerRiskAt(site, item, review) ?? own;
     return risk && `risk ${code(risk.id)}`;
   };

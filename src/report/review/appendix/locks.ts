@@ -3,7 +3,7 @@ import type { Markup, Section } from '../markup.ts';
 
 /** The inventory of distributed locks. */
 export function lockSection({ locks }: Review, markup: Markup): Section {
-  const head = ['Lock', 'Purpose', 'Scope', 'TTL', 'Released', 'Protects', 'Held while waiting for', 'Where'];
+  const head = ['Lock', 'Purpose', 'Scope', 'TTL', 'Released', 'Writes seen under it', 'May wait for', 'Where'];
   const rows = locks.map((lock) => ({ cells: lockRow(lock, markup) }));
   return { id: 'locks', title: `Locks (${locks.length})`, blocks: [markup.table(head, rows)] };
 }
@@ -48,12 +48,12 @@ const RELEASES: Readonly<Record<Lock['release'], string>> = {
   transaction: 'with its transaction',
   'every-path': 'on every path',
   'some-paths': 'not on every path',
-  never: 'never',
+  never: 'no release seen',
   unknown: 'unknown',
 };
 
 const FENCES: Readonly<Record<Lock['section']['effects'][number]['fence'], string>> = {
-  none: 'not fenced',
+  none: 'no fence seen',
   token: 'fenced by a token',
   version: 'fenced by its condition',
   unique: 'a key stops a duplicate',

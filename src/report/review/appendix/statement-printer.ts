@@ -1,8 +1,7 @@
-/** Prints statements without repeating one, or the explanation of the line above. */
-import { sentencesOf } from '../../check/sentences.ts';
+/** Prints statements without repeating one. */
 import { groupBy } from '../../group-by.ts';
 import type { Markup } from '../markup.ts';
-import { firstOf, placeLabel } from '../phrases.ts';
+import { firstOf, firstSentence, placeLabel } from '../phrases.ts';
 import type { Statement } from './item-statements.ts';
 
 /** How many places are listed where they are only examples. */
@@ -26,12 +25,13 @@ export class StatementPrinter {
   print(statements: readonly Statement[], itemId: string): readonly string[] {
     const { text, limits } = this.#markup;
     const unstated = statements.filter((statement) => this.referenceTo(statement) === undefined);
-    const groups = groupAlike(unstated).slice(0, limits.evidence);
+    // One example is enough of unknown sites, and of the places of one risk.
+    const groups = groupAlike(unstated).slice(0, unstated.every(({ id }) => id === unstated[0]?.id) ? 1 : limits.evidence);
     const printed = groups.flatMap((group) => group.slice(0, limits.evidence));
     for (const statement of printed) this.#printedIn.set(keyOf(statement), `item ${text(itemId)}`);
-    const lines = groups.map((group, index) => groupLine(group, groups[index - 1]?.[0], this.#markup));
+    const lines = groups.map((group) => groupLine(group, this.#markup));
     const omitted = unstated.length - groups.flat().length;
-    return omitted > 0 ? [...lines, `${omitted} more in the JSON review.`] : lines;
+    return omitted > 0 ? [...lines, `${omitted} more in JSON.`] : lines;
   }
 }
 
@@ -41,32 +41,20 @@ function keyOf({ label, message, at, id }: Statement): string {
 
 type Group = readonly [Statement, ...Statement[]];
 
-/** Equal statements form a group. Groups that differ only in their first sentence are neighbours. */
 function groupAlike(statements: readonly Statement[]): readonly Group[] {
-  const related = [...groupBy(statements, explanationOf).values()].flat();
-  return [...groupBy(related, ({ label, message, rule }) => [label, message, rule].join('\n')).values()];
+  return [...groupBy(statements, (statement) => [statement.label, faultOf(statement), statement.rule].join('\n')).values()];
 }
 
-function explanationOf(statement: Statement): string {
-  return sentencesOf(statement).slice(1).join(' ');
-}
-
-function groupLine(group: Group, previous: Statement | undefined, markup: Markup): string {
+function groupLine(group: Group, markup: Markup): string {
   const { text, code, strong, place, limits } = markup;
   const [first] = group;
   const places = new Set(group.map(({ at, id }) => (id === undefined ? place(at) : `${place(at)} (id ${code(id)})`)));
   const where = firstOf([...places], first.id === undefined ? EXAMPLES : limits.evidence);
   const rule = first.rule === undefined ? '' : ` ${markup.rule(first.rule)}`;
-  return `${strong(first.label)} ${where}: ${text(withoutRepetition(first, previous))}${rule}`;
+  return `${strong(first.label)} ${where}: ${text(faultOf(first))}${rule}`;
 }
 
-/** Leaves out the consequence or the fix that the line above has given. */
-function withoutRepetition(statement: Statement, previous: Statement | undefined): string {
-  const [fault = '', consequence, ...fix] = sentencesOf(statement);
-  if (previous === undefined || consequence === undefined) return statement.message;
-  if (explanationOf(statement) === explanationOf(previous)) return `${fault} As above.`;
-  if (statement.rule === undefined || fix.length === 0) return statement.message;
-  const [, consequenceAbove, ...fixAbove] = sentencesOf(previous);
-  if (consequence === consequenceAbove) return [fault, ...fix].join(' ');
-  return fix.join() === fixAbove.join() ? `${fault} ${consequence} Fix as above.` : statement.message;
+/** A finding is given by its fault. Its risk states the consequence and the fix, and `check` has the advice for each place. */
+function faultOf({ label, message, rule, id }: Statement): string {
+  return rule !== undefined && id !== undefined && label.startsWith('Fails') ? firstSentence(message) : message;
 }

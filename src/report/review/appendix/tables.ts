@@ -4,7 +4,7 @@ import { groupBy } from '../../group-by.ts';
 import { count } from '../../markdown-text.ts';
 import { limitedTable, type Markup, type Row, type Section } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
-import { blastRadius } from '../service-map.ts';
+import { blastRadius, serviceLabel } from '../service-map.ts';
 
 const PER_CELL = 3;
 const WORST_ROUTES = 5;
@@ -16,7 +16,7 @@ export function serviceSection({ services = [] }: Review, markup: Markup): Secti
     services: [name],
     cells: [
       strong(name),
-      kind === 'unassigned' ? 'reached by no service' : kind,
+      kind === 'unassigned' ? 'not traced to a service' : kind,
       text(analysed ? language : `${language}, not analysed`) + (tracing === 'package' ? '<br>whole package' : ''),
       String(replicas ?? '–'),
       ...[files, entryPoints.length, findings.length].map((value) => (analysed ? String(value) : '–')),
@@ -24,70 +24,58 @@ export function serviceSection({ services = [] }: Review, markup: Markup): Secti
       text(variant?.judged ?? '–'),
     ],
   }));
-  const head = ['Service', 'Kind', 'Language', 'Replicas', 'Files', 'Entry points', 'Findings', 'Declared in', 'Deployment judged'];
+  const head = ['Service', 'Kind', 'Language', 'Replicas', 'Files', 'Entry points seen', 'Findings', 'Declared in', 'Deployment judged'];
   return { id: 'all-services', title: 'Services', blocks: [markup.table(head, rows)] };
 }
 
 /** One row for each service and peer, the most needed first; or for each client in a review that has no services. */
-export function dependencySection({ serviceDependencies = [], dependencies }: Review, markup: Markup): Section {
+export function dependencySection({ serviceDependencies = [], dependencies, services = [] }: Review, markup: Markup): Section {
   const rows =
     serviceDependencies.length > 0
-      ? serviceDependencies.toSorted((a, b) => blastRadius(b) - blastRadius(a)).map((dependency) => peerRow(dependency, markup))
+      ? serviceDependencies
+          .toSorted((a, b) => blastRadius(b) - blastRadius(a))
+          .map((dependency) => peerRow(dependency, serviceLabel(dependency.service, services), markup))
       : dependencies.map((dependency) => clientRow(dependency, markup));
-  const head = ['Dependency', 'Calls', 'Timeout', 'Attempts', 'Worst case', 'Breaker', 'Transport'];
+  const head = ['Dependency', ...POLICY_COLUMNS];
   return { id: 'dependencies', title: `Dependencies (${rows.length})`, blocks: limitedTable(markup, head, rows) };
 }
 
-function peerRow(dependency: ServiceDependency, markup: Markup): Row {
-  const { service, peer, libraries, at, breaker, transport, via, inferred } = dependency;
-  const radius = blastRadius(dependency);
-  const usage = [
-    libraries.length > 0 && libraries.join(', '),
-    via !== undefined && `${inferred ? 'inferred from' : 'through'} ${via}`,
-    radius > 0 && `needed by ${count(radius, 'entry point')}`,
-  ]
+function peerRow(dependency: ServiceDependency, user: string, markup: Markup): Row {
+  const { service, peer, libraries, at, via, inferred } = dependency;
+  const usage = [libraries.length > 0 && libraries.join(', '), via !== undefined && `${inferred ? 'inferred from' : 'through'} ${via}`]
     .filter((part) => part !== false)
     .join('; ');
-  const name = [markup.strong(`${service} → ${peer}`), markup.text(usage), ...at.slice(0, 1).map(markup.place)];
-  return { services: [service, peer], cells: [name.join('<br>'), ...policyCells(dependency, markup), breaker, transport] };
+  const name = [markup.strong(`${user} → ${peer}`), markup.text(usage), ...at.slice(0, 1).map(markup.place)];
+  return { services: [service, peer], cells: [name.join('<br>'), ...policyCells(dependency, markup)] };
 }
 
 function clientRow(client: Dependency, markup: Markup): Row {
   const name = [markup.code(client.name), markup.text(client.library.title), ...client.at.slice(0, 1).map(markup.place)];
-  return { cells: [name.join('<br>'), ...policyCells(client, markup), 'unknown', 'unknown'] };
+  return { cells: [name.join('<br>'), ...policyCells(client, markup)] };
 }
 
-type Policy = Pick<ServiceDependency, 'kind' | 'calls' | 'idempotency' | 'timeouts' | 'retries' | 'meshAttempts' | 'latency'>;
+export const POLICY_COLUMNS = ['Timeouts of the traced calls', 'Attempts of the retries seen'];
 
-/** The cells Calls, Timeout, Attempts and Worst case. */
 export function policyCells(
-  { kind, calls, idempotency, timeouts, retries, meshAttempts, latency }: Policy,
+  { timeouts, retries, meshAttempts }: Pick<ServiceDependency, 'timeouts' | 'retries' | 'meshAttempts'>,
   markup: Markup,
 ): readonly string[] {
-  const { text, strong } = markup;
-  const limits = timeouts.map((timeout) => {
-    const shown = timeout.state === 'none' ? strong(timeout.text) : text(timeout.text);
-    return timeouts.length > 1 ? `${shown} ×${timeout.sites}` : shown;
-  });
   const attempts = [...describeRetries(retries, markup), ...(meshAttempts === undefined ? [] : [`× ${meshAttempts} (mesh)`])];
-  const requests = latency?.amplification ?? 1;
-  return [
-    calls === 0
-      ? 'not traced'
-      : `${calls} ${kind}${idempotency === 'unknown' ? '' : `;<br>${idempotency.replace(/^writes/, 'has writes')}`}`,
-    limits.join('<br>') || 'unknown',
-    attempts.join('<br>') || 'no retry seen',
-    latency === undefined ? '–' : `${text(latency.text)}${requests > 1 ? `<br>up to ${requests} requests` : ''}`,
-  ];
+  return [timeoutTexts(timeouts).map(markup.text).join('<br>'), attempts.join('<br>') || 'unknown'];
+}
+
+/** Each once, and never empty. */
+export function timeoutTexts(timeouts: ServiceDependency['timeouts']): readonly string[] {
+  const texts = timeouts.map(({ state, text }) => (state === 'unknown' ? 'unknown' : text.replace(/^none$/, 'none set')));
+  return texts.length > 0 ? [...new Set(texts)] : ['unknown'];
 }
 
 /** Equal retries share a line, because a line for each would read as layers that multiply. */
 function describeRetries(retries: readonly Retry[], { text, place }: Markup): readonly string[] {
-  const groups = groupBy(retries, ({ by, what, attempts, backoff, jitter }) => [by, what, attempts, backoff, jitter].join());
-  return [...groups.values()].map((same) => {
-    const [{ what, attempts, backoff, jitter }] = same;
+  return [...groupBy(retries, ({ by, what, attempts }) => [by, what, attempts].join()).values()].map((same) => {
+    const [{ what, attempts }] = same;
     const places = same.flatMap(({ at }) => (at === undefined ? [] : [place(at)]));
-    return `${attempts} (${firstOf([text(what), ...places], 2)}); backoff: ${backoff}; jitter: ${jitter}`;
+    return `${attempts === 'endless' ? 'no limit seen' : attempts} (${firstOf([text(what), ...places], 2)})`;
   });
 }
 
@@ -132,18 +120,16 @@ export function entrySection({ entries, services = [] }: Review, markup: Markup)
   const omitted = new Set(markup.concise ? routes.slice(WORST_ROUTES) : []);
   const rows = entries
     .filter((entry) => !omitted.has(entry))
-    .map(({ name, by, poller, at, latency, bound, requests, calls }) => ({
+    .map(({ name, by, poller, at, bound, calls }) => ({
       services: owners.get(keyOf(at))?.map(({ service }) => service),
       cells: [
         `${code(name)}<br>${place(at)}`,
         text(triggerOf(poller ? 'poller' : by, owners.get(keyOf(at))?.[0]?.delivery)),
-        text(latency.text),
         bound === undefined ? '–' : `${text(bound.text)}, ${code(bound.by)} ${place(bound.at)}`,
-        requests.more ? `${requests.seen} or more` : String(requests.seen),
         firstOf([...new Set(calls.map((call) => code(call.name)))], PER_CELL, '<br>'),
       ],
     }));
-  const head = ['Entry point', 'Trigger', 'Worst case', 'Limit in code', 'Remote requests', 'Waits for'];
+  const head = ['Entry point', 'Trigger', 'Limit seen in code', 'May wait for'];
   const rest = omitted.size > 0 ? [markup.paragraph(`${count(omitted.size, 'more route')} in the HTML and JSON reviews.`)] : [];
   return {
     id: 'entries',

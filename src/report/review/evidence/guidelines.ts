@@ -44,9 +44,12 @@ function ofEvidence({ number, items }: GuidelineReview, ranked: readonly RankedR
   const held = having('pass').map(({ title }) => title);
   if (held.length > 0) {
     const rest = open.length > 0 ? ` ${count(open.length, 'question is', 'questions are')} open.` : '';
-    return { label: badge('nothing found', 'pass'), sentence: text(`Checked, and held: ${firstOf(held, MAX_HELD, '; ')}.${rest}`) };
+    return {
+      label: badge('nothing found', 'pass'),
+      sentence: text(`Held at the checked places: ${firstOf(held, MAX_HELD, '; ')}.${rest}`),
+    };
   }
-  if (open.length === 0) return { label: badge('n/a', 'n/a'), sentence: 'No code was found that it concerns.' };
+  if (open.length === 0) return { label: badge('not seen', 'n/a'), sentence: 'The rules recognised no code that it concerns.' };
   return {
     label: badge('question', 'review'),
     sentence: `The rules cannot answer it. ${count(open.length, 'item is', 'items are')} open.`,

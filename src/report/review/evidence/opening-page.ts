@@ -35,7 +35,7 @@ export function openingPage(review: Review, markup: Markup, map: readonly string
       { id: 'risks', title: 'Top risks', blocks: [list(items(top), true), rest.length > 0 ? paragraph(more) : ''] },
       meetingPart(review, markup),
       guidelinePart(review, ranked, markup),
-      { id: 'services', title: 'The map, and what fails with each dependency', blocks: mapBlocks(review, map, markup) },
+      { id: 'services', title: 'The map, and what reaches each dependency', blocks: mapBlocks(review, map, markup) },
       { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup)] },
       scopePart(review, markup),
     ]),
@@ -55,5 +55,7 @@ function mustLead(risk: RankedRisk): boolean {
 function mapBlocks(review: Review, map: readonly string[], markup: Markup): readonly string[] {
   const blocks = [...map, ...outageBlocks(review, markup)].filter(Boolean);
   const caveat = 'The tool traced these from the source. It misses what runs through libraries that it does not know.';
-  return blocks.length > 0 ? [...blocks, markup.paragraph(markup.muted(caveat))] : [];
+  const packages = [...new Set(review.blindSpots?.flatMap((spot) => spot.package ?? []))];
+  const unfollowed = packages.length > 0 ? ` Not followed: ${packages.map(markup.code).join(', ')}.` : '';
+  return blocks.length + packages.length > 0 ? [...blocks, markup.paragraph(markup.muted(caveat + unfollowed))] : [];
 }

@@ -44,7 +44,7 @@ function describeServices(services: readonly Service[]): readonly string[] {
 }
 
 function describeVariants(variants: readonly NonNullable<Service['variant']>[]): readonly string[] {
-  const judged = [...new Set(variants.map((variant) => variant.judged))];
+  const judged = [...new Set(variants.flatMap((variant) => variant.judged.split(', ')))];
   const others = [...new Set(variants.flatMap((variant) => variant.others))].filter((name) => !judged.includes(name));
   const rest = others.length > 0 ? ` Not judged: ${firstOf(others, MAX_EXAMPLES)}.` : '';
   return judged.length > 0 ? [`Deployment judged: ${firstOf(judged, MAX_EXAMPLES)}.${rest}`] : [];

@@ -1,7 +1,7 @@
 /** The content of the merged page, written once for Markdown and HTML. */
 import type { Acceptance, MergedReview, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
-import { policyCells } from '../appendix/tables.ts';
+import { POLICY_COLUMNS, policyCells } from '../appendix/tables.ts';
 import { ownerCell } from '../assignment.ts';
 import { withContent, type Markup, type Page, type Section } from '../markup.ts';
 import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../phrases.ts';
@@ -53,10 +53,10 @@ function sharedSection({ shared, reports }: MergedReview, markup: Markup, markup
     users.map(({ label, repository, policy }, index) => {
       const linked = markupFor(repository);
       const user = [text(label), ...policy.at.slice(0, 1).map(linked.place)].join('<br>');
-      return { cells: [index === 0 ? strong(peer) : text(peer), user, ...policyCells(policy, linked), policy.breaker, policy.transport] };
+      return { cells: [index === 0 ? strong(peer) : text(peer), user, ...policyCells(policy, linked)] };
     }),
   );
-  const head = ['Dependency', 'Service', 'Calls', 'Timeout', 'Attempts', 'Worst case', 'Breaker', 'Transport'];
+  const head = ['Dependency', 'Service', ...POLICY_COLUMNS];
   const blocks =
     rows.length === 0
       ? [paragraph('None was seen.')]

@@ -1,0 +1,68 @@
+/** Finds a `fetch` of the project's own that sets a signal, and that a request may use without naming it. */
+import { fetchProviders } from '../../../catalog/index.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { unitsMentioning } from '../../../link/callgraph/callers.ts';
+import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
+import { literalProperty } from '../../../link/ir/literals.ts';
+import { rootOf } from '../../../link/ir/operands.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import { defineQuery, programOrFile } from '../../../link/query/query.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { callOf } from '../../../link/values/words.ts';
+import type { RemoteCallee } from '../model/callees.ts';
+import type { Outcome } from '../model/outcome.ts';
+import { isLoaded } from './dispatchers.ts';
+
+const GLOBAL_OBJECTS: readonly string[] = ['globalThis', 'global'];
+
+/** Unknown if there is such a `fetch`, since neither the order of loading nor the model's provider is traced. */
+export function replacedFetchOutcome(program: Program, { unit, call }: CallRef, { on, library }: RemoteCallee): Outcome | undefined {
+  if (on?.global === 'fetch' && filesReplacingFetch(program, unit).some((file) => isLoaded(program, file, unit) !== 'no'))
+    return { kind: 'unknown', reason: 'the project replaces the global fetch with one that sets a signal' };
+  if (library.id !== fetchProviders.library) return undefined;
+  const model = callOf(unit, literalProperty(unit, argumentIds(call)[0] ?? -1, fetchProviders.option) ?? -1);
+  const usesDefaultProvider = model !== undefined && isFromProviderPackage(unit, model.callee);
+  return !usesDefaultProvider && hasProviderWithSignal(program, unit)
+    ? { kind: 'unknown', reason: 'its provider may have a fetch that sets a signal' }
+    : undefined;
+}
+
+/** `globalThis.fetch = (url, init) => native(url, { ...init, signal })` */
+const filesReplacingFetch = defineQuery(
+  (program: Program, from: FileUnit): readonly FileUnit[] =>
+    GLOBAL_OBJECTS.flatMap((name) =>
+      unitsMentioning(program, from, name).filter((unit) =>
+        [...unit.index.memberWrites].some(([id, writes]) => {
+          const object = unit.facts.values[id];
+          const isGlobal = object?.kind === 'global' && object.name === name;
+          return isGlobal && writes.some(({ property, event }) => property === 'fetch' && setsSignal(program, unit, event.value));
+        }),
+      ),
+    ),
+  { key: programOrFile },
+);
+
+/** `createOpenAI({ fetch })` */
+const hasProviderWithSignal = defineQuery(
+  (program: Program, from: FileUnit): boolean =>
+    unitsMentioning(program, from, 'fetch').some((unit) =>
+      unit.facts.calls
+        .filter(({ callee }) => isFromProviderPackage(unit, callee))
+        .some((call) => setsSignal(program, unit, literalProperty(unit, argumentIds(call)[0] ?? -1, 'fetch'))),
+    ),
+  { key: programOrFile },
+);
+
+function isFromProviderPackage({ facts }: FileUnit, callee: ValueId): boolean {
+  const root = facts.values[rootOf(facts, callee)];
+  return (root?.kind === 'import' || root?.kind === 'module') && root.specifier.startsWith(fetchProviders.scope);
+}
+
+function setsSignal(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
+  const fn = id === undefined ? undefined : program.evaluate({ unit, id });
+  if (fn?.is !== 'function') return false;
+  return callsWithin(fn.unit, fn.function).some((call) =>
+    argumentIds(call).some((one) => literalProperty(fn.unit, one, 'signal') !== undefined),
+  );
+}

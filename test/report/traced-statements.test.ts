@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import { toMarkdown } from '../../src/report/index.ts';
+import { serviceMap } from '../../src/report/review/service-map.ts';
+import { reviewOf, route, server } from '../system/support.ts';
+
+const LOCKS = `import Redis from 'ioredis'; import Redlock from 'redlock'; const locks = new Redlock([new Redis()]);`;
+const reviewed = (code: string) => reviewOf(server('api', code));
+const calling = (...urls: string[]) => reviewed(urls.map((url, index) => route(`/r${index}`, `fetch('${url}')`)).join(''));
+
+describe('the evidence', () => {
+  it.each([
+    ['b', true],
+    ['a', false],
+  ])('with calls to hosts a and %s, counts another dependency in the title: %s', async (host, counts) => {
+    const { systemRisks = [] } = await calling('https://a.acme.dev/x', `https://${host}.acme.dev/y`);
+    expect(systemRisks.find(({ id }) => id === 'no-timeout')?.what.endsWith('concern 1 more dependency.')).toBe(counts);
+  });
+
+  it.each([
+    [12, false],
+    [14, true],
+  ])('with %i peers, groups some on the map: %s', async (length, groups) => {
+    const review = await calling(...Array.from({ length }, (_, index) => `https://h${index}.acme.dev`));
+    expect(serviceMap(review).nodes.some(({ isGroup }) => isGroup)).toBe(groups);
+  });
+
+  it('names a local peer with its port, and prints only timeouts and attempts', async () => {
+    const page = toMarkdown(await calling('http://localhost:7001/a', 'https://a.acme.dev:8443/a'));
+    expect(page).toMatch(/→ localhost:7001\*\*[^|]*\|[^|]*\| unknown \|\n/);
+    expect(page).toContain('→ a.acme.dev**');
+    expect(page).not.toMatch(/reads only|Worst case|Not followed/);
+  });
+
+  it('names an uncatalogued client under the map', async () => {
+    const review = await reviewed(
+      `import { Client } from 'acme-sdk'; const client = new Client({ baseUrl: 'https://a.acme.dev', apiKey: 'k' });\n${route('/a', 'client.orders.list()')}`,
+    );
+    expect(toMarkdown(review)).toContain('Not followed: `acme-sdk`.');
+  });
+
+  it('calls an item without recognised code "not seen"', async () => {
+    expect(toMarkdown(await calling('https://a.acme.dev'))).toMatch(/\[not seen\] .*7\.4 Every path releases/);
+  });
+
+  it.each([
+    ['await Promise.all(sent);', true],
+    ['Promise.all(sent);', false],
+  ])('with %s under a lock, says that the holder waits: %s', async (join, waits) => {
+    const code = `${LOCKS} async function notify(ids) { const sent = ids.map((id) => fetch('https://a.acme.dev/' + id)); ${join} }\n`;
+    const review = await reviewed(code + route('/a', "locks.using(['a'], 900, async () => { await notify([1]); })"));
+    expect(review.systemRisks?.some(({ id }) => id === 'call-under-lock')).toBe(waits);
+  });
+
+  it.each([
+    ['', true],
+    ['await lock.release();', false],
+  ])('with a helper that takes a lock and runs "%s", confines a later timer: %s', async (release, confines) => {
+    const review = await reviewed(`${LOCKS} async function prepare() { const lock = await locks.acquire(['a'], 900); ${release} }
+      async function start() { await prepare(); setInterval(() => fetch('https://a.acme.dev/mails', { method: 'POST' }), 90000); }
+      start();`);
+    expect(JSON.stringify(review.workers).includes('only one replica')).toBe(confines);
+  });
+});
+
+describe('a shared wrapper', () => {
+  it("gives a caller's retry only to that caller's peer", async () => {
+    const code = `import pRetry from 'p-retry'; const load = (url) => fetch(url);\n`;
+    const routes = route('/a', "pRetry(() => load('https://a.acme.dev'), { retries: 4 })") + route('/b', "load('https://b.acme.dev')");
+    expect((await reviewed(code + routes)).serviceDependencies).toMatchObject([
+      { peer: 'a.acme.dev', retries: [{ attempts: 5 }] },
+      { peer: 'b.acme.dev', retries: [], latency: { state: 'unknown' } },
+    ]);
+  });
+
+  it('gives each Fastify plugin only its own prefix', async () => {
+    const { services = [] } = await reviewed(`import fastify, { type FastifyInstance } from 'fastify'; const http = fastify();
+      const typed = (plugin) => async (scope: FastifyInstance) => { await plugin(scope.withTypeProvider()); };
+      http.register(typed(async (scope: FastifyInstance) => { scope.get('/one', () => 1); }), { prefix: '/a' });
+      http.register(typed(async (scope: FastifyInstance) => { scope.get('/two', () => 2); }), { prefix: '/b' });`);
+    expect(services.flatMap(({ entryPoints }) => entryPoints.map(({ name }) => name)).sort()).toEqual([
+      'GET /a/one',
+      'GET /about',
+      'GET /b/two',
+    ]);
+  });
+
+  it("lists a worker for each instance of a subclass of BullMQ's Worker", async () => {
+    const { workers = [] } = await reviewed(`import { Worker } from 'bullmq';
+      class Timed extends Worker { constructor(name, run) { super(name, (job) => run(job)); } }
+      new Timed('mails', async () => {});
+      new Timed('reports', async () => {});`);
+    expect(workers.map(({ name }) => name).sort()).toEqual(['mails', 'reports']);
+  });
+});
