@@ -136,7 +136,7 @@ function locks({ sites, servicesOf }: Reviewed): readonly Question[] {
   return sites
     .flatMap((file) => file.locks)
     .filter(({ purpose, scope }) => purpose === 'mutual-exclusion' && scope === 'lease')
-    .map(({ location, library }) =>
+    .map(({ location }) =>
       ask(
         '7.6',
         location,
