@@ -210,7 +210,7 @@ const LINK_FOLDERS = within('src', [
     ...within('errors', ['propagation', 'flow', 'outcome', 'exemptions', '.']),
     ...within('clocks', ['code', 'times', 'comparisons', 'storage', 'effects', 'leases', 'ids', 'watermarks', 'last-write-wins', 'ordering', 'writes', '.']),
     ...within('deadlines', [
-      'model', 'timers', 'options', 'clients', 'wrappers', 'browser', 'exemptions', 'error-paths', 'advice', 'ineffective', 'nest', 'sites',
+      'model', 'timers', 'options', 'clients', 'wrappers', 'browser', 'error-paths', 'advice', 'exemptions', 'ineffective', 'nest', 'sites',
       'propagation', '.',
     ]),
     ...within('retries', [

@@ -69,7 +69,7 @@ slowIt(
       expect.objectContaining({ id: 'charge-without-an-order', proposedOutcome: expect.objectContaining({ status: 'fixed' }) as object }),
     );
     expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual([hotspot, 'charge-without-an-order', '10.5']);
-    expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/Charge without an order.*recheck.*await payments\.post/);
+    expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/Charge without an order.*as fixed.*await payments\.post/);
   },
   240_000,
 );

@@ -62,7 +62,7 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
       expect.stringMatching(/^--body=It repeats\.\n\nFix: Store a request id\.\n\n[^]*- payments\/src\/credit\.ts:11/),
     ],
   ]);
-  expect(outputs.at(-1)).toMatch(/closed .+\[fixed\] .*Credit is added twice/);
+  expect(outputs.at(-1)).toMatch(/1 closed [^]+\[fixed\] .*Credit is added twice/);
   const { reviewerRisks = [], closedRisks = [], decisions } = review();
   expect(reviewerRisks.map(({ id }) => id)).toContain('left-as-draft');
   expect(Object.fromEntries(closedRisks.map(({ id, outcome }) => [id, outcome.status]))).toEqual({
