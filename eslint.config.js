@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import js from '@eslint/js';
 import eslintPlugin from 'eslint-plugin-eslint-plugin';
 import regexp from 'eslint-plugin-regexp';
@@ -10,33 +9,20 @@ const PURE = ['src/{extract,catalog,link,models,recognisers,report,contexts,reac
 const TESTS = ['test/**/*.ts'];
 const TOOLING = ['scripts/**/*.mjs', 'bench/**/*.mjs', 'test/**/*.mjs', 'lab/**/*.mjs', '*.js', '*.config.ts'];
 
-// The project reviews itself with the plugin as it was built last; `npm run lint` builds first.
-const built = new URL('./dist/eslint.js', import.meta.url);
-const own = existsSync(built) ? (await import(built.href)).default : undefined;
-
 const machine = (name) => ({ name, message: 'Only hosts and discovery touch the machine (see .dependency-cruiser.js).' });
 
 export default defineConfig(
   globalIgnores(['.cache/', 'dist/', 'dist.next-*/', 'coverage/', 'fixtures/', 'lab/.packages/', 'bench/**/corpus/', '**/node_modules/']),
   js.configs.recommended,
-  tseslint.configs.strictTypeChecked,
-  tseslint.configs.stylisticTypeChecked,
-  own?.configs?.recommended ?? [],
-  // The plugin skips a command-line package such as this one.
-  { settings: { fallacies: { contexts: { server: ['{src,rules,checklist,lab/proofs}/**'] } } } },
+  // The rules that need types are in oxlint.typed.jsonc.
+  tseslint.configs.strict,
+  tseslint.configs.stylistic,
   {
-    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
+    languageOptions: { parserOptions: { tsconfigRootDir: import.meta.dirname } },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     rules: {
       eqeqeq: 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
-      '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
-      // Messages are full of counts and line numbers, which print as expected.
-      '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
-      // `list.forEach((x) => visit(x))` is clear enough.
-      '@typescript-eslint/no-confusing-void-expression': ['error', { ignoreArrowShorthand: true }],
-      // It asks for `!`, which no-non-null-assertion forbids.
-      '@typescript-eslint/non-nullable-type-assertion-style': 'off',
     },
   },
   {
@@ -70,13 +56,9 @@ export default defineConfig(
       ],
     },
   },
-  // Its declaration file hides it from the type checker.
-  { files: ['src/extract/compiler.mjs'], extends: [tseslint.configs.disableTypeChecked] },
   {
     files: TOOLING,
-    extends: [tseslint.configs.disableTypeChecked],
     languageOptions: {
-      parserOptions: { projectService: false },
       globals: Object.fromEntries(['process', 'console', 'performance', 'setTimeout', 'clearTimeout', 'setInterval', 'AbortController', 'Buffer', 'URL'].map((name) => [name, 'readonly'])),
     },
   },

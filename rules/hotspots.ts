@@ -64,8 +64,8 @@ export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[],
     .filter(({ variant }) => variant === 'http-payment')
     .flatMap((site) => ask(site, file, [...broken, ...pruned]) ?? []);
   const all = [...raised, ...unsweptLocks(file), ...lostMessages(file), ...httpPayments];
-  return firstOfEach(all, ({ rule, location, negligible = false }) => `${rule} ${location.start.offset} ${String(negligible)}`).map(
-    (one) => (isInDevelopmentScript(one) ? { ...one, negligible: true } : one),
+  return firstOfEach(all, ({ rule, location, negligible = false }) => `${rule} ${location.start.offset} ${String(negligible)}`).map((one) =>
+    isInDevelopmentScript(one) ? { ...one, negligible: true } : one,
   );
 }
 

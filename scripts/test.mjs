@@ -94,22 +94,21 @@ async function runTests() {
 
 async function checkSources() {
   if (!withLint) return;
-  await run('types', tool('typescript/bin/tsc', '--noEmit'));
+  await run('types', ['npm', 'run', '--silent', 'typecheck']);
   const folders = ['src', 'rules', 'checklist', 'test', 'bench', 'scripts', 'lab'];
   await run('borders', tool('dependency-cruiser/bin/dependency-cruise.mjs', '--config', '.dependency-cruiser.js', ...folders));
   await run('unused code', tool('knip/bin/knip.js'));
-  await run('format', tool('prettier/bin/prettier.cjs', '--check', '.'));
+  await run('format', tool('oxfmt/bin/oxfmt', '--check'));
+  await run('lint', tool('eslint/bin/eslint.js', '.'));
+  await run('lint with types', tool('oxlint/bin/oxlint', '-c', 'oxlint.typed.jsonc', '--type-aware'));
 }
 
 async function checkBuild() {
   if (!process.argv.includes('--no-build') && !(await run('build', [process.execPath, 'scripts/build.mjs']))) return;
-  // Linting with types takes one core for as long as the tests take two.
-  // A heap above the default saves it about a quarter of its CPU time.
-  const linted = withLint ? run('lint', tool('eslint/bin/eslint.js', '.').toSpliced(1, 0, '--max-old-space-size=8192')) : undefined;
+  if (withLint) await run('own findings', ['npm', 'run', '--silent', 'check:self']);
   // Without --ignore-scripts, packing would run `prepare` and build again.
   if (withLint) await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
   await runTests();
-  await linted;
 }
 
 try {

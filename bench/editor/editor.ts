@@ -1,34 +1,24 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import os from 'node:os';
+import { cpSync, mkdirSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { scratch } from '../speed/scratch.ts';
 import { check } from '../speed/contestants.ts';
 import { measure } from '../speed/measure.ts';
 import { spread } from '../speed/spread.ts';
 import { editFiles, type EditCosts, type EditPlan } from './edit-files.ts';
 import { chooseFiles, LIBRARY, startWithPlugin } from './setup.ts';
 
-const USAGE = `npm run bench:editor -- DIR    compares a save in the ESLint language server with a cold check
+const USAGE = `npm run bench -- editor DIR    compares a save in the ESLint language server with a cold check
   --rounds N   save each file N times under configs.project, to compare the heap (default: 1)`;
 const CLI = path.resolve(import.meta.dirname, '../../dist/cli.js');
 const NOT_COPIED = new Set(['node_modules', '.git', 'fallacies-baseline.json']);
 
-const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), 'fallacies-editor-')));
-try {
-  await main();
-} catch (error) {
-  console.error(error instanceof Error ? error.message : error);
-  process.exitCode = 2;
-} finally {
-  rmSync(scratch, { recursive: true, force: true });
-}
-
-async function main(): Promise<void> {
+export async function main(args: string[]): Promise<void> {
   const {
     values,
     positionals: [directory],
-  } = parseArgs({ allowPositionals: true, options: { rounds: { type: 'string', default: '1' } } });
+  } = parseArgs({ args, allowPositionals: true, options: { rounds: { type: 'string', default: '1' } } });
   if (directory === undefined || !/^[1-9]\d*$/.test(values.rounds)) throw new Error(USAGE);
   const root = path.join(scratch, 'copy');
   cpSync(realpathSync(directory), root, { recursive: true, verbatimSymlinks: true, filter: (one) => !NOT_COPIED.has(path.basename(one)) });

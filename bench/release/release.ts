@@ -1,5 +1,5 @@
 /** Compares the cost of this checkout with that of another. The two alternate, so that a slow spell affects both. */
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, realpathSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,13 +7,14 @@ import { parseArgs } from 'node:util';
 import { saveWithCall, type SaveCost } from '../editor/edit-files.ts';
 import type { LanguageServer } from '../editor/language-server.ts';
 import { chooseFiles, startWithPlugin } from '../editor/setup.ts';
+import { scratch } from '../speed/scratch.ts';
 import { check, review, type Contestant } from '../speed/contestants.ts';
 import { EditedCopy } from '../speed/edited-copy.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { ratioSpread, spread } from '../speed/spread.ts';
 
 const PARTS = ['cli', 'editor', 'large'];
-const USAGE = `npm run bench:release -- DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
+const USAGE = `npm run bench -- release DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
   --runs N             rounds of the command line (default: 5)
   --large DIR          also a cold check and review of a large repository, in one round
   --only PART          ${PARTS.join(', ')} (default: all)`;
@@ -29,21 +30,12 @@ interface Side {
 }
 type Sides = readonly [own: Side, base: Side];
 
-const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), 'fallacies-release-')));
-try {
-  await main();
-} catch (error) {
-  console.error(error instanceof Error ? error.message : error);
-  process.exitCode = 2;
-} finally {
-  rmSync(scratch, { recursive: true, force: true });
-}
-
-async function main(): Promise<void> {
+export async function main(args: string[]): Promise<void> {
   const {
     values: { base, edit, runs, only, large },
     positionals: [directory],
   } = parseArgs({
+    args,
     allowPositionals: true,
     options: {
       base: { type: 'string' },

@@ -27,19 +27,13 @@ const FIGURES = [
   ['cpuSeconds', 's CPU'],
   ['megabytes', 'MB'],
 ] as const;
-const USAGE = `npm run bench:scale -- [SHAPE…]    measures a cold check or review of generated code at two sizes
+const USAGE = `npm run bench -- scale [SHAPE…]    measures a cold check or review of generated code at two sizes
   SHAPE         of ${SHAPES.map(({ id }) => id).join(', ')} (default: all)
   --format F    ${FORMATS.join(' or ')} (default: both)`;
 
-try {
-  await main();
-} catch (error) {
-  console.error(error instanceof Error ? error.message : error);
-  process.exitCode = 2;
-}
-
-async function main(): Promise<void> {
+export async function main(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
+    args,
     allowPositionals: true,
     options: { format: { type: 'string' }, help: { type: 'boolean', default: false } },
   });

@@ -38,6 +38,6 @@ export function describeChange(recorded: StepCount, counted: StepCount): string 
 }
 
 export function describeFailure(recorded: StepCount, counted: StepCount): string {
-  const advice = 'If this change is intended, run `npm run bench:steps -- --update` and commit bench/steps/recorded.json.';
+  const advice = 'If this change is intended, run `npm run bench -- steps --update` and commit bench/steps/recorded.json.';
   return `${describeChange(recorded, counted)}\n${advice}`;
 }

@@ -2,18 +2,14 @@ import { parseArgs } from 'node:util';
 import { countSteps } from './count.ts';
 import { describeChange, describeFailure, isWithinTolerance, readRecord, writeRecord } from './record.ts';
 
-const USAGE = `npm run bench:steps    compares the query steps of a generated service with bench/steps/recorded.json
+const USAGE = `npm run bench -- steps    compares the query steps of a generated service with bench/steps/recorded.json
   --update    records the new count`;
 
-try {
-  await main();
-} catch (error) {
-  console.error(error instanceof Error ? error.message : error);
-  process.exitCode = 2;
-}
-
-async function main(): Promise<void> {
-  const { values } = parseArgs({ options: { update: { type: 'boolean', default: false }, help: { type: 'boolean', default: false } } });
+export async function main(args: string[]): Promise<void> {
+  const { values } = parseArgs({
+    args,
+    options: { update: { type: 'boolean', default: false }, help: { type: 'boolean', default: false } },
+  });
   if (values.help) throw new Error(USAGE);
   const { count } = await countSteps();
   if (values.update) {

@@ -7,7 +7,13 @@ export interface UnseenWork {
   readonly library: string;
   /** The first of these that applies. */
   readonly reason:
-    'unresolved-handler' | 'shared-registration' | 'unlisted-workflows' | 'no-trigger' | 'no-worker' | 'untraced' | 'unknown-package';
+    | 'unresolved-handler'
+    | 'shared-registration'
+    | 'unlisted-workflows'
+    | 'no-trigger'
+    | 'no-worker'
+    | 'untraced'
+    | 'unknown-package';
   /** One sentence: the service, the library, and what was not seen. */
   readonly what: string;
   readonly question: string;

@@ -5,7 +5,17 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export type DaemonName =
-  'redis' | 'postgres' | 'etcd' | 'consul' | 'zookeeper' | 'mysql' | 'memcached' | 'nats' | 'mosquitto' | 'mongodb' | 'rabbitmq';
+  | 'redis'
+  | 'postgres'
+  | 'etcd'
+  | 'consul'
+  | 'zookeeper'
+  | 'mysql'
+  | 'memcached'
+  | 'nats'
+  | 'mosquitto'
+  | 'mongodb'
+  | 'rabbitmq';
 
 /** How one real server is started on loopback. */
 export interface DaemonKind {

@@ -8,7 +8,13 @@ export const SPECIFIC_FAULTS = ['secondAttempt', 'idleLongPoll', 'severalRows'] 
 export type Fault = (typeof FAULTS)[number] | (typeof SPECIFIC_FAULTS)[number];
 
 export type Harm =
-  'process ends' | 'call hangs' | 'call fails' | 'later call fails' | 'less work done' | 'work repeated' | 'more refused requests';
+  | 'process ends'
+  | 'call hangs'
+  | 'call fails'
+  | 'later call fails'
+  | 'less work done'
+  | 'work repeated'
+  | 'more refused requests';
 export type Harms = Readonly<Partial<Record<Fault, readonly Harm[]>>>;
 
 export type ServerName = 'postgres' | 'redis' | 'rabbitmq' | 'kafka';

@@ -120,7 +120,9 @@ export interface RetryProof<Library, With> {
 }
 
 export type FailingAnswer =
-  'reset' | number | { readonly status: number; readonly headers?: Readonly<Record<string, string>>; readonly body?: string };
+  | 'reset'
+  | number
+  | { readonly status: number; readonly headers?: Readonly<Record<string, string>>; readonly body?: string };
 
 export interface LockCall<Library, With> extends Packages<Library, With> {
   readonly port: number;

@@ -1,4 +1,4 @@
-/* eslint-disable fallacies/require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
+/* fallacies-ignore-file require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
 import { counted, proof, type Class, type LockProof, type Proof, type RetryProof } from '../harness/proof.ts';
 
 interface Redis {

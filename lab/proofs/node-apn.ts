@@ -22,7 +22,7 @@ export default proof<Library>({
           token: { key, keyId: 'k', teamId: 't' },
           address: '127.0.0.1',
           port,
-          // eslint-disable-next-line fallacies/no-insecure-transport -- the lab's loopback server has a self-signed certificate
+          // fallacies-ignore-next-line no-insecure-transport -- the lab's loopback server has a self-signed certificate
           rejectUnauthorized: false,
           ...options,
         }).send(new apn.Notification({ topic: 't' }), ['device']),

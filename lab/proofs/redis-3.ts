@@ -1,4 +1,4 @@
-/* eslint-disable fallacies/require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
+/* fallacies-ignore-file require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
 import { promisify } from 'node:util';
 import { proof, type Fn } from '../harness/proof.ts';
 

@@ -1,4 +1,4 @@
-/* eslint-disable fallacies/require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
+/* fallacies-ignore-file require-lock-owner-check -- A proof frees its lock the plain way: it shows what the command does, and nobody else takes it. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { proof, type LockProof, type MakeCall, type Proof } from '../harness/proof.ts';
@@ -52,7 +52,7 @@ const unansweredGet: MakeCall<Redis, unknown> = async ({ lib, port, options, mut
   await client.get('key');
   mute();
   // A service keeps sending, and each write restarts the socket's idle timer.
-  // eslint-disable-next-line fallacies/no-swallowed-remote-error -- Only the call below is measured.
+  // fallacies-ignore-next-line no-swallowed-remote-error -- Only the call below is measured.
   setInterval(() => void client.get('other').catch(() => undefined), 100).unref();
   return client.get('key');
 };

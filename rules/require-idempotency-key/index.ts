@@ -4,7 +4,15 @@ import type { RepeatedEffect, RetryConstruct } from '../../src/link/program-fact
 import { judgeWebhook } from '../webhooks.ts';
 
 export type MessageId =
-  'webhook' | 'none' | 'redelivered' | 'perAttempt' | 'unasked' | 'constant' | 'misplaced' | 'outsideStep' | 'webhookD1';
+  | 'webhook'
+  | 'none'
+  | 'redelivered'
+  | 'perAttempt'
+  | 'unasked'
+  | 'constant'
+  | 'misplaced'
+  | 'outsideStep'
+  | 'webhookD1';
 
 export interface Options {
   /** Also judge the retries that a library makes by default. */

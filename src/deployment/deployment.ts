@@ -15,7 +15,17 @@ export type Fact<T> =
   | { readonly value?: undefined; readonly unresolved: string; readonly at: Location };
 
 export type Format =
-  'kubernetes' | 'helm' | 'kustomize' | 'compose' | 'fly' | 'procfile' | 'terraform' | 'sam' | 'serverless' | 'cdk' | 'sst';
+  | 'kubernetes'
+  | 'helm'
+  | 'kustomize'
+  | 'compose'
+  | 'fly'
+  | 'procfile'
+  | 'terraform'
+  | 'sam'
+  | 'serverless'
+  | 'cdk'
+  | 'sst';
 
 /** A hosting platform. Containers that the repository's own manifests run have none. */
 export type Platform = FunctionHost['platform'] | 'fly' | 'procfile';
@@ -59,7 +69,18 @@ export interface DeployedService {
 }
 
 export type Language =
-  'typescript' | 'javascript' | 'python' | 'go' | 'java' | 'php' | 'ruby' | 'rust' | 'dotnet' | 'elixir' | 'static' | 'unknown';
+  | 'typescript'
+  | 'javascript'
+  | 'python'
+  | 'go'
+  | 'java'
+  | 'php'
+  | 'ruby'
+  | 'rust'
+  | 'dotnet'
+  | 'elixir'
+  | 'static'
+  | 'unknown';
 
 export interface Entry {
   readonly path: string;

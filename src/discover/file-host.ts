@@ -22,7 +22,8 @@ export interface FileWarning {
 }
 
 export type SourceText =
-  { readonly text: string; readonly warning?: FileWarning } | { readonly text?: undefined; readonly warning: FileWarning };
+  | { readonly text: string; readonly warning?: FileWarning }
+  | { readonly text?: undefined; readonly warning: FileWarning };
 
 /**
  * The files of one repository, read from disk. Paths are relative to the root, with forward slashes. What git ignores,

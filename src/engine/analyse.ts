@@ -6,7 +6,7 @@ import type { StageCache } from './stages.ts';
 import { Workspace } from './workspace.ts';
 
 /** Analyses a whole repository once: discover, classify, extract, link, judge. Analyses of similar trees can share `facts`. */
-// eslint-disable-next-line @typescript-eslint/require-await -- the API is asynchronous even though the implementation is not
+// oxlint-disable-next-line typescript/require-await -- the API is asynchronous even though the implementation is not
 export async function analyse(request: AnalysisRequest, cache?: StageCache, facts?: FactsCache): Promise<Analysis> {
   return analyseSync(request, cache?.host ?? createFileHost(request.root), cache, facts);
 }

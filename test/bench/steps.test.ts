@@ -37,7 +37,7 @@ describe('a record of 1000 steps', () => {
       '  retries: 200 -> 400',
       '  races: 0 -> 60',
       '  clocks: 300 -> 290',
-      expect.stringContaining('`npm run bench:steps -- --update`'),
+      expect.stringContaining('`npm run bench -- steps --update`'),
     ]);
   });
 });

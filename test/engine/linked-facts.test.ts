@@ -6,7 +6,7 @@ const files = { 'src/charge.ts': "await fetch('https://pay.example/charges');\n"
 
 describe('linkedFacts', () => {
   it('holds the sources and their sites when leaveFacts is set', async () => {
-    // eslint-disable-next-line @typescript-eslint/no-deprecated -- it must keep working
+    // oxlint-disable-next-line typescript/no-deprecated -- it must keep working
     const { linkedFacts = '' } = await analyse({ root: scratch(files), contexts: ['server'], leaveFacts: true });
     expect(JSON.parse(linkedFacts)).toMatchObject({ sources: ['src/charge.ts'], sites: [['src/charge.ts', {}]] });
   });

@@ -43,7 +43,9 @@ const PADDING = Array.from({ length: 100 }, (_, index) => [`api/test/${index}.te
 export const START = new Map([...PADDING, ...Object.entries(VERSIONS).map(([file, [text]]) => [file, text] as const)]);
 
 export type Change =
-  { readonly write: string; readonly text: string } | { readonly remove: string } | { readonly rename: string; readonly to: string };
+  | { readonly write: string; readonly text: string }
+  | { readonly remove: string }
+  | { readonly rename: string; readonly to: string };
 
 const newPath = fc.constantFrom(
   'api/src/load/index.ts',

@@ -60,7 +60,8 @@ export type Precondition =
 
 /** An option that an edit sets together with the timeout. Its value is a constant, or the suggested timeout plus `plusMs`. */
 export type CompanionOption =
-  { readonly option: string; readonly constant: number | boolean } | { readonly option: string; readonly plusMs: number };
+  | { readonly option: string; readonly constant: number | boolean }
+  | { readonly option: string; readonly plusMs: number };
 
 export interface DeadlineFacts extends Advice {
   /** The deadline that applies if no option is set. */

@@ -28,7 +28,14 @@ export interface HotspotSite {
   readonly kind: HotspotKind;
   /** A form of that kind with a question of its own. */
   readonly variant?:
-    'time-cursor' | 'sender-time' | 'clock-score' | 'clock-version' | 'clock-watermark' | 'lease-end' | 'http-payment' | 'lock-helper';
+    | 'time-cursor'
+    | 'sender-time'
+    | 'clock-score'
+    | 'clock-version'
+    | 'clock-watermark'
+    | 'lease-end'
+    | 'http-payment'
+    | 'lock-helper';
   /** The payment has a key that its retries share, but each call of its function creates another. */
   readonly hasKeyPerCall?: true;
   readonly location: Location;

@@ -62,7 +62,8 @@ export interface ConsumerSite extends BrokerSite {
   readonly redelivery: { readonly kind: 'none' } | { readonly kind: 'unlimited' | 'configured'; readonly afterMs?: number } | Unknown;
   /** 'built-in': failed messages are kept by default. 'not-in-code': it may be set on the broker. */
   readonly deadLetter:
-    { readonly kind: 'configured'; readonly location: Location } | { readonly kind: 'built-in' | 'unsupported' | 'not-in-code' };
+    | { readonly kind: 'configured'; readonly location: Location }
+    | { readonly kind: 'built-in' | 'unsupported' | 'not-in-code' };
   readonly failure?: ConsumerFailure | undefined;
 }
 

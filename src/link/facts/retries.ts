@@ -12,7 +12,9 @@ export interface RetryConstruct {
   readonly what: string;
   readonly library?: LibraryRef;
   readonly attempts:
-    { readonly kind: 'finite'; readonly count?: number; readonly by: 'count' | 'time' | 'signal' } | { readonly kind: 'endless' } | Unknown;
+    | { readonly kind: 'finite'; readonly count?: number; readonly by: 'count' | 'time' | 'signal' }
+    | { readonly kind: 'endless' }
+    | Unknown;
   readonly delay: Delay;
   readonly jitter: { readonly kind: 'yes' | 'no'; readonly at?: Location } | Unknown;
   /** The kind of failure. 'credentials': rejected credentials are refreshed. 'handed': a helper retries its callers' callbacks. */

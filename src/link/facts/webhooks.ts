@@ -15,6 +15,7 @@ export interface WebhookSite {
   readonly answeredFirst?: boolean;
   /** 'suspect' is unknown, and worth a question. `isChecked`: the handler seems to look for a duplicate first. */
   readonly outcome:
-    { readonly kind: 'unsafe' } | { readonly kind: 'safe' | 'unknown' | 'suspect'; readonly reason: string; readonly isChecked?: true };
+    | { readonly kind: 'unsafe' }
+    | { readonly kind: 'safe' | 'unknown' | 'suspect'; readonly reason: string; readonly isChecked?: true };
   readonly related: readonly { readonly location: Location; readonly message: string }[];
 }
